@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { createDeliveryFloor, type QueueView } from "./delivery-floor.ts";
 
-const view = (xmin: number, xmax: number, lastId: number, lowestId?: number): QueueView => ({
+const view = (xmin: number, nextXid: number, lastId: number, lowestId?: number): QueueView => ({
   xmin: String(xmin),
-  xmax: String(xmax),
+  nextXid: String(nextXid),
   lastId: String(lastId),
   ...(lowestId === undefined ? {} : { lowestId: String(lowestId) }),
 });

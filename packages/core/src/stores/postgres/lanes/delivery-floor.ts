@@ -2,7 +2,7 @@
 export interface QueueView {
   /** Oldest transaction that was under way when the read began, and the first that had not begun. */
   readonly xmin: string;
-  readonly xmax: string;
+  readonly nextXid: string;
   /** Highest id that was handed out so far, looked at after that. */
   readonly lastId: string;
   /** Lowest id that the read saw, of whatever project; undefined if it saw none. */
@@ -27,21 +27,21 @@ export interface DeliveryFloor {
 export function createDeliveryFloor(): DeliveryFloor {
   let floor = 0n;
   let last: bigint | undefined; // handed out at the look before this one
-  let awaited: { readonly id: bigint; readonly xmax: bigint } | undefined;
+  let awaited: { readonly id: bigint; readonly nextXid: bigint } | undefined;
 
   return {
     get id() {
       return floor.toString();
     },
-    learn({ xmin, xmax, lastId, lowestId }) {
-      if (awaited !== undefined && BigInt(xmin) >= awaited.xmax) {
+    learn({ xmin, nextXid, lastId, lowestId }) {
+      if (awaited !== undefined && BigInt(xmin) >= awaited.nextXid) {
         const lowest = lowestId === undefined ? awaited.id : BigInt(lowestId);
         const safe = lowest < awaited.id ? lowest : awaited.id;
         if (safe > floor) floor = safe;
         awaited = undefined;
       }
       if (awaited === undefined && last !== undefined && last > floor) {
-        awaited = { id: last, xmax: BigInt(xmax) };
+        awaited = { id: last, nextXid: BigInt(nextXid) };
       }
       last = BigInt(lastId);
     },

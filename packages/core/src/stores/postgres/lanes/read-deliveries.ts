@@ -46,9 +46,16 @@ const MINE = `
     WHERE w.project = $1 AND h.tokens[w.shard + 1] IS NOT NULL AND ${IS_WANTED}
     ORDER BY w.id LIMIT $4`;
 
+/**
+ * The first transaction number that is not given out yet, or the statement's own: `age` counts up to it, and uses none up. A
+ * snapshot's `xmax` alone follows the newest transaction that has ended, and may lie below some that are under way.
+ */
+const NEXT_XID = `
+  pg_snapshot_xmax(pg_current_snapshot())::text::bigint + age(pg_snapshot_xmax(pg_current_snapshot())::xid)`;
+
 /** See {@link QueueView}; the sequence is looked at after the statement has its view. */
 const VIEW = `
-  n.scanned, n.lowest, pg_snapshot_xmin(pg_current_snapshot()), pg_snapshot_xmax(pg_current_snapshot()),
+  n.scanned, n.lowest, pg_snapshot_xmin(pg_current_snapshot()), ${NEXT_XID},
   (SELECT last_value FROM sagascope.delivery_id_seq)`;
 
 /**
@@ -205,10 +212,10 @@ const SUBJECT_AT = ID_AT + 5;
 const ERRORS_AT = ID_AT + 9;
 
 function viewOf(row: TextRow | undefined): QueueView {
-  const [, lowest, xmin, xmax, lastId] = row ?? [];
+  const [, lowest, xmin, nextXid, lastId] = row ?? [];
   return {
     xmin: xmin ?? "0",
-    xmax: xmax ?? "0",
+    nextXid: nextXid ?? "0",
     lastId: lastId ?? "0",
     ...(lowest === null || lowest === undefined ? {} : { lowestId: lowest }),
   };

@@ -1,0 +1,74 @@
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import type { DeliveryRequest } from "../../../engine/engine-store.ts";
+import type { ShardFence } from "../../../engine/step-commit.ts";
+import { createEnvelope } from "../../../envelope/create-envelope.ts";
+import { CONTRACT_LEASE_MS, CONTRACT_PROJECT } from "../../../testing/contract-stores.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
+import { publishEvents } from "../outbox/publish-events.ts";
+import { registerProject } from "../projects/register-project.ts";
+import { fromPg, fromPgPool, type Sql } from "../sql.ts";
+import { postgresWorkerStore } from "../workers/postgres-worker-store.ts";
+import { createDeliveryFloor } from "./delivery-floor.ts";
+import { type Reader, readDeliveries } from "./read-deliveries.ts";
+
+/** More than the floor needs to rise. */
+const LOOKS = 4;
+/** A transaction that ends anywhere on the server hides the fault for a round. */
+const ROUNDS = 20;
+
+let database: TestDatabase;
+let reader: Reader;
+let shards: readonly ShardFence[];
+
+beforeEach(async () => {
+  database = await createTestDatabase();
+  const sql = fromPgPool(database.pool);
+  await registerProject(sql, CONTRACT_PROJECT);
+  const owner = { project: CONTRACT_PROJECT.name, workerId: "first" };
+  const workers = postgresWorkerStore(sql, { ...owner, leaseMs: CONTRACT_LEASE_MS });
+  await workers.register({ host: "h", pid: 1, version: "1", machines: [] });
+  ({ shards } = await workers.balance({ release: [] }));
+  reader = { ...owner, sql, relaxed: sql, floor: createDeliveryFloor() };
+});
+afterEach(() => database.drop());
+
+function publish(sql: Sql, subjects: readonly string[]) {
+  const envelopes = subjects.map((subject) => createEnvelope({ type: "order.place", subject }));
+  return publishEvents(sql, { topic: "commands", envelopes, direction: "received" });
+}
+
+describe.each<[string, Partial<DeliveryRequest>]>([
+  ["a plain read", {}],
+  ["a read that claims", { claimWith: [] }],
+])("%s of deliveries", (_name, request) => {
+  const read = async () => {
+    const found = await readDeliveries(reader, { shards, exceptIds: [], limit: 10, ...request });
+    return found.map(({ subject }) => subject);
+  };
+
+  it("finds all that the server's newest transaction published, however long that stayed open", async () => {
+    const client = await database.pool.connect();
+    try {
+      for (let round = 0; round < ROUNDS; round += 1) {
+        await client.query("BEGIN");
+        await publish(fromPg(client), ["o-1", "o-2", "o-3"]);
+        for (let look = 0; look < LOOKS; look += 1) expect(await read()).toEqual([]);
+        await client.query("COMMIT");
+
+        expect(await read()).toEqual(["o-1", "o-2", "o-3"]);
+        await client.query("DELETE FROM sagascope.delivery");
+      }
+    } finally {
+      client.release(true);
+    }
+  });
+
+  it("comes to begin behind what is done", async () => {
+    await publish(reader.sql, ["o-1", "o-2", "o-3"]);
+    await database.pool.query("DELETE FROM sagascope.delivery WHERE subject <> 'o-3'");
+
+    // Transactions of other tests on this server are waited for, too.
+    await expect.poll(() => read().then(() => reader.floor.id), { timeout: 170_000 }).toBe("3");
+    expect(await read()).toEqual(["o-3"]);
+  });
+});
