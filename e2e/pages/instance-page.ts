@@ -19,6 +19,12 @@ export function instancePage(page: Page) {
     chart,
     arrows: chart.locator("svg .arrow"),
     state,
+    zoom: async () =>
+      Number(
+        /scale\((.+)\)/.exec(
+          (await chart.locator(".react-flow__viewport").getAttribute("style")) ?? "",
+        )?.[1],
+      ),
     /** The states that hold a token, not those around them; none once it has ended. */
     tokens: chart.locator(`button:is(${WITH_TOKEN}):not([data-container])`),
     steps: page.getByRole("button", { name: /^Step \d+, / }),
@@ -38,11 +44,15 @@ export function instancePage(page: Page) {
           .getByRole("group", { name: "What to do" })
           .getByRole("button", { name: label })
           .click(),
+      kind: (name: string) =>
+        page.getByRole("group", { name: "What to do" }).getByRole("button", { name }),
+      answer: page.getByLabel(/^Its answer/),
+      dryRun: page.getByRole("button", { name: /^Dry run/ }),
       step: page.getByLabel("Back to right after"),
       event: page.getByLabel("Event", { exact: true }),
       reason: page.getByLabel(/^Reason/),
       outcome: page.getByRole("region", { name: "Dry run" }),
-      doIt: page.getByRole("button", { name: /^(Send the|Rewind the|Cancel the)/ }),
+      doIt: page.getByRole("button", { name: /^(Send|Resume|Answer|Rewind|Cancel) the/ }),
     },
     exportMenu: page.locator("summary", { hasText: "Export the drawing" }),
     saveAs: (kind: "SVG" | "PNG") => page.getByRole("button", { name: `Save as ${kind}` }),

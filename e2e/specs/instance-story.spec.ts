@@ -135,10 +135,46 @@ test.describe("one instance and its story", () => {
     );
   });
 
+  test("keeps a zoom by keys when the chart's place changes", async ({ page, instance, till }) => {
+    await till.startSaga("order-706");
+    await instance.open("fulfil", "order-706");
+    await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
+    const fitted = await instance.zoom();
+    await page.keyboard.press("+");
+    await expect.poll(instance.zoom).toBeGreaterThan(fitted);
+    const zoomed = await instance.zoom();
+    await page.setViewportSize({ width: 1_200, height: 700 });
+    await page.evaluate(
+      "new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))",
+    );
+    expect(await instance.zoom()).toBe(zoomed);
+  });
+
   test("compares the versions of a chart, and says when there is only one", async ({ compare }) => {
     await compare.openVersions("fulfil");
     await expect(compare.side("Before").locator("[data-state='steps.ship']")).toBeVisible();
     await expect(compare.side("After").locator("[data-state='steps.ship']")).toBeVisible();
     await expect(compare.differences).toContainText("Nothing that a drawing shows is different.");
+  });
+
+  test("marks on both drawings what two versions of a chart do not share", async ({
+    page,
+    compare,
+    database,
+  }) => {
+    const states = { idle: { on: { START: "byHand" } }, byHand: {} };
+    await database.withEarlierChart(
+      "fulfil",
+      { id: "fulfil", initial: "idle", states },
+      async () => {
+        // The list of versions is shared between pages for a second.
+        await expect(async () => {
+          await compare.openVersions("fulfil");
+          await expect(compare.differences).toContainText("byHand", { timeout: 5_000 });
+        }).toPass();
+        await expect(page.locator("[data-state=byHand]")).toHaveAttribute("data-difference");
+        await expect(page.locator("[data-state='steps.ship']")).toHaveAttribute("data-difference");
+      },
+    );
   });
 });

@@ -42,6 +42,7 @@ test.describe("by keyboard alone", () => {
       await keys.write(letter.reason, "by keys");
       await keys.press(letter.replay);
       await expect(letter.form).toContainText("Processed.");
+      await expect(letter.form).toBeFocused();
       await letters.open(`?q=${OWN}`);
     });
     await test.step("one is edited and replayed", async () => {

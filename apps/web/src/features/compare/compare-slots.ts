@@ -44,6 +44,8 @@ export function readSides(
   const find = (id: number | undefined) => versions.find(({ chartId }) => chartId === id);
   const newer = find(to) ?? versions.find(({ isCurrent }) => isCurrent) ?? versions[0];
   if (newer === undefined) return undefined;
-  const before = versions[versions.indexOf(newer) + 1] ?? newer;
+  const at = versions.indexOf(newer);
+  // After a rollback to the first version, what ran before it is a later one.
+  const before = versions[at + 1] ?? (newer.isCurrent ? versions[at - 1] : undefined) ?? newer;
   return { from: find(from) ?? before, to: newer };
 }

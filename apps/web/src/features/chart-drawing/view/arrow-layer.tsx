@@ -79,7 +79,7 @@ function drawn(edge: PlacedEdge): DrawnArrow {
 const DOT_RADIUS = 3;
 
 function dotPath({ x, y }: Point): string {
-  const half = `a${DOT_RADIUS} ${DOT_RADIUS} 0 1 0`;
+  const half = `a${DOT_RADIUS} ${DOT_RADIUS} 0 1 1`; // clockwise as arrowheads are, or an overlap is a hole
   return `M${x - DOT_RADIUS} ${y}${half} ${2 * DOT_RADIUS} 0${half} ${-2 * DOT_RADIUS} 0Z`;
 }
 

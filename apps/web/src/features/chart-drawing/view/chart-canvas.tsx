@@ -134,6 +134,7 @@ function useViewport(
   const latestSelected = useRef(selected);
   latestSelected.current = selected;
   const wasMoved = useRef(false);
+  const isWhole = useRef(false); // somebody asked to see all of it
 
   const fitIn = useCallback(
     (place: Place, zoomMin: number) => {
@@ -162,19 +163,31 @@ function useViewport(
   useEffect(() => {
     const box = wrapper.current;
     if (!box) return;
-    const observer = new ResizeObserver(() => wasMoved.current || fit(firstZoomMin));
+    const observer = new ResizeObserver(
+      () => wasMoved.current || fit(isWhole.current ? ZOOM_MIN : firstZoomMin),
+    );
     observer.observe(box);
     return () => observer.disconnect();
   }, [fit, wrapper, firstZoomMin]);
   const onMoved = useCallback(() => {
     wasMoved.current = true;
   }, []);
+  /** React Flow tells of moves by a pointer only. */
+  const byHand = (move: () => unknown) => () => {
+    onMoved();
+    move();
+  };
+  const fitWhole = () => {
+    wasMoved.current = false;
+    isWhole.current = true;
+    fit();
+  };
   return {
-    fit,
+    fit: fitWhole,
     fitFirst,
     show,
-    zoomIn: () => void zoomIn(),
-    zoomOut: () => void zoomOut(),
+    zoomIn: byHand(zoomIn),
+    zoomOut: byHand(zoomOut),
     onMoved,
   } as const;
 }

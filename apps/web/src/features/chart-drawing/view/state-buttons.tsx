@@ -26,7 +26,8 @@ export function StateButtons(props: {
   const zone = useTimeZone();
   const leaves = layout.nodes.filter((node) => !node.isContainer);
   const [focused, setFocused] = useState<string>();
-  const reachable = focused ?? marks.tokens[0] ?? leaves[0]?.path;
+  const isDrawn = (path: string | undefined) => layout.nodes.some((node) => node.path === path);
+  const reachable = [focused, ...marks.tokens].find(isDrawn) ?? leaves[0]?.path;
   const whole = useMemo(() => wholeLabels(layout), [layout]);
   const chosen = layout.nodes.find((node) => node.path === selected);
   return (

@@ -57,6 +57,14 @@ describe("StateLayer", () => {
 });
 
 describe("ChartDrawing", () => {
+  it("keeps a state in the order of Tab though the token stands on none", async () => {
+    const marks = { ...NO_MARKS, tokens: ["gone"] };
+    const { container } = render(<ChartDrawing graph={graph} marks={marks} />);
+    await waitFor(() =>
+      expect(container.querySelectorAll("[data-state][tabindex='0']")).toHaveLength(1),
+    );
+  });
+
   it("measures no state, however many there are, and listens to the size of none", async () => {
     const { container } = render(<ChartDrawing graph={graph} />);
     await waitFor(() =>

@@ -1,6 +1,7 @@
 import { useMutation } from "@tanstack/react-query";
 import { type Ref, useState } from "react";
 import { sentence } from "@/lib/sentence.ts";
+import { useFocusPlace } from "@/lib/use-focus-place.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -32,6 +33,7 @@ export function ReplayForm(props: {
   const trpc = useTRPC();
   const [way, setWay] = useState<"replay" | "resolve">("replay");
   const [reason, setReason] = useState("");
+  const [outcome, focusOutcome] = useFocusPlace();
   const replay = useMutation(trpc.deadLetters.replay.mutationOptions());
   const resolve = useMutation(trpc.deadLetters.resolve.mutationOptions());
   const [asked, setAsked] = useState(way); // what was had done last, whatever is looked at since
@@ -41,13 +43,15 @@ export function ReplayForm(props: {
   const isOpen = letter.resolvedAt === null && !closesLetter(answer);
   const obstacle = replayObstacle({ way, reason, dryRun, isUnderWay });
   const start = () => {
+    focusOutcome();
     setAsked(way);
     if (way === "replay") replay.mutate({ id: letter.id, reason, force: dryRun.force });
     else resolve.mutate({ id: letter.id, reason });
   };
-  if (!isOpen && answer === undefined && last.error === null) return null;
+  if (!isOpen && !isUnderWay && answer === undefined && last.error === null) return null;
   return (
     <section
+      {...outcome}
       aria-label="For real"
       className="flex-none border-t border-line bg-surface-2 px-3.5 pt-3 pb-3.5"
     >

@@ -2,6 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { sentence } from "@/lib/sentence.ts";
+import { useFocusPlace } from "@/lib/use-focus-place.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -145,6 +146,7 @@ function ResumeForm(props: {
   const [way, setWay] = useState<"resume" | "resolve">("resume");
   const [asked, setAsked] = useState(way); // what was had done last, whatever is looked at since
   const [reason, setReason] = useState("");
+  const [outcome, focusOutcome] = useFocusPlace();
   const real = useResume(letter, false);
   const resolve = useMutation(trpc.deadLetters.resolve.mutationOptions());
   const resolution = useCommand(letter.id, resolve.data);
@@ -154,14 +156,16 @@ function ResumeForm(props: {
   const error = asked === "resume" ? real.error : resolve.error;
   const answer = asked === "resume" ? real.answer : resolution;
   const isOpen = letter.resolvedAt === null;
-  if (!isOpen && answer === undefined && !error) return null;
+  if (!isOpen && !isUnderWay && answer === undefined && !error) return null;
   const start = () => {
+    focusOutcome();
     setAsked(way);
     if (way === "resume") real.run({ revision: from.value, reason });
     else resolve.mutate({ id: letter.id, reason });
   };
   return (
     <section
+      {...outcome}
       aria-label="For real"
       className="flex-none border-t border-line bg-surface-2 px-3.5 pt-3 pb-3.5"
     >

@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { sentence } from "@/lib/sentence.ts";
+import { useFocusPlace } from "@/lib/use-focus-place.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -82,8 +83,15 @@ function ActionBody({ moment, kind, onKind, onClose, renderPreview }: ActionDial
     isUnderWay,
     reason,
   });
-  const start = () =>
-    order && real.ask({ order, dryRun: false, reason, ifRevision: report?.before?.revision });
+  const [outcome, focusOutcome] = useFocusPlace();
+  const runByButton = () => {
+    focusOutcome();
+    run();
+  };
+  const start = () => {
+    focusOutcome();
+    if (order) real.ask({ order, dryRun: false, reason, ifRevision: report?.before?.revision });
+  };
   const choose = (next: ActionKind) => {
     dryRun.forget();
     if (!isUnderWay) real.forget();
@@ -117,6 +125,7 @@ function ActionBody({ moment, kind, onKind, onClose, renderPreview }: ActionDial
           <ReasonField value={reason} onChange={setReason} />
         </div>
         <section
+          {...outcome}
           aria-label="Dry run"
           className="flex min-h-80 min-w-0 flex-1 flex-col border-line bg-surface-2 max-drawer:border-t drawer:overflow-y-auto drawer:border-l"
         >
@@ -126,7 +135,7 @@ function ActionBody({ moment, kind, onKind, onClose, renderPreview }: ActionDial
             dryRun={dryRun}
             isFresh={isFresh}
             missing={read.kind === "incomplete" ? read.why : undefined}
-            onRun={run}
+            onRun={runByButton}
             renderPreview={renderPreview}
           />
         </section>
@@ -140,7 +149,7 @@ function ActionBody({ moment, kind, onKind, onClose, renderPreview }: ActionDial
           glyph="flask"
           kind={report ? "plain" : "solid"}
           disabled={order === undefined || dryRun.isRunning || isUnderWay}
-          onClick={run}
+          onClick={runByButton}
         >
           {report ? "Dry run again" : "Dry run"}
         </Button>

@@ -1,5 +1,6 @@
 import { cx } from "@/lib/cx.ts";
 import { eventWords } from "@/lib/event-words.ts";
+import { useFocusPlace } from "@/lib/use-focus-place.ts";
 import { useHydrated } from "@/lib/use-hydrated.ts";
 import { IconButton } from "@/ui/button.tsx";
 import type { Moment, Step } from "../instance.ts";
@@ -19,6 +20,7 @@ interface StepSliderProps {
 export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
   const { steps, step, isLive, instance } = moment;
   const at = steps.findIndex(({ revision }) => revision === step?.revision);
+  const [count, focusCount] = useFocusPlace<HTMLDivElement>();
   if (!step) return null;
   const before = revisionBefore(moment, moreSteps);
   const after = revisionAfter(moment);
@@ -43,7 +45,7 @@ export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
       ) : (
         <Range steps={steps} at={at} onSelect={onSelect} />
       )}
-      <div className="w-32 flex-none text-right text-12">
+      <div {...count} className="w-32 flex-none text-right text-12">
         <b className="block font-strong">
           step {step.revision} of {instance.revision}
         </b>
@@ -55,7 +57,10 @@ export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
           <button
             type="button"
             className="text-blue hover:underline"
-            onClick={() => onSelect(undefined)}
+            onClick={() => {
+              focusCount();
+              onSelect(undefined);
+            }}
           >
             follow live
           </button>

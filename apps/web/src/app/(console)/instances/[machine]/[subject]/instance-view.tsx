@@ -4,10 +4,10 @@ import { useEffect, useMemo } from "react";
 import {
   ChartCard,
   ChartDrawing,
-  type ChartMarks,
   marksOf,
   plannedMarks,
   prepareLayouts,
+  withAttention,
 } from "@/features/chart-drawing/charts.ts";
 import type { ActionPreview } from "@/features/instance/action-preview.ts";
 import { type ChartSlot, InstancePage } from "@/features/instance/instance-page.tsx";
@@ -39,7 +39,10 @@ function InstanceChart({
   name,
   slider,
 }: ChartSlot) {
-  const marks = useMemo(() => withAttention(marksOf(facts), attention), [facts, attention]);
+  const marks = useMemo(
+    () => withAttention(facts.graph, marksOf(facts), attention?.kind),
+    [facts, attention],
+  );
   const hash = structureHash.replace(/^sha256:/, "").slice(0, HASH_SHOWN);
   return (
     <ChartCard
@@ -93,14 +96,4 @@ function NewerVersion({ version, sameStructure }: NonNullable<ChartSlot["newerVe
       {sameStructure ? "the same" : "another one"}.
     </Note>
   );
-}
-
-/** The server knows calls that gave up and what is late, which the chart alone does not tell. */
-function withAttention(marks: ChartMarks, attention: ChartSlot["attention"]): ChartMarks {
-  if (!attention) return marks;
-  const held = marks.tokens.flatMap((path) => {
-    const mark = marks.states[path];
-    return mark ? [[path, { ...mark, mark: attention.kind }] as const] : [];
-  });
-  return { ...marks, states: { ...marks.states, ...Object.fromEntries(held) } };
 }

@@ -1,0 +1,60 @@
+import { chartGraph, parseChart, reachabilityOf } from "@sagascope/core/charts";
+import { describe, expect, it } from "vitest";
+import type { TimerFact } from "./instance-facts.ts";
+import { marksOf } from "./marks-of.ts";
+import { withAttention } from "./with-attention.ts";
+
+const region = (open: object) => ({ initial: "open", states: { open, over: { type: "final" } } });
+const chart = parseChart({
+  id: "order",
+  type: "parallel",
+  states: {
+    pay: region({ invoke: { id: "charge", src: "charge", onDone: "over" } }),
+    pack: region({ on: { PACKED: "over" } }),
+    remind: region({ after: { 1000: "over" } }),
+  },
+});
+const graph = chartGraph(chart);
+
+function marked(activeStates: string[], attention: "stuck" | "overdue", timers: TimerFact[] = []) {
+  const reachability = reachabilityOf(chart, activeStates);
+  const now = new Date(60_000);
+  const marks = marksOf({
+    graph,
+    activeStates,
+    reachability,
+    timers,
+    now,
+    status: "active",
+    history: [],
+  });
+  const { states } = withAttention(graph, marks, attention);
+  return activeStates.map((path) => states[path]?.mark);
+}
+
+describe("an instance of parallel regions that needs a person", () => {
+  it("is stuck where its call gave up, not where it takes events or has ended", () => {
+    expect(marked(["pay.open", "pack.open", "remind.over"], "stuck")).toEqual([
+      "stuck",
+      "active",
+      "done",
+    ]);
+  });
+
+  it("is overdue only where its timer is late", () => {
+    const late = { state: "remind.open", label: "after.1000", dueAt: new Date(0), running: true };
+    expect(marked(["pay.open", "pack.open", "remind.open"], "overdue", [late])).toEqual([
+      "active",
+      "active",
+      "overdue",
+    ]);
+  });
+
+  it("is overdue wherever it has not ended if it waits for no call and no timer", () => {
+    expect(marked(["pay.over", "pack.open", "remind.over"], "overdue")).toEqual([
+      "done",
+      "overdue",
+      "done",
+    ]);
+  });
+});
