@@ -1,4 +1,5 @@
 import { and } from "xstate";
+import { cloneJson } from "../kernel/to-json-value.ts";
 import type { Chart, ChartGuard, ChartTransition } from "./chart.ts";
 import { graphTransition, transitionEventType } from "./graph.ts";
 import { createMarker, type MarkedState, takenTransition } from "./markers.ts";
@@ -24,7 +25,7 @@ export function xstateConfig(chart: Chart, index: StateIndex): Record<string, un
 
 /** A fresh copy for each instance. Input lands in `context.input` when the chart has such a field. */
 export function initialContext(chart: Chart, input: unknown): Record<string, unknown> {
-  const context = structuredClone(chart.context);
+  const context = cloneJson(chart.context);
   if (input === undefined || !Object.hasOwn(context, "input")) return context;
   return { ...context, input };
 }

@@ -3,15 +3,13 @@ import { CommitConflictError } from "../engine/errors.ts";
 import type { EffectRecord } from "../engine/records.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import type { OpenSpan } from "../kernel/tracing.ts";
-import { dedupOf } from "./dedup.ts";
-import { decodeForPlan } from "./delivery-work.ts";
 import type { InstanceCache } from "./instance-cache.ts";
 import { type LoadDependencies, type Loaded, load, loadUnknown } from "./load-batch.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { type PreparedWork, planWork, planWriteFailure } from "./plan-work.ts";
+import { prepareAll } from "./prepare-work.ts";
 import type { RedeliveryWatch } from "./redelivery-watch.ts";
-import { openHandling } from "./trace-work.ts";
 import { laneKey, laneOf, type Work } from "./work.ts";
 
 /** What became of one piece of work in the store. */
@@ -73,7 +71,7 @@ export async function runBatch(
   works: readonly LaneWork[],
   hold: () => Promise<void>,
 ): Promise<BatchOutcome> {
-  const prepared = await Promise.all(works.map((work) => prepare(deps, work)));
+  const prepared = await prepareAll(deps, works);
   const [loaded] = await Promise.all([loadUnknown(deps, prepared), hold()]);
   const known = prepared.map((item) => ({ item, plan: planSafely(deps, item, loaded.work) }));
   try {
@@ -94,10 +92,10 @@ async function commit(
   deps: BatchDependencies,
   planned: readonly PlannedWork[],
 ): Promise<BatchOutcome> {
-  const commits = planned.flatMap(({ plan }) => plan.commit ?? []);
+  const commits = planned.map(({ plan }) => plan.commit).filter((one) => one !== undefined);
   const written = commits.length === 0 ? NOTHING_WRITTEN : await deps.store.commit(commits);
   deps.cache.keep(commits);
-  return { ...written, results: planned.map(({ item, plan }) => resultOf(item, plan)) };
+  return { results: planned.map(({ item, plan }) => resultOf(item, plan)), ...written };
 }
 
 /**
@@ -111,6 +109,7 @@ async function planAgainWhereDoubtful(
 ): Promise<readonly PlannedWork[]> {
   const isDoubtful = ({ item, plan }: PlannedWork) =>
     plan.commit?.instance === undefined &&
+    item.work.kind !== "relay-result" &&
     (fromCache.has(laneKey(laneOf(item.work))) || (!askedInbox && item.dedup?.kind === "key"));
   const doubtful = planned.filter(isDoubtful).map(({ item }) => item);
   if (doubtful.length === 0) return planned;
@@ -214,25 +213,9 @@ function isOutage(error: unknown): boolean {
   );
 }
 
-async function prepare(deps: BatchDependencies, work: LaneWork): Promise<PreparedWork> {
-  const span = openHandling(work);
-  const prepared = await readFor(deps, work);
-  return span === undefined ? prepared : { ...prepared, span };
-}
-
-async function readFor(deps: BatchDependencies, work: LaneWork): Promise<PreparedWork> {
-  if (work.kind === "delivery") {
-    const decoded = decodeForPlan(work.delivery.envelope);
-    return { work, decoded, dedup: dedupOf(deps.env.machines, laneOf(work), decoded) };
-  }
-  if (work.kind !== "effect-result" || work.outcome.kind === "answered") return { work };
-  const causeEnvelope = await deps.store.findEnvelope(work.effect.causeEventId);
-  return causeEnvelope === undefined ? { work } : { work, causeEnvelope };
-}
-
 function resultOf({ work, span }: PreparedWork, plan: Plan): BatchResult {
   if (plan.outcome !== "held") {
-    return { kind: "committed", work, plan, ...(span === undefined ? {} : { span }) };
+    return { kind: "committed", work, plan, span };
   }
   const { why = "held", isElsewhere } = plan;
   return { kind: "held", work, why, ...(isElsewhere === undefined ? {} : { isElsewhere }) };

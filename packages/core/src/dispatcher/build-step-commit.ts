@@ -1,14 +1,13 @@
 import { buildLetter } from "../dead-letters/build-letter.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { InstanceRecord } from "../engine/records.ts";
-import {
-  type EffectWrite,
-  type EventWrite,
-  type HistoryWrite,
-  type InstanceWrite,
-  type Settlement,
-  type StepCommit,
-  settleOnly,
+import type {
+  EffectWrite,
+  EventWrite,
+  HistoryWrite,
+  InstanceWrite,
+  Settlement,
+  StepCommit,
 } from "../engine/step-commit.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { StepResult } from "../instances/step-result.ts";
@@ -43,10 +42,15 @@ export function buildStepCommit(
   step: StepResult,
   cause: StepCause,
   settlements: readonly Settlement[],
+  { receipt, audit = [] }: Partial<Pick<StepCommit, "receipt" | "audit">> = {},
 ): StepCommit {
   const written = instanceWrite(runtime, instance, step, cause);
   const { revision, phase } = written;
-  return settleOnly({ machineId: runtime.machineId, subject }, settlements, {
+  return {
+    machineId: runtime.machineId,
+    subject,
+    settlements,
+    receipt,
     instance: written,
     history: {
       revision,
@@ -66,15 +70,16 @@ export function buildStepCommit(
     ),
     cancelledEffects: step.stoppedEffects,
     timers: step.timers.map((timer) => ({
-      ...timer,
       revision,
+      ...timer,
       causeEventId: cause.causeEventId,
       causeDepth: cause.causeDepth,
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     })),
     cancelledTimers: step.stoppedTimers,
     deadLetters: stateLetters(env, runtime, subject, revision, step, cause),
-  });
+    audit,
+  };
 }
 
 function instanceWrite(
@@ -89,7 +94,7 @@ function instanceWrite(
     revision: expectedRevision + 1,
     chartId: runtime.chartId,
     status: step.status,
-    phase: phaseOf({ ...step, before: instance?.phase }),
+    phase: phaseOf(step, instance?.phase),
     states: step.states,
     snapshot: step.snapshot,
     correlationId: instance?.correlationId ?? cause.correlationId,

@@ -6,7 +6,7 @@ import type { RelayDefinition } from "../projects/project.ts";
 import { type BatchResult, runBatch } from "./batch.ts";
 import { createConditions } from "./conditions.ts";
 import { createDeliveryClaim } from "./delivery-claim.ts";
-import { type DispatcherLimits, RELAY_RESULTS_MAX } from "./dispatcher-limits.ts";
+import { type DispatcherLimits, nextBatchSize, RELAY_RESULTS_MAX } from "./dispatcher-limits.ts";
 import type { EffectCalls } from "./effect-calls.ts";
 import { createInstanceCache } from "./instance-cache.ts";
 import { createLaneReader } from "./lane-reader.ts";
@@ -17,7 +17,7 @@ import type { EffectOutcome } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { createRedeliveryWatch } from "./redelivery-watch.ts";
 import { createRelayOffers } from "./relay-offers.ts";
-import { isForgotten, settleResult } from "./settle-result.ts";
+import { isForgotten, type ResultSettling, settleResult } from "./settle-result.ts";
 import { shardChangeOf } from "./shard-change.ts";
 import { type BatchWork, type CommandWork, sortWork } from "./sort-work.ts";
 import { createSuspectTurns } from "./suspect-turns.ts";
@@ -101,7 +101,13 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     while (batches === 0 || (batches < limits.batchesMax && isWorthOneMore())) {
       const works: Work[] = ready.splice(0, RELAY_RESULTS_MAX);
       const only = stopped ? "results" : undefined;
-      works.push(...lanes.takeReady(limits.batchMax - works.length, nowMs(), only));
+      works.push(
+        ...lanes.takeReady(
+          nextBatchSize(limits, lanes.ableLanes(nowMs()), batches) - works.length,
+          nowMs(),
+          only,
+        ),
+      );
       if (works.length === 0) break;
       suspects.othersHadTheirs();
       batches += 1;
@@ -122,7 +128,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     for (const work of commands) void aside(() => command(work));
     if (toOffer.length > 0) void aside(() => relay(toOffer));
     if (batch.length === 0) return;
-    const ids = batch.flatMap((work) => (work.kind === "delivery" ? [work.delivery.id] : []));
+    const ids = batch.filter((work) => work.kind === "delivery").map(({ delivery }) => delivery.id);
     try {
       await commitBatch(batch, () => claim.begin(ids));
     } catch (error) {
@@ -136,7 +142,8 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const commitBatch = async (batch: readonly BatchWork[], hold: () => Promise<void>) => {
     const outcome = await runBatch({ env, store, prepareCharts, cache, redeliveries }, batch, hold);
     traceResults(outcome.results);
-    for (const result of outcome.results) settle(result);
+    const settling = { lanes, effects, nowMs: nowMs(), holdMs: HOLD_MS };
+    for (const result of outcome.results) settle(settling, result);
     effects?.start(outcome.effects);
     if (outcome.hasDeliveries) poke();
   };
@@ -149,13 +156,13 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     else lanes.putBack(work, nowMs() + HOLD_MS);
   };
 
-  const settle = (result: BatchResult): void => {
+  const settle = (settling: ResultSettling, result: BatchResult): void => {
     const { work } = result;
     tellHook(deps.onResult, logger, result);
     if (result.kind === "held") {
       logger.warn("work is held", { lane: laneOf(work), why: result.why });
     }
-    settleResult({ lanes, effects, nowMs: nowMs(), holdMs: HOLD_MS }, result);
+    settleResult(settling, result);
     // What follows in its lane is read again, in order.
     if (isForgotten(result)) reader.discard();
     if (result.kind === "committed") wakeForTimers(result.plan.commit);
@@ -236,7 +243,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     cache,
     limits,
     nowMs,
-    onRead: pump,
+    onRead: () => (isQuiet() ? pumpNow() : pump()), // an idle worker has nothing to wait a turn for
     onOutage: (error) => failed("deliveries could not be read", error),
   });
 

@@ -61,7 +61,8 @@ export function createInstanceCache(max = INSTANCES_MAX): InstanceCache {
 function toRecord(
   machineId: string,
   subject: string,
-  { expectedRevision: _expected, ...written }: NonNullable<StepCommit["instance"]>,
+  written: NonNullable<StepCommit["instance"]>,
 ): InstanceRecord {
-  return { machineId, subject, ...written };
+  const { chartId, revision, status, phase, states, snapshot, correlationId } = written;
+  return { machineId, subject, chartId, revision, status, phase, states, snapshot, correlationId };
 }

@@ -1,5 +1,5 @@
 import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../engine/engine-store.ts";
-import type { InstanceCache } from "./instance-cache.ts";
+import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 import type { PreparedWork } from "./plan-work.ts";
 import type { RedeliveryWatch } from "./redelivery-watch.ts";
 import { laneKey, laneOf } from "./work.ts";
@@ -17,7 +17,7 @@ export interface LoadDependencies {
 export interface Loaded {
   readonly work: LoadedWork;
   /** Lanes whose instance was not read. */
-  readonly fromCache: ReadonlySet<string>;
+  readonly fromCache: Pick<ReadonlySet<string>, "has">;
   readonly askedInbox: boolean;
 }
 
@@ -27,13 +27,13 @@ export async function loadUnknown(
   prepared: readonly PreparedWork[],
 ): Promise<Loaded> {
   const lanes = lanesOf(prepared);
-  const known = new Map(
-    lanes.flatMap((lane) => {
-      const instance = deps.cache.find(lane);
-      return instance === undefined ? [] : [[laneKey(lane), instance] as const];
-    }),
-  );
-  const unknown = lanes.filter((lane) => !known.has(laneKey(lane)));
+  const known = new Map<string, KnownInstance>();
+  const unknown: InstanceKey[] = [];
+  for (const lane of lanes) {
+    const instance = deps.cache.find(lane);
+    if (instance === undefined) unknown.push(lane);
+    else known.set(laneKey(lane), instance);
+  }
   const askedInbox = deps.redeliveries.areExpected();
   const receipts = askedInbox ? prepared.flatMap(receiptKeyOf) : [];
   const isKnown = unknown.length + receipts.length === 0;
@@ -44,7 +44,7 @@ export async function loadUnknown(
   };
   const work: LoadedWork = { instance: instanceOf, receipt: stored.receipt };
   await prepareChartsOf(deps, lanes, work);
-  return { work, fromCache: new Set(known.keys()), askedInbox };
+  return { work, fromCache: known, askedInbox };
 }
 
 const NOTHING: LoadedWork = { instance: () => undefined, receipt: () => undefined };
@@ -65,12 +65,14 @@ async function prepareChartsOf(
   lanes: readonly InstanceKey[],
   work: LoadedWork,
 ): Promise<void> {
-  const chartIds = new Set(lanes.flatMap((lane) => work.instance(lane)?.chartId ?? []));
-  await deps.prepareCharts([...chartIds]);
+  const chartIds = new Set(lanes.map((lane) => work.instance(lane)?.chartId));
+  await deps.prepareCharts([...chartIds].filter((id) => id !== undefined));
 }
 
 function lanesOf(prepared: readonly PreparedWork[]): readonly InstanceKey[] {
-  return prepared.flatMap(({ work }) => (work.kind === "relay-result" ? [] : [laneOf(work)]));
+  return prepared
+    .filter(({ work }) => work.kind !== "relay-result")
+    .map(({ work }) => laneOf(work));
 }
 
 function uniqueKeys(lanes: readonly InstanceKey[]): readonly InstanceKey[] {

@@ -5,7 +5,6 @@ const step = {
   status: "active" as const,
   states: ["steps.reserve"],
   tags: [],
-  before: undefined,
   entered: [],
 };
 
@@ -17,9 +16,9 @@ describe("phaseOf", () => {
 
   it("calls a finished instance compensated when it undid something or ended in 'failed'", () => {
     const done = { ...step, status: "done" as const, states: ["failed"] };
-    expect(phaseOf({ ...done, before: "compensating" })).toBe("compensated");
-    expect(phaseOf({ ...done, before: "running" })).toBe("compensated");
-    expect(phaseOf({ ...done, before: "running", states: ["completed"] })).toBe("completed");
+    expect(phaseOf(done, "compensating")).toBe("compensated");
+    expect(phaseOf(done, "running")).toBe("compensated");
+    expect(phaseOf({ ...done, states: ["completed"] }, "running")).toBe("completed");
     expect(phaseOf({ ...done, states: ["cancelled"], tags: ["compensated"] })).toBe("compensated");
   });
 

@@ -1,7 +1,7 @@
 import { settleOnly } from "../engine/step-commit.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { fingerprintOf } from "../inbox/fingerprint.ts";
-import { DEFAULT_RECEIPT_TTL_MS, matchReceipt } from "../inbox/receipt.ts";
+import { DEFAULT_RECEIPT_TTL_MS, matchReceipt, type Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
 import { causationDepthOf } from "./causation-depth.ts";
@@ -55,7 +55,7 @@ export function planDelivery(
   if (lookup.kind === "missing") {
     return { outcome: "held", why: lookup.why, isElsewhere: true };
   }
-  return planUnderstood({ ...handling, envelope, runtime: lookup.runtime });
+  return planUnderstood({ env, work, settlements, envelope, runtime: lookup.runtime });
 }
 
 function planUnderstood(handling: Understood): Plan {
@@ -106,14 +106,19 @@ function processedPlan(handling: Understood, event: MachineEvent, fingerprint: s
       ...(typeof traceparent === "string" ? { traceparent } : {}),
     },
     settlements.done,
+    { receipt: receiptOf(handling, fingerprint, step.states) },
   );
-  if (work.dedup.kind !== "key") return { outcome: "processed", step, commit };
-  const { receiptTtlMs = DEFAULT_RECEIPT_TTL_MS } = runtime.definition;
-  const receipt = {
-    ...work.dedup.key,
-    fingerprint,
-    result: { revision: (instance?.revision ?? 0) + 1, states: step.states },
-    ttlMs: receiptTtlMs,
-  };
-  return { outcome: "processed", step, commit: { ...commit, receipt } };
+  return { outcome: "processed", step, commit };
+}
+
+function receiptOf(
+  { work, runtime }: Understood,
+  fingerprint: string,
+  states: readonly string[],
+): Receipt | undefined {
+  if (work.dedup.kind !== "key") return undefined;
+  const { scope, key } = work.dedup.key;
+  const { receiptTtlMs: ttlMs = DEFAULT_RECEIPT_TTL_MS } = runtime.definition;
+  const result = { revision: (work.instance?.revision ?? 0) + 1, states };
+  return { scope, key, fingerprint, result, ttlMs };
 }

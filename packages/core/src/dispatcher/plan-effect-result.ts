@@ -59,9 +59,9 @@ function answeredPlan(
       step,
       causeOf(effect, instance, `done.invoke.${effect.ref}`),
       doneSettlements(effect, output),
+      { audit: concludedAudit(effect, "processed", true) },
     );
-    const audit = concludedAudit(effect, "processed", true);
-    return { outcome: "processed", step, commit: { ...commit, audit } };
+    return { outcome: "processed", step, commit };
   } catch (error) {
     return deadPlan(env, work, runtime, instance, error);
   }

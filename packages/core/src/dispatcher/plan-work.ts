@@ -35,9 +35,10 @@ export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: L
       );
     case "effect-result":
       return planEffectResult(env, {
-        ...work,
+        effect: work.effect,
+        outcome: work.outcome,
         instance: loaded.instance(work.effect),
-        ...(prepared.causeEnvelope === undefined ? {} : { causeEnvelope: prepared.causeEnvelope }),
+        causeEnvelope: prepared.causeEnvelope,
       });
     case "relay-result":
       return planRelayResult(env, work.delivery, work.outcome);
@@ -88,17 +89,13 @@ function deliveryWork(
     delivery,
     instance: loaded.instance(lane),
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
-    ...traceOf(prepared),
+    traceparent: prepared.span?.traceparent,
   };
 }
 
 /** What a timer leads to is part of firing it. */
-function tracedTimer(prepared: PreparedWork, timer: TimerRecord): TimerRecord {
-  return { ...timer, ...traceOf(prepared) };
-}
-
-function traceOf({ span }: PreparedWork): { readonly traceparent?: string } {
-  return span?.traceparent === undefined ? {} : { traceparent: span.traceparent };
+function tracedTimer({ span }: PreparedWork, timer: TimerRecord): TimerRecord {
+  return span?.traceparent === undefined ? timer : { ...timer, traceparent: span.traceparent };
 }
 
 function settlementsOf(delivery: DeliveryRecord): DeliverySettlements {

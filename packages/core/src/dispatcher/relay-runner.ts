@@ -1,5 +1,6 @@
 import type { DeliveryRecord } from "../engine/records.ts";
 import { inSpan } from "../kernel/tracing.ts";
+import { withSignal } from "../kernel/with-signal.ts";
 import { withinTime } from "../kernel/within-time.ts";
 import type { RelayDefinition } from "../projects/project.ts";
 import { UnknownRelayError } from "./errors.ts";
@@ -99,15 +100,7 @@ export async function offerToRelay(
       () => spanOfHandover("relay", relay.name, delivery),
       () =>
         withinTime({ timeoutMs }, (call) =>
-          relay.publish({
-            topic,
-            envelope,
-            subject,
-            attempt: attempts + 1,
-            get signal() {
-              return call.signal;
-            },
-          }),
+          relay.publish(withSignal(call, { topic, envelope, subject, attempt: attempts + 1 })),
         ),
     );
     return { kind: "answered", output: null };

@@ -14,6 +14,7 @@ import { WORKER_DIED } from "../engine/worker-died.ts";
 import { systemTimers, type Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { inSpan } from "../kernel/tracing.ts";
+import { CallControl } from "./call-control.ts";
 import { callService } from "./call-service.ts";
 import { CallKillsWorkerError, StateLeftError, WorkerStoppingError } from "./errors.ts";
 import { noteLate, noteLateAnswer, recordLate } from "./record-late.ts";
@@ -64,7 +65,7 @@ export interface EffectRunnerDependencies {
 
 interface Running {
   readonly effect: EffectRecord;
-  readonly controller: AbortController;
+  readonly controller: CallControl;
   readonly ended: Promise<void>;
 }
 
@@ -84,7 +85,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   };
 
   const launch = (effect: EffectRecord): Promise<void> => {
-    const controller = new AbortController();
+    const controller = new CallControl();
     const ended = runOne(deps, effect, controller)
       .catch((error) =>
         deps.logger.error("effect bookkeeping failed", { effectId: effect.id, error }),
@@ -193,7 +194,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
 async function runOne(
   deps: EffectRunnerDependencies,
   effect: EffectRecord,
-  controller: AbortController,
+  controller: CallControl,
 ): Promise<void> {
   const version = unknownVersionOf(deps.env, effect);
   if (version !== undefined) {
@@ -206,7 +207,7 @@ async function runOne(
     return deps.onResult({ ...effect, attempts: effect.attempts - 1 }, { kind: "failed", error });
   }
   const outcome = await call(deps, effect, policy, controller);
-  const reason: unknown = controller.signal.reason;
+  const { reason } = controller;
   if (reason instanceof WorkerStoppingError) return; // given back; another worker calls again
   if (reason instanceof StateLeftError) {
     return recordLate(deps, effect, outcome, controller.signal);
@@ -237,7 +238,7 @@ function call(
   deps: EffectRunnerDependencies,
   effect: EffectRecord,
   { timeoutMs }: EffectPolicy,
-  controller: AbortController,
+  controller: CallControl,
 ): Promise<EffectOutcome> {
   const { env, timers = systemTimers } = deps;
   const onLate = (outcome: EffectOutcome) => noteLateAnswer(deps, effect, outcome);
@@ -266,7 +267,8 @@ function unknownVersionOf({ machines }: PlanEnvironment, { machineId, chartId }:
 }
 
 /** As the version has it that the instance stands on: what that does not answer is tried again, whatever a newer one says. */
-function policyOf({ machines }: PlanEnvironment, { machineId, chartId, ...effect }: EffectRecord) {
+function policyOf({ machines }: PlanEnvironment, effect: EffectRecord) {
+  const { machineId, chartId } = effect;
   const own = chartId === undefined ? undefined : machines.version(machineId, chartId);
   const lookup = own?.kind === "found" ? own : machines.current(machineId);
   if (lookup.kind === "missing") return effectPolicyOf({}, false);

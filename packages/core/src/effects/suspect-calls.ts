@@ -93,6 +93,7 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
     isAlone = true;
     try {
       await settlesWithin(waitMs, deps.othersEnd());
+      if (!waiting.has(effect.id)) return; // given back, or its state was left
       if (!deps.isQuiet()) return putOff();
       waitMs = QUIET_WAIT_MS;
       await runAlone(effect);

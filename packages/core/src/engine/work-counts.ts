@@ -35,9 +35,11 @@ export type WorkCounts = Readonly<Record<WorkCounted, number>>;
 
 const ENDS = ["completed", "compensated", "failed", "cancelled"] as const;
 
+const NO_WORK = Object.fromEntries(WORK_COUNTED.map((what) => [what, 0])) as WorkCounts;
+
 /** Counts of which all are zero. */
 export function noWork(): Record<WorkCounted, number> {
-  return Object.fromEntries(WORK_COUNTED.map((what) => [what, 0])) as Record<WorkCounted, number>;
+  return { ...NO_WORK };
 }
 
 /** What commits come to, by machine, in the order in which machines first appear; machines with nothing to count are left out. */

@@ -1,5 +1,5 @@
 import { InvalidJsonError } from "../kernel/errors.ts";
-import type { JsonValue } from "../kernel/json.ts";
+import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { checkExtensions } from "./check-extensions.ts";
 import { checkText } from "./check-text.ts";
@@ -17,15 +17,23 @@ export interface EnvelopeChecks {
 /** The parts of an envelope before they are checked, by attribute; `extensions` apart. */
 export type EnvelopeParts = Readonly<Record<string, unknown>>;
 
-const built = new WeakSet<object>();
-const frozenData = new WeakSet<object>();
+/**
+ * Under this key, which no copy takes along, an envelope that was made here holds itself; what inherits from it is another. A weak set
+ * of them would grow with all that are made between two full collections.
+ */
+const BUILT = Symbol("built");
 
 /**
  * Check every part and make the frozen envelope.
  *
+ * @param checkedData - of an envelope that was made here: shared if it is the data, not copied again
  * @throws {EnvelopeCorruptError} naming the first attribute that is missing or malformed
  */
-export function buildEnvelope(parts: EnvelopeParts, checks: EnvelopeChecks = {}): Envelope {
+export function buildEnvelope(
+  parts: EnvelopeParts,
+  checks: EnvelopeChecks = {},
+  checkedData?: JsonValue,
+): Envelope {
   if (parts.specversion !== SPECVERSION) {
     throw new EnvelopeCorruptError("specversion", `must be the string "${SPECVERSION}"`);
   }
@@ -36,18 +44,18 @@ export function buildEnvelope(parts: EnvelopeParts, checks: EnvelopeChecks = {})
   }
   checkTime(attributes.time, checks);
   attributes.datacontenttype ??= DEFAULT_CONTENT_TYPE;
-  const data = checkData(parts.data);
+  const data = parts.data === checkedData ? checkedData : checkData(parts.data);
   if (data !== undefined) attributes.data = data;
   attributes.extensions = checkExtensions(parts.extensions);
 
-  const envelope = Object.freeze(attributes) as unknown as Envelope;
-  built.add(envelope);
-  return envelope;
+  Object.defineProperty(attributes, BUILT, { value: attributes });
+  return Object.freeze(attributes) as unknown as Envelope;
 }
 
 /** The same envelope if it was made here and so is known to hold, else a checked copy. */
 export function ensureEnvelope(envelope: Envelope): Envelope {
-  return built.has(envelope) ? envelope : buildEnvelope({ ...envelope });
+  const isBuilt = isJsonObject(envelope) && Reflect.get(envelope, BUILT) === envelope;
+  return isBuilt ? envelope : buildEnvelope({ ...envelope });
 }
 
 function checkTime(time: unknown, checks: EnvelopeChecks): void {
@@ -57,14 +65,10 @@ function checkTime(time: unknown, checks: EnvelopeChecks): void {
   }
 }
 
-/** `null` data is no data. Data that was frozen here before is shared, not copied again. */
+/** `null` data is no data. */
 function checkData(data: unknown): JsonValue | undefined {
   if (data === undefined || data === null) return undefined;
-  if (typeof data === "object" && frozenData.has(data)) return data as JsonValue;
-  const copy = copyData(data);
-  if (copy === null) return undefined;
-  if (typeof copy === "object") frozenData.add(copy);
-  return copy;
+  return copyData(data) ?? undefined;
 }
 
 function copyData(data: unknown): JsonValue {

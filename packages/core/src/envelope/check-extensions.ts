@@ -8,6 +8,8 @@ const TRACEPARENT_EXTENSION = "traceparent";
 /** W3C Trace Context: version (not ff), trace id and span id (not all zero), flags. */
 const TRACEPARENT = /^(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}$/;
 
+const NONE = Object.freeze({});
+
 const CREDENTIAL_WORDS = ["authorization", "cookie", "password", "secret", "token", "apikey"];
 
 /**
@@ -32,14 +34,17 @@ export function safeExtensions<T>(headers: Readonly<Record<string, T>>): Record<
  * @throws {EnvelopeCorruptError} naming the first extension with a name or value that may not travel
  */
 export function checkExtensions(extensions: unknown): Readonly<Record<string, ExtensionValue>> {
-  if (extensions === undefined) return Object.freeze({});
+  if (extensions === undefined) return NONE;
   if (typeof extensions !== "object" || extensions === null) {
     throw new EnvelopeCorruptError("extensions", "must be an object");
   }
-  const entries = Object.entries(extensions).filter(([, value]) => value !== undefined);
-  return Object.freeze(
-    Object.fromEntries(entries.map(([name, value]) => [name, checkExtension(name, value)])),
-  );
+  const checked: Record<string, ExtensionValue> = {};
+  for (const name of Object.keys(extensions)) {
+    const value = (extensions as Record<string, unknown>)[name];
+    // `__proto__` is no name of an extension, and is refused before it is assigned.
+    if (value !== undefined) checked[name] = checkExtension(name, value);
+  }
+  return Object.freeze(checked);
 }
 
 function checkExtension(name: string, value: unknown): ExtensionValue {

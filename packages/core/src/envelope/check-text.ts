@@ -6,6 +6,9 @@ const REQUIRED: ReadonlySet<string> = new Set(["id", "type", "source"]);
 /** CloudEvents 1.0, type system: no control characters, no half surrogate pairs, no noncharacters. */
 const FORBIDDEN = /[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/u;
 
+/** Nearly every attribute: printable ASCII, neither empty nor too long. */
+const PLAIN = new RegExp(`^[ -~]{1,${MAX_ATTRIBUTE_CHARACTERS}}$`);
+
 /**
  * Check one text attribute; `null` counts as absent.
  *
@@ -13,6 +16,7 @@ const FORBIDDEN = /[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/u;
  * @throws {EnvelopeCorruptError} if it is missing though required, not text, too long, or holds forbidden characters
  */
 export function checkText(name: string, value: unknown): string | undefined {
+  if (typeof value === "string" && PLAIN.test(value)) return value;
   const required = REQUIRED.has(name);
   if (value === undefined || value === null) {
     if (required) throw new EnvelopeCorruptError(name, "is missing");

@@ -41,7 +41,23 @@ export interface EnvelopeSources {
 export function createEnvelope(fields: NewEnvelope, sources: EnvelopeSources = {}): Envelope {
   const { clock = systemClock, mintId = newId } = sources;
   const { id = mintId(), source = DEFAULT_SOURCE, time = clock.now() } = fields;
-  return buildEnvelope({ ...fields, id, source, time: timeText(time), specversion: SPECVERSION });
+  const { type, subject, datacontenttype, data, extensions } = fields;
+  const { correlationid, causationid, machineid, machineversion } = fields;
+  return buildEnvelope({
+    specversion: SPECVERSION,
+    id,
+    type,
+    source,
+    subject,
+    time: timeText(time),
+    datacontenttype,
+    correlationid,
+    causationid,
+    machineid,
+    machineversion,
+    data,
+    extensions,
+  });
 }
 
 /** What {@link replaceEnvelope} may change; `undefined` takes an optional attribute away. */
@@ -53,9 +69,10 @@ export type EnvelopeChanges = Partial<NewEnvelope>;
  * @throws {EnvelopeCorruptError} naming the attribute that does not hold
  */
 export function replaceEnvelope(envelope: Envelope, changes: EnvelopeChanges): Envelope {
-  const parts: Record<string, unknown> = { ...ensureEnvelope(envelope), ...changes };
+  const checked = ensureEnvelope(envelope);
+  const parts: Record<string, unknown> = { ...checked, ...changes };
   if (changes.time !== undefined) parts.time = timeText(changes.time);
-  return buildEnvelope(parts);
+  return buildEnvelope(parts, {}, checked.data);
 }
 
 /**

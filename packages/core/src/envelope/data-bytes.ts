@@ -46,7 +46,8 @@ export function dataFromBase64(value: unknown, contentType: string): JsonValue |
 
 /** The base64 text of an envelope whose data is bytes, `undefined` for every other envelope. */
 export function base64Of({ data, datacontenttype }: Envelope): string | undefined {
-  if (isJsonType(datacontenttype) || !isJsonObject(data)) return undefined;
+  if (!isJsonObject(data) || !(DATA_BASE64 in data) || isJsonType(datacontenttype))
+    return undefined;
   const [[key, value] = [], ...others] = Object.entries(data);
   if (key !== DATA_BASE64 || others.length > 0) return undefined;
   return typeof value === "string" && value !== "" && BASE64.test(value) ? value : undefined;

@@ -1,7 +1,7 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { checkByteLimit, utf8Bytes } from "../kernel/parse-json.ts";
 import { ensureEnvelope } from "./build-envelope.ts";
-import { base64Of, DATA_BASE64 } from "./data-bytes.ts";
+import { base64Of } from "./data-bytes.ts";
 import type { Envelope } from "./envelope.ts";
 import { DEFAULT_MAX_BYTES } from "./envelope.ts";
 import { EnvelopeTooLargeError } from "./errors.ts";
@@ -41,20 +41,21 @@ export function envelopeToJson(envelope: Envelope): JsonObject {
 
 /** In the order of the wire; what is absent is undefined, which no JSON text shows. */
 function membersOf(envelope: Envelope): Readonly<Record<string, JsonValue | undefined>> {
-  const { specversion, id, type, source, subject, time, datacontenttype, data, ...known } =
-    envelope;
-  const { extensions, ...links } = known;
   const base64 = base64Of(envelope);
-  return {
-    specversion,
-    id,
-    type,
-    source,
-    subject,
-    time,
-    datacontenttype,
-    ...(base64 === undefined ? { data } : { [DATA_BASE64]: base64 }),
-    ...links,
-    ...extensions,
+  const members = {
+    specversion: envelope.specversion,
+    id: envelope.id,
+    type: envelope.type,
+    source: envelope.source,
+    subject: envelope.subject,
+    time: envelope.time,
+    datacontenttype: envelope.datacontenttype,
+    data: base64 === undefined ? envelope.data : undefined,
+    data_base64: base64,
+    correlationid: envelope.correlationid,
+    causationid: envelope.causationid,
+    machineid: envelope.machineid,
+    machineversion: envelope.machineversion,
   };
+  return Object.assign(members, envelope.extensions);
 }

@@ -16,11 +16,14 @@ import { EnvelopeCorruptError } from "./errors.ts";
  */
 export function parseEnvelope(value: unknown, checks: EnvelopeChecks = {}): Envelope {
   if (!isJsonObject(value)) throw new EnvelopeCorruptError(undefined, "must be a JSON object");
-  const { [DATA_BASE64]: base64, ...members } = value;
-  const attributes = Object.entries(members).filter(([name]) => isEnvelopeAttribute(name));
-  const extensions = Object.entries(members).filter(([name]) => !isEnvelopeAttribute(name));
-  const parts: Record<string, unknown> = Object.fromEntries(attributes);
-  parts.extensions = Object.fromEntries(extensions);
+  const parts: Record<string, unknown> = {};
+  const extensions: [string, unknown][] = [];
+  for (const name of Object.keys(value)) {
+    if (isEnvelopeAttribute(name)) parts[name] = value[name];
+    else if (name !== DATA_BASE64) extensions.push([name, value[name]]);
+  }
+  if (extensions.length > 0) parts.extensions = Object.fromEntries(extensions);
+  const base64 = value[DATA_BASE64];
   if (base64 !== undefined && base64 !== null) parts.data = bytesOf(base64, parts);
   return buildEnvelope(parts, checks);
 }

@@ -1,4 +1,4 @@
-import { setFlagsFromString } from "node:v8";
+import { getHeapCodeStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
@@ -10,9 +10,11 @@ import { createTestDatabase, type TestDatabase } from "../testing/test-database.
 import { eventually, startTestEngine } from "../testing/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
-const WARM_UP_SAGAS = 2_000;
+const WARM_UP_SAGAS = 3_000;
 const SAGAS = 10_000;
 const SAGAS_AT_ONCE = 500;
+/** At each end, of which the least counts: a batch or two may be held for a moment, a leak is in every reading. */
+const READINGS = 5;
 /** What one saga may leave behind for good: a few hundred bytes would be a leak, less is the noise of the measurement. */
 const BYTES_A_SAGA_MAX = 100;
 /** A minute on two idle cores; a busy machine takes a multiple. */
@@ -83,21 +85,30 @@ async function runUpTo(total: number): Promise<void> {
   }
 }
 
-/** Bytes in use once everything is collected that can be. */
+/** Bytes in use once everything is collected that can be, without the code that V8 compiles and drops as it likes. */
 function heapBytes(): number {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
   for (let turn = 0; turn < 3; turn += 1) collect();
-  return process.memoryUsage().heapUsed;
+  const { code_and_metadata_size: code, bytecode_and_metadata_size: bytecode } =
+    getHeapCodeStatistics();
+  return process.memoryUsage().heapUsed - code - bytecode;
+}
+
+async function leastHeapUpTo(total: number): Promise<number> {
+  const readings: number[] = [];
+  for (let left = READINGS - 1; left >= 0; left -= 1) {
+    await runUpTo(total - left * SAGAS_AT_ONCE);
+    readings.push(heapBytes());
+  }
+  return Math.min(...readings);
 }
 
 it(
   "keeps nothing of a saga in memory that has ended, over ten thousand of them [SAG-27]",
   async () => {
-    await runUpTo(WARM_UP_SAGAS);
-    const before = heapBytes();
-    await runUpTo(SAGAS);
-    const grown = heapBytes() - before;
+    const before = await leastHeapUpTo(WARM_UP_SAGAS);
+    const grown = (await leastHeapUpTo(SAGAS)) - before;
 
     const { rows } = await database.pool.query(
       "SELECT phase, count(*)::int AS n FROM sagascope.instance GROUP BY phase ORDER BY phase",

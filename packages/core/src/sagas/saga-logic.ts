@@ -63,7 +63,8 @@ function timeoutsOf(steps: readonly SagaStep[]): Readonly<Record<string, number>
 
 /** A service that returns nothing leaves null, so that the step still counts as done. */
 function recordResult({ context, event }: LogicArgs, { step }: StepParams) {
-  return { results: { ...context.results, [step]: event.output ?? null } };
+  const results = [...Object.entries(context.results ?? {}), [step, event.output ?? null]];
+  return { results: Object.fromEntries(results) };
 }
 
 function recordFailure({ event }: LogicArgs, { step, reason }: FailParams) {

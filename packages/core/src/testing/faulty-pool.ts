@@ -59,7 +59,7 @@ export function makeFaultyPools(counted: "all" | "transactions" = "all"): Faulty
 
   /** One of a batch is answered by an error, which undoes all of it; or the answer to all of it is lost. */
   const sendBatch = (client: pg.PoolClient, batch: StatementBatch, transaction: number): void => {
-    const { statements, answer, options } = batch;
+    const { statements, answer } = batch;
     if (counted === "transactions" && statements.every(isRead)) return void client.query(batch);
     const at = (failing?.n ?? 0) - sent.length - 1;
     sent.push(...statements.map(({ text, operation }) => ({ text, operation, transaction })));
@@ -69,14 +69,14 @@ export function makeFaultyPools(counted: "all" | "transactions" = "all"): Faulty
     const lost = {
       resolve: () => {
         cut(client);
-        answer.reject(Object.assign(new Error("read ECONNRESET"), { code: "ECONNRESET" }), []);
+        answer.reject(Object.assign(new Error("read ECONNRESET"), { code: "ECONNRESET" }));
       },
       reject: answer.reject,
     };
     client.query(
       failing?.fault === "refused"
-        ? createStatementBatch(refusedAt(statements, at), answer, options)
-        : createStatementBatch(statements, lost, options),
+        ? createStatementBatch(refusedAt(statements, at), answer)
+        : createStatementBatch(statements, lost),
     );
   };
 
@@ -155,7 +155,10 @@ function isBatch(statement: object | string): statement is StatementBatch {
 
 /** Hints for screens and other workers are sent when time allows, many at once, and losing one changes nothing. */
 function isAnnouncement(statement: pg.QueryConfig | string): boolean {
-  return typeof statement === "object" && statement.text.includes("pg_notify(");
+  const { text, operation } = askedBy(statement, undefined);
+  return (
+    typeof statement === "object" && text.includes("pg_notify(") && operation !== "publish events"
+  );
 }
 
 /** How often the worker's loop looks depends on time, and a look changes nothing. */

@@ -1,3 +1,5 @@
+import { remember } from "../remember.ts";
+
 /** Names of secrets, written without separators: one entry covers `api_key`, `api-key`, `apiKey` and `apikey`. */
 const CREDENTIALS =
   "password passwd pwd passphrase passcode secret token apikey accesskey secretkey privatekey encryptionkey " +
@@ -58,7 +60,7 @@ export function createKeyTest(rules: SecretKeyRules = {}): (key: string) => bool
   const allowed = new Set(allowedKeys.map(joined));
   const glued = keys === undefined;
 
-  return (key) => {
+  return remember((key) => {
     const words = wordsOf(key);
     const whole = words.join("");
     if (allowed.has(whole)) return false;
@@ -66,7 +68,7 @@ export function createKeyTest(rules: SecretKeyRules = {}): (key: string) => bool
     return words.some(
       (_word, at) => startsName(words.slice(at), names) || (glued && isGlued(words[at] ?? "")),
     );
-  };
+  });
 }
 
 function startsName(words: readonly string[], names: ReadonlySet<string>): boolean {

@@ -1,6 +1,7 @@
 import type { Message } from "../../envelope/messages/message.ts";
 import type { Timers } from "../../kernel/clock.ts";
 import type { Logger } from "../../kernel/logger.ts";
+import { withSignal } from "../../kernel/with-signal.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import { MessageRejectedError } from "../errors.ts";
 import type { Verdict } from "../work/work-run.ts";
@@ -38,13 +39,7 @@ export async function handleMessage<Body>(
   const { verdict, ...settlement } = createSettlement();
   try {
     await withinTime({ timeoutMs, timers, signal: outside }, (call) =>
-      handler({
-        ...settlement,
-        ...{ message, body },
-        get signal() {
-          return call.signal;
-        },
-      }),
+      handler(withSignal(call, { message, body, ...settlement })),
     );
     if (ackPolicy !== "manual") settlement.ack();
   } catch (error) {

@@ -1,6 +1,7 @@
 import type { Message } from "../../envelope/messages/message.ts";
 import type { Timers } from "../../kernel/clock.ts";
 import type { Logger } from "../../kernel/logger.ts";
+import { withSignal } from "../../kernel/with-signal.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { DecodeBody } from "../message-body.ts";
 import type { ClaimedRow, OutboxStorage } from "../outbox-storage.ts";
@@ -184,11 +185,7 @@ async function offer<Body>(
   const { publishTimeoutMs: timeoutMs, onFailure } = settings;
   try {
     await withinTime({ timeoutMs, timers, signal }, (call) =>
-      publish(message, {
-        get signal() {
-          return call.signal;
-        },
-      }),
+      publish(message, withSignal(call, {})),
     );
     return { kind: "delivered" };
   } catch (error) {

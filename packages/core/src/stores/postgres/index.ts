@@ -126,8 +126,8 @@ export type { OutgoingEvent } from "./outbox/event-rows.ts";
 export { listRelays, type RelayView } from "./outbox/list-relays.ts";
 export { listScheduled, type ScheduledEventView } from "./outbox/list-scheduled.ts";
 export { type Backlog, type BacklogRow, measureBacklog } from "./outbox/measure-backlog.ts";
+export type { PublishedCounts } from "./outbox/publish-and-wake.ts";
 export { insertEvents, publishEvents } from "./outbox/publish-events.ts";
-export type { PublishedCounts } from "./outbox/publish-on-pool.ts";
 export { toPostgresQueue } from "./outbox/queue-relay.ts";
 export { type Scheduled, scheduleEvents } from "./outbox/schedule-events.ts";
 export {

@@ -35,17 +35,24 @@ describe("the notifier of a pool", () => {
     expect(sent).toEqual([["a"], ["b", "c"]]);
   });
 
-  it("gives one a pause the turn to notify himself, and lets what comes meanwhile wait behind it", async () => {
-    const { sent, pool } = listeningPool();
-    const { notify, takeTurn } = notifierOf(pool);
-    expect([takeTurn(), takeTurn()]).toEqual([true, false]);
-    notify("work", "a");
-    await vi.advanceTimersByTimeAsync(PAUSE_MS - 1);
-    expect(sent).toEqual([]);
+  const commitOf = (ms: number) => () => new Promise((resolve) => setTimeout(resolve, ms));
+
+  it("lets one commit at a time notify by itself, and rests nine times as long as that took", async () => {
+    const { ifQuiet } = notifierOf(listeningPool().pool);
+    expect(ifQuiet(commitOf(10))).toBeDefined();
+    expect(ifQuiet(commitOf(10))).toBeUndefined();
+    await vi.advanceTimersByTimeAsync(99);
+    expect(ifQuiet(commitOf(10))).toBeUndefined();
     await vi.advanceTimersByTimeAsync(1);
-    expect(sent).toEqual([["a"]]);
-    expect(takeTurn()).toBe(false);
+    expect(ifQuiet(commitOf(10))).toBeDefined();
+  });
+
+  it("is quiet again after a commit that failed, and not while it has something to say", async () => {
+    const { ifQuiet, notify } = notifierOf(listeningPool().pool);
+    await expect(ifQuiet(() => Promise.reject(new Error("refused")))).rejects.toThrow("refused");
+    notify("work", "a");
+    expect(ifQuiet(commitOf(1))).toBeUndefined();
     await vi.advanceTimersByTimeAsync(PAUSE_MS);
-    expect(takeTurn()).toBe(true);
+    expect(ifQuiet(commitOf(1))).toBeDefined();
   });
 });

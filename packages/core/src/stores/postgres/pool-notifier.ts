@@ -4,7 +4,7 @@ import type { Pool } from "pg";
 export type Notify = (channel: string, payload: string) => void;
 
 /** In a statement that notifies: commits that do wait for each other, so this one does not wait for the disk. */
-export const WITHOUT_DISK = "set_config('synchronous_commit', 'off', true)";
+const WITHOUT_DISK = "set_config('synchronous_commit', 'off', true)";
 
 const SEND = `
   SELECT ${WITHOUT_DISK}, count(pg_notify(n.channel, n.payload))
@@ -13,14 +13,21 @@ const SEND = `
 /** Between two sendings: what comes meanwhile goes together. Whoever listens is awake by then anyway. */
 const PAUSE_MS = 2;
 
+/**
+ * After a commit that notified by itself, the pool makes no such commit for so many times as long as that one took. They stand in one
+ * line in the server: a pool is in it for a tenth of its time at most, and the longer the line, the less often.
+ */
+const REST_FACTOR = 9;
+
 /** Says things on channels for a pool. */
 export interface PoolNotifier {
   readonly notify: Notify;
   /**
-   * Whether nothing is being said just now: then the caller says what he has to say himself, and what comes meanwhile waits as it
-   * would behind a sending. So a pool says no more in a second, whoever does it.
+   * Make a commit that notifies by itself, if nothing is being said and the last such commit is long enough ago.
+   *
+   * @returns undefined if it was not begun
    */
-  takeTurn(): boolean;
+  ifQuiet<Result>(commit: () => Promise<Result>): Promise<Result> | undefined;
 }
 
 const notifiers = new WeakMap<Pool, PoolNotifier>();
@@ -40,6 +47,7 @@ export function notifierOf(pool: Pool): PoolNotifier {
 function createPoolNotifier(pool: Pool): PoolNotifier {
   let waiting = new Map<string, readonly [channel: string, payload: string]>();
   let isBusy = false;
+  let quietAtMs = 0;
 
   const send = async (): Promise<void> => {
     while (waiting.size > 0) {
@@ -59,11 +67,14 @@ function createPoolNotifier(pool: Pool): PoolNotifier {
       isBusy = true;
       queueMicrotask(() => void send());
     },
-    takeTurn() {
-      if (isBusy) return false;
-      isBusy = true;
-      void pause().then(send);
-      return true;
+    ifQuiet(commit) {
+      const startedAtMs = performance.now();
+      if (isBusy || startedAtMs < quietAtMs) return undefined;
+      quietAtMs = Number.POSITIVE_INFINITY;
+      return commit().finally(() => {
+        const nowMs = performance.now();
+        quietAtMs = nowMs + REST_FACTOR * (nowMs - startedAtMs);
+      });
     },
   };
 }

@@ -1,6 +1,5 @@
 import type { Pool, PoolClient } from "pg";
 import { StoreUnavailableError } from "../../kernel/errors.ts";
-import { commitThen } from "./commit-then.ts";
 import { keepPlansFresh } from "./fresh-plans.ts";
 import { translatePgError } from "./pg-errors.ts";
 import { notifierOf, type PoolNotifier } from "./pool-notifier.ts";
@@ -24,18 +23,7 @@ export interface Sql {
   ): Promise<Row[]>;
 
   /** Only where each statement is a transaction of its own; elsewhere a notification is part of the transaction. */
-  readonly announcing?: AnnouncingSql;
-}
-
-/** What a pool can do beside its statements. */
-export interface AnnouncingSql {
-  readonly notifier: PoolNotifier;
-  /**
-   * See {@link commitThen}.
-   *
-   * @throws {StoreUnavailableError} if the server cannot be reached or gave up, whether the first was committed or not
-   */
-  commitThen(first: Statement, second: Statement): Promise<readonly TextRow[]>;
+  readonly notifier?: PoolNotifier;
 }
 
 /** A {@link Sql} over a session of our own, which can send many statements at once. */
@@ -82,7 +70,7 @@ export interface SqlOptions {
 /** Bind to a `pg` pool, or to a client with an open transaction. */
 export function fromPg(client: Pool | PoolClient, { prepared = false }: SqlOptions = {}): Sql {
   return {
-    ...(isPool(client) ? { announcing: announcingSql(client, prepared) } : {}),
+    notifier: isPool(client) ? notifierOf(client) : undefined,
     async query<Row extends object>(
       operation: string,
       text: string,
@@ -97,21 +85,6 @@ export function fromPg(client: Pool | PoolClient, { prepared = false }: SqlOptio
         throw translatePgError(operation, error);
       }
     },
-  };
-}
-
-function announcingSql(pool: Pool, prepared: boolean): AnnouncingSql {
-  return {
-    notifier: notifierOf(pool),
-    commitThen: (first, second) =>
-      withClient(pool, first.operation, async (client, giveUp) => {
-        const options = { isUnnamed: !prepared, onSecondFailed: giveUp };
-        try {
-          return await commitThen(client, first, second, options);
-        } catch (error) {
-          throw translatePgError(first.operation, error);
-        }
-      }),
   };
 }
 
@@ -167,18 +140,15 @@ async function batchOn(client: PoolClient, operation: string, statements: readon
 async function withClient<Result>(
   pool: Pool,
   operation: string,
-  use: (client: PoolClient, giveUp: () => void) => Promise<Result>,
+  use: (client: PoolClient) => Promise<Result>,
 ): Promise<Result> {
   const client = await connect(pool, operation);
   client.on("error", ignore);
   let broken = false;
-  const giveUp = () => {
-    broken = true;
-  };
   try {
-    return await use(client, giveUp);
+    return await use(client);
   } catch (error) {
-    if (error instanceof StoreUnavailableError) giveUp();
+    broken = error instanceof StoreUnavailableError;
     throw error;
   } finally {
     client.off("error", ignore);

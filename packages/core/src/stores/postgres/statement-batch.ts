@@ -18,7 +18,6 @@ const preparedOn = new WeakMap<Connection, Prepared>();
 export interface StatementBatch {
   readonly statements: readonly Statement[];
   readonly answer: BatchAnswer;
-  readonly options: BatchOptions;
   submit(connection: Connection): void;
   handleDataRow(message: { readonly fields: TextRow }): void;
   handleCommandComplete(): void;
@@ -31,14 +30,7 @@ export interface StatementBatch {
 /** Who waits for a batch. */
 export interface BatchAnswer {
   resolve(rows: readonly (readonly TextRow[])[]): void;
-  /** @param rows - of the statements that were carried out before one failed */
-  reject(error: unknown, rows: readonly (readonly TextRow[])[]): void;
-}
-
-/** How a batch is sent. */
-export interface BatchOptions {
-  /** Name no statement, for sessions that a pooler hands out anew for each transaction. */
-  readonly isUnnamed?: boolean;
+  reject(error: unknown): void;
 }
 
 /**
@@ -59,7 +51,6 @@ export function sendBatch(
 export function createStatementBatch(
   statements: readonly Statement[],
   answer: BatchAnswer,
-  options: BatchOptions = {},
 ): StatementBatch {
   const rows: TextRow[][] = statements.map(() => []);
   let answered = 0;
@@ -68,16 +59,12 @@ export function createStatementBatch(
   const batch: StatementBatch = {
     statements,
     answer,
-    options,
     submit(connection) {
       prepared = preparedOn.get(connection) ?? new Map();
       preparedOn.set(connection, prepared);
       connection.stream.cork();
       try {
-        for (const statement of statements) {
-          if (options.isUnnamed) sendUnnamed(connection, statement);
-          else send(connection, prepared, statement);
-        }
+        for (const statement of statements) send(connection, prepared, statement);
         connection.sync();
       } finally {
         connection.stream.uncork();
@@ -86,7 +73,7 @@ export function createStatementBatch(
     handleDataRow: ({ fields }) => void rows[answered]?.push(fields),
     handleCommandComplete() {
       const done = statements[answered];
-      if (done !== undefined && !options.isUnnamed) prepared.set(statementName(done.text), "known");
+      if (done !== undefined) prepared.set(statementName(done.text), "known");
       answered += 1;
     },
     handleReadyForQuery() {
@@ -95,7 +82,7 @@ export function createStatementBatch(
     },
     handleError(error) {
       batch.callback?.();
-      answer.reject(error, rows.slice(0, answered));
+      answer.reject(error);
     },
   };
   return batch;
@@ -111,19 +98,6 @@ function send(connection: Connection, prepared: Prepared, { text, values }: Stat
     connection.parse({ name, text, types: [] }, true);
     prepared.set(name, "unsure");
   }
-  bindAndExecute(connection, name, values);
-}
-
-function sendUnnamed(connection: Connection, { text, values }: Statement): void {
-  connection.parse({ name: "", text, types: [] }, true);
-  bindAndExecute(connection, "", values);
-}
-
-function bindAndExecute(
-  connection: Connection,
-  statement: string,
-  values: Statement["values"],
-): void {
-  connection.bind({ statement, values: values.map(toWireText) }, true);
+  connection.bind({ statement: name, values: values.map(toWireText) }, true);
   connection.execute({}, true);
 }

@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 
 /** A value of a statement, and columns of values for `unnest`. */
 export type StatementValue = string | number | boolean | Uint8Array | null | readonly Element[];
-type Element = string | number | null;
+/** One value of a column. */
+export type Element = string | number | null;
 
 /** One statement with its parameters, not sent yet. */
 export interface Statement {
@@ -43,21 +44,16 @@ export function toJsonColumn(texts: readonly string[]): string {
   return `[${texts.join(",")}]`;
 }
 
-const ESCAPED = /["\\]/;
-const EACH_ESCAPED = /["\\]/g;
+const ESCAPED = /["\\]/g;
+/** What JSON escapes and an array literal does not. */
+const ESCAPED_BY_JSON = /\\[bfnrtu]/;
 
-/** A Postgres array literal. */
+/** A Postgres array literal; numbers must be finite. As a rule it is the list's JSON in other brackets, which is made natively. */
 export function toArrayLiteral(values: readonly Element[]): string {
-  let text = "{";
-  for (let at = 0; at < values.length; at += 1) {
-    if (at > 0) text += ",";
-    text += toElement(values[at] ?? null);
-  }
-  return `${text}}`;
+  const json = JSON.stringify(values);
+  return `{${ESCAPED_BY_JSON.test(json) ? values.map(toElement).join(",") : json.slice(1, -1)}}`;
 }
 
 function toElement(value: Element): string {
-  if (value === null) return "NULL";
-  if (typeof value === "number") return String(value);
-  return ESCAPED.test(value) ? `"${value.replace(EACH_ESCAPED, "\\$&")}"` : `"${value}"`;
+  return typeof value === "string" ? `"${value.replace(ESCAPED, "\\$&")}"` : String(value);
 }

@@ -8,8 +8,9 @@ export function tokensByShard(fences: readonly ShardFence[]): readonly (string |
   const tokens: (string | null)[] = [];
   for (const { shard, token } of fences) {
     while (tokens.length <= shard) tokens.push(null);
-    if (tokens[shard] === token) continue;
-    if (BigInt(token) > BigInt(tokens[shard] ?? -1)) tokens[shard] = token;
+    const known = tokens[shard] ?? null;
+    if (known === token) continue;
+    if (known === null || BigInt(token) > BigInt(known)) tokens[shard] = token;
   }
   return tokens;
 }

@@ -3,37 +3,50 @@ import type { StepCommit } from "../../../engine/step-commit.ts";
 /** A NOTIFY payload holds at most 8,000 bytes; a hint stays well below. */
 const NAMES_MAX = 60;
 const BYTES_MAX = 7_000;
+const MUCH_CHANGED = JSON.stringify({ more: 1, d: 1, a: 1 });
 
-/** What a commit changed, so that screens know what to read again. A hint: polling stays behind it. */
-export function changeHint(commits: readonly StepCommit[]): string | undefined {
-  const instances = commits
-    .filter((commit) => commit.instance !== undefined)
-    .map((commit) => `${commit.machineId}/${commit.subject}`);
-  const correlations = [
-    ...new Set(commits.flatMap((commit) => commit.instance?.correlationId ?? [])),
-  ];
-  const commands = commits.flatMap((commit) =>
-    commit.settlements.flatMap((settlement) =>
-      "commandId" in settlement ? [settlement.commandId] : [],
-    ),
-  );
-  const letters = commits.some(
-    (commit) =>
-      commit.deadLetters.length > 0 ||
-      commit.settlements.some(
-        ({ kind }) => kind === "letter-resolved" || kind === "letters-of-effect-resolved",
-      ),
-  );
-  const audit = commits.some((commit) => commit.audit.length > 0);
-  const hint = {
-    ...(instances.length > 0 ? { i: instances.slice(0, NAMES_MAX) } : {}),
-    ...(correlations.length > 0 ? { e: correlations.slice(0, NAMES_MAX) } : {}),
-    ...(commands.length > 0 ? { c: commands.slice(0, NAMES_MAX) } : {}),
-    ...(letters ? { d: 1 } : {}),
-    ...(audit ? { a: 1 } : {}),
-    ...(instances.length > NAMES_MAX || correlations.length > NAMES_MAX ? { more: 1 } : {}),
+/** What commits changed, so that screens know what to read again. A hint: polling stays behind it. */
+export interface ChangeHint {
+  /** Keeps some names, and nothing else of the commit. */
+  add(commit: StepCommit): void;
+  isEmpty(): boolean;
+  /** As a notification's payload. */
+  text(): string;
+}
+
+export function createChangeHint(): ChangeHint {
+  const names = { i: new Set<string>(), e: new Set<string>(), c: new Set<string>() }; // instances, conversations, commands
+  const flags: { d?: 1; a?: 1; more?: 1 } = {}; // dead letters, audit, more than is named
+
+  const note = (among: Set<string>, name: string): void => {
+    if (among.size < NAMES_MAX) among.add(name);
+    else if (flags.more === undefined && !among.has(name)) flags.more = 1;
   };
-  if (Object.keys(hint).length === 0) return undefined;
-  const text = JSON.stringify(hint);
-  return Buffer.byteLength(text) <= BYTES_MAX ? text : JSON.stringify({ more: 1, d: 1, a: 1 });
+
+  return {
+    add({ machineId, subject, instance, settlements, deadLetters, audit }) {
+      if (instance !== undefined) {
+        note(names.i, `${machineId}/${subject}`);
+        note(names.e, instance.correlationId);
+      }
+      for (const settlement of settlements) {
+        if ("commandId" in settlement) note(names.c, settlement.commandId);
+        const { kind } = settlement;
+        if (kind === "letter-resolved" || kind === "letters-of-effect-resolved") flags.d = 1;
+      }
+      if (deadLetters.length > 0) flags.d = 1;
+      if (audit.length > 0) flags.a = 1;
+    },
+    isEmpty: () => names.i.size + names.c.size + Object.keys(flags).length === 0,
+    text() {
+      const listOf = (set: Set<string>) => (set.size === 0 ? undefined : [...set]);
+      const text = JSON.stringify({
+        i: listOf(names.i),
+        e: listOf(names.e),
+        c: listOf(names.c),
+        ...flags,
+      });
+      return Buffer.byteLength(text) <= BYTES_MAX ? text : MUCH_CHANGED;
+    },
+  };
 }

@@ -1,5 +1,6 @@
 import type { EffectRecord } from "../../../engine/records.ts";
 import type { StepCommit } from "../../../engine/step-commit.ts";
+import { gather } from "../../../kernel/gather.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { conflictOf } from "../checked.ts";
 import { deliveredProjects, fedTopics, WRITE_EVENTS } from "../outbox/write-step-events.ts";
@@ -75,7 +76,7 @@ function run(
   statements: readonly Statement[],
   commits: readonly StepCommit[],
 ): Promise<Answers> {
-  const audit = commits.flatMap((commit) => commit.audit);
+  const audit = gather(commits, (commit) => commit.audit);
   if (audit.length === 0) return pool.batch("commit steps", statements);
   return pool.transaction("commit steps", async (sql) => {
     const answers = await sql.batch("commit steps", statements);

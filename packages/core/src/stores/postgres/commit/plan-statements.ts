@@ -1,10 +1,11 @@
 import type { Settlement, StepCommit } from "../../../engine/step-commit.ts";
+import { gather } from "../../../kernel/gather.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
 import type { Statement } from "../statement.ts";
 import { concludeCommands, finishCommands, noteCommandProgress } from "./finish-commands.ts";
 import { endDeliveries, putDeliveriesBack } from "./settle-deliveries.ts";
 import { cancelEffects, cutEffects, endEffects, startEffectsAgain } from "./settle-effects.ts";
-import { createSnapshotTexts } from "./snapshot-text.ts";
+import { createSharedTexts } from "./shared-texts.ts";
 import { writeCounts } from "./write-counts.ts";
 import { resolveLetters, resolveLettersOfEffects, writeDeadLetters } from "./write-dead-letters.ts";
 import { askedEffects, writeEffects } from "./write-effects.ts";
@@ -29,41 +30,37 @@ export function planStatements(
   commits: readonly StepCommit[],
   replaceExpired: boolean,
 ): readonly Statement[] {
-  const textOf = createSnapshotTexts();
+  const texts = createSharedTexts();
   return [
     ...endCauses(committer, commits),
     ...writeReceipts(
-      commits.flatMap(({ receipt }) => receipt ?? []),
+      commits.map(({ receipt }) => receipt).filter((receipt) => receipt !== undefined),
       replaceExpired,
     ),
-    ...createInstances(committer.project, textOf, commits),
-    ...moveInstances(textOf, commits),
-    ...writeHistory(committer.workerId, textOf, commits),
-    ...writeStepEvents(commits.flatMap(({ events }) => events)),
+    ...createInstances(committer.project, texts, commits),
+    ...moveInstances(texts, commits),
+    ...writeHistory(committer.workerId, texts, commits),
+    ...writeStepEvents(gather(commits, ({ events }) => events)),
     ...writeWaits(committer, commits),
-    ...writeDeadLetters(commits.flatMap((commit) => commit.deadLetters)),
+    ...writeDeadLetters(gather(commits, (commit) => commit.deadLetters)),
     ...writeCounts(committer.project, commits),
   ];
 }
 
 function endCauses({ project }: Committer, commits: readonly StepCommit[]): readonly Statement[] {
-  const all = commits.flatMap((commit) => commit.settlements);
+  const ofKind = byKind(gather(commits, (commit) => commit.settlements));
   return [
-    ...endDeliveries(ofKind(all, "delivery-done")),
-    ...putDeliveriesBack(ofKind(all, "delivery-retry")),
-    ...endEffects([
-      ...ofKind(all, "effect-done"),
-      ...ofKind(all, "effect-failed"),
-      ...ofKind(all, "effect-dead"),
-    ]),
-    ...startEffectsAgain(ofKind(all, "effect-again")),
-    ...cutEffects(ofKind(all, "effect-cut")),
-    ...endFiredTimers(firedTimersOf(commits)),
-    ...finishCommands(ofKind(all, "command-finished")),
-    ...noteCommandProgress(ofKind(all, "effect-again")),
-    ...concludeCommands(ofKind(all, "command-concluded")),
-    ...resolveLetters(ofKind(all, "letter-resolved")),
-    ...resolveLettersOfEffects(project, ofKind(all, "letters-of-effect-resolved")),
+    ...endDeliveries(ofKind("delivery-done")),
+    ...putDeliveriesBack(ofKind("delivery-retry")),
+    ...endEffects([...ofKind("effect-done"), ...ofKind("effect-failed"), ...ofKind("effect-dead")]),
+    ...startEffectsAgain(ofKind("effect-again")),
+    ...cutEffects(ofKind("effect-cut")),
+    ...endFiredTimers(ofKind("timer-fired").length === 0 ? [] : firedTimersOf(commits)),
+    ...finishCommands(ofKind("command-finished")),
+    ...noteCommandProgress(ofKind("effect-again")),
+    ...concludeCommands(ofKind("command-concluded")),
+    ...resolveLetters(ofKind("letter-resolved")),
+    ...resolveLettersOfEffects(project, ofKind("letters-of-effect-resolved")),
   ];
 }
 
@@ -77,24 +74,28 @@ function writeWaits(committer: Committer, commits: readonly StepCommit[]): reado
   ];
 }
 
-function ofKind<Kind extends Settlement["kind"]>(
-  settlements: readonly Settlement[],
-  kind: Kind,
-): readonly Extract<Settlement, { readonly kind: Kind }>[] {
-  return settlements.filter(
-    (settlement): settlement is Extract<Settlement, { readonly kind: Kind }> =>
-      settlement.kind === kind,
-  );
+/** Sorts them once; then tells those of a kind. */
+function byKind(settlements: readonly Settlement[]) {
+  const kinds = new Map<Settlement["kind"], Settlement[]>();
+  for (const settlement of settlements) {
+    const alike = kinds.get(settlement.kind);
+    if (alike === undefined) kinds.set(settlement.kind, [settlement]);
+    else alike.push(settlement);
+  }
+  return <Kind extends Settlement["kind"]>(kind: Kind) =>
+    (kinds.get(kind) ?? []) as Extract<Settlement, { readonly kind: Kind }>[];
 }
 
 function firedTimersOf(commits: readonly StepCommit[]) {
-  return commits.flatMap(({ machineId, subject, settlements }) =>
-    ofKind(settlements, "timer-fired").map((timer) => ({ machineId, subject, ...timer })),
+  return gather(commits, ({ machineId, subject, settlements }) =>
+    settlements
+      .filter((settlement) => settlement.kind === "timer-fired")
+      .map((timer) => ({ machineId, subject, ...timer })),
   );
 }
 
 function cancelledEffectsOf(commits: readonly StepCommit[]) {
-  return commits.flatMap(({ machineId, subject, cancelledEffects }) =>
+  return gather(commits, ({ machineId, subject, cancelledEffects }) =>
     cancelledEffects.map((ref) => ({ machineId, subject, ref })),
   );
 }

@@ -1,23 +1,27 @@
 import type { Settlement } from "../../../engine/step-commit.ts";
 import { checked } from "../checked.ts";
-import { type Statement, toJsonColumn } from "../statement.ts";
+import { overRows } from "../over-rows.ts";
+import type { Statement } from "../statement.ts";
 
 /**
  * Only a pending call with the token of its lease can end. Said by its end, not by its status, which would offer the index of
  * all pending calls to the planner.
  */
-const END_EFFECTS = checked(
-  "service call",
-  `
+const updateEnded = overRows(
+  "end service calls",
+  { id: "bigint", token: "bigint", status: "text", outcome: "json" },
+  (rows) =>
+    checked(
+      "service call",
+      `
   UPDATE sagascope.effect e
-  SET status = s.status, output = CASE WHEN s.status = 'done' THEN s.output END,
-      errors = CASE WHEN s.status = 'done' THEN e.errors ELSE s.errors END,
+  SET status = s.status, output = CASE WHEN s.status = 'done' THEN s.outcome END,
+      errors = CASE WHEN s.status = 'done' THEN e.errors ELSE s.outcome END,
       finished_at = clock_timestamp(), leased_by = NULL, leased_until = NULL, alone = false
-  FROM ROWS FROM (
-      unnest($1::bigint[], $2::bigint[], $3::text[]), json_array_elements($4::json), json_array_elements($5::json))
-    AS s (id, token, status, output, errors)
+  FROM ${rows} s
   WHERE e.id = s.id AND e.token = s.token AND e.finished_at IS NULL`,
-  6,
+      5,
+    ),
 );
 
 /** A call that gave up starts over under the same idempotency key. Its command waits for how it ends. */
@@ -71,15 +75,13 @@ const STATUS = { "effect-done": "done", "effect-failed": "failed", "effect-dead"
 /** Fails if a call is no longer pending under its lease. */
 export function endEffects(ended: readonly Ended[]): readonly Statement[] {
   if (ended.length === 0) return [];
-  const values = [
-    ended.map((settlement) => settlement.effectId),
-    ended.map((settlement) => settlement.token),
-    ended.map((settlement) => STATUS[settlement.kind]),
-    toJsonColumn(ended.map((one) => (one.kind === "effect-done" ? jsonOf(one.output) : "null"))),
-    toJsonColumn(ended.map((one) => (one.kind === "effect-done" ? "[]" : jsonOf(one.errors)))),
-    ended.length,
-  ];
-  return [{ operation: "end service calls", text: END_EFFECTS, values }];
+  const rows = ended.map((one) => [
+    one.effectId,
+    one.token,
+    STATUS[one.kind],
+    jsonOf(one.kind === "effect-done" ? one.output : one.errors),
+  ]);
+  return [updateEnded(rows, rows.length)];
 }
 
 /** What was not answered, as `undefined`, is null in JSON. */

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { commitOf, instanceWrite } from "../../../testing/commit-makers.ts";
 import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
 import type { Statement } from "../statement.ts";
+import { createSharedTexts } from "./shared-texts.ts";
 import { createInstances, moveInstances } from "./write-instances.ts";
 
 const SUBJECTS = ["o-1", "o-2"]; // a page has room for a few versions of each
@@ -34,10 +35,10 @@ async function run(statements: readonly Statement[]): Promise<void> {
 }
 
 it("writes a step into no index of instances, and an end into the one of states", async () => {
-  const textOf = JSON.stringify;
-  await run(createInstances("shop", textOf, written(1, ["open"])));
-  await run(moveInstances(textOf, written(2, ["paid"])));
-  await run(moveInstances(textOf, written(3, ["packed"])));
+  const texts = createSharedTexts();
+  await run(createInstances("shop", texts, written(1, ["open"])));
+  await run(moveInstances(texts, written(2, ["paid"])));
+  await run(moveInstances(texts, written(3, ["packed"])));
   // Sessions tell their counts when they end; these are of this test's database alone.
   const counted = async () => {
     const { rows } = await database.pool.query<{ moved: number; kept: number }>(
@@ -48,7 +49,7 @@ it("writes a step into no index of instances, and an end into the one of states"
     return rows[0];
   };
   await expect.poll(counted, { timeout: 30_000 }).toEqual({ moved: 4, kept: 4 });
-  await run(moveInstances(textOf, written(4, ["closed"], true)));
+  await run(moveInstances(texts, written(4, ["closed"], true)));
   const ended = await database.pool.query(
     "SELECT subject, ended_states FROM sagascope.instance WHERE ended_states @> '{closed}' ORDER BY subject",
   );

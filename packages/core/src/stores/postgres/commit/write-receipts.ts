@@ -1,27 +1,35 @@
 import type { Receipt } from "../../../inbox/receipt.ts";
 import { checked } from "../checked.ts";
-import { type Statement, toJsonColumn } from "../statement.ts";
+import { overRows } from "../over-rows.ts";
+import type { Statement } from "../statement.ts";
 
-const ROWS = `
+const COLUMNS = {
+  scope: "text",
+  key: "text",
+  fingerprint: "text",
+  receipt: "json",
+  ttl_ms: "double precision",
+} as const;
+
+const insertOf = (rows: string) => `
+  INSERT INTO sagascope.inbox AS i (scope, key, fingerprint, receipt, expires_at)
   SELECT r.scope, r.key, r.fingerprint, r.receipt, clock_timestamp() + r.ttl_ms * interval '1 millisecond'
-  FROM ROWS FROM (
-      unnest($1::text[], $2::text[], $3::text[], $5::double precision[]), json_array_elements($4::json))
-    AS r (scope, key, fingerprint, ttl_ms, receipt)`;
+  FROM ${rows} r`;
 
 /** The primary key settles races: a second insert of one key waits for the first transaction. */
-const INSERT_RECEIPTS = `
-  INSERT INTO sagascope.inbox (scope, key, fingerprint, receipt, expires_at) ${ROWS}`;
+const insertReceipts = overRows("write receipts", COLUMNS, insertOf);
 
 /** A receipt that has expired no longer answers and is replaced. */
-const REPLACE_EXPIRED_RECEIPTS = checked(
-  "receipt",
-  `
-  INSERT INTO sagascope.inbox AS i (scope, key, fingerprint, receipt, expires_at) ${ROWS}
+const replaceExpiredReceipts = overRows("write receipts", COLUMNS, (rows) =>
+  checked(
+    "receipt",
+    `${insertOf(rows)}
   ON CONFLICT (scope, key) DO UPDATE
     SET fingerprint = excluded.fingerprint, receipt = excluded.receipt, recorded_at = clock_timestamp(),
         expires_at = excluded.expires_at
     WHERE i.expires_at <= clock_timestamp()`,
-  6,
+    6,
+  ),
 );
 
 /**
@@ -34,20 +42,12 @@ export function writeReceipts(
   replaceExpired: boolean,
 ): readonly Statement[] {
   if (receipts.length === 0) return [];
-  const values = [
-    receipts.map((receipt) => receipt.scope),
-    receipts.map((receipt) => receipt.key),
-    receipts.map((receipt) => receipt.fingerprint),
-    toJsonColumn(receipts.map((receipt) => JSON.stringify(receipt.result))),
-    receipts.map((receipt) => receipt.ttlMs),
-  ];
-  return replaceExpired
-    ? [
-        {
-          operation: "write receipts",
-          text: REPLACE_EXPIRED_RECEIPTS,
-          values: [...values, receipts.length],
-        },
-      ]
-    : [{ operation: "write receipts", text: INSERT_RECEIPTS, values }];
+  const rows = receipts.map(({ scope, key, fingerprint, result, ttlMs }) => [
+    scope,
+    key,
+    fingerprint,
+    JSON.stringify(result),
+    ttlMs,
+  ]);
+  return [replaceExpired ? replaceExpiredReceipts(rows, rows.length) : insertReceipts(rows)];
 }

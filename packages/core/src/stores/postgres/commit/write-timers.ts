@@ -1,4 +1,5 @@
 import type { StepCommit } from "../../../engine/step-commit.ts";
+import { gather } from "../../../kernel/gather.ts";
 import { checked } from "../checked.ts";
 import type { Statement } from "../statement.ts";
 
@@ -54,7 +55,7 @@ export function endFiredTimers(
 
 /** Take back the timers of states that were left; before new ones are set, since a state may be entered again. */
 export function cancelTimers(commits: readonly StepCommit[]): readonly Statement[] {
-  const cancelled = commits.flatMap((commit) =>
+  const cancelled = gather(commits, (commit) =>
     commit.cancelledTimers.map((ref) => ({ commit, ref })),
   );
   if (cancelled.length === 0) return [];
@@ -68,7 +69,7 @@ export function cancelTimers(commits: readonly StepCommit[]): readonly Statement
 
 /** Set the timers of states that were entered. */
 export function writeTimers(project: string, commits: readonly StepCommit[]): readonly Statement[] {
-  const timers = commits.flatMap((commit) => commit.timers.map((timer) => ({ commit, timer })));
+  const timers = gather(commits, (commit) => commit.timers.map((timer) => ({ commit, timer })));
   if (timers.length === 0) return [];
   const values = [
     timers.map(({ commit }) => commit.machineId),

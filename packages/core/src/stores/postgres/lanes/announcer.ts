@@ -1,12 +1,9 @@
 import type { StepCommit } from "../../../engine/step-commit.ts";
-import { changeHint } from "../commit/change-hint.ts";
+import { createChangeHint } from "../commit/change-hint.ts";
 import type { Sql } from "../sql.ts";
 
 /** Between two announcements: often enough for people and for other workers, seldom enough to cost nothing. */
 const QUIET_MS = 20;
-/** Commits that wait to be announced; of more, all that is said is that there were more. */
-const COMMITS_MAX = 2_000;
-const MUCH_CHANGED = JSON.stringify({ more: 1, d: 1, a: 1 });
 
 const ANNOUNCE = `
   SELECT CASE WHEN $2::text IS NOT NULL THEN pg_notify('sagascope_change', $2) END IS NULL AS silent,
@@ -31,43 +28,53 @@ export interface Announcer {
 
 /** @param relaxed - announcements need not wait for the disk */
 export function createAnnouncer(relaxed: Sql): Announcer {
-  let commits: StepCommit[] = [];
+  let changed = createChangeHint();
   const projects = new Set<string>();
   const topics = new Set<string>();
   let sending: Promise<void> | undefined;
   let timer: NodeJS.Timeout | undefined;
+  let quietUntilMs = 0;
 
-  const isSilent = () => commits.length + projects.size + topics.size === 0;
+  const isSilent = () => changed.isEmpty() && projects.size + topics.size === 0;
 
   const send = async (): Promise<void> => {
-    const hint = commits.length < COMMITS_MAX ? changeHint(commits) : MUCH_CHANGED;
+    if (isSilent()) return;
+    const hint = changed.isEmpty() ? null : changed.text();
     const woken = [...projects];
     const fed = [...topics];
-    commits = [];
+    changed = createChangeHint();
     projects.clear();
     topics.clear();
-    if (hint === undefined && woken.length + fed.length === 0) return;
     // Nobody is told again: whoever needs to know looks by itself before long.
-    const values = [woken, hint ?? null, fed];
+    const values = [woken, hint, fed];
     await relaxed.query("announce changes", ANNOUNCE, values).catch(() => undefined);
   };
 
+  const runLater = (): void => {
+    clearTimeout(timer);
+    timer = setTimeout(run, QUIET_MS).unref();
+  };
+
   const run = (): void => {
+    clearTimeout(timer);
     timer = undefined;
     if (sending !== undefined || isSilent()) return;
     sending = send().finally(() => {
       sending = undefined;
-      timer = setTimeout(run, QUIET_MS);
-      timer.unref();
+      quietUntilMs = performance.now() + QUIET_MS;
+      runLater();
     });
   };
 
   return {
     announce(done, woken, fed) {
-      if (commits.length < COMMITS_MAX) commits.push(...done);
+      for (const commit of done) changed.add(commit);
       for (const project of woken) projects.add(project);
       for (const topic of fed) topics.add(topic);
-      if (timer === undefined) run();
+      // Screens can wait for the steps that follow at once; workers and feeds only for the quiet to end.
+      const isAwaited = projects.size + topics.size > 0;
+      if (isAwaited && performance.now() >= quietUntilMs) run();
+      else if (timer === undefined && !isSilent()) runLater();
     },
     async flush() {
       await sending;

@@ -1,21 +1,20 @@
 import type { DeliveryRequest } from "../../../engine/engine-store.ts";
 import type { DeliveryRecord } from "../../../engine/records.ts";
+import type { ShardFence } from "../../../engine/step-commit.ts";
 import type { SqlSession } from "../sql.ts";
-import type { StatementValue, TextRow } from "../statement.ts";
+import { type StatementValue, type TextRow, toArrayLiteral } from "../statement.ts";
 import { tokensByShard } from "../tokens-by-shard.ts";
 import type { DeliveryFloor, QueueView } from "./delivery-floor.ts";
+import {
+  DELIVERY_COLUMNS,
+  INSTANCE_COLUMNS,
+  isDeliveryRow,
+  toDeliveryRecord,
+} from "./delivery-row.ts";
 import { holdDeliveries } from "./hold-deliveries.ts";
-import { toInstanceRecord } from "./load-work.ts";
 
 /** Rows of others and of lanes left out that are looked at for nothing before shards are read one by one. */
 const PASSED_OVER_MAX = 1_000;
-
-const COLUMNS = `
-  d.id, d.shard, d.token, d.kind, d.sink, d.subject, d.topic, d.deliveries, d.attempts, d.errors,
-  greatest(0, extract(epoch FROM d.due_at - clock_timestamp()) * 1000)::double precision AS due_in_ms,
-  e.envelope::text AS envelope,
-  (SELECT r.event FROM sagascope.subscription r
-   WHERE r.topic = d.topic AND r.type = e.type AND r.sink = d.sink) AS event`;
 
 /** $3: ids held; $5 and $6: lanes left out. */
 const IS_WANTED = `
@@ -33,18 +32,7 @@ const HELD = `
   )`;
 
 /** $8: the floor; $7: how many rows to look at. */
-const HEAD = `
-  ${HELD}, head AS MATERIALIZED (
-    SELECT * FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY id LIMIT $7
-  ), view AS (
-    SELECT count(*)::int AS scanned, min(id) AS lowest FROM head
-  )`;
-
-const MINE = `
-    SELECT w.*, h.tokens[w.shard + 1] AS token
-    FROM held h CROSS JOIN head w
-    WHERE w.project = $1 AND h.tokens[w.shard + 1] IS NOT NULL AND ${IS_WANTED}
-    ORDER BY w.id LIMIT $4`;
+const HEAD = "(SELECT * FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY id LIMIT $7)";
 
 /**
  * The first transaction number that is not given out yet, or the statement's own: `age` counts up to it, and uses none up. A
@@ -53,52 +41,67 @@ const MINE = `
 const NEXT_XID = `
   pg_snapshot_xmax(pg_current_snapshot())::text::bigint + age(pg_snapshot_xmax(pg_current_snapshot())::xid)`;
 
-/** See {@link QueueView}; the sequence is looked at after the statement has its view. */
+/**
+ * A {@link QueueView} as one text; the sequence is looked at after the statement has its view. Before it: whether rows lie behind the
+ * head, which is asked only where the head had too few.
+ */
 const VIEW = `
-  n.scanned, n.lowest, pg_snapshot_xmin(pg_current_snapshot()), ${NEXT_XID},
-  (SELECT last_value FROM sagascope.delivery_id_seq)`;
+  SELECT format('%s,%s,%s,%s,%s',
+    CASE WHEN count(*) < $4 THEN
+      (SELECT true FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY id OFFSET $7 LIMIT 1) END,
+    (SELECT id FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY id LIMIT 1),
+    pg_snapshot_xmin(pg_current_snapshot()), ${NEXT_XID},
+    (SELECT last_value FROM sagascope.delivery_id_seq)) AS view, min(id) AS first_id
+  FROM mine`;
+
+/** The view stands in the first row, which is there even if no delivery is. */
+const answerOf = (columns: string, joined = "") => `
+  SELECT CASE WHEN found.id IS NOT DISTINCT FROM n.first_id THEN n.view END, found.*
+  FROM (${VIEW}) n
+  LEFT JOIN (
+    SELECT ${columns} FROM mine d
+    JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at ${joined}
+    OFFSET 0
+  ) found ON true
+  ORDER BY found.id`;
 
 /**
  * The first rows of all, whoever they are for: one walk along the primary key. Enough as long as the worker's own are among
- * them; `scanned` tells. Read from the start, since a row may commit after one with a higher id; see the port.
+ * them; the view tells. Read from the start, since a row may commit after one with a higher id; see the port.
  */
 const READ_HEAD = `
-  WITH ${HEAD}, mine AS (${MINE}
-  )
-  SELECT ${VIEW}, found.*
-  FROM view n
-  LEFT JOIN (
-    SELECT ${COLUMNS} FROM mine d JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at
-  ) found ON true
-  ORDER BY found.id`;
+  WITH ${HELD}, mine AS MATERIALIZED (
+    SELECT w.* FROM ${HEAD} w
+    WHERE w.project = $1 AND (SELECT tokens FROM held)[w.shard + 1] IS NOT NULL AND ${IS_WANTED}
+    ORDER BY w.id LIMIT $4
+  ) ${answerOf(DELIVERY_COLUMNS)}`;
 
 /**
  * The same for few, who are claimed with it ($9: the worker, $10: what it handles already) and come with their instances. Nothing
- * is written when nothing is found.
+ * is written when nothing is found, and only the tokens of their shards are compared.
  */
-const READ_AND_CLAIM = `
-  WITH ${HEAD}, mine AS MATERIALIZED (${MINE}
+const readAndClaim = (isWanted: string) => `
+  WITH mine AS MATERIALIZED (
+    SELECT w.* FROM ${HEAD} w
+    WHERE w.project = $1 AND CASE WHEN ($2::bigint[])[w.shard + 1] IS NOT NULL AND (${isWanted}) THEN
+      ($2::bigint[])[w.shard + 1] = (SELECT f.token FROM sagascope.lane_shard f WHERE f.project = $1 AND f.shard = w.shard) END
+    ORDER BY w.id LIMIT $4
   ), claimed AS (
     INSERT INTO sagascope.delivery_claim (worker_id, project, delivery_ids, alone)
-    SELECT $9, $1, $10::bigint[] || array_agg(id ORDER BY id), false FROM mine HAVING count(*) > 0
+    SELECT $9, $1, $10::bigint[] || ARRAY (SELECT id FROM mine), false WHERE EXISTS (SELECT FROM mine)
     ON CONFLICT (worker_id) DO UPDATE
       SET delivery_ids = excluded.delivery_ids, alone = excluded.alone, claimed_at = clock_timestamp()
-  )
-  SELECT ${VIEW}, found.*
-  FROM view n
-  LEFT JOIN (
-    SELECT ${COLUMNS}, i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states), i.snapshot, i.correlation_id
-    FROM mine d
-    JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at
-    LEFT JOIN sagascope.instance i ON i.machine_id = d.sink AND i.subject = d.subject
-  ) found ON true
-  ORDER BY found.id`;
+  ) ${answerOf(`${DELIVERY_COLUMNS}, ${INSTANCE_COLUMNS}`, "LEFT JOIN sagascope.instance i ON i.machine_id = d.sink AND i.subject = d.subject AND d.kind <> 'relay'")}`;
 
-/** From a table of ids to deliveries; as many columns before them as elsewhere. */
+const READ_AND_CLAIM = readAndClaim(IS_WANTED);
+/** An idle worker leaves nothing out. The planner drops the condition, which is there to give its parameters their types. */
+const READ_AND_CLAIM_ANY = readAndClaim(`true OR ${IS_WANTED}`);
+
+/** From a table of ids to deliveries, without a view. */
 const FOUND = `
-  SELECT NULL, NULL, NULL, NULL, NULL, ${COLUMNS}
+  SELECT NULL, ${DELIVERY_COLUMNS}
   FROM first f
-  CROSS JOIN LATERAL (SELECT w.*, f.token FROM sagascope.delivery w WHERE w.id = f.id) d
+  CROSS JOIN LATERAL (SELECT w.* FROM sagascope.delivery w WHERE w.id = f.id) d
   JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at
   ORDER BY d.id`;
 
@@ -107,7 +110,7 @@ const FOUND = `
  */
 const READ_SHARDS = `
   WITH ${HELD}, first AS (
-    SELECT w.id, s.token
+    SELECT w.id
     FROM held h
     CROSS JOIN LATERAL unnest(h.tokens) WITH ORDINALITY AS s (token, place)
     CROSS JOIN LATERAL (
@@ -122,7 +125,7 @@ const READ_SHARDS = `
 /** Only some lanes ($5 and $6), each from its start in its shard's index. */
 const READ_LANES = `
   WITH ${HELD}, first AS (
-    SELECT w.id, w.token
+    SELECT w.id
     FROM held h
     CROSS JOIN unnest($5::text[], $6::text[]) AS n (sink, subject)
     CROSS JOIN LATERAL (
@@ -150,18 +153,18 @@ export async function readDeliveries(
   reader: Reader,
   request: DeliveryRequest,
 ): Promise<readonly DeliveryRecord[]> {
-  if (request.lanes?.kind === "only") return readBeyond(reader, request, READ_LANES);
-  const { limit, exceptIds, claimWith } = request;
+  const { limit, exceptIds, claimWith, lanes } = request;
+  if (lanes?.kind === "only") return readBeyond(reader, request, READ_LANES);
   const scannedMax = limit + exceptIds.length + PASSED_OVER_MAX;
   const values = [...valuesOf(reader, request), scannedMax, reader.floor.id];
+  const wantsAll = exceptIds.length + (lanes?.names.length ?? 0) === 0;
+  const claiming = wantsAll ? READ_AND_CLAIM_ANY : READ_AND_CLAIM;
   const rows = await (claimWith === undefined
     ? send(reader.sql, READ_HEAD, values)
-    : send(reader.relaxed, READ_AND_CLAIM, [...values, reader.workerId, claimWith]));
-  reader.floor.learn(viewOf(rows[0]));
-  const found = rows.filter((row) => row[ID_AT] !== null);
-  const isWhole = found.length >= limit || Number(rows[0]?.[0]) < scannedMax;
-  if (!isWhole) return readBeyond(reader, request, READ_SHARDS);
-  return found.map((row) => toRecord(row, claimWith !== undefined));
+    : send(reader.relaxed, claiming, [...values, reader.workerId, claimWith]));
+  const view = viewOf(rows[0]?.[0] ?? "");
+  reader.floor.learn(view);
+  return view.hasMoreBehind ? readBeyond(reader, request, READ_SHARDS) : recordsOf(rows, request);
 }
 
 /** What lies behind too much that is not wanted: shard by shard, or lane by lane. */
@@ -171,12 +174,13 @@ async function readBeyond(
   text: string,
 ): Promise<readonly DeliveryRecord[]> {
   const rows = await send(reader.sql, text, [...valuesOf(reader, request), reader.floor.id]);
+  const found = recordsOf(rows, request);
   const { claimWith } = request;
-  if (claimWith !== undefined && rows.length > 0) {
-    const ids = rows.map((row) => row[ID_AT] ?? "");
+  if (claimWith !== undefined && found.length > 0) {
+    const ids = found.map(({ id }) => id);
     await holdDeliveries(reader.relaxed, reader, [...claimWith, ...ids], false);
   }
-  return rows.map((row) => toRecord(row, false));
+  return found;
 }
 
 async function send(
@@ -196,7 +200,7 @@ function valuesOf(
   const names = lanes?.names ?? [];
   return [
     project,
-    tokensByShard(shards),
+    tokensOf(shards).literal,
     exceptIds,
     limit,
     names.map(({ machineId }) => machineId),
@@ -204,50 +208,32 @@ function valuesOf(
   ];
 }
 
-/** Where {@link COLUMNS} begin, behind {@link VIEW}, and the last of them. */
-const ID_AT = 5;
-const EVENT_AT = ID_AT + 12;
-const SINK_AT = ID_AT + 4;
-const SUBJECT_AT = ID_AT + 5;
-const ERRORS_AT = ID_AT + 9;
-
-function viewOf(row: TextRow | undefined): QueueView {
-  const [, lowest, xmin, nextXid, lastId] = row ?? [];
-  return {
-    xmin: xmin ?? "0",
-    nextXid: nextXid ?? "0",
-    lastId: lastId ?? "0",
-    ...(lowest === null || lowest === undefined ? {} : { lowestId: lowest }),
-  };
+interface Tokens {
+  readonly byShard: readonly (string | null)[];
+  readonly literal: string;
 }
 
-function toRecord(row: TextRow, withInstance: boolean): DeliveryRecord {
-  const event = row[EVENT_AT];
-  const errors = row[ERRORS_AT] ?? "[]";
-  const sink = row[SINK_AT] ?? "";
-  const subject = row[SUBJECT_AT] ?? "";
-  return {
-    id: row[ID_AT] ?? "",
-    fence: { shard: Number(row[ID_AT + 1]), token: row[ID_AT + 2] ?? "" },
-    kind: row[ID_AT + 3] === "relay" ? "relay" : "queue",
-    sink,
-    subject,
-    topic: row[ID_AT + 6] ?? "",
-    envelope: row[ID_AT + 11] ?? "",
-    ...(event === null || event === undefined ? {} : { event }),
-    deliveries: Number(row[ID_AT + 7]),
-    attempts: Number(row[ID_AT + 8]),
-    errors: errors === "[]" ? [] : JSON.parse(errors),
-    dueInMs: Number(row[ID_AT + 10]),
-    ...(withInstance ? { instance: instanceOf(row, sink, subject) } : {}),
-  };
+/** A worker reads with the same shards until it gains or loses one. */
+const knownTokens = new WeakMap<readonly ShardFence[], Tokens>();
+
+function tokensOf(shards: readonly ShardFence[]): Tokens {
+  const known = knownTokens.get(shards);
+  if (known !== undefined) return known;
+  const byShard = tokensByShard(shards);
+  const tokens = { byShard, literal: toArrayLiteral(byShard) };
+  knownTokens.set(shards, tokens);
+  return tokens;
 }
 
-function instanceOf(
-  row: TextRow,
-  machineId: string,
-  subject: string,
-): NonNullable<DeliveryRecord["instance"]> {
-  const [chartId = null, ...rest] = row.slice(EVENT_AT + 1);
-  return chartId === null ? "none" : toInstanceRecord([machineId, subject, chartId, ...rest]);
+function recordsOf(
+  rows: readonly TextRow[],
+  { shards }: DeliveryRequest,
+): readonly DeliveryRecord[] {
+  const { byShard } = tokensOf(shards);
+  return rows.filter(isDeliveryRow).map((row) => toDeliveryRecord(row, byShard));
+}
+
+function viewOf(text: string): QueueView & { readonly hasMoreBehind: boolean } {
+  const [behind, lowestId, xmin = "0", nextXid = "0", lastId = "0"] = text.split(",");
+  return { hasMoreBehind: behind === "t", xmin, nextXid, lastId, lowestId: lowestId || undefined };
 }

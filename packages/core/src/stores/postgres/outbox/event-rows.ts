@@ -1,6 +1,7 @@
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
-import { type StatementValue, toJsonColumn } from "../statement.ts";
+import { overRows, type Row, type RowsStatement } from "../over-rows.ts";
+import type { Direction } from "./direction.ts";
 
 /** An envelope on its way to a topic. */
 export interface OutgoingEvent {
@@ -48,38 +49,48 @@ export function arrivalOf(source: string): string {
   )`;
 }
 
-/** The beginning of a statement that stores envelopes; $1..$12 are the {@link eventColumns}. */
-export const WRITE_EVENTS_AND_DELIVERIES = `
-  WITH ${arrivalOf(`ROWS FROM (
-        unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[], $9::text[],
-               $10::int[], $11::text[]),
-        json_array_elements($12::json)) WITH ORDINALITY
-      AS a (id, source, type, subject, topic, correlation_id, causation_id, machine_id, machine_version, revision,
-            direction, envelope, n)
-    ORDER BY a.n`)}`;
+const COLUMNS = {
+  id: "text",
+  source: "text",
+  type: "text",
+  subject: "text",
+  topic: "text",
+  correlation_id: "text",
+  causation_id: "text",
+  machine_id: "text",
+  machine_version: "text",
+  revision: "int",
+  direction: "text",
+  envelope: "json",
+} as const;
 
 /**
- * Columns of events for `unnest`, in the order of {@link WRITE_EVENTS_AND_DELIVERIES}.
+ * A statement that stores {@link eventRows}, which take $1 to $12.
+ *
+ * @param rest - what follows the table expressions of {@link arrivalOf}
+ */
+export function storingEvents(operation: string, rest: string): RowsStatement {
+  return overRows(operation, COLUMNS, (rows) => `WITH ${arrivalOf(`${rows} a`)}${rest}`);
+}
+
+/**
+ * Events as {@link storingEvents} takes them.
  *
  * @throws {EnvelopeTooLargeError} if an envelope is longer than may be sent
  */
-export function eventColumns(
-  events: readonly OutgoingEvent[],
-  direction: "received" | "published",
-): readonly StatementValue[] {
-  const envelopes = events.map((event) => event.envelope);
-  return [
-    envelopes.map((envelope) => envelope.id),
-    envelopes.map((envelope) => envelope.source),
-    envelopes.map((envelope) => envelope.type),
-    envelopes.map((envelope) => envelope.subject ?? ""),
-    events.map((event) => event.topic),
-    envelopes.map((envelope) => envelope.correlationid ?? envelope.id),
-    envelopes.map((envelope) => envelope.causationid ?? null),
-    envelopes.map((envelope) => envelope.machineid ?? null),
-    envelopes.map((envelope) => envelope.machineversion ?? null),
-    events.map((event) => event.revision ?? null),
-    envelopes.map(() => direction),
-    toJsonColumn(events.map(({ envelope, text }) => text ?? encodeEnvelope(envelope))),
-  ];
+export function eventRows(events: readonly OutgoingEvent[], direction: Direction): readonly Row[] {
+  return events.map(({ envelope, topic, revision, text }) => [
+    envelope.id,
+    envelope.source,
+    envelope.type,
+    envelope.subject ?? "",
+    topic,
+    envelope.correlationid ?? envelope.id,
+    envelope.causationid ?? null,
+    envelope.machineid ?? null,
+    envelope.machineversion ?? null,
+    revision ?? null,
+    direction,
+    text ?? encodeEnvelope(envelope),
+  ]);
 }

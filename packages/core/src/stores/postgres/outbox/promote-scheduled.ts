@@ -89,8 +89,8 @@ function toPromotion(done: Promoted, limit: number, nextDueInMs: number | undefi
   };
 }
 
-function tell({ announcing }: SqlPool, { projects, topics, conversations }: Promoted): void {
-  const notify = announcing?.notifier.notify;
+function tell({ notifier }: SqlPool, { projects, topics, conversations }: Promoted): void {
+  const notify = notifier?.notify;
   for (const project of projects ?? []) notify?.(WORK_CHANNEL, project);
   for (const topic of topics ?? []) notify?.(FEED_CHANNEL, topic);
   if (conversations !== null) notify?.(CHANGE_CHANNEL, hintAt(conversations));

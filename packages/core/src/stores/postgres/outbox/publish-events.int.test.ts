@@ -192,7 +192,7 @@ describe("publishEvents", () => {
 });
 
 describe("a publisher by itself on a pool", () => {
-  const EXCHANGE = ["BEGIN", "publish events", "COMMIT", "wake takers"];
+  const EXCHANGE = ["publish events"];
   const publish = (pool: pg.Pool, topic: string, type: string) =>
     publishEvents(fromPg(pool), {
       ...{ topic, direction: "published" },
@@ -214,7 +214,7 @@ describe("a publisher by itself on a pool", () => {
     }
   };
 
-  it("wakes whoever takes it by the same write, after the commit, and nobody else", async () => {
+  it("wakes whoever takes it by its own commit, and nobody else", async () => {
     const listener = await database.pool.connect();
     const heard: string[] = [];
     listener.on("notification", ({ payload }) => void heard.push(payload ?? ""));
@@ -240,13 +240,6 @@ describe("a publisher by itself on a pool", () => {
     await sinks("events");
   });
 
-  it("says nothing in the transaction of its events: such commits wait for each other", async () => {
-    const faulty = makeFaultyPools();
-    await publish(faulty.wrap(database.pool), "commands", "order.place");
-    const sent = faulty.sent().map(({ text }) => text.includes("pg_notify("));
-    expect(sent).toEqual([false, false, false, true]);
-  });
-
   it("shows screens what arrived from outside", async () => {
     const one = envelope("order.place");
     const heard = await heardOf(() =>
@@ -266,25 +259,20 @@ describe("a publisher by itself on a pool", () => {
     });
     expect({ heard, exchanges: take() }).toEqual({
       heard: [],
-      exchanges: [EXCHANGE, ["ROLLBACK"]],
+      exchanges: [EXCHANGE],
     });
   });
 
-  it("has published though nobody could be woken, and knows that it may have where the answer is lost", async () => {
+  it("knows that it may have published where the answer is lost", async () => {
     const faulty = makeFaultyPools();
-    const wakeTakersAt = EXCHANGE.length;
-    faulty.begin({ n: wakeTakersAt, fault: "refused" });
-    const counts = await publish(faulty.wrap(database.pool), "commands", "order.place");
-    expect(counts).toEqual({ events: 1, deliveries: 1 });
-    expect(faulty.failed()?.operation).toBe("wake takers");
-
-    faulty.begin({ n: wakeTakersAt, fault: "answer lost" });
+    faulty.begin({ n: 1, fault: "answer lost" });
     const unknown = publish(faulty.wrap(database.pool), "commands", "order.place");
     await expect(unknown).rejects.toMatchObject({ name: "StoreUnavailableError" });
   });
 
-  it("leaves it to the next notification of the pool where one has just gone", async () => {
-    const { pool, take } = makeCountingPool(database.pool);
+  it("notifies after its commit while another's notifies by itself: such commits wait for each other", async () => {
+    const faulty = makeFaultyPools();
+    const pool = faulty.wrap(database.pool);
     await Promise.all([
       publish(pool, "commands", "order.place"),
       publishEvents(fromPg(pool), {
@@ -292,9 +280,8 @@ describe("a publisher by itself on a pool", () => {
         envelopes: [envelope("order.place", "alone")],
       }),
     ]);
-    const published = take().filter((exchange) => exchange.includes("publish events"));
-    expect(published).toHaveLength(2);
-    expect(published).toEqual(expect.arrayContaining([EXCHANGE, ["publish events"]]));
+    const published = faulty.sent().filter(({ operation }) => operation === "publish events");
+    expect(published.map(({ text }) => text.includes("pg_notify(")).sort()).toEqual([false, true]);
   });
 });
 

@@ -1,20 +1,9 @@
 import type { Envelope } from "../../../envelope/envelope.ts";
 import type { Sql } from "../sql.ts";
-import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";
 import type { Direction } from "./direction.ts";
-import { eventColumns, type OutgoingEvent, WRITE_EVENTS_AND_DELIVERIES } from "./event-rows.ts";
-import { hintOf } from "./hint-at.ts";
-import { COUNTS, type PublishedCounts, publishOnPool } from "./publish-on-pool.ts";
-
-/** Each project with something to do is woken once, by the transaction that the statement is part of. */
-const PUBLISH_IN_TRANSACTION = `${WRITE_EVENTS_AND_DELIVERIES}, woken AS (
-    SELECT pg_notify('${WORK_CHANNEL}', project) FROM (SELECT DISTINCT project FROM waiting) p
-  ), hinted AS (
-    SELECT pg_notify('${FEED_CHANNEL}', topic) FROM fed
-  )${COUNTS},
-         (SELECT count(*) FROM woken)::int AS woken,
-         (SELECT count(*) FROM hinted)::int AS hinted,
-         CASE WHEN $13::text IS NOT NULL THEN pg_notify('${CHANGE_CHANNEL}', $13) END IS NULL AS silent`;
+import { eventRows, type OutgoingEvent } from "./event-rows.ts";
+import { type PublishedCounts, publishAndWake } from "./publish-and-wake.ts";
+import { publishOnPool } from "./publish-on-pool.ts";
 
 /**
  * Store envelopes and what subscribers have to do with them, in one statement, in the caller's transaction: a rolled-back
@@ -47,11 +36,9 @@ export async function insertEvents(
   direction: Direction,
 ): Promise<PublishedCounts> {
   if (events.length === 0) return { events: 0, deliveries: 0 };
-  const { announcing } = sql;
-  const columns = eventColumns(events, direction); // of an envelope that is too large only its publisher is told
-  if (announcing !== undefined)
-    return publishOnPool({ sql, announcing, direction, events, columns });
-  const values = [...columns, hintOf(events, direction)];
-  const [row] = await sql.query<PublishedCounts>("publish events", PUBLISH_IN_TRANSACTION, values);
-  return { events: row?.events ?? 0, deliveries: row?.deliveries ?? 0 };
+  const rows = eventRows(events, direction); // of an envelope that is too large only its publisher is told
+  const publication = { sql, direction, events, rows };
+  return sql.notifier === undefined
+    ? publishAndWake(publication)
+    : publishOnPool(sql.notifier, publication);
 }

@@ -1,11 +1,14 @@
 import type { EventWrite } from "../../../engine/step-commit.ts";
 import type { Statement, TextRow } from "../statement.ts";
-import { eventColumns, WRITE_EVENTS_AND_DELIVERIES } from "./event-rows.ts";
-
-const WRITE = `${WRITE_EVENTS_AND_DELIVERIES}
-  SELECT DISTINCT project, NULL FROM waiting UNION ALL SELECT NULL, topic FROM fed`;
+import { eventRows, storingEvents } from "./event-rows.ts";
 
 export const WRITE_EVENTS = "write events";
+
+const write = storingEvents(
+  WRITE_EVENTS,
+  `
+  SELECT DISTINCT project, NULL FROM waiting UNION ALL SELECT NULL, topic FROM fed`,
+);
 
 /**
  * Store what steps publish, with the deliveries that follow. Answers with the projects that have something to do now, and the
@@ -13,7 +16,7 @@ export const WRITE_EVENTS = "write events";
  */
 export function writeStepEvents(events: readonly EventWrite[]): readonly Statement[] {
   if (events.length === 0) return [];
-  return [{ operation: WRITE_EVENTS, text: WRITE, values: eventColumns(events, "published") }];
+  return [write(eventRows(events, "published"))];
 }
 
 /** The projects to be woken. */

@@ -1,0 +1,40 @@
+import type { LaneStore } from "../engine/engine-store.ts";
+import { dedupOf } from "./dedup.ts";
+import { decodeForPlan } from "./delivery-work.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+import type { PreparedWork } from "./plan-work.ts";
+import { openHandling } from "./trace-work.ts";
+import { laneOf } from "./work.ts";
+
+type LaneWork = PreparedWork["work"];
+
+/** Decode what is delivered, and read for each call that failed the envelope that led to it; only those wait for anything. */
+export async function prepareAll(
+  {
+    env,
+    store,
+  }: { readonly env: PlanEnvironment; readonly store: Pick<LaneStore, "findEnvelope"> },
+  works: readonly LaneWork[],
+): Promise<readonly PreparedWork[]> {
+  const prepared = works.map((work) => prepare(env, work));
+  if (works.every((work) => causeToRead(work) === undefined)) return prepared;
+  return Promise.all(
+    prepared.map(async (item) => {
+      const id = causeToRead(item.work);
+      return id === undefined ? item : { causeEnvelope: await store.findEnvelope(id), ...item };
+    }),
+  );
+}
+
+function prepare({ machines }: PlanEnvironment, work: LaneWork): PreparedWork {
+  const span = openHandling(work);
+  if (work.kind !== "delivery") return { work, span };
+  const decoded = decodeForPlan(work.delivery.envelope);
+  return { work, span, decoded, dedup: dedupOf(machines, laneOf(work), decoded) };
+}
+
+function causeToRead(work: LaneWork): string | undefined {
+  return work.kind === "effect-result" && work.outcome.kind === "failed"
+    ? work.effect.causeEventId
+    : undefined;
+}

@@ -1,0 +1,18 @@
+/** Names are short and few. What is longer or more comes from somebody who makes them up, and must not fill the memory. */
+const NAME_LENGTH_MAX = 64;
+const NAMES_MAX = 2_000;
+
+/** A pure test of names that keeps its answers, within bounds. */
+export function remember(test: (name: string) => boolean): (name: string) => boolean {
+  const answers = new Map<string, boolean>();
+  return (name) => {
+    if (name.length > NAME_LENGTH_MAX) return test(name);
+    const known = answers.get(name);
+    if (known !== undefined) return known;
+    if (answers.size >= NAMES_MAX) answers.clear();
+    const answer = test(name);
+    // A piece cut from a text keeps all of that text alive; a copy does not.
+    answers.set(structuredClone(name), answer);
+    return answer;
+  };
+}

@@ -1,0 +1,29 @@
+import { describe, expect, it, vi } from "vitest";
+import { withSignal } from "./with-signal.ts";
+
+describe("fields with a signal", () => {
+  it("ask for it only when somebody looks, and keep it in a copy", () => {
+    const { signal } = new AbortController();
+    const ask = vi.fn(() => signal);
+    const call = withSignal(
+      {
+        get signal() {
+          return ask();
+        },
+      },
+      { subject: "o-1" },
+    );
+
+    expect(call.subject).toBe("o-1");
+    expect(ask).not.toHaveBeenCalled();
+    expect({ ...call }.signal).toBe(signal);
+  });
+
+  it("tell it through a proxy, and to what inherits from them", () => {
+    const source = new AbortController();
+    const call = withSignal(source, {});
+
+    expect(new Proxy(call, {}).signal).toBe(source.signal);
+    expect(Object.create(call).signal).toBe(source.signal);
+  });
+});

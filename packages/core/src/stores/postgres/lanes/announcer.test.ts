@@ -1,0 +1,43 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { commitOf, instanceWrite } from "../../../testing/commit-makers.ts";
+import { createAnnouncer } from "./announcer.ts";
+
+const QUIET_MS = 20;
+const stepOf = (subject: string) => commitOf(subject, [], { instance: instanceWrite(1, 1) });
+
+function listen() {
+  const said: { woken: unknown; changed: unknown }[] = [];
+  const { announce } = createAnnouncer({
+    async query(_operation, _text, [woken, hint] = []) {
+      said.push({ woken, changed: JSON.parse(String(hint)).i });
+      return [];
+    },
+  });
+  return { said, announce };
+}
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+describe("the announcer", () => {
+  it("tells screens of steps in a row together", async () => {
+    const { said, announce } = listen();
+    announce([stepOf("o-1")], [], []);
+    await vi.advanceTimersByTimeAsync(QUIET_MS - 1);
+    announce([stepOf("o-2")], [], []);
+    await vi.advanceTimersByTimeAsync(1);
+    expect(said).toEqual([{ woken: [], changed: ["order/o-1", "order/o-2"] }]);
+  });
+
+  it("wakes workers at once, and the next ones when the quiet is over", async () => {
+    const { said, announce } = listen();
+    announce([stepOf("o-1")], [], []);
+    announce([stepOf("o-2")], ["shop"], []);
+    announce([stepOf("o-3")], ["mail"], []);
+    await vi.advanceTimersByTimeAsync(QUIET_MS - 1);
+    announce([stepOf("o-4")], ["till"], []);
+    expect(said.map(({ woken }) => woken)).toEqual([["shop"]]);
+    await vi.advanceTimersByTimeAsync(1);
+    expect(said.map(({ woken }) => woken)).toEqual([["shop"], ["mail", "till"]]);
+  });
+});

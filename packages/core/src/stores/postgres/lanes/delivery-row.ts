@@ -1,0 +1,63 @@
+import type { DeliveryRecord } from "../../../engine/records.ts";
+import type { TextRow } from "../statement.ts";
+import { toInstanceRecord } from "./load-work.ts";
+
+/** Of a delivery `d` and its event `e`. What is as a rule nothing is NULL: each other value is a string to be made in the worker. */
+export const DELIVERY_COLUMNS = `
+  d.id, d.shard, d.kind = 'relay', d.sink, d.subject, d.topic, e.envelope,
+  CASE WHEN d.kind <> 'relay' THEN (
+    SELECT r.event FROM sagascope.subscription r WHERE r.topic = d.topic AND r.type = e.type AND r.sink = d.sink) END,
+  nullif(d.deliveries, 0), nullif(d.attempts, 0), nullif(d.errors::text, '[]'),
+  CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END`;
+
+/** Of its instance `i`, behind those. */
+export const INSTANCE_COLUMNS =
+  "i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states), i.snapshot, i.correlation_id";
+
+/** Where the columns stand; the first of a row is the read's own. */
+const AT = {
+  id: 1,
+  shard: 2,
+  isRelay: 3,
+  sink: 4,
+  subject: 5,
+  topic: 6,
+  envelope: 7,
+  event: 8,
+  deliveries: 9,
+  attempts: 10,
+  errors: 11,
+  dueInMs: 12,
+  instance: 13,
+} as const;
+
+/** Whether there is a delivery in the row. */
+export function isDeliveryRow(row: TextRow): boolean {
+  return row[AT.id] !== null;
+}
+
+/** @param tokens - by shard, as the read found them to hold */
+export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[]): DeliveryRecord {
+  const shard = Number(row[AT.shard]);
+  const errors = row[AT.errors];
+  return {
+    id: row[AT.id] ?? "",
+    fence: { shard, token: tokens[shard] ?? "" },
+    kind: row[AT.isRelay] === "t" ? "relay" : "queue",
+    sink: row[AT.sink] ?? "",
+    subject: row[AT.subject] ?? "",
+    topic: row[AT.topic] ?? "",
+    envelope: row[AT.envelope] ?? "",
+    event: row[AT.event] ?? undefined,
+    deliveries: Number(row[AT.deliveries] ?? 0),
+    attempts: Number(row[AT.attempts] ?? 0),
+    errors: errors ? JSON.parse(errors) : [],
+    dueInMs: Math.max(0, Number(row[AT.dueInMs] ?? 0)),
+    instance: row.length > AT.instance ? instanceOf(row) : undefined,
+  };
+}
+
+function instanceOf(row: TextRow): DeliveryRecord["instance"] {
+  if (row[AT.instance] === null) return "none";
+  return toInstanceRecord([row[AT.sink] ?? "", row[AT.subject] ?? "", ...row.slice(AT.instance)]);
+}

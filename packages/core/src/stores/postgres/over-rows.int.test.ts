@@ -1,0 +1,51 @@
+import fc from "fast-check";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { createTestDatabase, type TestDatabase } from "../../testing/test-database.ts";
+import { overRows } from "./over-rows.ts";
+import { fromPgPool } from "./sql.ts";
+import { toArrayLiteral } from "./statement.ts";
+
+let database: TestDatabase;
+beforeAll(async () => {
+  database = await createTestDatabase({ migrated: false });
+});
+afterAll(() => database.drop());
+
+const echo = overRows(
+  "echo",
+  { name: "text", n: "int", list: "text[]", body: "json" },
+  (rows) =>
+    `SELECT to_json(ARRAY[to_json(name), to_json(n), to_json(list), to_json(body::text)]) AS row FROM ${rows} r`,
+);
+
+const unit = fc.constantFrom(...'"\\,{}[] \n\t\u001e\u0001nuä😀', "NULL", "null");
+const text = fc.string({ unit, maxLength: 6 });
+const json = fc.oneof(
+  fc.json(),
+  text.map((one) => ` { "a" :\n${JSON.stringify(`${one}\0`)}, "b": 1.00 } `),
+);
+const row = fc.tuple(
+  fc.option(text),
+  fc.option(fc.integer()),
+  fc.array(text, { maxLength: 3 }),
+  json,
+);
+
+describe("a statement over rows", () => {
+  it("brings one row or many to the server to the byte and in order, in a batch and by itself", async () => {
+    const sql = fromPgPool(database.pool);
+    await fc.assert(
+      fc.asyncProperty(fc.array(row, { minLength: 1, maxLength: 4 }), async (rows) => {
+        const statement = echo(
+          rows.map(([name, n, list, body]) => [name, n, toArrayLiteral(list), body]),
+        );
+        const [batched = []] = await sql.batch("echo", [statement]);
+        const queried = await sql.query<{ row: unknown }>("echo", statement.text, statement.values);
+
+        expect(batched.map(([one]) => JSON.parse(one ?? ""))).toEqual(rows);
+        expect(queried.map((one) => one.row)).toEqual(rows);
+      }),
+      { numRuns: 300 },
+    );
+  });
+});
