@@ -11,11 +11,11 @@ import { runRounds } from "./comparison/run-rounds.ts";
 import { summarize, type Trial } from "./comparison/summary.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 
-const { DATABASE_URL, REDIS_URL, ABSURD_SQL } = process.env;
+const { DATABASE_URL, REDIS_URL, ABSURD_SQL, RESTATE_SERVER } = process.env;
 if (DATABASE_URL === undefined)
   throw new Error("set DATABASE_URL to a server to make databases on");
 const options = parseOptions(process.argv.slice(2));
-const given: Readonly<Record<Need, string | undefined>> = { REDIS_URL, ABSURD_SQL };
+const given: Readonly<Record<Need, string | undefined>> = { REDIS_URL, ABSURD_SQL, RESTATE_SERVER };
 const entrants = readRoster().filter(isEntered);
 
 function isEntered({ name, need }: Entrant): boolean {
@@ -38,7 +38,7 @@ function progressOf({ round, contender, task, outcome }: Trial): string {
 /** Without the times of each single piece of work. */
 function toRecord({ outcome, ...trial }: Trial) {
   if (outcome.kind === "failed") return { ...trial, outcome };
-  const { timesMs, ...measured } = outcome.measurement;
+  const { timesMs, afterCommitMs, ...measured } = outcome.measurement;
   const readings = COMPARED[trial.task.figure].map((reading) => [
     reading,
     read(reading, trial.task, outcome.measurement),
@@ -55,6 +55,7 @@ const course = {
   databases,
   redisUrl: REDIS_URL,
   absurdSql: ABSURD_SQL,
+  restateServer: RESTATE_SERVER,
   signal: interrupt.signal,
 };
 

@@ -1,6 +1,6 @@
 /**
  * What open pages cost the database: statements a second with one browser and with many, while instances move and while
- * nothing does; see bench/README.md. `DATABASE_URL=… npx tsx bench/live.ts [--browsers 200] [--seconds 20] [--moves 20]`
+ * nothing does; see bench/README.md. `DATABASE_URL=… npx tsx bench/live.ts [--browsers 200] [--seconds 20] [--moves 20] [--apart]`
  */
 import { createHmac, randomUUID } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -14,6 +14,7 @@ const { values } = parseArgs({
   options: {
     browsers: { type: "string", default: "200" },
     seconds: { type: "string", default: "20" },
+    apart: { type: "boolean", default: false },
     moves: { type: "string", default: "20" },
   },
 });
@@ -48,8 +49,13 @@ database().pool.on("connect", (client) => {
   }) as typeof client.query;
 });
 
-/** The page of instances inside its frame. */
 const watched = { anyInstance: true, deadLetters: true };
+const FRAME: PageRead = {
+  path: "shell.counts",
+  filter: { ...watched, workers: true },
+  intervalMs: 1_000,
+};
+/** The page of instances inside its frame. */
 const PAGE: readonly PageRead[] = [
   {
     path: "instances.list",
@@ -58,8 +64,22 @@ const PAGE: readonly PageRead[] = [
     intervalMs: 500,
   },
   { path: "instances.facets", input: { filter: {} }, filter: watched, intervalMs: 2_000 },
-  { path: "shell.counts", filter: { ...watched, workers: true }, intervalMs: 1_000 },
+  FRAME,
 ];
+
+/** The page of one instance, another for each browser: no two of them ask the same but for the frame. */
+function pageOfInstance(at: number): readonly PageRead[] {
+  const subject = `s-${1 + (at % INSTANCES)}`;
+  const live = { filter: { instances: [`m/${subject}`] }, intervalMs: 250 };
+  return [
+    { path: "instances.get", input: { machineId: "m", subject }, ...live },
+    { path: "instances.history", input: { machineId: "m", subject }, ...live },
+    { path: "envelopes.list", input: { subject }, ...live },
+    FRAME,
+  ];
+}
+
+const pageOf = values.apart ? pageOfInstance : () => PAGE;
 
 async function seed(): Promise<void> {
   await writer.query(`
@@ -114,10 +134,10 @@ function move(): () => Promise<void> {
 async function measure(count: number, moving: boolean) {
   const browsers: BenchBrowser[] = [];
   const areShown = async () => {
-    while (browsers.some((browser) => browser.answers() < PAGE.length)) await pause(LOOK_MS);
+    while (browsers.some((browser) => browser.answers() < pageOf(0).length)) await pause(LOOK_MS);
   };
   for (let at = 0; at < count; at += 1) {
-    browsers.push(openBrowser(serveTRPC, await signIn(at), PAGE));
+    browsers.push(openBrowser(serveTRPC, await signIn(at), pageOf(at)));
     if (at % OPENED_AT_ONCE === 0) await areShown(); // people do not open their pages in one second
   }
   const stop = moving ? move() : async () => {};
@@ -156,5 +176,8 @@ const stamp = new Date().toISOString().slice(0, 10);
 const folder = new URL("results/", import.meta.url);
 mkdirSync(folder, { recursive: true });
 const result = { at: new Date(), seconds: SECONDS, movesASecond: MOVES, figures };
-writeFileSync(new URL(`${stamp}-live.json`, folder), `${JSON.stringify(result, null, 2)}\n`);
+writeFileSync(
+  new URL(`${stamp}-live${values.apart ? "-apart" : ""}.json`, folder),
+  `${JSON.stringify(result, null, 2)}\n`,
+);
 process.exit(0); // the hub of the process would listen on

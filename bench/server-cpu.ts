@@ -13,11 +13,12 @@ export async function openServerCpu(pool: pg.Pool): Promise<ServerCpu> {
   return () => (postmaster === undefined ? undefined : secondsOf(postmaster));
 }
 
-function secondsOf(postmaster: number): number {
+/** Seconds that a process and its children have computed so far. */
+export function secondsOf(root: number): number {
   const running = readdirSync("/proc").flatMap((name) => readStat(Number(name)) ?? []);
   const ticks = running.map(({ pid, parent, own, ended }) => {
-    if (pid === postmaster) return own + ended;
-    return parent === postmaster ? own : 0;
+    if (pid === root) return own + ended;
+    return parent === root ? own : 0;
   });
   return ticks.reduce((sum, one) => sum + one, 0) / TICKS_PER_SECOND;
 }

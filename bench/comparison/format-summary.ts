@@ -7,6 +7,7 @@ const COLUMNS: Readonly<Record<Reading, string>> = {
   perSecond: "per second",
   p50Ms: "p50 ms",
   p95Ms: "p95 ms",
+  afterCommitP50Ms: "from the commit, p50 ms",
   cpuHereUs: "processor here, µs each",
   cpuServerUs: "in the server, µs each",
 };

@@ -18,7 +18,8 @@ export async function measure(
     await pool.query("VACUUM (ANALYZE)");
     const stop = await startMeter(contender, pool);
     const timesMs = await work();
-    return { ...(await stop()), timesMs, notDurable: contender.notDurable };
+    const { afterCommitMs, notDurable } = contender;
+    return { ...(await stop()), timesMs, afterCommitMs, notDurable };
   } finally {
     await contender.close();
     await pool.end();

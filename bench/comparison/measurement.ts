@@ -18,6 +18,8 @@ export interface Measurement {
   readonly serverCpuSeconds?: number;
   /** Milliseconds of each single piece of work, where each was timed. */
   readonly timesMs: readonly number[];
+  /** Of each message on an idle worker: from its commit to its handler. */
+  readonly afterCommitMs?: readonly number[];
   /** Why its marks are not durable. */
   readonly notDurable?: string;
 }

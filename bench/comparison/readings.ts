@@ -3,12 +3,18 @@ import type { Measurement, Task } from "./measurement.ts";
 import { percentile } from "./statistics.ts";
 
 /** One number of a measurement. The two of the processor are microseconds a piece of work. */
-export type Reading = "perSecond" | "p50Ms" | "p95Ms" | "cpuHereUs" | "cpuServerUs";
+export type Reading =
+  | "perSecond"
+  | "p50Ms"
+  | "p95Ms"
+  | "afterCommitP50Ms"
+  | "cpuHereUs"
+  | "cpuServerUs";
 
 /** By which readings contenders are compared. */
 export const COMPARED: Readonly<Record<Figure, readonly Reading[]>> = {
   drain: ["perSecond"],
-  idle: ["p50Ms", "p95Ms"],
+  idle: ["p50Ms", "p95Ms", "afterCommitP50Ms"],
   workflows: ["perSecond", "p50Ms", "p95Ms"],
   alone: ["p50Ms"],
   transitions: ["perSecond"],
@@ -28,7 +34,7 @@ export function read(
   { count }: Task,
   measurement: Measurement,
 ): number | undefined {
-  const { seconds, timesMs, clientCpuSeconds, serverCpuSeconds } = measurement;
+  const { seconds, timesMs, afterCommitMs, clientCpuSeconds, serverCpuSeconds } = measurement;
   switch (reading) {
     case "perSecond":
       return count / seconds;
@@ -36,6 +42,8 @@ export function read(
       return percentile(timesMs, 0.5);
     case "p95Ms":
       return percentile(timesMs, 0.95);
+    case "afterCommitP50Ms":
+      return afterCommitMs && percentile(afterCommitMs, 0.5);
     case "cpuHereUs":
       return (clientCpuSeconds * 1e6) / count;
     case "cpuServerUs":

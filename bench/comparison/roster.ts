@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { FIGURES, type Figure } from "../contenders/contender.ts";
 
 /** What a contender cannot do without, besides the PostgreSQL. */
-export type Need = "REDIS_URL" | "ABSURD_SQL";
+export type Need = "REDIS_URL" | "ABSURD_SQL" | "RESTATE_SERVER";
 
 /** Who takes part, and in what. */
 export interface Entrant {
@@ -25,6 +25,8 @@ const OURS = {
 };
 const PEERS: readonly {
   readonly package: string;
+  /** Where a package is run in more than one way. */
+  readonly variant?: string;
   readonly file: string;
   readonly figures: readonly Figure[];
   readonly need?: Need;
@@ -32,6 +34,14 @@ const PEERS: readonly {
   { package: "graphile-worker", file: "graphile-worker.ts", figures: MESSAGES },
   { package: "pg-boss", file: "pg-boss.ts", figures: MESSAGES },
   { package: "bullmq", file: "bullmq.ts", figures: MESSAGES, need: "REDIS_URL" },
+  { package: "bullmq", variant: "on Postgres", file: "bullmq-postgres.ts", figures: MESSAGES },
+  { package: "pg-transactional-outbox", file: "pg-transactional-outbox.ts", figures: MESSAGES },
+  {
+    package: "@restatedev/restate-sdk",
+    file: "restate.ts",
+    figures: WORKFLOWS,
+    need: "RESTATE_SERVER",
+  },
   { package: "absurd-sdk", file: "absurd.ts", figures: WORKFLOWS, need: "ABSURD_SQL" },
   { package: "openworkflow", file: "openworkflow.ts", figures: WORKFLOWS },
   { package: "@dbos-inc/dbos-sdk", file: "dbos.ts", figures: WORKFLOWS },
@@ -55,7 +65,7 @@ export function readRoster(): readonly Entrant[] {
     { ...OURS, name: `${OURS.package} ${ours.version}`, module: inBench(OURS.file).href },
     ...PEERS.map((peer) => ({
       ...peer,
-      name: `${peer.package} ${dependencies[peer.package]}`,
+      name: `${peer.package} ${dependencies[peer.package]} ${peer.variant ?? ""}`.trim(),
       isOurs: false,
       module: inBench(`peers/${peer.file}`).href,
     })),

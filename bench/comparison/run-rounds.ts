@@ -15,6 +15,7 @@ export interface Course {
   readonly databases: Databases;
   readonly redisUrl: string | undefined;
   readonly absurdSql: string | undefined;
+  readonly restateServer: string | undefined;
   /** Ends the run; what was measured until then is kept. */
   readonly signal: AbortSignal;
 }
@@ -68,13 +69,13 @@ function warmUpOf(task: Task): Task {
 }
 
 async function withArena<Result>(
-  { databases, redisUrl, absurdSql }: Course,
+  { databases, redisUrl, absurdSql, restateServer }: Course,
   use: (arena: Arena) => Promise<Result>,
 ): Promise<Result> {
   const database = await databases.create();
   try {
     const name = `sagascope-bench-${randomUUID()}`;
-    return await use({ databaseUrl: database.url, name, redisUrl, absurdSql });
+    return await use({ databaseUrl: database.url, name, redisUrl, absurdSql, restateServer });
   } finally {
     await databases.drop(database.name);
   }

@@ -11,6 +11,8 @@ export interface Arena {
   readonly redisUrl: string | undefined;
   /** The file that makes absurd's tables; its package does not hold them. */
   readonly absurdSql: string | undefined;
+  /** The program `restate-server`, which has a licence of its own. */
+  readonly restateServer: string | undefined;
 }
 
 /**
@@ -28,6 +30,8 @@ export interface Contender {
   readonly alone?: () => Promise<() => Promise<void>>;
   /** Store waiting messages. Then: start a worker; settle when each has led to a step that publishes one envelope. */
   readonly transitions?: (count: number) => Promise<() => Promise<void>>;
+  /** Of each message of `idle` so far: milliseconds from when its sender heard of the commit to the call of its handler. */
+  readonly afterCommitMs?: readonly number[];
   /** Seconds its server has computed so far, where that is not the PostgreSQL. */
   readonly serverCpuSeconds?: () => Promise<number>;
   /** Why what it marks may be gone after a crash, as its server is set; it is then measured, but not compared with. */

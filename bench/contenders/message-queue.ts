@@ -30,7 +30,9 @@ export interface MessageQueue {
 
 /** A queue as a contender: the same work, whatever the queue. */
 export function contenderOfQueue(queue: MessageQueue): Contender {
+  const afterCommitMs: number[] = [];
   return {
+    afterCommitMs,
     async drain(count) {
       await fill(queue, count);
       return () => drain(queue, count);
@@ -43,7 +45,12 @@ export function contenderOfQueue(queue: MessageQueue): Contender {
         const message = messageOf(sent);
         sent += 1;
         const isHandled = handled.of(message.key);
-        await Promise.all([queue.send(message), isHandled]);
+        const now = () => performance.now();
+        const [committedAt, handledAt] = await Promise.all([
+          queue.send(message).then(now),
+          isHandled.then(now),
+        ]);
+        afterCommitMs.push(Math.max(0, handledAt - committedAt));
       };
     },
     close: () => queue.close(),

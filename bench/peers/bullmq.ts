@@ -10,9 +10,7 @@ import { Queue, Worker } from "bullmq";
 import { Redis } from "ioredis";
 import type { OpenContender } from "../contenders/contender.ts";
 import { contenderOfQueue, type Message } from "../contenders/message-queue.ts";
-
-const QUEUE = "take";
-const CONCURRENCY = 16;
+import { bullmqQueue, QUEUE, WORKER_OPTIONS } from "./bullmq-queue.ts";
 
 export const openContender: OpenContender = async ({ name, redisUrl }) => {
   if (redisUrl === undefined) throw new Error("bullmq needs a Redis");
@@ -20,33 +18,15 @@ export const openContender: OpenContender = async ({ name, redisUrl }) => {
   const options = { connection: { url: redisUrl, maxRetriesPerRequest: null }, prefix: name };
   const queue = new Queue<Message>(QUEUE, options);
   await queue.waitUntilReady();
-  let worker: Worker<Message> | undefined;
+  const driven = bullmqQueue(queue, (take) =>
+    new Worker(QUEUE, take, { ...options, ...WORKER_OPTIONS }).on("error", console.error),
+  );
   return contenderOfQueue({
+    ...driven,
     notDurable: await whyNotDurable(redis),
     serverCpuSeconds: () => readCpuSeconds(redis),
-    async fill(messages) {
-      await queue.addBulk(messages.map((data) => ({ name: QUEUE, data })));
-    },
-    async send(message) {
-      await queue.add(QUEUE, message);
-    },
-    async work(handler) {
-      worker = new Worker<Message>(QUEUE, async ({ data }) => handler(data), {
-        ...options,
-        concurrency: CONCURRENCY,
-        removeOnComplete: { count: 0 },
-      });
-      worker.on("error", console.error);
-      await worker.waitUntilReady();
-    },
-    async isEmpty() {
-      const { wait = 0, active = 0 } = await queue.getJobCounts("wait", "active");
-      return wait + active === 0;
-    },
     async close() {
-      await worker?.close();
-      await queue.obliterate({ force: true });
-      await queue.close();
+      await driven.close();
       await redis.quit();
     },
   });
