@@ -101,13 +101,8 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     while (batches === 0 || (batches < limits.batchesMax && isWorthOneMore())) {
       const works: Work[] = ready.splice(0, RELAY_RESULTS_MAX);
       const only = stopped ? "results" : undefined;
-      works.push(
-        ...lanes.takeReady(
-          nextBatchSize(limits, lanes.ableLanes(nowMs()), batches) - works.length,
-          nowMs(),
-          only,
-        ),
-      );
+      const size = nextBatchSize(limits, lanes.ableLanes(nowMs()), batches);
+      works.push(...lanes.takeReady(size - works.length, nowMs(), only));
       if (works.length === 0) break;
       suspects.othersHadTheirs();
       batches += 1;
