@@ -100,6 +100,13 @@ for (const { name, path, reading, empty, table, unreadable, viewer } of PAGES) {
   });
 }
 
+test("the audit is shown while its chain is still being checked", async ({ page }) => {
+  await page.route(/audit\.verification/, () => undefined); // never answered
+  await page.goto("/audit?q=never-there");
+  await expect(page.getByText("No entry fits.")).toBeVisible();
+  await expect(page.getByText("Checking the chain…")).toBeVisible();
+});
+
 /** Let no read be answered until the returned function is called. */
 async function holdAnswers(page: Page): Promise<() => Promise<void>> {
   let open = () => {};

@@ -1,6 +1,6 @@
 import { cx } from "@/lib/cx.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
-import { useTRPC } from "@/trpc/react.tsx";
+import { ASKED_ALONE, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
@@ -12,7 +12,8 @@ const REFRESH_MS = 5_000; // every row is hashed again
 export function ChainState() {
   const trpc = useTRPC();
   const query = useLiveQuery(
-    trpc.audit.verification.queryOptions(),
+    // The server makes it once in five seconds: the list is not to wait for that.
+    trpc.audit.verification.queryOptions(undefined, { trpc: ASKED_ALONE }),
     { audit: true },
     { intervalMs: REFRESH_MS },
   );
