@@ -45,7 +45,7 @@ export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
       ) : (
         <Range steps={steps} at={at} onSelect={onSelect} />
       )}
-      <div {...count} className="w-32 flex-none text-right text-12">
+      <div {...count} className="-m-1.5 w-35 flex-none p-1.5 text-right text-12">
         <b className="block font-strong">
           step {step.revision} of {instance.revision}
         </b>
