@@ -64,6 +64,7 @@ it("takes bites from an index, however many letters stay", async () => {
   await putLetters("over-", 10, 40, true);
   await database.pool.query("ANALYZE sagascope.dead_letter");
   const pool = new pg.Pool({ connectionString: database.url, max: 1 });
+  pool.on("error", () => undefined); // the drop ends sessions that are still closing
   try {
     const read = async () => {
       await pool.query("SELECT pg_stat_force_next_flush()");

@@ -21,6 +21,7 @@ describe("statements over a whole selection", () => {
     database = await createTestDatabase();
     await database.pool.query(NOTE_LIMITS);
     pool = new pg.Pool({ connectionString: database.url, statement_timeout: 10_000 });
+    pool.on("error", () => undefined); // the drop ends sessions that are still closing
   });
   afterAll(async () => {
     await pool.end();

@@ -1,4 +1,4 @@
-import pg from "pg";
+import type pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { defineProject } from "../../../projects/define-project.ts";
 import { raceProducers } from "../../../testing/slow-producers.ts";
@@ -16,10 +16,9 @@ let pool: pg.Pool;
 
 beforeAll(async () => {
   database = await createTestDatabase();
-  pool = new pg.Pool({ connectionString: database.url, max: 20 });
+  pool = database.openPool(20);
 });
 afterAll(async () => {
-  await pool.end();
   await database.drop();
 });
 
