@@ -39,11 +39,6 @@ export function instancePage(page: Page) {
     act: page.getByRole("button", { name: "Act…" }),
     actions: {
       dialog: page.getByRole("dialog", { name: "Act on this instance" }),
-      choose: (label: string) =>
-        page
-          .getByRole("group", { name: "What to do" })
-          .getByRole("button", { name: label })
-          .click(),
       kind: (name: string) =>
         page.getByRole("group", { name: "What to do" }).getByRole("button", { name }),
       answer: page.getByLabel(/^Its answer/),

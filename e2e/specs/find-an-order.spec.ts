@@ -25,6 +25,7 @@ test.describe("where is order 42", () => {
     await expect(instance.title).toHaveText("order-42");
 
     const machine = machineOf(page.url());
+    await expect(instance.arrows.first()).toBeVisible();
     await expect(instance.arrows.nth(1)).toBeAttached(); // the first is where it starts
     await expectAgreement(instance, commandLine, machine);
 

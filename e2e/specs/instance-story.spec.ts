@@ -40,10 +40,10 @@ test.describe("one instance and its story", () => {
     await instance.open("fulfil", "order-701");
     await expect(instance.state("steps.charge")).toHaveAttribute("data-mark", "active");
     await page.keyboard.press("a");
-    const { dialog, outcome, reason, doIt, choose } = instance.actions;
+    const { dialog, outcome, reason, doIt, kind } = instance.actions;
     await expect(dialog).toBeVisible();
     await expect(page).toHaveURL(/[?&]act=send/);
-    await choose("Cancel");
+    await kind("Cancel").click();
     await expect(outcome).toContainText("Would be done");
     await expect(doIt).toBeDisabled();
     await reason.focus();

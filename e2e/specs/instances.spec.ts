@@ -124,6 +124,7 @@ test.describe("instances", () => {
     await expect(shell.paletteOptions.first()).toContainText("order-7002");
     await page.keyboard.press("Enter");
     await expect(instance.title).toHaveText("order-7002");
+    await expect(instance.arrows.first()).toBeVisible();
     await expect(instance.arrows.nth(1)).toBeAttached(); // the first is where it starts
 
     await page.keyboard.press("Control+k");

@@ -3,10 +3,9 @@ import { dedupOf } from "./dedup.ts";
 import { decodeForPlan } from "./delivery-work.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import type { PreparedWork } from "./plan-work.ts";
+import type { BatchWork } from "./sort-work.ts";
 import { openHandling } from "./trace-work.ts";
 import { laneOf } from "./work.ts";
-
-type LaneWork = PreparedWork["work"];
 
 /** Decode what is delivered, and read for each call that failed the envelope that led to it; only those wait for anything. */
 export async function prepareAll(
@@ -14,7 +13,7 @@ export async function prepareAll(
     env,
     store,
   }: { readonly env: PlanEnvironment; readonly store: Pick<LaneStore, "findEnvelope"> },
-  works: readonly LaneWork[],
+  works: readonly BatchWork[],
 ): Promise<readonly PreparedWork[]> {
   const prepared = works.map((work) => prepare(env, work));
   if (works.every((work) => causeToRead(work) === undefined)) return prepared;
@@ -26,14 +25,14 @@ export async function prepareAll(
   );
 }
 
-function prepare({ machines }: PlanEnvironment, work: LaneWork): PreparedWork {
+function prepare({ machines }: PlanEnvironment, work: BatchWork): PreparedWork {
   const span = openHandling(work);
   if (work.kind !== "delivery") return { work, span };
   const decoded = decodeForPlan(work.delivery.envelope);
   return { work, span, decoded, dedup: dedupOf(machines, laneOf(work), decoded) };
 }
 
-function causeToRead(work: LaneWork): string | undefined {
+function causeToRead(work: BatchWork): string | undefined {
   return work.kind === "effect-result" && work.outcome.kind === "failed"
     ? work.effect.causeEventId
     : undefined;

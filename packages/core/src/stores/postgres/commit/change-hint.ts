@@ -14,6 +14,7 @@ export interface ChangeHint {
   text(): string;
 }
 
+/** An empty hint, for one announcement. */
 export function createChangeHint(): ChangeHint {
   const names = { i: new Set<string>(), e: new Set<string>(), c: new Set<string>() }; // instances, conversations, commands
   const flags: { d?: 1; a?: 1; more?: 1 } = {}; // dead letters, audit, more than is named

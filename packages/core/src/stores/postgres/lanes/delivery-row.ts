@@ -36,7 +36,11 @@ export function isDeliveryRow(row: TextRow): boolean {
   return row[AT.id] !== null;
 }
 
-/** @param tokens - by shard, as the read found them to hold */
+/**
+ * The delivery of a row, with its instance if the read brought those.
+ *
+ * @param tokens - by shard, as the read found them to hold
+ */
 export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[]): DeliveryRecord {
   const shard = Number(row[AT.shard]);
   const errors = row[AT.errors];

@@ -63,6 +63,15 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     }
   });
 
+  it("raises no floor by a read whose first delivery has lost its event", async () => {
+    await publish(reader.sql, ["o-1", "o-2"]);
+    await read();
+    await database.pool.query("DELETE FROM sagascope.event WHERE subject = 'o-1'");
+
+    for (let look = 0; look < LOOKS; look += 1) expect(await read()).toEqual(["o-2"]);
+    expect(reader.floor.id).toBe("0");
+  });
+
   it("comes to begin behind what is done", async () => {
     await publish(reader.sql, ["o-1", "o-2", "o-3"]);
     await database.pool.query("DELETE FROM sagascope.delivery WHERE subject <> 'o-3'");

@@ -162,7 +162,10 @@ export async function readDeliveries(
   const rows = await (claimWith === undefined
     ? send(reader.sql, READ_HEAD, values)
     : send(reader.relaxed, claiming, [...values, reader.workerId, claimWith]));
-  const view = viewOf(rows[0]?.[0] ?? "");
+  const told = rows[0]?.[0];
+  // Only if the first delivery has lost its event: the floor must learn nothing that was not seen.
+  if (!told) return readBeyond(reader, request, READ_SHARDS);
+  const view = viewOf(told);
   reader.floor.learn(view);
   return view.hasMoreBehind ? readBeyond(reader, request, READ_SHARDS) : recordsOf(rows, request);
 }
