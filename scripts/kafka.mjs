@@ -1,30 +1,48 @@
-// `npm run kafka`: what the tests of the Kafka adapter need, in scripts/kafka/node_modules: the client, built from source, and a server
-// in memory that speaks Kafka's protocol, built on the same library. Takes some minutes, once. Needs a C++ compiler, make, Python, and
-// the headers of OpenSSL, SASL and zlib; on Debian:
+// `npm run kafka`: builds what the Kafka adapter's tests need: the client, from source, and an in-memory server that speaks Kafka's
+// protocol. The build takes some minutes, so it is kept in the user's cache folder and linked as scripts/kafka/node_modules.
+// It needs a C++ compiler, make, Python, and the headers of OpenSSL, SASL and zlib; on Debian:
 //   apt-get install g++ make python3 libssl-dev libsasl2-dev zlib1g-dev
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { cpSync, existsSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import os from "node:os";
 import path from "node:path";
 import { fromRoot } from "./steps/paths.mjs";
 
-const FOLDER = fromRoot("scripts/kafka");
+const SOURCE = fromRoot("scripts/kafka");
+const INPUTS = [".npmrc", "package.json", "package-lock.json", "mock-kafka.c"];
+const CACHE = process.env.XDG_CACHE_HOME || path.join(os.homedir(), ".cache");
+const FOLDER = path.join(CACHE, "sagascope", `kafka-${fingerprint()}`);
 const CLIENT = path.join(FOLDER, "node_modules/@confluentinc/kafka-javascript");
-const BUILT = path.join(CLIENT, "build/Release/confluent-kafka-javascript.node");
 const LIBRARY = path.join(CLIENT, "build/deps");
 const SERVER = path.join(FOLDER, "node_modules/.bin/mock-kafka");
 
-if (!existsSync(BUILT) || !existsSync(LIBRARY)) {
+if (!existsSync(SERVER)) build();
+rmSync(path.join(SOURCE, "node_modules"), { recursive: true, force: true });
+symlinkSync(path.join(FOLDER, "node_modules"), path.join(SOURCE, "node_modules"), "junction");
+
+/** The server is linked last, so its presence marks a complete build. */
+function build() {
+  for (const file of INPUTS) cpSync(path.join(SOURCE, file), path.join(FOLDER, file));
   run("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"], {
     CKJS_LINKING: "dynamic",
+    MAKEFLAGS: `-j${os.availableParallelism()}`,
     npm_config_build_from_source: "true", // a binary that was fetched has no library for the server
     ...headersOfNode(),
   });
+  run("cc", [
+    ...["-O1", "-Wall", "-o", SERVER, path.join(FOLDER, "mock-kafka.c")],
+    ...["-I", path.join(LIBRARY, "include"), "-L", LIBRARY],
+    ...["-l:librdkafka.so.1", `-Wl,-rpath,${LIBRARY}`],
+  ]);
 }
-run("cc", [
-  ...["-O1", "-Wall", "-o", SERVER, path.join(FOLDER, "mock-kafka.c")],
-  ...["-I", path.join(LIBRARY, "include"), "-L", LIBRARY],
-  ...["-l:librdkafka.so.1", `-Wl,-rpath,${LIBRARY}`],
-]);
+
+/** Everything the build depends on: its sources and Node's native module ABI. */
+function fingerprint() {
+  const hash = createHash("sha256").update(`${process.arch} ${process.versions.modules}`);
+  for (const file of INPUTS) hash.update(readFileSync(path.join(SOURCE, file)));
+  return hash.digest("hex").slice(0, 12);
+}
 
 /** Those that Node brought along, where it did; otherwise they are fetched. */
 function headersOfNode() {

@@ -81,6 +81,7 @@ export {
   SEEDED_SECRETS,
 } from "./seeded-secrets.ts";
 export { type SimulatedClock, simulatedClock } from "./simulated-clock.ts";
+export { IS_SOAK, sized } from "./soak.ts";
 export { storyOf } from "./story-of.ts";
 export { type SubjectStory, subjectStories } from "./subject-story.ts";
 export { type TestBrokerServer, type TestBrokers, testBrokers } from "./test-brokers.ts";
