@@ -26,7 +26,6 @@ function build() {
   for (const file of INPUTS) cpSync(path.join(SOURCE, file), path.join(FOLDER, file));
   run("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"], {
     CKJS_LINKING: "dynamic",
-    MAKEFLAGS: `-j${os.availableParallelism()}`,
     npm_config_build_from_source: "true", // a binary that was fetched has no library for the server
     ...headersOfNode(),
   });
