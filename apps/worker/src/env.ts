@@ -67,6 +67,10 @@ const schema = z.object({
   SAGASCOPE_SWEEP_MS: optionalCount(10, 60_000),
   /** How long a worker that is told to stop may take to finish what it holds; the rest is handed back. */
   SAGASCOPE_STOP_MS: optionalCount(0, 600_000),
+  /** Where a worker serves `/livez` and `/readyz`; not set: no port is opened. */
+  SAGASCOPE_HEALTH_PORT: optionalCount(0, 65_535),
+  /** The address of that port; not set: all interfaces. */
+  SAGASCOPE_HEALTH_HOST: optionalText,
   /** The secret that sessions are signed with. */
   BETTER_AUTH_SECRET: optionalText,
   /** How long events that nobody needs any more are kept: `30d`; not set: for ever, as in the next four. */
@@ -101,6 +105,8 @@ export interface Env {
   readonly sealKeys: string | undefined;
   readonly sessionGraceMs: number | undefined;
   readonly pace: WorkerPace;
+  readonly healthPort?: number;
+  readonly healthHost?: string;
   readonly authSecret: string | undefined;
   /** What is taken away once it is so old, in ms; what is not named is kept for ever. */
   readonly retention: RetentionPolicy;
@@ -150,6 +156,8 @@ export function parseEnv(variables: Readonly<Record<string, string | undefined>>
       sweepMs: data.SAGASCOPE_SWEEP_MS,
       stopMs: data.SAGASCOPE_STOP_MS,
     }),
+    healthPort: data.SAGASCOPE_HEALTH_PORT,
+    healthHost: data.SAGASCOPE_HEALTH_HOST,
     authSecret: data.BETTER_AUTH_SECRET,
     retention: withoutAbsent({
       events: data.SAGASCOPE_KEEP_EVENTS,

@@ -21,6 +21,7 @@ import { migrate } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type { Env } from "../../env.ts";
 import { enginePace } from "./engine-pace.ts";
+import { startHealthServer, type WorkerStatus } from "./health-server.ts";
 import { loadProject } from "./load-project.ts";
 import { readProcessFacts } from "./process-facts.ts";
 import { startTracing } from "./start-tracing.ts";
@@ -38,6 +39,22 @@ export type WorkerEnv = Env & { readonly databaseUrl: string };
  * @throws {StoreUnavailableError} if the database cannot be reached at the start
  */
 export async function runWorker(env: WorkerEnv, signal: AbortSignal): Promise<void> {
+  let status: WorkerStatus = "starting";
+  const { healthPort: port, healthHost: host } = env;
+  const health =
+    port === undefined
+      ? undefined
+      : await startHealthServer({ port, host }, () => (signal.aborted ? "stopping" : status));
+  try {
+    await work(env, signal, () => {
+      status = "ok";
+    });
+  } finally {
+    await health?.close();
+  }
+}
+
+async function work(env: WorkerEnv, signal: AbortSignal, onStarted: () => void): Promise<void> {
   const facts = readProcessFacts();
   const logger = jsonLogger((line) => facts.writeLine(line), {
     level: env.debug ? "debug" : "info",
@@ -89,6 +106,7 @@ export async function runWorker(env: WorkerEnv, signal: AbortSignal): Promise<vo
       send: createAlertSender(env.alertHosts),
       logger,
     });
+    onStarted();
     logger.info("worker started", {
       project: project.name,
       machines: charts.map((c) => c.machineId),

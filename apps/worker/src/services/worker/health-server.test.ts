@@ -1,0 +1,28 @@
+import { expect, it, onTestFinished } from "vitest";
+import { startHealthServer, type WorkerStatus } from "./health-server.ts";
+
+const host = "127.0.0.1";
+
+it.each<[WorkerStatus, number]>([
+  ["ok", 200],
+  ["starting", 503],
+  ["database-unavailable", 503],
+  ["stalled", 503],
+  ["stopping", 503],
+])("a worker with status %s is live, and readiness answers %i", async (status, code) => {
+  const server = await startHealthServer({ host, port: 0 }, () => status);
+  onTestFinished(server.close);
+  const get = (path: string) => fetch(`http://${host}:${server.port}${path}`);
+  const ready = await get("/readyz?verbose");
+  expect([ready.status, await ready.json()]).toEqual([code, { status }]);
+  expect((await get("/livez")).status).toBe(200);
+  expect((await get("/")).status).toBe(404);
+});
+
+it("names a health port that is in use", async () => {
+  const { port, close } = await startHealthServer({ host, port: 0 }, () => "ok");
+  onTestFinished(close);
+  await expect(startHealthServer({ host, port }, () => "ok")).rejects.toThrow(
+    `cannot listen on health port ${port}`,
+  );
+});
