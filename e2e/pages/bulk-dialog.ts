@@ -6,6 +6,8 @@ export function bulkDialog(page: Page) {
   return {
     dialog,
     rehearsal: dialog.getByRole("region", { name: "Dry run" }),
+    listed: (name: "Included" | "Excluded") =>
+      dialog.getByRole("list", { name }).getByRole("listitem"),
     first: dialog.getByLabel(/^First/),
     rate: dialog.getByLabel(/^Then/),
     reason: dialog.getByLabel(/^Reason/),

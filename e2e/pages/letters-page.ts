@@ -30,6 +30,10 @@ export function lettersPage(page: Page) {
       table
         .getByRole("checkbox", { name: new RegExp(`^Choose ${subject},`) })
         .check({ force: true }),
+    exclude: (subject: string) =>
+      table
+        .getByRole("checkbox", { name: new RegExp(`^Choose ${subject},`) })
+        .uncheck({ force: true }),
     chooseEverything: () => list.getByRole("button", { name: /^Select all/ }).click(),
     act: (name: string) => list.getByRole("button", { name, exact: true }).click(),
     cause: (text: string | RegExp) => causes.getByRole("button").filter({ hasText: text }),

@@ -4,6 +4,7 @@ import { expect, test } from "../fixtures/test.ts";
 /** No other spec has subjects that contain this. */
 const OWN = "order-862";
 const ORDERS = ["1", "2", "3", "4"].map((digit) => `${OWN}${digit}`);
+const EXCLUDED = `${OWN}5`;
 const REASON = "the card company has worked through its outage";
 /** Four tries with growing waits come before a letter. */
 const GIVEN_UP = { timeout: 60_000 };
@@ -20,16 +21,20 @@ test.describe("rescue many dead letters", () => {
     commandLine,
   }) => {
     await world.change({ card: { down: true } });
-    for (const order of ORDERS) await till.placeOrder(order);
+    for (const order of [...ORDERS, EXCLUDED]) await till.placeOrder(order);
     await letters.open(`?q=${OWN}`);
-    for (const order of ORDERS) await expect(letters.link(order)).toBeVisible(GIVEN_UP);
+    for (const order of [...ORDERS, EXCLUDED])
+      await expect(letters.link(order)).toBeVisible(GIVEN_UP);
 
-    await test.step("the letters of one cause are chosen", async () => {
+    await test.step("the letters of one cause are chosen, except one", async () => {
       await letters.cause("Card answered").click();
       await expect(page).toHaveURL(/cause=/);
-      await expect(letters.links).toHaveCount(ORDERS.length);
+      await expect(letters.links).toHaveCount(ORDERS.length + 1);
       await letters.chooseEverything();
+      await letters.exclude(EXCLUDED);
       await letters.act("Replay…");
+      await expect(bulk.listed("Excluded")).toHaveText([EXCLUDED]);
+      expect((await bulk.listed("Included").allTextContents()).sort()).toEqual(ORDERS);
     });
 
     await test.step("a dry run of exactly these says what would come of them, and changes nothing", async () => {
@@ -59,7 +64,8 @@ test.describe("rescue many dead letters", () => {
 
     await test.step("the letters are resolved", async () => {
       await letters.open(`?q=${OWN}`);
-      await expect(letters.empty).toBeVisible();
+      await expect(letters.links).toHaveText([EXCLUDED]);
+      expect(await charges(EXCLUDED)).toBe(0);
       await letters.open(`?q=${OWN}&state=resolved`);
       await expect(letters.links).toHaveCount(ORDERS.length);
     });
@@ -78,6 +84,8 @@ test.describe("rescue many dead letters", () => {
       await expect(audit.row(REASON).first()).toContainText(ADMIN.email);
       await commandLine.verifyAudit();
     });
+
+    await commandLine.resolveLetters("left out of the replay on purpose");
 
     /** How often the card of an order was charged. */
     async function charges(order: string): Promise<number> {

@@ -12,6 +12,8 @@ export interface LetterFilter {
   readonly capturedBefore?: Date;
   /** These and no others. */
   readonly ids?: readonly string[];
+  /** Excluded, even if they match everything else. */
+  readonly exceptIds?: readonly string[];
 }
 
 /**

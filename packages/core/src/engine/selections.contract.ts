@@ -62,6 +62,9 @@ export function selectionsContract(options: EngineContractOptions, seeds: readon
         ...(number(4) === 0
           ? { ids: known.filter(() => number(2) === 0).map(({ id }) => id) }
           : {}),
+        ...(number(3) === 0
+          ? { exceptIds: known.filter(() => number(3) === 0).map(({ id }) => id) }
+          : {}),
       });
       const execute = async (): Promise<string[]> => {
         const executed: string[] = [];
@@ -109,6 +112,7 @@ function isMeant(filter: LetterFilter, letter: Letter): boolean {
     letter.source !== "state" &&
     wanted.every(([asked, found]) => asked === undefined || asked === found) &&
     letter.subject.includes(subject?.toLowerCase() ?? "") &&
-    (ids?.includes(letter.id) ?? true)
+    (ids?.includes(letter.id) ?? true) &&
+    !filter.exceptIds?.includes(letter.id)
   );
 }

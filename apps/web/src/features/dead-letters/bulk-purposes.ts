@@ -1,5 +1,6 @@
 import type { RouterInputs } from "@/trpc/react.tsx";
 import type { LetterFilter } from "./letter-filter.ts";
+import type { Chosen } from "./use-chosen.ts";
 
 /** What a selection is frozen for. */
 export type Purpose = NonNullable<RouterInputs["replayJobs"]["preview"]["purpose"]>;
@@ -33,13 +34,13 @@ export function purposesFor(
   );
 }
 
-/** What is asked to be frozen: these letters, or everything that a filter finds. */
+/** The request that freezes a selection: the ticked dead letters, or all that match the filter except the unticked ones. */
 export function previewOf(
   purpose: Purpose,
   filter: LetterFilter,
-  ids: readonly string[] | undefined,
+  { isEverything, ids }: Pick<Chosen, "isEverything" | "ids">,
 ): RouterInputs["replayJobs"]["preview"] {
-  if (ids !== undefined) return { purpose, ids: [...ids] };
+  if (!isEverything) return { purpose, ids: [...ids] };
   const { state: _state, ...narrowed } = filter;
-  return { purpose, ...narrowed };
+  return { purpose, ...narrowed, ...(ids.size > 0 ? { exceptIds: [...ids] } : {}) };
 }

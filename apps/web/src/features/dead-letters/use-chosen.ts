@@ -1,41 +1,42 @@
 import { useState } from "react";
 
-/** Which letters of a list are chosen: some by their ids, or everything that the list's filter finds. */
+/** The selected dead letters of a list: some by id, or all that match its filter except some. */
 export interface Chosen {
-  readonly ids: ReadonlySet<string>;
   readonly isEverything: boolean;
+  /** The selected ids; with `isEverything`, the excluded ones. */
+  readonly ids: ReadonlySet<string>;
   readonly has: (id: string) => boolean;
   readonly toggle: (id: string) => void;
-  /** Choose all of these, or none of them if all are chosen already. */
+  /** Select all of these, or deselect them if all are already selected. */
   readonly togglePage: (ids: readonly string[]) => void;
   readonly chooseEverything: () => void;
   readonly clear: () => void;
 }
 
-const NONE: ReadonlySet<string> = new Set();
+const NOTHING: Pick<Chosen, "isEverything" | "ids"> = { isEverything: false, ids: new Set() };
 
-/** What is chosen stays chosen from page to page, and is let go of when `scope`, the filter, becomes another. */
+/** The selection is kept from page to page, and cleared when `scope`, the filter, changes. */
 export function useChosen(scope: string): Chosen {
-  const [state, setState] = useState({ scope, ids: NONE, isEverything: false });
-  const current = state.scope === scope ? state : { scope, ids: NONE, isEverything: false };
-  const put = (ids: ReadonlySet<string>, isEverything = false) =>
-    setState({ scope, ids, isEverything });
-  const { ids, isEverything } = current;
+  const [state, setState] = useState({ scope, ...NOTHING });
+  if (state.scope !== scope) setState({ scope, ...NOTHING });
+  const { ids, isEverything } = state;
+  const has = (id: string): boolean => ids.has(id) !== isEverything;
+  const togglePage = (page: readonly string[]): void => {
+    const select = !page.every(has);
+    const next = new Set(ids);
+    for (const id of page) {
+      if (select === isEverything) next.delete(id);
+      else next.add(id);
+    }
+    setState({ scope, isEverything, ids: next });
+  };
   return {
     ids,
     isEverything,
-    has: (id) => isEverything || ids.has(id),
-    toggle: (id) => put(toggled(isEverything ? NONE : ids, id)),
-    togglePage: (page) => {
-      const known = isEverything ? NONE : ids;
-      const isWhole = !isEverything && page.every((id) => known.has(id));
-      put(new Set(isWhole ? [...known].filter((id) => !page.includes(id)) : [...known, ...page]));
-    },
-    chooseEverything: () => put(NONE, true),
-    clear: () => put(NONE),
+    has,
+    toggle: (id) => togglePage([id]),
+    togglePage,
+    chooseEverything: () => setState({ scope, ...NOTHING, isEverything: true }),
+    clear: () => setState({ scope, ...NOTHING }),
   };
-}
-
-function toggled(ids: ReadonlySet<string>, id: string): ReadonlySet<string> {
-  return ids.has(id) ? new Set([...ids].filter((other) => other !== id)) : new Set([...ids, id]);
 }

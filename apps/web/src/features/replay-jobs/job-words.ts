@@ -151,6 +151,7 @@ export function filterWords(filter: Readonly<Record<string, unknown>>): string {
     capturedFrom: "captured from",
     capturedBefore: "captured before",
     ids: "chosen by hand:",
+    exceptIds: "all matching except",
   };
   const parts = Object.entries(filter).map(
     ([name, value]) => `${names[name] ?? name} ${String(value)}`,

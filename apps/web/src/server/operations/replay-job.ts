@@ -39,6 +39,7 @@ export interface SelectionInput {
   readonly since?: LetterFilter["since"];
   readonly purpose?: SelectionPurpose;
   readonly ids?: readonly string[];
+  readonly exceptIds?: readonly string[];
 }
 
 /**

@@ -52,6 +52,17 @@ describe("selections of the console", () => {
     await expect(replayJobs.selection({ id: "none" })).rejects.toMatchObject({ code: "NOT_FOUND" });
   });
 
+  it("exclude dead letters by id, and list a sample and the exclusions", async () => {
+    const { replayJobs } = responder();
+    const { id } = await replayJobs.preview({ purpose: "resolve", exceptIds: ["open-2"] });
+    expect(await replayJobs.selection({ id })).toMatchObject({
+      letters: 2,
+      sample: [{ id: "open-1" }, { id: "open-3" }],
+      excluded: [{ id: "open-2", subject: "o-1", eventType: "mail.sent" }],
+      excludedCount: 1,
+    });
+  });
+
   it("are archived and restored with a reason, after a dry run that moves nothing", async () => {
     const { replayJobs, deadLetters } = responder();
     const { id: selectionId, hash } = await replayJobs.preview({ purpose: "archive" });

@@ -24,11 +24,11 @@ export const replayJobPreview: Command = {
   summary:
     "Freeze the open dead letters that a filter finds, and say what they are. Nothing moves.",
   usage:
-    "[--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--captured-from T] [--captured-before T] [--project P]",
+    "[--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--captured-from T] [--captured-before T] [--project P]",
   options: {
     ...DOOR_OPTIONS,
     ...Object.fromEntries(
-      "project machine reason-code cause type subject id captured-from captured-before"
+      "project machine reason-code cause type subject id except captured-from captured-before"
         .split(" ")
         .map((name) => [name, { type: "string" as const }]),
     ),
@@ -41,6 +41,7 @@ export const replayJobPreview: Command = {
     type: "of this event type",
     subject: "with this in their subject",
     id: "these, and no others",
+    except: "exclude the dead letters with these ids",
     "captured-from": "captured at this time or later, such as 2026-11-30T06:00:00Z",
     "captured-before": "captured before this time",
     project: "of this project, where several have letters",
@@ -55,6 +56,7 @@ export const replayJobPreview: Command = {
       eventType: textOf(options, "type"),
       subject: textOf(options, "subject"),
       ids: textOf(options, "id")?.split(","),
+      exceptIds: textOf(options, "except")?.split(","),
       capturedFrom: instantOf("--captured-from", textOf(options, "captured-from")),
       capturedBefore: instantOf("--captured-before", textOf(options, "captured-before")),
     };

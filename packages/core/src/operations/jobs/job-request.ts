@@ -114,10 +114,10 @@ export function checkedReason(
 
 /** @throws {ReplayRefusedError} if a filter names more than any list should */
 export function requireFilter(filter: LetterFilter): void {
-  if ((filter.ids?.length ?? 0) > IDS_MAX) {
-    throw refused(`ids must be at most ${IDS_MAX}, got ${filter.ids?.length}: narrow the filter`);
-  }
   for (const [name, value] of Object.entries(filter)) {
+    if (Array.isArray(value) && value.length > IDS_MAX) {
+      throw refused(`${name} must be at most ${IDS_MAX}, got ${value.length}: narrow the filter`);
+    }
     if (typeof value === "string" && value.length > TEXT_CHARACTERS_MAX) {
       throw refused(`${name} must be at most ${TEXT_CHARACTERS_MAX} characters`);
     }
@@ -130,6 +130,7 @@ export function requireFilter(filter: LetterFilter): void {
 /** A filter as its selection keeps it. */
 export function filterJson({
   ids,
+  exceptIds,
   capturedFrom,
   capturedBefore,
   ...texts
@@ -137,6 +138,7 @@ export function filterJson({
   return {
     ...(texts as JsonObject),
     ...(ids === undefined ? {} : { ids: ids.length }),
+    ...(exceptIds === undefined ? {} : { exceptIds: exceptIds.length }),
     ...(capturedFrom === undefined ? {} : { capturedFrom: capturedFrom.toISOString() }),
     ...(capturedBefore === undefined ? {} : { capturedBefore: capturedBefore.toISOString() }),
   };

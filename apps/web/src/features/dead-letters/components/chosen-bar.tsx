@@ -29,9 +29,7 @@ export function ChosenBar(props: {
   const isAny = chosen !== undefined && (chosen.isEverything || chosen.ids.size > 0);
   const freeze = (purpose: Purpose) => {
     if (preview.isPending) return; // a key pressed twice
-    preview.mutate(
-      previewOf(purpose, filter, chosen?.isEverything ? undefined : [...(chosen?.ids ?? [])]),
-    );
+    if (chosen) preview.mutate(previewOf(purpose, filter, chosen));
   };
   const actions = chosen ? purposesFor(filter.state, permissions) : [];
   useKeys(
@@ -57,7 +55,7 @@ export function ChosenBar(props: {
             <span role="status" className={isAny ? "font-strong text-ink" : ""}>
               {chosenWords(chosen, count)}
             </span>
-            {!chosen.isEverything && count !== undefined && count > 0 && (
+            {(!chosen.isEverything || chosen.ids.size > 0) && count !== undefined && count > 0 && (
               <button type="button" className="link" onClick={chosen.chooseEverything}>
                 Select all {formatCount(count)} matching
               </button>
@@ -97,7 +95,8 @@ const KEYS = {
 
 function chosenWords({ isEverything, ids }: Chosen, count: number | undefined): string {
   if (isEverything) {
-    return count === undefined ? "Everything matching" : `All ${formatCount(count)} matching`;
+    const all = count === undefined ? "Everything matching" : `All ${formatCount(count)} matching`;
+    return ids.size === 0 ? all : `${all} except ${formatCount(ids.size)}`;
   }
   return ids.size === 0 ? "None selected" : `${formatPlural(ids.size, "letter")} selected`;
 }

@@ -32,7 +32,7 @@ export function LetterTable(props: {
                   label="Choose every letter of this page"
                   hideLabel
                   className="align-middle"
-                  checked={chosen.isEverything || ids.every((id) => chosen.ids.has(id))}
+                  checked={ids.every(chosen.has)}
                   onChange={() => chosen.togglePage(ids)}
                 />
               </Th>

@@ -40,6 +40,7 @@ const selectionInput = z.object({
   capturedFrom: z.date().optional(),
   capturedBefore: z.date().optional(),
   ids: z.array(id).max(10_000).optional(),
+  exceptIds: z.array(id).max(10_000).optional(),
 });
 
 const startInput = z.object({

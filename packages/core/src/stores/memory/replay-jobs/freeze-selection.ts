@@ -83,6 +83,7 @@ export function isMeant(filter: LetterFilter, row: LetterRow): boolean {
     (subject === undefined || row.subject.toLowerCase().includes(subject.toLowerCase())) &&
     (capturedFrom === undefined || row.capturedAtMs >= capturedFrom.getTime()) &&
     (capturedBefore === undefined || row.capturedAtMs < capturedBefore.getTime()) &&
-    (ids === undefined || ids.includes(row.id))
+    (ids === undefined || ids.includes(row.id)) &&
+    !filter.exceptIds?.includes(row.id)
   );
 }

@@ -5,11 +5,21 @@ import type { Sql } from "../sql.ts";
 /** Describing more letters than this would keep somebody waiting who only wants to see what they chose. */
 const DESCRIBED_MAX = 100_000;
 const KINDS_MAX = 50;
+const SAMPLE_MAX = 5;
+const EXCLUDED_MAX = 50;
+
+/** The dead letters of an SQL array of ids, as a JSON list of {@link NamedLetter}. */
+const named = (ids: string): string => `(
+  SELECT coalesce(json_agg(json_build_object('id', l.id, 'subject', l.subject, 'eventType', l.event_type)
+                           ORDER BY l.captured_at, l.id), '[]')
+  FROM sagascope.dead_letter l WHERE l.id = ANY (${ids}))`;
 
 const FIND_SELECTION = `
   SELECT no, id, project, purpose, letters, subjects, cut_off_at AS "cutOffAt", hash, left_out AS "leftOut", filter,
-         created_by AS "createdBy"
-  FROM sagascope.letter_selection WHERE id = $1`;
+         created_by AS "createdBy", coalesce(cardinality(excluded_ids), 0) AS "excludedCount",
+         ${named(`ARRAY(SELECT letter_id FROM sagascope.letter_selection_item WHERE selection_no = s.no AND ordinal <= ${SAMPLE_MAX})`)} AS sample,
+         ${named(`s.excluded_ids[1:${EXCLUDED_MAX}]`)} AS excluded
+  FROM sagascope.letter_selection s WHERE id = $1`;
 
 /** Whatever is deleted by now is in none of the kinds. */
 const LIST_KINDS = `
@@ -28,11 +38,23 @@ export interface SelectionKind {
   readonly letters: number;
 }
 
+/** Enough of a dead letter to recognise it. */
+export interface NamedLetter {
+  readonly id: string;
+  readonly subject: string;
+  readonly eventType: string;
+}
+
 /** A selection with what is in it. */
 export interface SelectionView extends LetterSelection {
   /** What the letters were found by. */
   readonly filter: JsonObject;
   readonly createdBy: string;
+  /** Its oldest dead letters. */
+  readonly sample: readonly NamedLetter[];
+  /** The first of the dead letters that were excluded by id. */
+  readonly excluded: readonly NamedLetter[];
+  readonly excludedCount: number;
   /** The most frequent first; undefined for a selection too large to look through. */
   readonly kinds: readonly SelectionKind[] | undefined;
   /** There are more kinds than are listed. */

@@ -22,7 +22,7 @@ const FREEZE = `
       AND ($6::text IS NULL OR fingerprint = $6) AND ($7::text IS NULL OR event_type = $7)
       AND ($8::text IS NULL OR position(lower($8) IN lower(subject)) > 0)
       AND ($9::timestamptz IS NULL OR captured_at >= $9) AND ($10::timestamptz IS NULL OR captured_at < $10)
-      AND ($11::text[] IS NULL OR id = ANY ($11))
+      AND ($11::text[] IS NULL OR id = ANY ($11)) AND ($14::text[] IS NULL OR id <> ALL ($14))
   ), ranked AS MATERIALIZED (
     SELECT id, row_number() OVER (ORDER BY captured_at, id)::int AS ordinal,
            dense_rank() OVER (ORDER BY subject)::int AS lane,
@@ -30,8 +30,8 @@ const FREEZE = `
     FROM found WHERE source <> 'state' OR $13 <> 'replay'
   ), made AS (
     INSERT INTO sagascope.letter_selection
-      (id, project, filter, created_by, purpose, cut_off_at, letters, subjects, hash, left_out)
-    SELECT $1, $2, $3::json, $12, $13, statement_timestamp(), count(*), coalesce(max(lane), 0),
+      (id, project, filter, created_by, purpose, excluded_ids, cut_off_at, letters, subjects, hash, left_out)
+    SELECT $1, $2, $3::json, $12, $13, $14, statement_timestamp(), count(*), coalesce(max(lane), 0),
            encode(sha256(convert_to(coalesce(string_agg(id, E'\\n' ORDER BY ordinal), ''), 'UTF8')), 'hex'),
            (SELECT coalesce(json_object_agg(source, n), '{}') FROM
              (SELECT source, count(*) AS n FROM found
@@ -75,6 +75,7 @@ export async function freezeSelection(
     filter.ids ?? null,
     actor,
     purpose,
+    filter.exceptIds ?? null,
   ];
   const [row] = await sql.transaction("freeze selection", async (tx) => {
     await tx.query("allow a long statement", LONG_STATEMENT);

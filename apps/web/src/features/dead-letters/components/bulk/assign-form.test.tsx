@@ -6,7 +6,14 @@ import { AssignForm } from "./assign-form.tsx";
 
 const SELECTION = {
   ...{ id: "s-1", purpose: "assign", letters: 3, subjects: 2, hash: "sha256:1", leftOut: {} },
-  ...{ cutOffAt: new Date(0), kinds: [], moreKinds: false },
+  ...{
+    cutOffAt: new Date(0),
+    kinds: [],
+    moreKinds: false,
+    sample: [],
+    excluded: [],
+    excludedCount: 0,
+  },
 } as unknown as Selection;
 
 afterEach(cleanup);

@@ -31,12 +31,41 @@ export function SelectionFacts({ selection }: { readonly selection: Selection })
           ["hash", <IdText key="h" id={hash} />],
         ]}
       />
+      <LetterNames title="Included" count={letters} named={selection.sample} />
+      <LetterNames title="Excluded" count={selection.excludedCount} named={selection.excluded} />
       {left.length > 0 && (
         <Note kind="info" className="mt-2" title="Left out:">
           {left.join("; ")}.
         </Note>
       )}
     </>
+  );
+}
+
+/** The first dead letters of a set, by subject and event type. */
+function LetterNames(props: {
+  readonly title: string;
+  readonly count: number;
+  readonly named: Selection["sample"];
+}) {
+  const { title, count, named } = props;
+  if (count === 0) return null;
+  return (
+    <div className="mt-2 text-12">
+      <p className="text-ink-3">
+        {title}: {formatCount(count)}
+      </p>
+      <ul aria-label={title} className="flex flex-wrap gap-x-3.5">
+        {named.map(({ id, subject, eventType }) => (
+          <li key={id} className="mono truncate" title={`${subject}, ${eventType}`}>
+            {subject || id}
+          </li>
+        ))}
+        {count > named.length && (
+          <li className="text-ink-3">and {formatCount(count - named.length)} more</li>
+        )}
+      </ul>
+    </div>
   );
 }
 
