@@ -2,11 +2,14 @@ import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { Clock } from "../kernel/clock.ts";
 import type { DataCheckOf, DeclaredCheckOf } from "../projects/data-schemas.ts";
 import type { MachineCatalog } from "./machine-runtime.ts";
+import type { MarkNewerRoutes } from "./newer-routes.ts";
 
 /** What planning needs besides the work itself; nothing in it writes. */
 export interface PlanEnvironment {
   readonly project: string;
   readonly machines: MachineCatalog;
+  /** Absent: every delivery is planned here. */
+  readonly markNewerRoutes?: MarkNewerRoutes;
   readonly capture: LetterCapture;
   readonly clock: Clock;
   readonly newId: () => string;

@@ -1,8 +1,6 @@
 import type { LoadedWork } from "../engine/engine-store.ts";
 import type { DeliveryRecord, TimerRecord } from "../engine/records.ts";
-import type { OpenSpan } from "../kernel/tracing.ts";
-import type { Dedup } from "./dedup.ts";
-import type { DecodedEnvelope, DeliverySettlements, DeliveryWork } from "./delivery-work.ts";
+import type { DeliverySettlements, DeliveryWork } from "./delivery-work.ts";
 import { failedPlan } from "./give-up-delivery.ts";
 import type { Plan } from "./plan.ts";
 import { planDelivery } from "./plan-delivery.ts";
@@ -10,24 +8,18 @@ import { planEffectResult } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { planRelayResult } from "./plan-relay-result.ts";
 import { planTimer } from "./plan-timer.ts";
-import type { Work } from "./work.ts";
+import type { PreparedWork } from "./prepared-work.ts";
 
-/** A piece of work with what had to be read for it. */
-export interface PreparedWork {
-  readonly work: Exclude<Work, { readonly kind: "command" }>;
-  readonly decoded?: DecodedEnvelope;
-  readonly dedup?: Dedup;
-  /** Of handling it, which what it leads to names; absent while nobody traces. */
-  readonly span?: OpenSpan;
-  /** For a failed service call: the envelope that led to it. */
-  readonly causeEnvelope?: string;
-}
+export type { PreparedWork };
+
+const NEWER_ROUTE = "its route belongs to a newer revision of the project than this worker runs";
 
 /** Decide on one piece of work. Pure: everything it needs was read before, nothing is written. */
 export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
   const { work } = prepared;
   switch (work.kind) {
     case "delivery":
+      if (prepared.hasNewerRoute) return { outcome: "held", why: NEWER_ROUTE, isElsewhere: true };
       return planDelivery(
         env,
         deliveryWork(prepared, work.delivery, loaded),

@@ -15,10 +15,11 @@ export async function prepareAll(
   }: { readonly env: PlanEnvironment; readonly store: Pick<LaneStore, "findEnvelope"> },
   works: readonly BatchWork[],
 ): Promise<readonly PreparedWork[]> {
-  const prepared = works.map((work) => prepare(env, work));
+  const decoded = works.map((work) => prepare(env, work));
+  const prepared = env.markNewerRoutes?.(decoded) ?? decoded;
   if (works.every((work) => causeToRead(work) === undefined)) return prepared;
   return Promise.all(
-    prepared.map(async (item) => {
+    (await prepared).map(async (item) => {
       const id = causeToRead(item.work);
       return id === undefined ? item : { causeEnvelope: await store.findEnvelope(id), ...item };
     }),

@@ -1,5 +1,6 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import type { Subscription } from "../projects/subscriptions.ts";
 import type {
   ChartRecord,
   CommandRecord,
@@ -218,4 +219,6 @@ export interface ChartStore {
   findChart(chartId: number): Promise<ChartRecord | undefined>;
   /** The version of a machine that was registered last under this name. */
   findVersion(machineId: string, version: string): Promise<ChartRecord | undefined>;
+  /** The registered routes and relays. Needed only where workers of different revisions share the store. */
+  listSubscriptions?(): Promise<readonly Subscription[]>;
 }

@@ -1,7 +1,7 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { FeedDefinition } from "../projects/feed.ts";
-import type { FeedSettings } from "../projects/feed-settings.ts";
+import { type FeedSettings, typeFilterOf } from "../projects/feed-settings.ts";
 import { createBatchHandover } from "./batch-handover.ts";
 import { type DrainParts, drainFeed } from "./drain-feed.ts";
 import type { FeedLetterContext } from "./feed-letter.ts";
@@ -59,6 +59,7 @@ export function createFeedCycle(options: FeedCycleOptions): FeedCycle {
     ? createLeaseKeeper({
         leases: requireLeases(stores.leases, definition.name, stores.name),
         ...{ partition, leaseMs: settings.leaseMs, renewMs: settings.renewMs },
+        typeFilter: typeFilterOf(definition),
         nowMs: options.nowMs,
         logger,
       })

@@ -140,10 +140,15 @@ export interface FeedLeaseStore {
   /**
    * Become the leader.
    *
-   * @returns undefined while somebody else leads, or the feed is registered with another number of partitions
+   * @param typeFilter - the event types that this worker would deliver; see `typeFilterOf`
+   * @returns undefined while another worker leads, or the feed is registered with other types or another number of partitions
    * @throws {UnknownFeedError} if the feed is not registered
    */
-  acquire(partition: FeedPartition, leaseMs: number): Promise<FeedFence | undefined>;
+  acquire(
+    partition: FeedPartition,
+    leaseMs: number,
+    typeFilter?: string,
+  ): Promise<FeedFence | undefined>;
   /** @returns false if somebody else leads by now */
   renew(partition: FeedPartition, fence: FeedFence, leaseMs: number): Promise<boolean>;
   /** Does nothing if somebody else leads by now; may be repeated. */

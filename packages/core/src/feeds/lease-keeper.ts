@@ -23,6 +23,7 @@ export interface LeaseKeeper {
 export interface LeaseKeeperOptions {
   readonly leases: FeedLeaseStore;
   readonly partition: FeedPartition;
+  readonly typeFilter?: string;
   readonly leaseMs: number;
   /** Counted from the last renewal or acquisition that succeeded, not a batch or cycle: traffic grows with time alone. */
   readonly renewMs: number;
@@ -37,7 +38,7 @@ export function createLeaseKeeper(options: LeaseKeeperOptions): LeaseKeeper {
 
   const acquire = async (): Promise<LeaseState> => {
     const askedAtMs = nowMs();
-    fence = await leases.acquire(partition, leaseMs);
+    fence = await leases.acquire(partition, leaseMs, options.typeFilter);
     heldSinceMs = askedAtMs; // the store counts from when it was asked or later: never believe in more than there is
     return fence === undefined ? "unavailable" : "held";
   };

@@ -118,3 +118,8 @@ function* startProblem(start: FeedStart): Generator<Problem> {
     yield ["startAt", "must be 'earliest', 'latest', a position or a time"];
   }
 }
+
+/** A feed's event types in a form that can be compared. */
+export function typeFilterOf({ types }: Pick<FeedDefinition, "types">): string {
+  return JSON.stringify(types?.toSorted() ?? null);
+}

@@ -1,6 +1,6 @@
 import { EVALUATE_MS } from "../alerts/raised-within.ts";
 import { type AlertWatchOptions, beginLook } from "../alerts/watch-alerts.ts";
-import { every } from "./every.ts";
+import { every } from "../kernel/every.ts";
 
 /** A process that watches. */
 export interface AlertWatch {

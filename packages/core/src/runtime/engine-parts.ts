@@ -3,6 +3,7 @@ import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
 import { backoffMs } from "../dispatcher/backoff.ts";
 import { DEFAULT_CAUSATION_DEPTH_MAX } from "../dispatcher/causation-depth.ts";
 import { createMachineCatalog } from "../dispatcher/machine-catalog.ts";
+import { createNewerRoutes } from "../dispatcher/newer-routes.ts";
 import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
 import { relayAttemptsMax } from "../dispatcher/relay-runner.ts";
 import type { EngineStores } from "../engine/engine-stores.ts";
@@ -64,6 +65,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const env: PlanEnvironment = {
     project: project.name,
     machines: catalog,
+    markNewerRoutes: createNewerRoutes(project, stores.charts),
     capture,
     clock: options.clock ?? systemClock,
     newId: options.newId ?? (() => newId()),

@@ -9,13 +9,14 @@ import {
 } from "@sagascope/core";
 import {
   fromPgPool,
+  keepRegistered,
   noteRetention,
   openEnginePools,
   postgresAlertStore,
   postgresEngineStores,
   postgresFeedStores,
   postgresRetentionStore,
-  registerProject,
+  type Registration,
 } from "@sagascope/core/postgres";
 import { migrate } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
@@ -65,11 +66,13 @@ async function work(env: WorkerEnv, signal: AbortSignal, onStarted: () => void):
   const pools = openEnginePools(env.databaseUrl, (error) =>
     logger.warn("an idle database connection broke", { error }),
   );
+  let registration: Registration | undefined;
   try {
     for (const difference of await checkSchema(pools.work)) {
       logger.warn("the database is not what the migrations make", { ...difference });
     }
-    const charts = await registerProject(fromPgPool(pools.work), project);
+    registration = await keepRegistered(fromPgPool(pools.work), project, { logger });
+    const { charts } = registration;
     await noteRetention(fromPgPool(pools.work), project.name, {
       policy: env.retention,
       letters: project.letterRetention ?? {},
@@ -116,6 +119,7 @@ async function work(env: WorkerEnv, signal: AbortSignal, onStarted: () => void):
     await alerts.stop();
     await engine.stop(env.pace.stopMs);
   } finally {
+    await registration?.release();
     await Promise.allSettled(brokersOf(project).map((broker) => broker.close()));
     await pools.close();
     await stopTracing().catch((error: unknown) => logger.warn("spans were lost", { error }));

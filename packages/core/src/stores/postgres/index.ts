@@ -154,6 +154,11 @@ export { recordPipes } from "./pipes/record-pipes.ts";
 export { type PipeKind, type PipeSample, samplesOf } from "./pipes/samples-of.ts";
 export { type PostgresEngineSettings, postgresEngineStores } from "./postgres-engine-stores.ts";
 export { findTopic } from "./projects/find-topic.ts";
+export {
+  keepRegistered,
+  type Registration,
+  type RegistrationOptions,
+} from "./projects/keep-registered.ts";
 export { readDisplayRedaction } from "./projects/read-redaction.ts";
 export { registerProject } from "./projects/register-project.ts";
 export { changeReplayJob } from "./replay-jobs/change-job.ts";

@@ -8,6 +8,7 @@ import { postgresCommandStore } from "./operations/postgres-command-store.ts";
 import { postgresIntakeStore } from "./outbox/postgres-intake-store.ts";
 import { postgresScheduleStore } from "./outbox/promote-scheduled.ts";
 import { findChart, findVersion } from "./projects/find-chart.ts";
+import { listSubscriptions } from "./projects/list-subscriptions.ts";
 import { advanceJob } from "./replay-jobs/advance-job.ts";
 import { fromPgPool } from "./sql.ts";
 import { postgresWakeUps } from "./workers/listen.ts";
@@ -52,6 +53,7 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
     charts: {
       findChart: (chartId) => findChart(sql, chartId),
       findVersion: (machineId, version) => findVersion(sql, machineId, version),
+      listSubscriptions: () => listSubscriptions(sql, project),
     },
     schedule: postgresScheduleStore(sql),
     intake: postgresIntakeStore(sql),

@@ -13,6 +13,7 @@ const ACQUIRE = `
         leased_until = clock_timestamp() + $6::double precision * interval '1 millisecond'
     FROM sagascope.feed f
     WHERE ${THIS_CURSOR} AND f.partitions = $4 AND (c.owner IS NULL OR c.leased_until <= clock_timestamp())
+      AND (f.type_filter = $7) IS NOT FALSE
     RETURNING c.token, CASE WHEN c.suspected_at = coalesce(c.position, 0) THEN c.tries END AS suspect_tries
   )
   SELECT (SELECT token FROM taken) AS token, (SELECT suspect_tries FROM taken) AS "suspectTries",
@@ -52,14 +53,14 @@ export function postgresFeedLeases(sql: Sql, settings: FeedLeaseSettings): FeedL
   const { project, workerId, workerLeaseMs } = settings;
   const keyOf = (partition: FeedPartition) => cursorKey(project, partition);
   return {
-    async acquire(partition, leaseMs) {
+    async acquire(partition, leaseMs, typeFilter) {
       const [row] = await sql.query<{
         token: string | null;
         suspectTries: number | null;
         known: boolean;
       }>("lead a feed", ACQUIRE, [
         ...keyOf(partition),
-        ...[partition.partitions, workerId, leaseMs],
+        ...[partition.partitions, workerId, leaseMs, typeFilter ?? null],
       ]);
       if (row?.known !== true) throw new UnknownFeedError(project, partition.feed);
       const { token, suspectTries } = row;

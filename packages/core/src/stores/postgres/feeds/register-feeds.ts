@@ -1,7 +1,11 @@
 import type { Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
 import type { FeedDefinition } from "../../../projects/feed.ts";
-import { type FeedSettings, feedSettingsOf } from "../../../projects/feed-settings.ts";
+import {
+  type FeedSettings,
+  feedSettingsOf,
+  typeFilterOf,
+} from "../../../projects/feed-settings.ts";
 import type { Sql } from "../sql.ts";
 import { findStream, type StreamRow } from "./find-stream.ts";
 import { locateStart, toStoredStart } from "./locate-start.ts";
@@ -15,12 +19,18 @@ const UNDECLARE = `
 
 /** Where a feed began stays what it was when it was new. */
 const UPSERT_FEED = `
-  INSERT INTO sagascope.feed AS f (project, name, topic, stream_id, sink, target, partitions, start_at)
-  VALUES ($1, $2, $3, $4, $5, $6, $7, $8::json)
+  INSERT INTO sagascope.feed AS f (project, name, topic, stream_id, sink, target, partitions, start_at, type_filter)
+  VALUES ($1, $2, $3, $4, $5, $6, $7, $8::json, $9)
   ON CONFLICT (project, name) DO UPDATE
-    SET sink = excluded.sink, target = excluded.target, partitions = excluded.partitions, declared = true
+    SET sink = excluded.sink, target = excluded.target, partitions = excluded.partitions, declared = true,
+        type_filter = excluded.type_filter
     WHERE f.topic = excluded.topic
   RETURNING id`;
+
+/** A leader that filters by other types would move the cursor past events that the feed now delivers. Its lease is left to expire. */
+const FENCE_LEADERS = `
+  UPDATE sagascope.feed_cursor c SET token = c.token + 1 FROM sagascope.feed f
+  WHERE c.feed_id = f.id AND f.project = $1 AND f.name = $2 AND f.type_filter <> $3`;
 
 const CURSORS = `
   SELECT count(*)::int AS count, coalesce(max(token), 0) AS token, bool_and(placed) AS placed,
@@ -61,6 +71,8 @@ async function registerFeed(
   await lockTopic(sql, feed.topic);
   await sql.query("register feed stream", INSERT_STREAM, [feed.topic]);
   const stream = await findStream(sql, feed.topic);
+  const typeFilter = typeFilterOf(feed);
+  await sql.query("fence feed leaders", FENCE_LEADERS, [project, feed.name, typeFilter]);
   const [row] = await sql.query<{ id: number }>("register feed", UPSERT_FEED, [
     project,
     feed.name,
@@ -70,6 +82,7 @@ async function registerFeed(
     typeof feed.sink === "function" ? null : (feed.sink.target ?? null),
     settings.partitions,
     JSON.stringify(toStoredStart(settings.startAt)),
+    typeFilter,
   ]);
   if (row === undefined || stream === undefined) {
     throw new InvalidProjectError(

@@ -4,14 +4,19 @@ import { chartVersionOf } from "../../../projects/chart-version.ts";
 import { outboundTopicOf, type Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
 import type { MachineDefinition } from "../../../projects/project.ts";
+import { revisionHashOf } from "../../../projects/revision-hash.ts";
 import { registerDocuments } from "../documents/register-documents.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { registerObservers } from "./register-observers.ts";
 import { registerRedaction } from "./register-redaction.ts";
 import { registerSubscriptions } from "./register-subscriptions.ts";
+import { recordRevision, renewRevision, setCurrentRevision } from "./revisions.ts";
 
 const SHARDS = 64;
+
+/** Long enough for a crashed worker to be restarted without its revision being rolled back. */
+export const DEFAULT_ROLLBACK_MS = 30_000;
 
 const INSERT_SHARDS = `
   INSERT INTO sagascope.lane_shard (project, shard)
@@ -40,27 +45,48 @@ const SET_CURRENT = `
   RETURNING 1`;
 
 /**
- * Make a project known: its charts' versions, topics, routes, observers, rules of masking, feeds, documents and shards. May be repeated; a chart that did
- * not change keeps its version row, with the time that its present logic allows.
+ * Register a project: its chart versions, topics, routes, observers, redaction rules, feeds, documents and shards. May be
+ * repeated. While a worker of a newer revision is running, that revision stays current and only the chart versions are stored.
+ * A process that keeps running uses `keepRegistered`.
  *
- * @returns the current version of each machine
+ * @returns this project's version of each machine
  * @throws {InvalidChartError} if a chart is malformed
  * @throws {InvalidProjectError} if a machine id belongs to another project
  */
-export function registerProject(pool: SqlPool, project: Project): Promise<readonly ChartRecord[]> {
+export async function registerProject(
+  pool: SqlPool,
+  project: Project,
+): Promise<readonly ChartRecord[]> {
+  return (await registerRevision(pool, project, { rollbackMs: DEFAULT_ROLLBACK_MS })).charts;
+}
+
+/** {@link registerProject}, taking the lease of `holder` in the same transaction. */
+export function registerRevision(
+  pool: SqlPool,
+  project: Project,
+  lease: { readonly holder?: string; readonly rollbackMs: number },
+): Promise<{ readonly charts: readonly ChartRecord[]; readonly isCurrent: boolean }> {
   return pool.transaction("register project", async (sql) => {
+    const revision = { project: project.name, hash: revisionHashOf(project) };
     await sql.query("lock registry", LOCK_REGISTRY);
     await sql.query("register shards", INSERT_SHARDS, [project.name, SHARDS]);
-    const records: ChartRecord[] = [];
+    await recordRevision(sql, revision);
+    const status = await renewRevision(sql, revision, lease.holder);
+    const isCurrent =
+      status?.isCurrent === true || (status?.newerSeenMs ?? Infinity) >= lease.rollbackMs;
+    const charts: ChartRecord[] = [];
     for (const [index, machine] of project.machines.entries()) {
-      records.push(await registerMachine(sql, project.name, index, machine));
+      charts.push(await registerMachine(sql, project.name, index, machine, isCurrent));
     }
-    await registerSubscriptions(sql, project);
-    await registerObservers(sql, project);
-    await registerRedaction(sql, project);
-    await registerFeeds(sql, project);
-    await registerDocuments(sql, project, records);
-    return records;
+    if (isCurrent) {
+      await registerSubscriptions(sql, project);
+      await registerObservers(sql, project);
+      await registerRedaction(sql, project);
+      await registerFeeds(sql, project);
+      await registerDocuments(sql, project, charts);
+      await setCurrentRevision(sql, revision);
+    }
+    return { charts, isCurrent };
   });
 }
 
@@ -69,6 +95,7 @@ async function registerMachine(
   project: string,
   index: number,
   machine: MachineDefinition,
+  isCurrent: boolean,
 ): Promise<ChartRecord> {
   const { machineId, version, structureHash, contentHash, chart } = chartVersionOf(machine.chart);
   await sql.query("register chart version", INSERT_VERSION, [
@@ -87,6 +114,7 @@ async function registerMachine(
   if (record === undefined) {
     throw new InvalidProjectError(`machines[${index}]`, "was not stored");
   }
+  if (!isCurrent) return record;
   const owned = await sql.query("set current chart", SET_CURRENT, [
     machineId,
     project,

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { silentLogger } from "../kernel/logger.ts";
 import { every } from "./every.ts";
+import { silentLogger } from "./logger.ts";
 
 it("a task that is stopped has ended, and does not come back", async () => {
   let runs = 0;

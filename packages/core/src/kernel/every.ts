@@ -1,4 +1,4 @@
-import type { Logger } from "../kernel/logger.ts";
+import type { Logger } from "./logger.ts";
 
 /** A task done again and again, never twice at once. */
 export interface Repeated {

@@ -1,0 +1,23 @@
+import { createHash } from "node:crypto";
+import { chartVersionOf } from "./chart-version.ts";
+import { outboundTopicOf, type Project } from "./define-project.ts";
+import { typeFilterOf } from "./feed-settings.ts";
+import { redactionRulesOf } from "./redaction-rules.ts";
+import { subscriptionsOf } from "./subscriptions.ts";
+
+/**
+ * Identifies what a project declares to the database: charts, routes, relays, feeds, observers and redaction rules. Code, addresses
+ * and the order of declarations are left out, so that all workers of one deploy agree.
+ */
+export function revisionHashOf(project: Project): string {
+  const lists: readonly (readonly unknown[])[] = [
+    project.machines.map((one) => [chartVersionOf(one.chart).contentHash, outboundTopicOf(one)]),
+    project.topics.map(({ name }) => name),
+    subscriptionsOf(project),
+    (project.feeds ?? []).map((one) => [one.name, one.topic, one.partitions, typeFilterOf(one)]),
+    project.observers.map(({ name, topic, source, types }) => [name, topic, source, types]),
+    redactionRulesOf(project),
+  ];
+  const sorted = lists.map((list) => list.map((entry) => JSON.stringify(entry)).sort());
+  return createHash("sha256").update(JSON.stringify(sorted)).digest("hex");
+}

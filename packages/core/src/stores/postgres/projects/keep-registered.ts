@@ -1,0 +1,80 @@
+import type { ChartRecord } from "../../../engine/records.ts";
+import { every } from "../../../kernel/every.ts";
+import { newId } from "../../../kernel/ids.ts";
+import type { Logger } from "../../../kernel/logger.ts";
+import type { Project } from "../../../projects/define-project.ts";
+import { revisionHashOf } from "../../../projects/revision-hash.ts";
+import type { SqlPool } from "../sql.ts";
+import { DEFAULT_ROLLBACK_MS, registerRevision } from "./register-project.ts";
+import { releaseRevision, renewRevision } from "./revisions.ts";
+
+/** Lease renewals per rollback delay. */
+const RENEWALS = 12;
+
+/** A worker's registration of its project. */
+export interface Registration {
+  /** This worker's own version of each machine. */
+  readonly charts: readonly ChartRecord[];
+  /** Call when the worker stops. Never rejects. */
+  release(): Promise<void>;
+}
+
+/** Settings of {@link keepRegistered}. */
+export interface RegistrationOptions {
+  readonly logger: Logger;
+  /** How long no worker of a newer revision must have run before this one becomes current; default 30 s. */
+  readonly rollbackMs?: number;
+}
+
+/**
+ * `registerProject` for a long-running process. Until it is released, no older revision of the project can become current; and
+ * its own becomes current when the workers of all newer ones are gone, which is how a rollback takes effect.
+ *
+ * @throws what `registerProject` throws
+ */
+export async function keepRegistered(
+  pool: SqlPool,
+  project: Project,
+  { logger, rollbackMs = DEFAULT_ROLLBACK_MS }: RegistrationOptions,
+): Promise<Registration> {
+  const revision = { project: project.name, hash: revisionHashOf(project) };
+  const lease = { holder: newId(), rollbackMs };
+  const renewMs = rollbackMs / RENEWALS;
+  let wasCurrent = true;
+  const report = (isCurrent: boolean): void => {
+    if (isCurrent === wasCurrent) return;
+    wasCurrent = isCurrent;
+    const message = isCurrent
+      ? "this worker's revision of the project is now current: its routes, relays and feeds apply"
+      : "a newer revision of the project is running: its routes, relays and feeds apply";
+    logger.info(message, { project: project.name });
+  };
+  const first = await registerRevision(pool, project, lease);
+  report(first.isCurrent);
+
+  // Counted in consecutive renewals, not in time: after a database outage every lease looks abandoned.
+  let unopposed = 0;
+  const renew = async (): Promise<void> => {
+    const before = unopposed;
+    unopposed = 0;
+    const status = await renewRevision(pool, revision, lease.holder);
+    if (status !== undefined) {
+      report(status.isCurrent);
+      if (status.isCurrent || (status.newerSeenMs ?? Infinity) < 2 * renewMs) return;
+      unopposed = before + 1;
+      if (unopposed < RENEWALS) return;
+    }
+    report((await registerRevision(pool, project, lease)).isCurrent);
+  };
+  const renewals = every(renewMs, renew, logger, "the project's registration could not be renewed");
+  renewals.start();
+  return {
+    charts: first.charts,
+    async release() {
+      await renewals.stop();
+      await releaseRevision(pool, lease.holder).catch((error: unknown) =>
+        logger.warn("the project's registration could not be released; it will expire", { error }),
+      );
+    },
+  };
+}
