@@ -1,53 +1,62 @@
+import os from "node:os";
 import path from "node:path";
-import { defineConfig } from "vitest/config";
+import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { IS_SOAK } from "./packages/core/src/testing/soak.ts";
 
-const web = path.resolve("apps/web/src");
+const NEVER = [
+  "**/node_modules/**",
+  "**/dist/**",
+  "**/.next/**",
+  "e2e/**",
+  ...(IS_SOAK ? [] : ["**/*.soak.*"]),
+];
+const INT = "**/*.int.test.ts";
+const SETUP = "scripts/vitest/file-setup.ts";
 
-/** Three projects: `unit` needs nothing, `int` needs a Postgres server, `web` needs a DOM. */
+/**
+ * Test files share a process and its loaded modules: loading them again for each file takes longer than the tests. Timeouts only
+ * catch tests that hang; a busy machine must not fail them.
+ */
+function project(test: TestProjectInlineConfiguration["test"]): TestProjectInlineConfiguration {
+  return {
+    resolve: { alias: { "@": path.resolve("apps/web/src") } },
+    test: {
+      isolate: false,
+      setupFiles: [SETUP],
+      exclude: [INT, ...NEVER],
+      testTimeout: 60_000,
+      ...test,
+    },
+  };
+}
+
+/** Three projects: `unit` needs nothing, `int` needs a PostgreSQL server, `web` needs a DOM. */
 export default defineConfig({
   test: {
+    // Integration tests mostly wait for servers; more than six at once would exhaust the server's connections.
+    maxWorkers: Math.min(6, os.availableParallelism() + 1),
     projects: [
-      {
-        test: {
-          name: "unit",
-          environment: "node",
-          include: [
-            "packages/**/*.test.ts",
-            "prisma/**/*.test.ts",
-            "apps/worker/**/*.test.ts",
-            "examples/**/*.test.ts",
-            "scripts/**/*.test.mjs",
-            "bench/**/*.test.ts",
-          ],
-          exclude: ["**/*.int.test.ts", "**/node_modules/**"],
-          // A busy machine is slow, not wrong: only what hangs is to fail.
-          testTimeout: 60_000,
-        },
-      },
-      {
-        resolve: { alias: { "@": web } },
-        test: {
-          name: "int",
-          environment: "node",
-          include: ["**/*.int.test.ts"],
-          exclude: ["**/node_modules/**", "e2e/**"],
-          globalSetup: ["scripts/vitest/postgres-setup.ts"],
-          testTimeout: 180_000, // races over a server that others use, too
-          hookTimeout: 180_000,
-          maxWorkers: 2,
-        },
-      },
-      {
-        resolve: { alias: { "@": web } },
-        test: {
-          name: "web",
-          environment: "jsdom",
-          include: ["apps/web/src/**/*.test.ts", "apps/web/src/**/*.test.tsx"],
-          exclude: ["**/*.int.test.ts", "**/node_modules/**"],
-          setupFiles: ["apps/web/src/ui/testing/dom-setup.ts"],
-          testTimeout: 60_000, // as above
-        },
-      },
+      project({
+        name: "unit",
+        include: [
+          "{packages,prisma,apps/worker,examples,bench}/**/*.test.ts",
+          "scripts/**/*.test.mjs",
+        ],
+      }),
+      project({
+        name: "int",
+        include: [INT],
+        exclude: NEVER,
+        globalSetup: ["scripts/vitest/postgres-setup.ts"],
+        testTimeout: 180_000,
+        hookTimeout: 180_000,
+      }),
+      project({
+        name: "web",
+        environment: "jsdom",
+        include: ["apps/web/src/**/*.test.{ts,tsx}"],
+        setupFiles: [SETUP, "apps/web/src/ui/testing/dom-setup.ts"],
+      }),
     ],
   },
 });
