@@ -1,4 +1,5 @@
 import { defineConfig } from "@playwright/test";
+import { IS_SOAK } from "../packages/core/src/testing/soak.ts";
 import { adminSession } from "./fixtures/house.ts";
 
 /** Chromium as root in a small machine, and without calling home. */
@@ -31,13 +32,13 @@ export default defineConfig({
       executablePath: process.env.CHROMIUM_PATH ?? "/usr/bin/chromium",
       args: CHROMIUM_ARGS,
     },
-    trace: { mode: "retain-on-failure", screenshots: false }, // a film of each spec would slow all of them down
+    screenshot: "only-on-failure", // tracing slows every test; rerun a failure with `--trace on`
   },
   projects: [
     { name: "first start", testMatch: "first-start.spec.ts" },
     {
       name: "journeys",
-      testIgnore: "first-start.spec.ts",
+      testIgnore: ["first-start.spec.ts", ...(IS_SOAK ? [] : ["*.soak.spec.ts"])],
       dependencies: ["first start"], // which makes the admin, and keeps the session
       use: { storageState: adminSession(SAGASCOPE_E2E_DATA) },
     },

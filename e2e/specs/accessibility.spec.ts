@@ -1,5 +1,6 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
+import { sized } from "../../packages/core/src/testing/soak.ts";
 import { consoleRoutes, isOfRoute } from "../fixtures/console-routes.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails } from "../fixtures/till.ts";
@@ -65,6 +66,9 @@ const ADDRESSES = [
 const LETTER_ROUTE = "/dead-letters/some-letter";
 /** Pages without the console around them follow the system's theme only when they are loaded. */
 const BARE = ["/sign-in", "/welcome?token=used", "/register", "/link", "/no-such-page"];
+
+/** The rules whose result depends on the theme. */
+const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
 
 const IMPORTED = `asyncapi: 3.0.0
 info: { title: Parcel notes, version: "1" }
@@ -174,12 +178,14 @@ async function lookAt(page: Page, shell: Shell, isBare: boolean): Promise<void> 
   if (isBare) await page.reload();
   else await expect(shell.theme).toHaveAttribute("data-theme", "dark");
   await expect(shell.loading).toHaveCount(0);
-  expect(await problemsOf(page)).toEqual([]);
+  expect(await problemsOf(page, sized(COLOUR_RULES, undefined))).toEqual([]);
 }
 
 /** What axe finds of serious or critical impact. */
-async function problemsOf(page: Page): Promise<readonly string[]> {
-  const { violations } = await new AxeBuilder({ page }).analyze();
+async function problemsOf(page: Page, rules?: string[]): Promise<readonly string[]> {
+  const axe = new AxeBuilder({ page }).options({ resultTypes: ["violations"], runOnly: rules });
+  // The default mode opens a second page for each run, which only cross-origin frames need.
+  const { violations } = await axe.setLegacyMode(page.frames().length === 1).analyze();
   return violations
     .filter(({ impact }) => impact === "serious" || impact === "critical")
     .flatMap(({ id, nodes }) => nodes.map(({ html, target }) => `${id}: ${target} ${html}`));

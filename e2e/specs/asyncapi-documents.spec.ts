@@ -1,5 +1,9 @@
 import type { Page } from "@playwright/test";
-import { asyncapiExamples } from "../fixtures/asyncapi-examples.ts";
+import {
+  asyncapiExamples,
+  EXAMPLES_MISSING,
+} from "../../packages/core/src/testing/asyncapi-examples.ts";
+import { sized } from "../../packages/core/src/testing/soak.ts";
 import type { House } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
 
@@ -112,7 +116,11 @@ test.describe("the official viewer", () => {
     });
   }
 
-  for (const { file, text, title } of asyncapiExamples()) {
+  // Unit tests read and render every example; the browser shows a sample, and all of them in a soak run.
+  const examples = asyncapiExamples().filter((_example, at) => at % sized(7, 1) === 0);
+  if (examples.length === 0) test.skip(EXAMPLES_MISSING, () => {});
+  for (const { file, text } of examples) {
+    const title = /^ {2}title: *['"]?(.*?)['"]?$/m.exec(text)?.[1] ?? "";
     test(`shows the official example ${file} without an error`, async ({
       asyncapi,
       page,

@@ -1,5 +1,6 @@
 import type { Page } from "@playwright/test";
 import { hostileRequest } from "../../packages/core/src/testing/hostile-requests.ts";
+import { sized } from "../../packages/core/src/testing/soak.ts";
 import type { House } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails, tillEvent } from "../fixtures/till.ts";
@@ -14,7 +15,7 @@ const MARKUP = [
 /** A part of each, as JSON shows it. */
 const SHOWN = "window.__pwned=1";
 const SEED = 99;
-const REQUESTS = 400;
+const REQUESTS = sized(60, 400);
 const NAMES = {
   types: ["shop.order.place", "shop.order.cancel", "shop.nobody"],
   subjects: ["grammar-1", "grammar-2", "<b>grammar</b>", "'; --"],
@@ -68,7 +69,7 @@ test("an instance, a letter and an envelope show what an event held as text", as
   database,
 }) => {
   const { expectText } = watch(page);
-  for (const [at, markup] of MARKUP.entries()) {
+  for (const [at, markup] of sized([MARKUP.join("")], MARKUP).entries()) {
     const subject = `markup-${at}${markup}`;
     const details = { ...orderDetails(), customer: markup };
     const placed = tillEvent("shop.order.place", subject, details);
@@ -104,7 +105,7 @@ test("an instance, a letter and an envelope show what an event held as text", as
   }
 });
 
-test("whatever hundreds of hostile requests lead to is text wherever it is opened", async ({
+test("whatever hostile requests lead to is text wherever it is opened", async ({
   page,
   house,
   database,

@@ -1,4 +1,5 @@
 import type { Browser, Page } from "@playwright/test";
+import { sized } from "../../packages/core/src/testing/soak.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails, placing, type Till, type TillEvent, tillEvent } from "../fixtures/till.ts";
 import { startTraffic } from "../fixtures/traffic.ts";
@@ -12,7 +13,7 @@ const LIVE = `${OWN}live-`;
 const GROUP = 200;
 const CARD = "ServiceUnavailableError: card answered <n>";
 /** Of each of the five other causes. */
-const OTHERS_EACH = 360;
+const OTHERS_EACH = sized(20, 360);
 const CANARY = 10;
 const RATE = 20;
 const REASON = "the card company answers again";
@@ -21,7 +22,7 @@ const TAKEN_UP = { timeout: 90_000 };
 /** Four tries with growing waits come before a letter. */
 const GIVEN_UP = { timeout: 90_000 };
 
-test.describe("rescue one group of two thousand dead letters", () => {
+test.describe("rescue one group among many dead letters", () => {
   test.describe.configure({ timeout: 300_000 }); // on a machine that is busy with other things
   test.afterEach(async ({ database }) => database.closeLetters(OWN)); // one by one would take longer than all else
 
@@ -248,7 +249,7 @@ function sum(counts: Readonly<Record<string, number>>): number {
   return Object.values(counts).reduce((all, count) => all + count, 0);
 }
 
-/** Two thousand events that come to nothing, for six reasons. */
+/** Events that come to nothing, for six reasons. */
 async function postLetters(till: Till): Promise<void> {
   const order = orderDetails();
   const placed = (kind: string, details: object) => (nth: number) =>

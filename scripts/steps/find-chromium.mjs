@@ -1,6 +1,13 @@
 import path from "node:path";
 
-const NAMES = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+/** The headless shell comes first: it opens a page at a fraction of the cost of the full browser. */
+const NAMES = [
+  "chromium-headless-shell",
+  "chromium",
+  "chromium-browser",
+  "google-chrome",
+  "google-chrome-stable",
+];
 const LINUX_FOLDERS = ["/usr/bin", "/usr/local/bin", "/snap/bin"];
 const MAC_APPS = [
   "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
@@ -29,6 +36,6 @@ export function findInstallCommands({ uid, osRelease }) {
   if (uid !== 0 || !isDebian) return undefined;
   return [
     ["apt-get", "update", "-q"],
-    ["apt-get", "install", "-qy", "--no-install-recommends", "chromium"],
+    ["apt-get", "install", "-qy", "--no-install-recommends", "chromium-headless-shell"],
   ];
 }

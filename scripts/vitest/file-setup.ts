@@ -1,5 +1,6 @@
 // Runs before each test file. Files share a process, so this undoes what one of them could leave to the next.
 import { readFileSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
 import { context, propagation, trace } from "@opentelemetry/api";
 import fc from "fast-check";
 import { afterAll, expect, vi } from "vitest";
@@ -8,15 +9,23 @@ import { sized } from "../../packages/core/src/testing/soak.ts";
 // A failure prints its seed; SAGASCOPE_TEST_SEED repeats it.
 fc.configureGlobal({ seed: Number(process.env.SAGASCOPE_TEST_SEED ?? sized(1, Date.now())) });
 
-// A module that is already loaded would not see a mock, and one loaded with a mock would keep it.
-const mocksModules = readFileSync(expect.getState().testPath ?? "", "utf8").includes("vi.mock(");
-if (mocksModules) vi.resetModules();
+// A module that is already loaded would not see a mock or a changed setting, and one loaded with them would keep them.
+const source = readFileSync(expect.getState().testPath ?? "", "utf8");
+const needsOwnModules = /vi\.(mock|stubEnv)\(/.test(source);
+if (needsOwnModules) vi.resetModules();
+const variables = { ...process.env };
 
 afterAll(() => {
+  if (needsOwnModules || !isDeepStrictEqual({ ...process.env }, variables)) vi.resetModules();
   for (const api of [trace, context, propagation]) api.disable();
   vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
   vi.unstubAllEnvs();
-  if (mocksModules) vi.resetModules();
+  for (const name of Object.keys(process.env)) if (!(name in variables)) delete process.env[name];
+  Object.assign(process.env, variables);
+  // The console keeps its pool and caches there.
+  for (const name of Object.keys(globalThis)) {
+    if (name.startsWith("sagascope")) Reflect.deleteProperty(globalThis, name);
+  }
 });

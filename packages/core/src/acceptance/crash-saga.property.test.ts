@@ -4,6 +4,7 @@ import type { Project } from "../projects/define-project.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
 import { manualClock } from "../testing/manual-clock.ts";
 import { type SimulatedClock, simulatedClock } from "../testing/simulated-clock.ts";
+import { sized } from "../testing/soak.ts";
 import { createMortalEngine, type Death } from "./mortal-engine.ts";
 import { AT_ONCE, expectedSaga, modelledSaga, SERVICES, scriptsFor } from "./saga-model.ts";
 import { type FakeService, sagaBench, startOf } from "./saga-project.ts";
@@ -105,7 +106,7 @@ describe("any sagas side by side, with services that fail or dawdle and workers 
         expect(await bystander.inspect.deliveries()).toEqual([]);
         expect(await bystander.inspect.timers()).toEqual([]);
       }),
-      { numRuns: 60 },
+      { numRuns: sized(20, 60) },
     );
   }, 120_000);
 });

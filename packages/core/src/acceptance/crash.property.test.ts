@@ -4,6 +4,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
 import type { MemoryEngineOptions } from "../testing/memory-engine.ts";
 import { simulatedClock } from "../testing/simulated-clock.ts";
+import { sized } from "../testing/soak.ts";
 import { ANY_WAIT_MS, command, seenBy } from "./counter.ts";
 import {
   type CounterEvent,
@@ -143,7 +144,7 @@ describe("any interleaving of envelopes, redeliveries, failures and workers that
           );
         }
       }),
-      { numRuns: 60 },
+      { numRuns: sized(10, 60) },
     );
   }, 120_000);
 });

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createMemoryEngine } from "../testing/memory-engine.ts";
 import { simulatedClock } from "../testing/simulated-clock.ts";
+import { sized } from "../testing/soak.ts";
 import {
   AT_ONCE,
   expectedSaga,
@@ -55,7 +56,7 @@ describe("any sagas side by side, with services that fail, dawdle or are never h
           await expectOneStepARevision(engine, subject);
         }
       }),
-      { numRuns: 40 },
+      { numRuns: sized(20, 40) },
     );
   }, 60_000);
 });

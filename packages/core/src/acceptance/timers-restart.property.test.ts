@@ -5,6 +5,7 @@ import { defineProject } from "../projects/define-project.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
 import { manualClock } from "../testing/manual-clock.ts";
 import { simulatedClock } from "../testing/simulated-clock.ts";
+import { sized } from "../testing/soak.ts";
 import { createMortalEngine } from "./mortal-engine.ts";
 
 const HOUR_MS = 3_600_000;
@@ -94,7 +95,7 @@ describe("timers across any restarts", () => {
           ]);
         }
       }),
-      { numRuns: 60 },
+      { numRuns: sized(20, 60) },
     );
   }, 120_000);
 });

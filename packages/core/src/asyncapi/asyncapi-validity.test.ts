@@ -5,12 +5,13 @@ import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { RANDOM_EVENTS, randomCharts } from "../testing/random-chart.ts";
+import { sized } from "../testing/soak.ts";
 import { asyncapiDocument } from "./asyncapi-document.ts";
 import type { AsyncapiOptions } from "./asyncapi-options.ts";
 import { ASYNCAPI_VERSIONS } from "./asyncapi-options.ts";
 import { loadAsyncapiSchema, validateAsyncapi } from "./validate-asyncapi.ts";
 
-const CHARTS = 120;
+const CHARTS = sized(30, 120);
 /** The parser takes most of a second for each, so it sees some of them; the schemas it goes by see all. */
 const EACH_FOR_PARSER = 12;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { asyncapiExamples } from "../testing/asyncapi-examples.ts";
+import { asyncapiExamples, EXAMPLES_MISSING } from "../testing/asyncapi-examples.ts";
 import { documentText, parseDocumentText } from "./document-text.ts";
 import { InvalidDocumentError } from "./errors.ts";
 import { readForeignDocument } from "./foreign-document.ts";
@@ -8,6 +8,7 @@ import { outlineOf } from "./outline.ts";
 const SIMPLE = "asyncapi: 3.0.0\ninfo: {title: Mail, version: '1'}\nchannels: {}\n";
 
 describe("readForeignDocument", () => {
+  if (asyncapiExamples().length === 0) it.skip(EXAMPLES_MISSING);
   it.each(asyncapiExamples())(
     "reads the official example $file and takes it apart",
     async (each) => {

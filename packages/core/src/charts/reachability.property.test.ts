@@ -12,13 +12,14 @@ import {
 import { startInstance, stepInstance } from "../instances/step.ts";
 import type { StepResult } from "../instances/step-result.ts";
 import { RANDOM_EVENTS, RANDOM_NAMES, randomCharts } from "../testing/random-chart.ts";
+import { sized } from "../testing/soak.ts";
 import { type CompiledMachine, compileChart } from "./compile-chart.ts";
 import { chartGraph } from "./graph.ts";
 import { parseChart } from "./parse-chart.ts";
 import { type Reachability, reachabilityOf } from "./reachability.ts";
 
 const STEPS_MAX = 14;
-const WALKS = 150;
+const WALKS = sized(50, 150);
 const TIMEOUT_MS = 120_000;
 const FAILED = "error.platform.";
 

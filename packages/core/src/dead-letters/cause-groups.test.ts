@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { ERROR_CAUSES } from "../testing/error-causes.ts";
 import { seededRandom, textNoise } from "../testing/error-texts.ts";
+import { sized } from "../testing/soak.ts";
 import { causeOf } from "./cause.ts";
 
-const LETTERS = 100_000;
+const LETTERS = sized(5_000, 100_000);
 
 /** Share of the letters that stand in a group where their own cause is the most frequent. */
 function purityOf(groups: ReadonlyMap<string, ReadonlyMap<number, number>>): number {
@@ -12,7 +13,7 @@ function purityOf(groups: ReadonlyMap<string, ReadonlyMap<number, number>>): num
 }
 
 describe("groups of causes", () => {
-  it("100,000 letters of 50 causes in eight languages fall into 50 to 60 groups, purely", () => {
+  it("thousands of dead letters of 50 causes in eight languages fall into 50 to 60 groups, purely", () => {
     const random = seededRandom(42);
     const noise = textNoise(random);
     const groups = new Map<string, Map<number, number>>();

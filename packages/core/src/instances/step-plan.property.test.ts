@@ -7,13 +7,14 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { vouchPure } from "../charts/pure-logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { RANDOM_EVENTS, RANDOM_NAMES, randomCharts } from "../testing/random-chart.ts";
+import { sized } from "../testing/soak.ts";
 import { StepFailedError } from "./errors.ts";
 import { type EngineEvent, serviceDone, serviceFailed, timerFired } from "./machine-events.ts";
 import { startInstance, stepInstance } from "./step.ts";
 import type { StepResult } from "./step-result.ts";
 
 const STEPS_MAX = 12;
-const WALKS = 80;
+const WALKS = sized(12, 80);
 const TIMEOUT_MS = 120_000;
 
 /** Changes what it is given in place, as logic of users may. */

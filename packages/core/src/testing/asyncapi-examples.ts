@@ -3,6 +3,9 @@ import path from "node:path";
 
 const FOLDER = "shared/acceptance/asyncapi-examples";
 
+/** The title of the skipped test that stands in for the examples' tests where the files are missing. */
+export const EXAMPLES_MISSING: string = `the official AsyncAPI examples (skipped: there is no folder ../${FOLDER})`;
+
 /** One of the official example documents. */
 export interface AsyncapiExample {
   readonly file: string;

@@ -126,7 +126,7 @@ describe("checkBrokers", () => {
 
   it("does not wait for a server that says nothing", async () => {
     const { server, port } = await startSilent();
-    const findings = await checkBrokers(projectFile(project(port)), LIMITS);
+    const findings = await checkBrokers(projectFile(project(port)), { ...LIMITS, answerMs: 200 });
     expect(findings).toMatchObject([{ state: "problem" }]);
     server.close();
   });
