@@ -66,7 +66,9 @@ describe("parseEnv", () => {
   });
 
   it("reads nothing that the page of settings does not name", () => {
-    const short = VARIABLES.map((name) => name.replace(/^SAGASCOPE_KEEP_(?!EVENTS)/, "…_"));
+    const short = VARIABLES.map((name) =>
+      name.replace(/^SAGASCOPE_KEEP_(?!RECEIPTS|EVENTS)/, "…_"),
+    );
     expect(short.filter((name) => !PAGE.includes(`\`${name}\``))).toEqual([]);
   });
 

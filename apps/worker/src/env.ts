@@ -73,18 +73,26 @@ const schema = z.object({
   SAGASCOPE_HEALTH_HOST: optionalText,
   /** The secret that sessions are signed with. */
   BETTER_AUTH_SECRET: optionalText,
-  /** How long events that nobody needs any more are kept: `30d`; not set: for ever, as in the next four. */
+  /** How long events that nobody needs any more are kept: `30d`; not set: for ever. */
   SAGASCOPE_KEEP_EVENTS: optionalAge,
   /** Steps of instances that are over. */
   SAGASCOPE_KEEP_HISTORY: optionalAge,
   /** Finished instances, with their calls. */
   SAGASCOPE_KEEP_INSTANCES: optionalAge,
-  /** Receipts of the inbox. */
+  /** The deduplication window of machines without `receiptTtlMs`; not set: 7 days. */
   SAGASCOPE_KEEP_RECEIPTS: optionalAge,
   /** Operators' commands and bulk jobs that are over, and frozen selections. */
   SAGASCOPE_KEEP_OPERATIONS: optionalAge,
   /** Where spans are sent by OTLP over HTTP, as OpenTelemetry names it; not set: nowhere. */
   OTEL_EXPORTER_OTLP_ENDPOINT: optionalText.refine(isHttpUrl, "must be an http:// or https:// URL"),
+  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: optionalText.refine(
+    isHttpUrl,
+    "must be an http:// or https:// URL",
+  ),
+  OTEL_EXPORTER_OTLP_PROTOCOL: optionalText,
+  OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: optionalText,
+  OTEL_SDK_DISABLED: optionalText,
+  OTEL_TRACES_EXPORTER: optionalText,
   /** Hosts that alerts may be sent to although they are in a private network, separated by commas. */
   SAGASCOPE_ALERT_HOSTS: optionalText,
   /** Print the stack of an unexpected error. */
@@ -112,6 +120,7 @@ export interface Env {
   readonly retention: RetentionPolicy;
   /** The collector of traces. */
   readonly otlpEndpoint: string | undefined;
+  readonly otlpProtocol?: string;
   readonly alertHosts: readonly string[];
   readonly debug: boolean;
 }
@@ -166,7 +175,11 @@ export function parseEnv(variables: Readonly<Record<string, string | undefined>>
       receipts: data.SAGASCOPE_KEEP_RECEIPTS,
       operations: data.SAGASCOPE_KEEP_OPERATIONS,
     }),
-    otlpEndpoint: data.OTEL_EXPORTER_OTLP_ENDPOINT,
+    otlpEndpoint:
+      data.OTEL_SDK_DISABLED?.toLowerCase() === "true" || data.OTEL_TRACES_EXPORTER === "none"
+        ? undefined
+        : (data.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT ?? data.OTEL_EXPORTER_OTLP_ENDPOINT),
+    otlpProtocol: data.OTEL_EXPORTER_OTLP_TRACES_PROTOCOL ?? data.OTEL_EXPORTER_OTLP_PROTOCOL,
     alertHosts: listOf(data.SAGASCOPE_ALERT_HOSTS),
     debug: data.SAGASCOPE_DEBUG !== undefined,
   };

@@ -38,9 +38,6 @@ export function isTracing(): boolean {
   );
 }
 
-/** Without an SDK that somebody registered, this and all below does next to nothing. */
-const tracer = trace.getTracer("sagascope");
-
 /**
  * Do something within a span, which is the active one meanwhile: what an instrumented client calls becomes part of the trace. What
  * is thrown is noted on the span by its name alone, since messages may hold secrets, and thrown on. While nobody collects spans, none is
@@ -108,7 +105,9 @@ function traceparentOf(span: Span): string | undefined {
 }
 
 function startSpan({ name, kind, traceparent, attributes }: SpanFacts): Span {
-  return tracer.startSpan(name, { kind: KINDS[kind], attributes }, contextOf(traceparent));
+  return trace
+    .getTracer("sagascope")
+    .startSpan(name, { kind: KINDS[kind], attributes }, contextOf(traceparent));
 }
 
 function noteFailure(span: Span, failure: unknown): void {

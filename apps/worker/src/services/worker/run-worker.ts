@@ -62,7 +62,7 @@ async function work(env: WorkerEnv, signal: AbortSignal, onStarted: () => void):
   });
   const project = await loadProject(env.project);
   await migrate(env.databaseUrl);
-  const stopTracing = await startTracing(env.otlpEndpoint);
+  const stopTracing = await startTracing(env.otlpEndpoint, { protocol: env.otlpProtocol, logger });
   const pools = openEnginePools(env.databaseUrl, (error) =>
     logger.warn("an idle database connection broke", { error }),
   );

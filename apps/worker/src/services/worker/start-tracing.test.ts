@@ -1,10 +1,12 @@
 import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
-import { json } from "node:stream/consumers";
+import { text } from "node:stream/consumers";
+import { context, propagation, trace } from "@opentelemetry/api";
 import { createEnvelope, defineProject } from "@sagascope/core";
 import { createMemoryEngine } from "@sagascope/core/memory";
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { parseEnv } from "../../env.ts";
 import { startTracing } from "./start-tracing.ts";
 
 const TRACE = "0af7651916cd43dd8448eb211c80319c";
@@ -48,12 +50,12 @@ interface Export {
 
 /** A server on the loopback that takes what is sent to it. */
 async function startReceiver() {
-  const taken: { path: string | undefined; headers: IncomingHttpHeaders; body: Export }[] = [];
+  const taken: { path: string | undefined; headers: IncomingHttpHeaders; body: string }[] = [];
   const server = createServer(async (request, response) => {
     taken.push({
       path: request.url,
       headers: request.headers,
-      body: (await json(request)) as Export,
+      body: await text(request),
     });
     response.setHeader("content-type", "application/json").end("{}");
   }).listen(0, "127.0.0.1");
@@ -62,7 +64,65 @@ async function startReceiver() {
   return { taken, url, close: () => server.close() };
 }
 
-afterEach(() => vi.unstubAllEnvs());
+afterEach(() => {
+  vi.unstubAllEnvs();
+  for (const api of [trace, context, propagation]) api.disable();
+});
+
+/** What a collector receives for one span under these variables. */
+async function exportWith(variablesOf: (url: string) => Record<string, string>) {
+  const receiver = await startReceiver();
+  const variables = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, ...variablesOf(receiver.url) };
+  for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+  const { otlpEndpoint, otlpProtocol: protocol } = parseEnv(variables);
+  const warn = vi.fn();
+  const stop = await startTracing(otlpEndpoint, { protocol, logger: { warn } });
+  trace.getTracer("test").startSpan("one").end();
+  await stop();
+  receiver.close();
+  return { request: receiver.taken[0], warn };
+}
+
+describe("OpenTelemetry's variables", () => {
+  it.each([
+    ["http/json", "application/json", 0],
+    ["http/protobuf", "application/x-protobuf", 0],
+    ["grpc", "application/x-protobuf", 1],
+  ])(
+    "set the service name and resource attributes with protocol %s",
+    async (protocol, type, warnings) => {
+      const { request, warn } = await exportWith(() => ({
+        OTEL_EXPORTER_OTLP_PROTOCOL: protocol,
+        OTEL_SERVICE_NAME: "checkout",
+        OTEL_RESOURCE_ATTRIBUTES: "team=payments",
+      }));
+      expect(request?.headers["content-type"]).toBe(type);
+      expect(request?.body).toMatch(/service\.name.{1,30}checkout/s);
+      expect(request?.body).toMatch(/team.{1,30}payments/s);
+      expect(warn).toHaveBeenCalledTimes(warnings);
+    },
+  );
+
+  it("may be specific to traces", async () => {
+    const { request } = await exportWith((url) => ({
+      OTEL_EXPORTER_OTLP_ENDPOINT: "",
+      OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${url}/spans`,
+      OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: "http/protobuf",
+    }));
+    expect(request).toMatchObject({
+      path: "/spans",
+      headers: { "content-type": "application/x-protobuf" },
+    });
+  });
+
+  it.each([
+    ["OTEL_SDK_DISABLED", "true"],
+    ["OTEL_TRACES_EXPORTER", "none"],
+    ["OTEL_TRACES_SAMPLER", "always_off"],
+  ])("turn export off with %s=%s", async (name, value) => {
+    expect((await exportWith(() => ({ [name]: value }))).request).toBeUndefined();
+  });
+});
 
 describe("tracing", () => {
   it("loads and sends nothing where no collector is named", async () => {
@@ -84,7 +144,7 @@ describe("tracing", () => {
     receiver.close();
 
     expect(new Set(receiver.taken.map(({ path }) => path))).toEqual(new Set(["/v1/traces"]));
-    const sent = receiver.taken.flatMap(({ body }) => body.resourceSpans);
+    const sent = receiver.taken.flatMap(({ body }) => (JSON.parse(body) as Export).resourceSpans);
     const keys = sent.flatMap(({ resource }) => resource.attributes.map(({ key }) => key));
     expect(keys).toContain("service.name");
     const spans = sent.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans));

@@ -1,15 +1,38 @@
+import type { Logger } from "@sagascope/core";
+
 /**
- * Send spans to a collector. Loaded only where there is one: the SDK takes a tenth of a second to load. Sampling and names are set
- * by OpenTelemetry's own variables (`OTEL_SERVICE_NAME`, `OTEL_TRACES_SAMPLER`, …), which the SDK reads.
+ * Export spans to an OpenTelemetry collector. The SDK takes a tenth of a second to load, so it is loaded only when an endpoint
+ * is set. The SDK reads the `OTEL_*` variables for the URL, headers, resource and sampler.
  *
- * @param endpoint - undefined: nothing is collected
- * @returns sends what is still held, and ends
+ * @param endpoint - undefined disables tracing
+ * @returns a function that flushes pending spans and shuts down
  */
-export async function startTracing(endpoint: string | undefined): Promise<() => Promise<void>> {
+export async function startTracing(
+  endpoint: string | undefined,
+  {
+    protocol = "http/json",
+    logger,
+  }: { readonly protocol?: string; readonly logger?: Pick<Logger, "warn"> } = {},
+): Promise<() => Promise<void>> {
   if (endpoint === undefined) return async () => undefined;
+  if (protocol !== "http/json" && protocol !== "http/protobuf") {
+    logger?.warn(
+      "unsupported OTLP protocol; using http/protobuf, which needs the collector's HTTP port (4318)",
+      { protocol },
+    );
+  }
   const { BatchSpanProcessor, NodeTracerProvider } = await import("@opentelemetry/sdk-trace-node");
-  const { OTLPTraceExporter } = await import("@opentelemetry/exporter-trace-otlp-http");
+  const { defaultResource, detectResources, envDetector, resourceFromAttributes } = await import(
+    "@opentelemetry/resources"
+  );
+  const { OTLPTraceExporter } =
+    protocol === "http/json"
+      ? await import("@opentelemetry/exporter-trace-otlp-http")
+      : await import("@opentelemetry/exporter-trace-otlp-proto");
   const provider = new NodeTracerProvider({
+    resource: defaultResource()
+      .merge(resourceFromAttributes({ "service.name": "sagascope-worker" }))
+      .merge(detectResources({ detectors: [envDetector] })),
     spanProcessors: [new BatchSpanProcessor(new OTLPTraceExporter())],
   });
   provider.register();
