@@ -112,13 +112,13 @@ function processedPlan(handling: Understood, event: MachineEvent, fingerprint: s
 }
 
 function receiptOf(
-  { work, runtime }: Understood,
+  { env, work, runtime }: Understood,
   fingerprint: string,
   states: readonly string[],
 ): Receipt | undefined {
   if (work.dedup.kind !== "key") return undefined;
   const { scope, key } = work.dedup.key;
-  const { receiptTtlMs: ttlMs = DEFAULT_RECEIPT_TTL_MS } = runtime.definition;
+  const { receiptTtlMs: ttlMs = env.receiptTtlMs ?? DEFAULT_RECEIPT_TTL_MS } = runtime.definition;
   const result = { revision: (work.instance?.revision ?? 0) + 1, states };
   return { scope, key, fingerprint, result, ttlMs };
 }

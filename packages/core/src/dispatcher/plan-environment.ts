@@ -19,6 +19,8 @@ export interface PlanEnvironment {
   readonly declaredCheck: DeclaredCheckOf;
   /** Chains of envelopes longer than this are given up. */
   readonly causationDepthMax: number;
+  /** Deduplication window of machines that set none; default 7 days. */
+  readonly receiptTtlMs?: number;
   /** Tries of an envelope by a relay before it is given up. */
   readonly relayAttemptsMax: (relay: string) => number;
   /** Wait before the next try, given how often it was tried. */

@@ -13,7 +13,8 @@ export type Retained = (typeof RETAINED)[number];
  * - `events`: envelopes, since they were recorded
  * - `history`: steps of instances, since they were taken
  * - `instances`: finished ones with their calls, since they finished
- * - `receipts`: of the inbox, since they were written; a redelivery that comes later is handled again
+ * - `receipts`: of the inbox, since they were written; a redelivery that comes later is handled again. For an engine this
+ *   is the window of machines without `receiptTtlMs`, and 7 days when absent
  * - `operations`: what operators asked for: commands and bulk jobs, since they ended, and frozen selections that no job is kept of, since
  *   they were made; the audit of it all stays
  */

@@ -109,7 +109,7 @@ export interface MachineDefinition {
   readonly services?: Readonly<Record<string, ServicePolicy>>;
   /** What makes an envelope a redelivery; default its id. */
   readonly dedupKey?: DedupKey;
-  /** How long a handled envelope is known again when it comes once more; null for ever; default 7 days. */
+  /** The deduplication window; null never expires. Default `SAGASCOPE_KEEP_RECEIPTS`, or 7 days. */
   readonly receiptTtlMs?: number | null;
   /** Tries of one envelope, or of a timer that workers die with, before it is a dead letter; default 5. */
   readonly attemptsMax?: number;

@@ -8,6 +8,7 @@ import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
 import { relayAttemptsMax } from "../dispatcher/relay-runner.ts";
 import type { EngineStores } from "../engine/engine-stores.ts";
 import type { ChartRecord } from "../engine/records.ts";
+import type { RetentionPolicy } from "../engine/retention.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import { type Clock, systemClock, systemTimers, type Timers } from "../kernel/clock.ts";
 import { newId } from "../kernel/ids.ts";
@@ -33,6 +34,8 @@ export interface EnginePartsOptions {
   readonly keys: SealKeyRing | undefined;
   /** Told of machines that feed each other without end, as their charts stand. */
   readonly logger: Logger;
+  /** `policy.receipts` is the deduplication window of machines without `receiptTtlMs`. */
+  readonly retention?: { readonly policy: RetentionPolicy };
   readonly clock?: Clock;
   readonly newId?: () => string;
   /** Chance within [0, 1), for the waits between tries. */
@@ -72,6 +75,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
     dataCheck: dataChecksOf(project),
     declaredCheck: declaredChecksOf(project),
     causationDepthMax: project.causationDepthMax ?? DEFAULT_CAUSATION_DEPTH_MAX,
+    receiptTtlMs: options.retention?.policy.receipts,
     relayAttemptsMax: (relay) => relayAttemptsMax(relays.get(relay)),
     retryDelayMs: (attempts) => backoffMs(attempts, random),
   };

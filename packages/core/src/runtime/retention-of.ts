@@ -16,8 +16,10 @@ export function retentionOf(
   signal: AbortSignal,
 ): Repeated {
   const purge = async (): Promise<void> => {
-    if (retention === undefined || Object.keys(retention.policy).length === 0) return;
-    const { purged } = await retention.store.purge(retention.policy, signal);
+    // Each receipt has its own expiry. Purging by age would cut short a machine's longer window.
+    const { receipts: _receipts, ...policy } = retention?.policy ?? {};
+    if (retention === undefined || Object.keys(policy).length === 0) return;
+    const { purged } = await retention.store.purge(policy, signal);
     for (const { what, kind, name, rows, kept, heldBy } of purged) {
       const fields = { what, kind, name, rows, kept };
       if (heldBy === undefined) logger.info("retention took away what is over", fields);

@@ -16,6 +16,8 @@ import { PurgePreview } from "./components/purge-preview.tsx";
 type Retention = RouterOutputs["settings"]["retention"];
 
 const DAY_MS = 86_400_000;
+/** Unlike other data, receipts expire by default. */
+const DEFAULT_RECEIPTS_MS = 7 * DAY_MS;
 const KEPT = ["events", "history", "instances", "receipts", "operations"] as const;
 
 /** What is kept and for how long, what it takes, and what another policy would take away. */
@@ -73,7 +75,9 @@ function PoliciesCard({ policies }: Pick<Retention, "policies">) {
                   <Td className="font-strong">{project}</Td>
                   {KEPT.map((what) => (
                     <Td key={what} end>
-                      {ageWords(policy[what])}
+                      {ageWords(
+                        policy[what] ?? (what === "receipts" ? DEFAULT_RECEIPTS_MS : undefined),
+                      )}
                     </Td>
                   ))}
                   <Td end>{ageWords(letters.resolvedMs)}</Td>
