@@ -1,0 +1,119 @@
+import { readFileSync } from "node:fs";
+import pg from "pg";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
+import {
+  startWorker,
+  type WorkerProcess,
+} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../packages/core/src/testing/test-database.ts";
+import { eventually, publish } from "../../packages/core/src/testing/test-engine.ts";
+import { migrate } from "../../prisma/src/migrate.ts";
+import { checkSchema } from "../../prisma/src/schema/check-schema.ts";
+
+const SETTINGS = { SAGASCOPE_SEAL_KEYS: `k1:${Buffer.alloc(32).toString("base64")}` };
+const SOON = { timeout: 50_000 };
+
+let database: TestDatabase;
+let worker: WorkerProcess | undefined;
+
+beforeAll(async () => {
+  database = await createTestDatabase({ migrated: false });
+  const client = new pg.Client(database.url); // the dump changes its session's settings
+  await client.connect();
+  await client.query(readFileSync(new URL("format-1/database.sql", import.meta.url), "utf8"));
+  await client.end();
+});
+afterAll(async () => {
+  await worker?.kill();
+  await database.drop();
+});
+
+const rows = async (text: string) => (await database.pool.query(text)).rows;
+
+const snapshotOf = async (subject: string) =>
+  (await rows(`SELECT snapshot FROM sagascope.instance WHERE subject = '${subject}'`))[0].snapshot;
+
+async function cli(...argv: string[]) {
+  const run = await runHere({ ...SETTINGS, DATABASE_URL: database.url }, [...argv, "--json"]);
+  expect(run.code, run.stderr).toBe(0);
+  return JSON.parse(run.stdout);
+}
+
+describe("a database in format 1", () => {
+  it("migrates to the current schema with every stored value unchanged", async () => {
+    const reads = await rows(`
+      SELECT format('SELECT ROW(%s)::text FROM sagascope.%I ORDER BY 1', string_agg(quote_ident(column_name), ','), table_name) AS text
+      FROM information_schema.columns WHERE table_schema = 'sagascope' AND table_name <> '_prisma_migrations' GROUP BY table_name`);
+    const readAll = () => Promise.all(reads.map(({ text }) => rows(text)));
+    const before = await readAll();
+    expect(before.flat().length).toBeGreaterThan(100);
+    await migrate(database.url); // also fails if a released migration was edited
+    expect(await checkSchema(database.pool)).toEqual([]);
+    expect(await readAll()).toEqual(before);
+  });
+
+  it("finishes the running saga under the stored idempotency key, repeating no finished step", async () => {
+    worker = startWorker(
+      database.url,
+      "",
+      new URL("format-1/project.ts", import.meta.url),
+      SETTINGS,
+    );
+    await worker.started;
+    await expect
+      .poll(() => snapshotOf("loan-1"), SOON)
+      .toMatchObject({
+        value: "completed",
+        context: { results: { score: "scored by the release", pay: "loan/loan-1/pay/2" } },
+      });
+    expect(await rows("SELECT 1 FROM sagascope.machine_version")).toHaveLength(3);
+  });
+
+  it("fires the timer that is due and keeps the one that is not", async () => {
+    await expect.poll(() => snapshotOf("reminder-1"), SOON).toMatchObject({ value: "sent" });
+    expect(await rows("SELECT subject FROM sagascope.timer")).toEqual([{ subject: "reminder-2" }]);
+  });
+
+  it("delivers the pending event, recognises a redelivery, and continues the feed", async () => {
+    await publish(database.pool, "commands", "book", "account-1", { amount: 10 }, { id: "e-1" });
+    await eventually(
+      "an empty backlog",
+      async () => (await rows("TABLE sagascope.delivery")).length === 0,
+    );
+    expect((await snapshotOf("account-1")).context.entries).toEqual([10, 20]);
+    await expect
+      .poll(() => rows("SELECT position FROM sagascope.feed_cursor"), SOON)
+      .toEqual([{ position: "8" }]);
+  });
+
+  it("replays the sealed original of its dead letter, and extends the audit chain", async () => {
+    expect(await cli("audit", "verify")).toEqual({ rows: 4, intact: true });
+    const { dead_letters: letters } = await cli("dlq", "list");
+    expect(letters).toHaveLength(1);
+    await cli("dlq", "replay", letters[0].id, "--no-dry-run", "--yes", "--reason", "unlocked");
+    expect((await snapshotOf("account-1")).context.entries).toEqual([
+      10,
+      20,
+      "kept only under seal",
+    ]);
+    expect(await cli("audit", "verify")).toEqual({ rows: 6, intact: true });
+  });
+
+  it("signs its user in with the same password and role", async () => {
+    vi.stubEnv("DATABASE_URL", database.url);
+    vi.stubEnv("PORT", "3999");
+    vi.stubEnv("BETTER_AUTH_SECRET", "a secret of a test that is long enough");
+    const { serveAuth } = await import("@/server/auth/serve-auth.ts");
+    const { findActor } = await import("@/server/auth/find-actor.ts");
+    const { openBrowser } = await import("@/server/auth/testing/auth-browser.ts");
+    const browser = openBrowser({ serveAuth, findActor });
+    const email = "admin@example.com";
+    await browser.post("/sign-in/email", { email, password: "a password of format 1" });
+    expect(await browser.actor()).toMatchObject({ email, role: "admin" });
+    await (await import("@/server/database/database.ts")).database().pool.end();
+  });
+});
