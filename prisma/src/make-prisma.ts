@@ -1,4 +1,5 @@
 import { PrismaPg } from "@prisma/adapter-pg";
+import { ConfiguredClient } from "@sagascope/core/postgres";
 import type { Pool } from "pg";
 import { PrismaClient } from "../generated/client.ts";
 
@@ -9,6 +10,9 @@ import { PrismaClient } from "../generated/client.ts";
  *   which `$disconnect` ends
  */
 export function makePrisma(database: Pool | string): PrismaClient {
-  const connection = typeof database === "string" ? { connectionString: database } : database;
+  const connection =
+    typeof database === "string"
+      ? { connectionString: database, Client: ConfiguredClient }
+      : database;
   return new PrismaClient({ adapter: new PrismaPg(connection, { schema: "sagascope" }) });
 }

@@ -1,5 +1,7 @@
 import { randomUUID } from "node:crypto";
-import pg from "pg";
+import { setTimeout as delay } from "node:timers/promises";
+import { openPool, sqlStateOf } from "@sagascope/core/postgres";
+import type pg from "pg";
 import { MigrationError } from "./errors.ts";
 import type { AppliedMigration, MigrationFile } from "./plan-migrations.ts";
 import { planMigrations } from "./plan-migrations.ts";
@@ -8,12 +10,18 @@ import { MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 export { MigrationError } from "./errors.ts";
 export { MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 
-const CONNECT_TIMEOUT_MS = 10_000;
+/** A migration may run for long, but must not queue for a table lock for long: all other statements queue behind it. */
+const SETTINGS = { statement_timeout: "0", lock_timeout: "5s" };
+/** Lock timeout and deadlock. */
+const LOCKED_SQLSTATES = new Set(["55P03", "40P01"]);
+const RETRY_MS = 1_000;
+const DEFAULT_WAIT_MS = 600_000;
+/** Needs CREATE on the database even if the schema exists, so it is only run if it does not. */
+const CREATE_SCHEMA = "CREATE SCHEMA IF NOT EXISTS sagascope;";
 const PRISMA_LOCK_KEY = 72_707_369; // the advisory lock that `prisma migrate` takes too
 
 /** As Prisma creates it, so that `prisma migrate status` and `deploy` read the same record. */
 const CREATE_RECORD = `
-  CREATE SCHEMA IF NOT EXISTS sagascope;
   CREATE TABLE IF NOT EXISTS sagascope._prisma_migrations (
     id VARCHAR(36) PRIMARY KEY NOT NULL,
     checksum VARCHAR(64) NOT NULL,
@@ -35,36 +43,55 @@ const INSERT_APPLIED = `
     (id, checksum, migration_name, started_at, finished_at, applied_steps_count)
   VALUES ($1, $2, $3, now(), clock_timestamp(), 1)`;
 
+/** From the catalog tables: `to_regclass` may answer from a cache that predates the wait for the lock. */
+const FIND_RECORD = `
+  SELECT EXISTS (SELECT FROM pg_class c WHERE c.relnamespace = n.oid AND c.relname = '_prisma_migrations') AS "hasRecord"
+  FROM pg_namespace n WHERE n.nspname = 'sagascope'`;
+
+/** How `migrate` waits for locks. */
+export interface MigrateOptions {
+  /** Time after which a migration that cannot get its locks fails; default 10 minutes. */
+  readonly waitMs?: number;
+  /** Called every few seconds while waiting. */
+  readonly onWait?: (reason: string) => void;
+}
+
 /**
  * Bring a database to this version's schema and return the names of the migrations that were applied, none if it was
- * there already. Callers may race: one applies, the others wait. Each migration is one transaction together with its
- * row in `sagascope._prisma_migrations`, so that a crash leaves either all of it or nothing.
+ * there already. Callers may race: each migration is applied by one of them. Each migration is one transaction together with its
+ * row in `sagascope._prisma_migrations`, so that a crash leaves either all of it or nothing. No lock outlives a transaction,
+ * so the URL may lead to a pooler.
  *
- * @param connectionString - a `postgresql://` URL of a role that may create the schema `sagascope`
+ * @param connectionString - a `postgresql://` URL of a role that owns or may create the schema `sagascope`
  * @throws {MigrationError} if the database's record does not fit the folder, or a migration fails
  */
 export async function migrate(
   connectionString: string,
   migrationsDir: string = MIGRATIONS_DIR,
+  options: MigrateOptions = {},
 ): Promise<string[]> {
   const files = await readMigrations(migrationsDir);
-  const client = new pg.Client({
-    ...{ connectionString, connectionTimeoutMillis: CONNECT_TIMEOUT_MS },
-    keepAlive: true, // a migration may take long
+  const pool = openPool(connectionString, {
+    max: 1,
+    name: "sagascope-migrate",
+    settings: SETTINGS,
   });
-  await client.connect();
+  let client: pg.PoolClient | undefined;
   try {
-    await client.query("SELECT pg_advisory_lock($1)", [PRISMA_LOCK_KEY]);
-    await client.query(CREATE_RECORD);
-    const pending = planMigrations(files, await listApplied(client));
-    for (const file of pending) await apply(client, file);
-    return pending.map((file) => file.name);
+    client = await pool.connect();
+    const applied: string[] = [];
+    for (const file of planMigrations(files, await listApplied(client))) {
+      if (await applyWhenUnlocked(client, files, file, options)) applied.push(file.name);
+    }
+    return applied;
   } finally {
-    await client.end(); // ends the session, and with it the lock
+    client?.release();
+    await pool.end();
   }
 }
 
-async function listApplied(client: pg.Client): Promise<AppliedMigration[]> {
+async function listApplied(client: pg.PoolClient): Promise<AppliedMigration[]> {
+  if (!(await findSchema(client))?.hasRecord) return [];
   const { rows } = await client.query<{ name: string; checksum: string; finished_at: Date | null }>(
     SELECT_APPLIED,
   );
@@ -75,16 +102,54 @@ async function listApplied(client: pg.Client): Promise<AppliedMigration[]> {
   }));
 }
 
-async function apply(client: pg.Client, { name, sql, checksum }: MigrationFile): Promise<void> {
-  await client.query("BEGIN");
-  try {
-    await client.query("SET LOCAL search_path TO sagascope");
-    await client.query(sql);
-    await client.query(INSERT_APPLIED, [randomUUID(), checksum, name]);
-    await client.query("COMMIT");
-  } catch (error) {
-    await client.query("ROLLBACK");
-    const problem = error instanceof Error ? error.message : String(error);
-    throw new MigrationError(name, `could not be applied: ${problem}`, { cause: error });
+async function findSchema(client: pg.PoolClient) {
+  return (await client.query<{ hasRecord: boolean }>(FIND_RECORD)).rows[0];
+}
+
+async function applyWhenUnlocked(
+  client: pg.PoolClient,
+  files: readonly MigrationFile[],
+  file: MigrationFile,
+  { waitMs = DEFAULT_WAIT_MS, onWait }: MigrateOptions,
+): Promise<boolean> {
+  const deadlineMs = performance.now() + waitMs;
+  for (;;) {
+    try {
+      return await apply(client, files, file);
+    } catch (error) {
+      await client.query("ROLLBACK").catch(() => undefined);
+      if (error instanceof MigrationError) throw error;
+      if (!LOCKED_SQLSTATES.has(sqlStateOf(error) ?? "") || performance.now() >= deadlineMs) {
+        const problem = error instanceof Error ? error.message : String(error);
+        throw new MigrationError(file.name, `could not be applied: ${problem}`, { cause: error });
+      }
+    }
+    onWait?.(
+      `migration '${file.name}' is waiting for another migration (advisory lock ${PRISMA_LOCK_KEY}) or for a table lock; see pg_locks`,
+    );
+    await delay(RETRY_MS);
   }
+}
+
+/** @returns false if another process applied it first */
+async function apply(
+  client: pg.PoolClient,
+  files: readonly MigrationFile[],
+  { name, sql, checksum }: MigrationFile,
+): Promise<boolean> {
+  await client.query("BEGIN");
+  await client.query("SELECT pg_advisory_xact_lock($1)", [PRISMA_LOCK_KEY]);
+  const schema = await findSchema(client);
+  if (schema === undefined) await client.query(CREATE_SCHEMA);
+  if (!schema?.hasRecord) await client.query(CREATE_RECORD);
+  const isPending = planMigrations(files, await listApplied(client)).some(
+    (file) => file.name === name,
+  );
+  if (isPending) {
+    await client.query("SET LOCAL search_path TO sagascope");
+    await client.query(sql.replace(CREATE_SCHEMA, ""));
+    await client.query(INSERT_APPLIED, [randomUUID(), checksum, name]);
+  }
+  await client.query("COMMIT");
+  return isPending;
 }

@@ -35,6 +35,8 @@ const optionalCount = (min: number, max: number) =>
 const schema = z.object({
   /** The database; absent where `sagascope up` brings its own. */
   DATABASE_URL: optionalText.refine(isPostgresUrl, "must be a postgresql:// URL"),
+  /** The same database without a pooler, for LISTEN and migrations. */
+  SAGASCOPE_DIRECT_DATABASE_URL: optionalText.refine(isPostgresUrl, "must be a postgresql:// URL"),
   /** The console's port; 0 for any free one. */
   PORT: z.preprocess(
     emptyIsUnset,
@@ -102,6 +104,7 @@ const schema = z.object({
 /** The settings that come from the environment; the only place that knows their names. */
 export interface Env {
   readonly databaseUrl: string | undefined;
+  readonly directDatabaseUrl?: string;
   readonly port: number;
   readonly host: string;
   readonly dataDir: string;
@@ -148,6 +151,7 @@ export function parseEnv(variables: Readonly<Record<string, string | undefined>>
   const { data } = parsed;
   return {
     databaseUrl: data.DATABASE_URL,
+    directDatabaseUrl: data.SAGASCOPE_DIRECT_DATABASE_URL,
     port: data.PORT,
     host: data.HOST,
     dataDir: data.SAGASCOPE_DATA,
@@ -192,6 +196,7 @@ function listOf(text: string | undefined): readonly string[] {
 /** Settings that may stand in a file instead, whose name is told by `<NAME>_FILE`, as container platforms mount secrets. */
 export const SECRET_SETTINGS = [
   "DATABASE_URL",
+  "SAGASCOPE_DIRECT_DATABASE_URL",
   "SAGASCOPE_TOKEN",
   "SAGASCOPE_SEAL_KEYS",
   "BETTER_AUTH_SECRET",

@@ -350,6 +350,7 @@ export {
   type DirectSink,
   type DirectSinkOptions,
 } from "./runtime/direct-sink.ts";
+export type { MonitoredEngine } from "./runtime/engine.ts";
 export {
   createEngine,
   DEFAULT_TIMINGS,

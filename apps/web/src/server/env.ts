@@ -10,9 +10,13 @@ const optionalText = z
 /** `console.example.com:443` is an address too, of a scheme that is called like the host: its origin is that of every sandbox. */
 const webAddress = z.url({ protocol: /^https?$/, error: "must begin with http:// or https://" });
 
+const postgresUrl = z.string().regex(/^postgres(ql)?:\/\//, "must be a postgresql:// URL");
+
 const schema = z
   .object({
-    DATABASE_URL: z.string().regex(/^postgres(ql)?:\/\//, "must be a postgresql:// URL"),
+    DATABASE_URL: postgresUrl,
+    /** The same database without a pooler, for LISTEN. */
+    SAGASCOPE_DIRECT_DATABASE_URL: z.preprocess(emptyIsUnset, postgresUrl.optional()),
     BETTER_AUTH_SECRET: z.string().min(32, "must have at least 32 characters"),
     /** Opens sealed originals for those who may see them; without it nobody can here. */
     SAGASCOPE_SEAL_KEYS: optionalText,
@@ -58,6 +62,7 @@ export type Env = z.infer<typeof schema>;
 /** Settings that may stand in a file instead, whose name is told by `<NAME>_FILE`. */
 const SECRETS = [
   "DATABASE_URL",
+  "SAGASCOPE_DIRECT_DATABASE_URL",
   "BETTER_AUTH_SECRET",
   "SAGASCOPE_SEAL_KEYS",
   "SAGASCOPE_OIDC_CLIENT_SECRET",

@@ -1,5 +1,4 @@
-import { fromPgPool, type SqlPool, STEADY_CONNECTION } from "@sagascope/core/postgres";
-import pg from "pg";
+import { fromPgPool, openPool, type SqlPool, sqlStateOf } from "@sagascope/core/postgres";
 import { checkDatabase } from "../services/up/check-database.ts";
 import type { Invocation } from "./command.ts";
 import { getDatabaseUrl } from "./database-url.ts";
@@ -22,13 +21,11 @@ export async function withDatabase<Result>(
 ): Promise<Result> {
   const databaseUrl = getDatabaseUrl(invocation);
   await checkDatabase(databaseUrl).catch(blameCaller);
-  const pool = new pg.Pool({ ...STEADY_CONNECTION, connectionString: databaseUrl, max: 2 });
-  pool.on("error", () => undefined); // the next statement reports it
-  pool.on("connect", (client) => client.on("error", () => undefined));
+  const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli" });
   try {
     return await use(fromPgPool(pool));
   } catch (error) {
-    if (!NOT_MIGRATED.has(String((error as { code?: unknown }).code))) throw error;
+    if (!NOT_MIGRATED.has(sqlStateOf(error) ?? "")) throw error;
     throw new UsageError("the database has no tables of Sagascope yet: run sagascope migrate", {
       cause: error,
     });

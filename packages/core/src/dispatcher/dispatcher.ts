@@ -62,6 +62,8 @@ export interface Dispatcher {
   drain(): Promise<void>;
   /** Settles when the results that were handed in are committed. */
   settled(): Promise<void>;
+  /** Stop retrying results that could not be committed. */
+  close(): void;
   counts(): { readonly held: number; readonly busy: number };
 }
 
@@ -78,6 +80,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   let isReadAsked = false;
   let asides = 0; // claims of relays and commands under way
   let stopped = true;
+  let isClosed = false;
   let sweepTimer: NodeJS.Timeout | undefined;
   const conditions = createConditions();
 
@@ -85,6 +88,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const isQuiet = () => batches + asides + offers.underWay() + ready.length === 0;
 
   const pumpNow = (): void => {
+    if (isClosed) return;
     if (!suspects.isAlone() && outage.isOver() && !suspectIsNext()) {
       startBatches();
       if (isQuiet()) suspects.othersHadTheirs();
@@ -294,6 +298,9 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
       return conditions.until(() => isQuiet() && !suspects.isAlone());
     },
     settled: () => conditions.until(() => isQuiet() && lanes.heldEffectIds().length === 0),
+    close() {
+      isClosed = true;
+    },
     counts: () => ({ held: lanes.heldDeliveries(), busy: lanes.busyLanes() }),
   };
 }

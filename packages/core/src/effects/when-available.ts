@@ -1,4 +1,4 @@
-import { StoreUnavailableError } from "../kernel/errors.ts";
+import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
 import { WorkerStoppingError } from "./errors.ts";
 import { sleep } from "./sleep.ts";
 
@@ -11,7 +11,7 @@ export async function whenAvailable(signal: AbortSignal, task: () => Promise<voi
     try {
       return await task();
     } catch (error) {
-      const again = error instanceof StoreUnavailableError;
+      const again = error instanceof StoreUnavailableError && !(error instanceof StoreClosedError);
       if (!again || signal.reason instanceof WorkerStoppingError) throw error;
       await sleep(OUTAGE_WAIT_MS);
     }

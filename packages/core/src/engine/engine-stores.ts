@@ -12,6 +12,8 @@ import type { ScheduleStore } from "./schedule-store.ts";
 
 /** Everything a running engine needs of its stores. */
 export interface EngineStores {
+  /** What the log calls the system behind these stores. */
+  readonly name?: string;
   readonly lanes: LaneStore;
   readonly effects: EffectStore;
   readonly commands: CommandStore;

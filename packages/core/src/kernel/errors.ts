@@ -23,10 +23,14 @@ export class StoreUnavailableError extends SagascopeError {
   readonly code = "STORE_UNAVAILABLE";
   readonly fault = "infrastructure";
 
-  constructor(operation: string, options?: ErrorOptions) {
-    super(`${operation}: the store is unavailable`, options);
+  constructor(operation: string, options?: ErrorOptions & { readonly reason?: string }) {
+    const reason = options?.reason ? ` (${options.reason})` : "";
+    super(`${operation}: the store is unavailable${reason}`, options);
   }
 }
+
+/** This process closed its connections to the store, so retrying is pointless. */
+export class StoreClosedError extends StoreUnavailableError {}
 
 /** A setting or argument is outside what the function promises to work with. */
 export class InvalidConfigError extends SagascopeError {

@@ -24,6 +24,7 @@ import { createProjectSinks } from "./project-sinks.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
 import { type EngineRetention, retentionOf } from "./retention-of.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
+import { watchStore } from "./store-watch.ts";
 import { doUpkeep } from "./upkeep.ts";
 
 /** How often the engine looks after itself. */
@@ -41,6 +42,11 @@ export const DEFAULT_TIMINGS: EngineTimings = {
   claimMs: 1_000,
   upkeepMs: 600_000,
 };
+
+/** Longer than it takes to detect and replace a dead connection. */
+const DEFAULT_STALL_MS = 30_000;
+/** Time for releasing leases, even after the stop deadline. */
+const RELEASE_MS = 3_000;
 
 export const DEFAULT_EFFECT_CONCURRENCY = 256;
 /** Between looks at a bulk replay that moves: letters end in milliseconds. */
@@ -73,6 +79,8 @@ export interface EngineOptions {
   readonly limits?: Partial<DispatcherLimits>;
   readonly timings?: Partial<EngineTimings>;
   readonly effectConcurrency?: number;
+  /** How long the worker may be unable to read or commit before it releases its shards; default 30 s. */
+  readonly stallMs?: number;
   readonly onResult?: (result: BatchResult) => void;
 }
 
@@ -85,6 +93,11 @@ export interface Engine {
   counts(): { readonly held: number; readonly busy: number; readonly shards: number };
 }
 
+/** An engine that reports whether it can work. */
+export interface MonitoredEngine extends Engine {
+  status(): "ok" | "database-unavailable" | "stalled";
+}
+
 export const DEFAULT_STOP_MS = 10_000;
 
 /**
@@ -93,10 +106,13 @@ export const DEFAULT_STOP_MS = 10_000;
  * @throws {InvalidChartError} if a chart does not fit its logic
  * @throws {InvalidConfigError} if the project has feeds and the stores lack what they need
  */
-export function createEngine(options: EngineOptions): Engine {
-  const { logger } = options;
+export function createEngine(options: EngineOptions): MonitoredEngine {
+  const { logger, stallMs = DEFAULT_STALL_MS } = options;
   const timings = { ...DEFAULT_TIMINGS, ...options.timings };
-  const lost = createLostCalls(options.stores, () => claims.runIn(DOUBT_WAIT_MS));
+  const watch = watchStore(options.stores.lanes, options.stores.name ?? "store", logger);
+  const lost = createLostCalls({ ...options.stores, lanes: watch.lanes }, () =>
+    claims.runIn(DOUBT_WAIT_MS),
+  );
   const stores = announceLetters(options.project, lost.stores, options.clock);
   const { env, prepareCharts, relays, ...parts } = createEngineParts({ ...options, stores });
   const operations = { ...parts.operations, lanes: groupCommits(stores.lanes) };
@@ -129,7 +145,7 @@ export function createEngine(options: EngineOptions): Engine {
     ...{ project: options.project, stores, capture: env.capture, logger },
     clock: env.clock,
   });
-  const shards = createShardKeeper(stores.workers, dispatcher);
+  const shards = createShardKeeper(stores.workers, dispatcher, { watch, stallMs, logger });
   let renewedAtMs = performance.now();
   const renewEffects = async () => {
     await effects.renew(dispatcher.heldEffectIds());
@@ -208,20 +224,23 @@ export function createEngine(options: EngineOptions): Engine {
   const stop = async (deadlineMs: number): Promise<void> => {
     stopped.abort();
     const deadline = startDeadline(deadlineMs);
+    const overtime = startDeadline(deadlineMs + RELEASE_MS);
+    const bounded = (task: Promise<void> | undefined) => Promise.race([task, overtime.reached]);
     const balanced = balances.stop();
     const quiet = Promise.all(repeated.map((task) => task.stop()));
-    await listening?.close();
+    await bounded(listening?.close());
     const intakesStopped = intakes.stop(); // what it recorded meanwhile waits for another worker
     const feedsStopped = feeds.stop(deadline.leftMs());
     await Promise.race([dispatcher.drain(), deadline.reached]);
     await Promise.race([balanced, deadline.reached]); // one under way would take shards again
     // From here on others may take over: calls that still run end under their own leases.
-    await leave(stores, logger);
-    await effects.stop(deadline.leftMs());
+    await bounded(leave(stores, logger));
+    await bounded(effects.stop(deadline.leftMs()));
     await Promise.race([dispatcher.settled(), deadline.reached]);
-    await effects.stop(0); // what the last results asked for is handed on, too
+    dispatcher.close();
+    await bounded(effects.stop(0)); // what the last results asked for is handed on, too
     await Promise.race([sinks.settled(), deadline.reached]);
-    await feedsStopped;
+    await bounded(feedsStopped);
     await Promise.race([intakesStopped, deadline.reached]);
     await Promise.race([Promise.all([quiet, renewals.stop()]), deadline.reached]);
   };
@@ -265,6 +284,10 @@ export function createEngine(options: EngineOptions): Engine {
       }
     },
     stop: (deadlineMs = DEFAULT_STOP_MS) => end(deadlineMs),
+    status() {
+      if (shards.isStalled()) return "stalled";
+      return watch.isUnavailable() ? "database-unavailable" : "ok";
+    },
     counts: () => ({ ...dispatcher.counts(), shards: shards.held().length }),
   };
 }

@@ -8,6 +8,8 @@ export interface FaultProxy {
   cut(): void;
   /** Swallow what is sent, both ways, without a word, until told otherwise. What was swallowed is lost: cut before going on. */
   hang(isHanging: boolean): void;
+  /** Drop everything on the connections that are open now, for good, including their closing. New connections work. */
+  blackHole(): void;
   /** Break new connections, too, until told otherwise. */
   refuse(isRefusing: boolean): void;
   /** Connections broken so far. */
@@ -24,16 +26,18 @@ export async function startFaultProxy(target: {
   let isHanging = false;
   let isRefusing = false;
   let cuts = 0;
+  const silenced = new WeakSet<net.Socket>();
 
   const join = (client: net.Socket): void => {
     if (isRefusing) return void client.destroy();
     const server = net.connect(target);
     const end = () => {
+      if (silenced.has(client)) return;
       client.destroy();
       server.destroy();
     };
-    client.on("data", (sent) => isHanging || server.write(sent));
-    server.on("data", (answered) => isHanging || client.write(answered));
+    client.on("data", (sent) => isHanging || silenced.has(client) || server.write(sent));
+    server.on("data", (answered) => isHanging || silenced.has(client) || client.write(answered));
     for (const socket of [client, server]) {
       open.add(socket);
       socket.setNoDelay(true);
@@ -54,6 +58,12 @@ export async function startFaultProxy(target: {
   return {
     port: (listener.address() as AddressInfo).port,
     cut,
+    blackHole() {
+      for (const socket of open) {
+        socket.allowHalfOpen = true;
+        silenced.add(socket);
+      }
+    },
     hang: (now) => {
       isHanging = now;
     },

@@ -69,6 +69,8 @@ export type {
   OutboxStorageUnderTest,
   StoredMessage,
 } from "./outbox-contract-bench.ts";
+export { hasPgBouncer, startPgBouncer } from "./own-pgbouncer.ts";
+export { freePort } from "./own-server.ts";
 export { openPostgresContracts } from "./postgres-contract-stores.ts";
 export { postgresInspection } from "./postgres-inspection.ts";
 export {
@@ -85,6 +87,7 @@ export { IS_SOAK, sized } from "./soak.ts";
 export { storyOf } from "./story-of.ts";
 export { type SubjectStory, subjectStories } from "./subject-story.ts";
 export { type TestBrokerServer, type TestBrokers, testBrokers } from "./test-brokers.ts";
+export { makeTestCertificate } from "./test-certificate.ts";
 export type { TestDatabase, TestServer } from "./test-database.ts";
 export { createTestDatabase } from "./test-database.ts";
 export { eventually, publish, startTestEngine, TEST_SEAL_KEYS } from "./test-engine.ts";

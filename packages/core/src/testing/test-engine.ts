@@ -6,7 +6,7 @@ import type { JsonValue } from "../kernel/json.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
 import type { Project } from "../projects/define-project.ts";
-import { createEngine, type Engine, type EngineOptions } from "../runtime/engine.ts";
+import { createEngine, type EngineOptions, type MonitoredEngine } from "../runtime/engine.ts";
 import { openEnginePools } from "../stores/postgres/engine-pools.ts";
 import { postgresFeedStores } from "../stores/postgres/feeds/postgres-feed-stores.ts";
 import { publishEvents } from "../stores/postgres/outbox/publish-events.ts";
@@ -38,7 +38,7 @@ export async function startTestEngine(
   database: Pick<TestDatabase, "pool" | "url">,
   project: Project,
   { wrapPool, leaseMs = LEASE_MS, patience, ...options }: TestEngineOptions = {},
-): Promise<Engine> {
+): Promise<MonitoredEngine> {
   let closing: Promise<void> | undefined;
   const charts = await registerProject(fromPgPool(database.pool), project);
   const pools = openEnginePools(database.url, () => undefined, patience);
@@ -52,9 +52,15 @@ export async function startTestEngine(
     effectLeaseMs: options.timings?.effectLeaseMs ?? LEASE_MS,
     logger: silentLogger,
   };
-  const { workers } = postgresEngineStores(settings);
-  const work = wrapPool?.(pools.work) ?? pools.work;
-  const stores = { ...postgresEngineStores({ ...settings, pools: { ...pools, work } }), workers };
+  const plain = postgresEngineStores(settings);
+  const work = wrapPool?.(pools.work);
+  const stores =
+    work === undefined
+      ? plain
+      : {
+          ...postgresEngineStores({ ...settings, pools: { ...pools, work } }),
+          workers: plain.workers,
+        };
   const engine = createEngine({
     project,
     charts,

@@ -13,6 +13,7 @@ import { MachinesCard } from "./components/machines-card.tsx";
 import { NeedsCard } from "./components/needs-card.tsx";
 import { NumbersCard } from "./components/numbers-card.tsx";
 import { PipesCard } from "./components/pipes-card.tsx";
+import { StalledNotes } from "./components/stalled-notes.tsx";
 
 const REFRESH_MS = 1_000; // sums over whole tables: no one reads them four times a second
 
@@ -40,6 +41,7 @@ export function OverviewPage() {
       <QueryView query={query} what="the overview" consequence="Orders may need you." rows={12}>
         {(overview) => (
           <>
+            <StalledNotes stalled={overview.stalled} />
             <NumbersCard overview={overview} range={range} />
             <ChartsRow overview={overview} range={range} />
             <div className="grid min-h-0 flex-none gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]">

@@ -1,6 +1,6 @@
-import { type AnswerPatience, STEADY_CONNECTION, watchAnswers } from "@sagascope/core/postgres";
+import { type AnswerPatience, CONSOLE_POOL, openPool } from "@sagascope/core/postgres";
 import { makePrisma, type PrismaClient } from "@sagascope/database";
-import pg from "pg";
+import type pg from "pg";
 import { env } from "../env.ts";
 
 /** The console's two doors to one pool of connections. */
@@ -8,10 +8,6 @@ export interface Database {
   readonly pool: pg.Pool;
   readonly prisma: PrismaClient;
 }
-
-const CONNECTIONS_MAX = 10; // a web process reads; more would only queue inside Postgres
-const CONNECT_TIMEOUT_MS = 5_000;
-const STATEMENT_TIMEOUT_MS = 10_000; // no page may hold the database longer
 
 /** Kept on the global object: a hot reload evaluates this module again, and must not open a second pool. */
 const holder = globalThis as typeof globalThis & { sagascopeDatabase?: Database };
@@ -24,16 +20,6 @@ export function database(): Database {
 
 /** Exported for its test. */
 export function openDatabase(connectionString: string, patience?: AnswerPatience): Database {
-  const pool = new pg.Pool({
-    ...STEADY_CONNECTION,
-    connectionString,
-    max: CONNECTIONS_MAX,
-    connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
-    statement_timeout: STATEMENT_TIMEOUT_MS,
-    application_name: "sagascope-web",
-  });
-  pool.on("error", () => {}); // an idle connection was closed by the server; the next query opens another
-  pool.on("connect", (client) => client.on("error", () => {})); // ended while being handed out: nobody listens yet
-  watchAnswers(pool, connectionString, patience);
+  const pool = openPool(connectionString, { ...CONSOLE_POOL, ...patience });
   return { pool, prisma: makePrisma(pool) };
 }

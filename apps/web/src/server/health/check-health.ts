@@ -1,3 +1,4 @@
+import { fromPrisma, listStalledWork, type StalledWork } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type { SchemaDifference } from "@sagascope/database/schema-check";
 import { countWorkersAlive } from "../reads/workers/count-workers-alive.ts";
@@ -5,7 +6,9 @@ import { countWorkersAlive } from "../reads/workers/count-workers-alive.ts";
 /** Whether the house stands: console, database with the schema of this version, and a worker. */
 export type Health =
   | {
-      readonly status: "ok";
+      /** `degraded`: everything runs, but due work is not moving. */
+      readonly status: "ok" | "degraded";
+      readonly stalled?: readonly StalledWork[];
       readonly database: "ok";
       readonly worker: { readonly alive: number };
       readonly schema: SchemaHealth;
@@ -42,10 +45,8 @@ export async function checkHealth(
   const read = async () => {
     const differences = await findDifferences();
     // Without its table, workers cannot be counted: the schema is what is wrong then.
-    return {
-      differences,
-      alive: differences.some(isMissing) ? 0 : await countWorkersAlive(prisma),
-    };
+    const alive = differences.some(isMissing) ? 0 : await countWorkersAlive(prisma);
+    return { differences, alive };
   };
   const answer = await withinMs(read(), answerMs).catch(() => undefined);
   if (answer === undefined) {
@@ -58,6 +59,11 @@ export async function checkHealth(
   const common = { database: "ok", worker: { alive }, schema: { differences } } as const;
   if (differences.some(isMissing)) return { status: "unavailable", missing: "schema", ...common };
   if (alive === 0) return { status: "unavailable", missing: "worker", ...common };
+  // A lock that stalls the workers can block this query too; that does not make the console unavailable.
+  const stalled = await withinMs(listStalledWork(fromPrisma(prisma)), answerMs).catch(
+    () => undefined,
+  );
+  if (stalled?.length !== 0) return { status: "degraded", stalled, ...common };
   return { status: "ok", ...common };
 }
 

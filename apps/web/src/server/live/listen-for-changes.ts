@@ -1,13 +1,14 @@
-import { STEADY_CONNECTION } from "@sagascope/core/postgres";
-import pg from "pg";
+import { silentLogger } from "@sagascope/core";
+import { listenOn } from "@sagascope/core/postgres";
 import type { Change } from "./change.ts";
 import { EVERYTHING, parseChange } from "./change.ts";
 
 /** The channel on which workers say what moved. */
 export const CHANGE_CHANNEL = "sagascope_change";
 
-const RETRY_MS = 250;
-const RETRY_MAX_MS = 5_000;
+const RETRY_MS = 500;
+/** Refresh interval behind a pooler that cannot deliver notifications. */
+const POLL_MS = 2_000;
 
 /** How the listening goes. */
 export interface ChangeListening {
@@ -25,52 +26,42 @@ export function listenForChanges(
   connectionString: string,
   onChange: (change: Change) => void,
 ): ChangeListening {
-  let client: pg.Client | undefined;
   let connected = false;
   let stopped = false;
-  let failures = 0;
   let timer: NodeJS.Timeout | undefined;
 
-  async function connect(): Promise<void> {
-    const next = new pg.Client({
-      ...{ ...STEADY_CONNECTION, query_timeout: STEADY_CONNECTION.connectionTimeoutMillis },
+  const connect = () =>
+    listenOn({
       connectionString,
-      application_name: "sagascope-live",
+      channels: [CHANGE_CHANNEL],
+      name: "sagascope-live",
+      logger: silentLogger,
+      reconnectMs: RETRY_MS,
+      onNotification: ({ payload }) => onChange(parseChange(payload)),
+      onListening() {
+        connected = true;
+        onChange(EVERYTHING);
+      },
+      onLost() {
+        connected = false;
+      },
+      onUnsupported() {
+        if (!stopped) timer = setInterval(() => onChange(EVERYTHING), POLL_MS);
+      },
+    }).catch(() => {
+      if (!stopped) timer = setTimeout(retry, RETRY_MS);
     });
-    client = next;
-    next.on("error", () => lose(next));
-    next.on("end", () => lose(next));
-    next.on("notification", ({ payload }) => onChange(parseChange(payload)));
-    try {
-      await next.connect();
-      await next.query(`LISTEN ${CHANGE_CHANNEL}`);
-    } catch {
-      lose(next);
-      return;
-    }
-    if (client !== next) return; // lost in the meantime
-    connected = true;
-    failures = 0;
-    onChange(EVERYTHING);
-  }
+  const retry = (): void => {
+    listening = connect();
+  };
 
-  function lose(lost: pg.Client): void {
-    if (client !== lost) return; // an older connection: it has been replaced
-    client = undefined;
-    connected = false;
-    void lost.end().catch(() => {});
-    if (stopped) return;
-    timer = setTimeout(connect, Math.min(RETRY_MS * 2 ** failures, RETRY_MAX_MS));
-    failures += 1;
-  }
-
-  void connect();
+  let listening = connect();
   return {
-    isConnected: () => connected,
+    isConnected: () => connected && !stopped,
     async stop() {
       stopped = true;
       clearTimeout(timer);
-      await client?.end().catch(() => {});
+      await (await listening)?.close();
     },
   };
 }

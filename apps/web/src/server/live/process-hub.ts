@@ -25,7 +25,8 @@ const ASK_AGAIN_MS = 15_000;
 function startHub(): ProcessHub {
   const hub = createLiveHub();
   const reads = createReadCache();
-  const listening = listenForChanges(env().DATABASE_URL, (change) => {
+  const url = env().SAGASCOPE_DIRECT_DATABASE_URL ?? env().DATABASE_URL;
+  const listening = listenForChanges(url, (change) => {
     reads.clear(); // before anyone is told to read again
     hub.publish(change);
   });

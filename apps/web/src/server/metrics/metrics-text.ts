@@ -101,6 +101,15 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
       values: leasedCalls.map(({ project, calls }) => [{ project }, calls]),
     },
     {
+      name: "sagascope_stalled_subjects",
+      help: "Subjects whose work has been due for a minute and that no worker is processing",
+      labels: ["project"],
+      values: [
+        ...running.map(({ project }) => [{ project }, 0] as const),
+        ...facts.stalled.map(({ project, subjects }) => [{ project }, subjects] as const),
+      ],
+    },
+    {
       name: "sagascope_timers_late",
       help: "Timers that are due and have not fired",
       labels: [],

@@ -5,11 +5,13 @@ import {
   type DueTimers,
   type FeedView,
   listFeeds,
+  listStalledWork,
   listWorkers,
   measureBacklog,
   postgresAlertStore,
   readTotals,
   type SqlPool,
+  type StalledWork,
   type WorkerView,
 } from "@sagascope/core/postgres";
 
@@ -19,6 +21,7 @@ export interface MetricFacts {
   readonly backlog: Backlog;
   readonly workers: readonly WorkerView[];
   readonly feeds: readonly FeedView[];
+  readonly stalled: readonly StalledWork[];
   readonly timers: DueTimers;
   readonly readings: readonly {
     readonly signal: string;
@@ -37,8 +40,9 @@ const LEASED_CALLS = `
 
 /** Read what metrics are made of: totals that the engine counted, and how things stand. Nothing that ever happened is scanned. */
 export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
-  const [totals, backlog, workers, feeds, timers, readings, openAlerts, leasedCalls] =
+  const [stalled, totals, backlog, workers, feeds, timers, readings, openAlerts, leasedCalls] =
     await Promise.all([
+      listStalledWork(sql),
       readTotals(sql),
       measureBacklog(sql),
       listWorkers(sql),
@@ -48,5 +52,5 @@ export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
       sql.query<MetricFacts["openAlerts"][number]>("count alerts", OPEN_ALERTS),
       sql.query<MetricFacts["leasedCalls"][number]>("count calls", LEASED_CALLS),
     ]);
-  return { totals, backlog, workers, feeds, timers, readings, openAlerts, leasedCalls };
+  return { stalled, totals, backlog, workers, feeds, timers, readings, openAlerts, leasedCalls };
 }

@@ -1,4 +1,4 @@
-import { SagascopeError } from "@sagascope/core/errors";
+import { SagascopeError, StoreUnavailableError } from "@sagascope/core/errors";
 import { TRPCError } from "@trpc/server";
 import { NotByMachineError } from "../access/errors.ts";
 import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";
@@ -61,6 +61,7 @@ function fromSagascopeError(cause: SagascopeError): TRPCError {
 /** A read that was refused by machine. Prisma makes an error of its own of it, which keeps code and message. */
 function notByMachineOf(error: unknown): NotByMachineError | undefined {
   if (error instanceof NotByMachineError) return error;
+  if (error instanceof StoreUnavailableError) return notByMachineOf(error.cause);
   if (!(error instanceof Error) || !("code" in error) || error.code !== "NOT_BY_MACHINE")
     return undefined;
   return new NotByMachineError(error.message.split(": ").at(-1) ?? "this");

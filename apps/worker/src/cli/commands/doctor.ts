@@ -67,7 +67,7 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
             "set DATABASE_URL, or start 'sagascope up'",
           ),
         ]
-      : await checkDatabaseState(databaseUrl);
+      : await checkDatabaseState(databaseUrl, env.directDatabaseUrl);
   const issuer = variables.SAGASCOPE_OIDC_ISSUER || undefined;
   const services = await Promise.all([
     ...(address === undefined ? [] : [checkConsole(address)]),

@@ -1,6 +1,8 @@
+import { CONSOLE_POOL, fromPg, listStalledWork, openPool } from "@sagascope/core/postgres";
 import { checkSchema } from "@sagascope/database/schema-check";
-import pg from "pg";
+import type pg from "pg";
 import { checkDatabase } from "../up/check-database.ts";
+import { checkConnections } from "./check-connections.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
 const CLOCK_WARN_MS = 2_000; // less is the network's; leases and timers go by the database's clock in any case
@@ -8,23 +10,42 @@ const CLOCK_PROBLEM_MS = 60_000;
 const DIFFERENCES_SHOWN = 3;
 
 /** The database, its clock, its schema and who works on it. The first that fails ends it: what follows would only repeat that. */
-export async function checkDatabaseState(databaseUrl: string): Promise<readonly Finding[]> {
+export async function checkDatabaseState(
+  databaseUrl: string,
+  directUrl?: string,
+): Promise<readonly Finding[]> {
   try {
     await checkDatabase(databaseUrl);
   } catch (error) {
     const mend = "see that the server runs, and that DATABASE_URL is right";
     return [problem("database", (error as Error).message, mend)];
   }
-  const pool = new pg.Pool({ connectionString: databaseUrl, max: 1 });
-  pool.on("error", () => undefined);
+  const pool = openPool(databaseUrl, CONSOLE_POOL);
+  const found = [ok("database", "answers")];
   try {
+    found.push(...(await checkConnections(databaseUrl, directUrl)));
     const schema = await checkTables(pool);
-    const clock = await checkClock(pool);
-    const found = [ok("database", "answers"), clock, schema];
-    return schema.state === "problem" ? found : [...found, ...(await checkPeople(pool))];
+    found.push(await checkClock(pool), schema);
+    if (schema.state === "problem") return found;
+    return [...found, ...(await checkPeople(pool)), ...(await checkProgress(pool))];
+  } catch (error) {
+    const fix = "check the role's privileges, and the logs of the server and the pooler";
+    return [...found, problem("database queries", (error as Error).message, fix)];
   } finally {
     await pool.end();
   }
+}
+
+async function checkProgress(pool: pg.Pool): Promise<readonly Finding[]> {
+  const stalled = await listStalledWork(fromPg(pool));
+  if (stalled.length === 0) return [ok("progress", "no due work is stalled")];
+  return stalled.map(({ project, subjects, oldestSeconds }) =>
+    problem(
+      "progress",
+      `project '${project}': work for ${subjects} subject(s) has been due for up to ${oldestSeconds} s and is not moving`,
+      "check that a worker of the project runs, then its log and pg_locks",
+    ),
+  );
 }
 
 async function checkClock(pool: pg.Pool): Promise<Finding> {

@@ -1,4 +1,4 @@
-import pg from "pg";
+import { ConfiguredClient } from "@sagascope/core/postgres";
 import { CannotStartError } from "./errors.ts";
 
 const CONNECT_MS = 5_000;
@@ -9,11 +9,14 @@ const CONNECT_MS = 5_000;
  * @throws {CannotStartError} if it does not, or is older than PostgreSQL 15
  */
 export async function checkDatabase(databaseUrl: string): Promise<void> {
-  const client = new pg.Client({
-    connectionString: databaseUrl,
-    connectionTimeoutMillis: CONNECT_MS,
-  });
+  let client: ConfiguredClient | undefined;
   try {
+    // Reads the certificate files that the URL names, and throws if one is missing.
+    client = new ConfiguredClient({
+      connectionString: databaseUrl,
+      connectionTimeoutMillis: CONNECT_MS,
+      query_timeout: CONNECT_MS,
+    });
     await client.connect();
     const { rows } = await client.query<{ server_version_num: string }>("SHOW server_version_num");
     requireVersion(Number(rows[0]?.server_version_num));
@@ -26,7 +29,7 @@ export async function checkDatabase(databaseUrl: string): Promise<void> {
       },
     );
   } finally {
-    await client.end().catch(() => {}); // never connected
+    await client?.end().catch(() => {}); // never connected
   }
 }
 

@@ -1,6 +1,12 @@
-import pg from "pg";
-import { STEADY_CONNECTION } from "./steady-connection.ts";
-import { type AnswerPatience, watchAnswers } from "./watch-answers.ts";
+import type pg from "pg";
+import { withinTime } from "../../kernel/within-time.ts";
+import { openPool, type PoolOptions } from "./connections/open-pool.ts";
+import type { SessionSettings } from "./connections/session-settings.ts";
+
+/** The `application_name` of an engine's connections. */
+export const WORKER_APPLICATION = "sagascope-worker";
+/** How long closing waits for statements in flight. */
+const CLOSE_MS = 1_000;
 
 const WORK_CONNECTIONS_MAX = 8;
 /** One, so that claims are written in the order in which they were made. */
@@ -13,14 +19,22 @@ const FEED_CONNECTIONS_MAX = 3;
  * off, and one plan that reads a whole table stalls every lane. Plans are made once a connection. Compiling them would pay off
  * for reports, not for these.
  */
-const PLANS_BY_KEY = [
-  "plan_cache_mode=force_generic_plan",
-  "enable_seqscan=off",
-  "enable_hashjoin=off",
-  "enable_mergejoin=off",
-  "jit=off",
-];
-const RELAXED = [...PLANS_BY_KEY, "synchronous_commit=off"];
+const PLANS_BY_KEY = {
+  plan_cache_mode: "force_generic_plan",
+  enable_seqscan: "off",
+  enable_hashjoin: "off",
+  enable_mergejoin: "off",
+  enable_indexscan: "on",
+  enable_nestloop: "on",
+  jit: "off",
+};
+/** A worker that freezes inside a transaction keeps its locks no longer than its leases. */
+const DURABLE = {
+  ...PLANS_BY_KEY,
+  idle_in_transaction_session_timeout: "10s",
+  lock_timeout: "10s",
+};
+const RELAXED = { ...DURABLE, synchronous_commit: "off" };
 
 /** The connections of one engine. */
 export interface EnginePools {
@@ -33,6 +47,7 @@ export interface EnginePools {
   readonly relaxed: pg.Pool;
   /** For feeds; opened when the first one needs it. */
   readonly feeds: pg.Pool;
+  /** Statements that are still unanswered after a second fail. */
   close(): Promise<void>;
 }
 
@@ -44,40 +59,28 @@ export interface EnginePools {
 export function openEnginePools(
   connectionString: string,
   onError: (error: Error) => void,
-  patience: AnswerPatience & { readonly connectMs?: number } = {},
+  options: Omit<PoolOptions, "max" | "name"> = {},
 ): EnginePools {
-  const { connectMs: connectionTimeoutMillis = STEADY_CONNECTION.connectionTimeoutMillis } =
-    patience;
-  const open = (max: number, settings: readonly string[]) =>
-    new pg.Pool({
-      ...{ ...STEADY_CONNECTION, connectionTimeoutMillis, connectionString, max },
-      options: optionsOf(settings),
-    });
-  const work = open(WORK_CONNECTIONS_MAX, PLANS_BY_KEY);
+  const clients = new Set<pg.PoolClient>();
+  const open = (max: number, defaults: SessionSettings) => {
+    const settings = { ...defaults, ...options.settings };
+    return openPool(connectionString, { ...options, max, settings, name: WORKER_APPLICATION })
+      .on("error", onError)
+      .on("connect", (client) => clients.add(client))
+      .on("remove", (client) => clients.delete(client));
+  };
+  const work = open(WORK_CONNECTIONS_MAX, DURABLE);
   const relaxed = open(RELAXED_CONNECTIONS_MAX, RELAXED);
-  const feeds = open(FEED_CONNECTIONS_MAX, PLANS_BY_KEY);
-  const stops = [work, relaxed, feeds].map((pool) => {
-    pool.on("error", onError);
-    pool.on("connect", (client) => client.on("error", ignore));
-    return watchAnswers(pool, connectionString, patience);
-  });
+  const feeds = open(FEED_CONNECTIONS_MAX, DURABLE);
   return {
     work,
     relaxed,
     feeds,
     close: async () => {
-      await Promise.all([work.end(), relaxed.end(), feeds.end()]);
-      for (const stop of stops) stop();
+      const ended = Promise.all([work.end(), relaxed.end(), feeds.end()]);
+      await withinTime({ timeoutMs: CLOSE_MS }, () => ended).catch(() => {
+        for (const client of clients) client.connection.stream.destroy();
+      });
     },
   };
 }
-
-function optionsOf(settings: readonly string[]): string {
-  return settings.map((setting) => `-c ${setting}`).join(" ");
-}
-
-/**
- * A session that the server ends while nobody listens to its client, as between being connected and being handed out, would
- * end the process. Whoever uses the client next is told by the statement that fails.
- */
-function ignore(): void {}

@@ -1,4 +1,5 @@
 import type { PoolClient } from "pg";
+import { hasSharedSession } from "./connections/configured-client.ts";
 
 /** A new connection's plans are made again this soon, and then after twice as long each time, up to the longest. */
 const FIRST_MS = 250;
@@ -15,6 +16,7 @@ const ages = new WeakMap<PoolClient, Age>();
  * until the table has grown; the server itself notices when the table is next analysed, a minute later at best.
  */
 export async function keepPlansFresh(client: PoolClient, nowMs = performance.now()): Promise<void> {
+  if (hasSharedSession(client.connection)) return;
   const age = ages.get(client) ?? { nextMs: nowMs + FIRST_MS, stepMs: FIRST_MS };
   ages.set(client, age);
   if (nowMs < age.nextMs) return;

@@ -52,6 +52,10 @@ export { postgresAlertStore } from "./alerts/postgres-alert-store.ts";
 export { appendAudit } from "./audit/append-audit.ts";
 export { type AuditRow, listAudit } from "./audit/list-audit.ts";
 export { type AuditFilter, type AuditView, searchAudit } from "./audit/search-audit.ts";
+export { canListen } from "./connections/can-listen.ts";
+export { ConfiguredClient } from "./connections/configured-client.ts";
+export { CONSOLE_POOL, openPool, type PoolOptions } from "./connections/open-pool.ts";
+export { createServerPin, type ServerPin } from "./connections/server-pin.ts";
 export { type CountedSpan, readCounts, readTotals } from "./counts/read-counts.ts";
 export { type ArchiveRequest, archiveLetters } from "./dead-letters/archive-letters.ts";
 export { chooseLetterProject } from "./dead-letters/choose-project.ts";
@@ -114,6 +118,7 @@ export {
   listInstances,
   listInstancesOfSubject,
 } from "./instances/list-instances.ts";
+export { listenOn } from "./listen-on.ts";
 export { awaitCommand, type CommandView, findCommand } from "./operations/find-command.ts";
 export { requestCommand } from "./operations/request-command.ts";
 export { cancelScheduled } from "./outbox/cancel-scheduled.ts";
@@ -149,6 +154,7 @@ export { publishMessages } from "./outbox/table/publish-messages.ts";
 export { requireOutboxTable } from "./outbox/table/require-outbox-table.ts";
 export { cancelTimers, setTimers } from "./outbox/table/set-timers.ts";
 export { requeueDeadLetters, resolveDeadLetters } from "./outbox/table/settle-dead-letters.ts";
+export { sqlStateOf } from "./pg-errors.ts";
 export { readPipeTrend, type SampledBucket } from "./pipes/read-pipe-trend.ts";
 export { recordPipes } from "./pipes/record-pipes.ts";
 export { type PipeKind, type PipeSample, samplesOf } from "./pipes/samples-of.ts";
@@ -198,6 +204,9 @@ export {
 export { STEADY_CONNECTION } from "./steady-connection.ts";
 export { countDueTimers, type DueTimers } from "./timers/count-due-timers.ts";
 export { type AnswerPatience, watchAnswers } from "./watch-answers.ts";
+export { endAbandonedSessions } from "./workers/end-abandoned-sessions.ts";
 export { type HandBack, type HeldLeases, handBackLeases } from "./workers/hand-back-leases.ts";
 export { type LeaseHolder, listLeaseHolders } from "./workers/list-lease-holders.ts";
+export { listStalledWork, type StalledWork } from "./workers/list-stalled-work.ts";
 export { listWorkers, type WorkerView } from "./workers/list-workers.ts";
+export { retireWorker } from "./workers/retire-worker.ts";

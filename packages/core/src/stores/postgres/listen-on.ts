@@ -1,8 +1,10 @@
-import pg from "pg";
 import type { Logger } from "../../kernel/logger.ts";
-import { STEADY_CONNECTION } from "./steady-connection.ts";
+import { canListen } from "./connections/can-listen.ts";
+import { ConfiguredClient } from "./connections/configured-client.ts";
 
 const RECONNECT_MS = 500;
+/** A listening connection sends nothing by itself, so it would never notice that its packets are dropped. */
+const PING_MS = 10_000;
 
 /** A connection that does nothing but listen, and comes back by itself. */
 export interface ListenOptions {
@@ -10,10 +12,17 @@ export interface ListenOptions {
   /** Names that need no quoting, or are quoted. */
   readonly channels: readonly string[];
   onNotification(notification: { readonly channel: string; readonly payload?: string }): void;
-  /** It listens, now and after each time the connection was lost: what was told meanwhile is lost. */
+  /** Called after each (re)connection; earlier notifications are lost. `pid` is 0 behind a pooler. */
   onListening(pid: number): void;
   readonly logger: Logger;
   readonly reconnectMs?: number;
+  /** Interval and time limit of the connection check. */
+  readonly pingMs?: number;
+  /** The `application_name`. */
+  readonly name?: string;
+  onLost?(): void;
+  /** The URL leads to a pooler in transaction mode: no notification will ever arrive. */
+  onUnsupported?(): void;
 }
 
 /**
@@ -25,8 +34,9 @@ export interface ListenOptions {
 export async function listenOn(options: ListenOptions): Promise<{ close(): Promise<void> }> {
   const { connectionString, channels, onListening, logger, reconnectMs = RECONNECT_MS } = options;
   const listen = channels.map((channel) => `LISTEN ${channel};`).join(" ");
+  const { pingMs = PING_MS, name = "sagascope wake-ups" } = options;
   let closed = false;
-  let client: pg.Client | undefined;
+  let client: ConfiguredClient | undefined;
   let timer: NodeJS.Timeout | undefined;
 
   const again = () => {
@@ -41,32 +51,49 @@ export async function listenOn(options: ListenOptions): Promise<{ close(): Promi
     timer.unref();
   };
 
+  const lose = (lost: ConfiguredClient, error: unknown) => {
+    if (client !== lost || closed) return; // still opening, or already replaced
+    client = undefined;
+    void lost.end();
+    logger.warn("lost the connection for wake-ups", { error });
+    options.onLost?.();
+    again();
+  };
+
+  const pingLater = (current: ConfiguredClient) => {
+    if (client !== current || closed) return;
+    timer = setTimeout(() => {
+      current.query("SELECT 1").then(
+        () => pingLater(current),
+        (error: unknown) => lose(current, error),
+      );
+    }, pingMs).unref();
+  };
+
   const open = async () => {
-    const next = new pg.Client({
-      ...{ ...STEADY_CONNECTION, query_timeout: STEADY_CONNECTION.connectionTimeoutMillis },
+    const next = new ConfiguredClient({
       connectionString,
-      application_name: "sagascope wake-ups",
+      query_timeout: pingMs,
+      application_name: name,
     });
-    next.on("error", (error) => {
-      if (client !== next) return; // whoever opens it is told; a second error of one that is gone opens no second one
-      client = undefined;
-      logger.warn("lost the connection for wake-ups", { error });
-      again();
-    });
+    next.on("error", (error) => lose(next, error));
     next.on("notification", options.onNotification);
-    const { rows } = await next
-      .connect()
-      .then(() => next.query(`${listen} SELECT pg_backend_pid() AS pid`))
-      .then(
-        (results) => (results as unknown as { rows: { pid: number }[] }[]).at(-1) ?? { rows: [] },
-      )
-      .catch((error: unknown) => {
-        next.end().catch(() => undefined); // it may stand all the same
-        throw error;
-      });
-    if (closed) return void (await next.end());
-    client = next;
-    onListening(rows[0]?.pid ?? 0);
+    try {
+      await next.connect();
+      if (!(await canListen(next, connectionString))) {
+        logger.warn(
+          "cannot LISTEN through a pooler in transaction mode; polling instead. Set SAGASCOPE_DIRECT_DATABASE_URL for lower latency",
+        );
+        return options.onUnsupported?.();
+      }
+      await next.query(listen);
+      if (closed) return;
+      client = next;
+    } finally {
+      if (client !== next) await next.end();
+    }
+    pingLater(next);
+    onListening(next.pooledName === undefined ? next.processID : 0);
   };
 
   await open();

@@ -8,6 +8,13 @@ const throughPrisma = (originalCode: string) => ({
 });
 
 describe("translatePgError", () => {
+  it("reports an unforeseen error as an outage, with its reason", () => {
+    expect(translatePgError("load work", new Error("boom"))).toMatchObject({
+      code: "STORE_UNAVAILABLE",
+      message: "load work: the store is unavailable (boom)",
+    });
+  });
+
   it.each([
     ["pg: admin shutdown", { code: "57P01" }],
     ["pg: connection refused", { code: "ECONNREFUSED" }],
@@ -16,6 +23,18 @@ describe("translatePgError", () => {
     ["pg: the disk failed", { code: "58030" }],
     ["pg: a primary that became a standby", { code: "25006" }],
     ["pg: cut while waiting", new Error("Connection terminated unexpectedly")],
+    ["pg: lock timeout", { code: "55P03" }],
+    ["pg: no replica identity", { code: "55000" }],
+    ["pg: idle transaction ended", { code: "25P03" }],
+    ["pg: rotated password", { code: "28P01" }],
+    ["pg: revoked privilege", { code: "42501" }],
+    ["pg: table missing during a restore", { code: "42P01" }],
+    ["pg: prepared statement lost by a pooler", { code: "26000" }],
+    ["pg: corrupt index", { code: "XX002" }],
+    ["pg: exhausted sequence", { code: "2200H" }],
+    ["pg: wraparound protection", { code: "54000", routine: "GetNewTransactionId" }],
+    ["pg: expired certificate", { code: "CERT_HAS_EXPIRED" }],
+    ["not an error object", "boom"],
     ["Prisma: deadlock", throughPrisma("40P01")],
   ])("reports an outage as StoreUnavailableError (%s)", (_case, error) => {
     const translated = translatePgError("load work", error);
@@ -29,9 +48,10 @@ describe("translatePgError", () => {
   it.each([
     ["pg: unique violation", { code: "23505" }],
     ["Prisma: division by zero", throughPrisma("22012")],
-    ["another error", new Error("boom")],
-    ["not an error object", "boom"],
-  ])("passes anything else through (%s)", (_case, error) => {
+    ["pg: index entry too large", { code: "54000", routine: "_bt_check_third_page" }],
+    ["a value that cannot be serialised", new TypeError("circular structure")],
+    ["an error that is already ours", new StoreUnavailableError("read")],
+  ])("passes errors caused by the data through (%s)", (_case, error) => {
     expect(translatePgError("load work", error)).toBe(error);
   });
 });

@@ -1,38 +1,41 @@
-import { StoreUnavailableError } from "../../kernel/errors.ts";
+import { SagascopeError, StoreClosedError, StoreUnavailableError } from "../../kernel/errors.ts";
 
-/** SQLSTATE classes that mean "try again later", not "this statement is wrong". */
-const UNAVAILABLE_SQLSTATE_CLASSES = new Set([
-  "08", // connection exception
-  "40", // transaction rollback: serialization failure, deadlock
-  "53", // insufficient resources
-  "57", // operator intervention: shutdown, crash recovery, statement timeout
-  "58", // system error: the server's disk
-]);
-/** The server has become a standby: the one that takes writes now is another. The session is given up with the error. */
-const READ_ONLY_SQLSTATE = "25006";
+/** SQLSTATE prefixes of errors that the data in a statement causes. Retrying the same data cannot help. */
+const DATA_SQLSTATES = [
+  "21", // cardinality violation: the same key twice in one statement
+  "22", // data exception
+  "23", // integrity constraint violation
+  "25P02", // the caller continued a transaction that had already failed
+  "54", // a value is too large or too deeply nested
+  "P0001", // a trigger rejected the row
+  "SG", // raised by our own functions
+];
+/** In those classes, but about the server: a sequence is exhausted, or transaction ids are about to wrap around. */
+const SEQUENCE_EXHAUSTED = "2200H";
+const WRAPAROUND_ROUTINES = new Set<unknown>(["GetNewTransactionId", "GetNewMultiXactId"]);
+/** Connection failures and shutdowns. Their messages add nothing but addresses, which API clients should not see. */
+const UNREACHABLE = /^(08|57P|E(?!RR_)[A-Z_]+$|Connection terminated)/;
 
-/** Node's codes for a connection that could not be made, or broke. */
-const UNAVAILABLE_NODE_CODES = new Set([
-  "EAI_AGAIN",
-  "ECONNABORTED",
-  "ECONNREFUSED",
-  "ECONNRESET",
-  "EHOSTDOWN",
-  "EHOSTUNREACH",
-  "ENETDOWN",
-  "ENETUNREACH",
-  "ENOTFOUND",
-  "EPIPE",
-  "ETIMEDOUT",
-]);
-
-/** What `pg` says without a code when the connection goes while a statement waits. */
-const UNAVAILABLE_MESSAGES =
-  /^(Connection terminated|timeout exceeded when trying to connect|timeout expired|Query read timeout|Client has encountered a connection error)/;
-
-/** Map a driver error to ours; anything unrecognised passes through unchanged. */
+/**
+ * Map a driver error to ours. Every error is an outage unless the data is known to have caused it, so that an unforeseen failure
+ * (a lock timeout, a revoked privilege, a rotated password) delays messages instead of dead-lettering them.
+ */
 export function translatePgError(operation: string, error: unknown): unknown {
-  return isUnavailable(error) ? new StoreUnavailableError(operation, { cause: error }) : error;
+  if (error instanceof SagascopeError || isCausedByData(error)) return error;
+  if (error instanceof Error && error.message.startsWith("Cannot use a pool after")) {
+    return new StoreClosedError(operation, { cause: error, reason: "the pool is closed" });
+  }
+  const code = driverCodeOf(error);
+  const hasReason = error instanceof Error && !UNREACHABLE.test(code ?? error.message);
+  return new StoreUnavailableError(operation, {
+    cause: error,
+    reason: hasReason ? error.message : undefined,
+  });
+}
+
+/** The SQLSTATE or system error code of a driver error, whether or not it was translated. */
+export function sqlStateOf(error: unknown): string | undefined {
+  return driverCodeOf(error instanceof StoreUnavailableError ? error.cause : error);
 }
 
 const UNIQUE_VIOLATION = "23505";
@@ -53,16 +56,13 @@ function isViolation(error: unknown, code: string, constraint: string): boolean 
   return (error as { readonly constraint?: unknown }).constraint === constraint;
 }
 
-function isUnavailable(error: unknown): boolean {
+function isCausedByData(error: unknown): boolean {
   const code = driverCodeOf(error);
-  if (code === undefined) {
-    return error instanceof Error && UNAVAILABLE_MESSAGES.test(error.message);
-  }
-  return (
-    code === READ_ONLY_SQLSTATE ||
-    UNAVAILABLE_NODE_CODES.has(code) ||
-    (code.length === 5 && UNAVAILABLE_SQLSTATE_CLASSES.has(code.slice(0, 2)))
-  );
+  // The driver could not serialise a value.
+  if (code === undefined) return error instanceof TypeError || error instanceof RangeError;
+  const { routine } = error as { readonly routine?: unknown };
+  if (code === SEQUENCE_EXHAUSTED || WRAPAROUND_ROUTINES.has(routine)) return false;
+  return DATA_SQLSTATES.some((prefix) => code.startsWith(prefix));
 }
 
 interface DriverErrorShape {

@@ -37,9 +37,20 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
   const relaxed = fromPgPool(settings.pools.relaxed, { prepared: true });
   const owner = { project, workerId, effectLeaseMs };
   const announcer = createAnnouncer(relaxed);
-  const workers = postgresWorkerStore(sql, settings);
+  let hasCommitted = false;
+  const workers = postgresWorkerStore(sql, {
+    ...settings,
+    hasProgressed() {
+      const answer = hasCommitted;
+      hasCommitted = false;
+      return answer;
+    },
+  });
   return {
-    lanes: postgresLaneStore(sql, relaxed, announcer, owner),
+    name: "PostgreSQL",
+    lanes: postgresLaneStore(sql, relaxed, announcer, owner, () => {
+      hasCommitted = true;
+    }),
     effects: postgresEffectStore(sql, owner),
     commands: postgresCommandStore(sql, owner),
     jobs: { advanceJob: (exceptIds, decide) => advanceJob(sql, project, exceptIds, decide) },

@@ -98,8 +98,12 @@ export function fromPgPool(pool: Pool, options: SqlOptions = {}): SqlPool {
     ...fromPg(pool, options),
     batch: (operation, statements) =>
       withClient(pool, operation, async (client) => {
-        if (options.prepared) await keepPlansFresh(client);
-        return batchOn(client, operation, statements);
+        if (options.prepared) {
+          await keepPlansFresh(client).catch((error: unknown) => {
+            throw translatePgError(operation, error);
+          });
+        }
+        return batchOn(client, options, operation, statements);
       }),
     transaction: (operation, run) => inTransaction(pool, options, operation, run),
   };
@@ -114,7 +118,7 @@ async function inTransaction<Result>(
   return withClient(pool, operation, async (client) => {
     const sql: SqlSession = {
       ...fromPg(client, options),
-      batch: (name, statements) => batchOn(client, name, statements),
+      batch: (name, statements) => batchOn(client, options, name, statements),
     };
     try {
       await sql.query(operation, "BEGIN");
@@ -128,10 +132,15 @@ async function inTransaction<Result>(
   });
 }
 
-async function batchOn(client: PoolClient, operation: string, statements: readonly Statement[]) {
+async function batchOn(
+  client: PoolClient,
+  { prepared = false }: SqlOptions,
+  operation: string,
+  statements: readonly Statement[],
+) {
   if (statements.length === 0) return [];
   try {
-    return await sendBatch(client, statements);
+    return await sendBatch(client, statements, prepared);
   } catch (error) {
     throw translatePgError(operation, error);
   }
@@ -204,10 +213,19 @@ export function fromPrismaClient(prisma: PrismaLikeClient): TransactionalSql {
   return {
     ...fromPrisma(prisma),
     async transaction(operation, run) {
+      let thrown: unknown;
       try {
-        return await prisma.$transaction((transaction) => run(fromPrisma(transaction)));
+        return await prisma.$transaction(async (transaction) => {
+          try {
+            return await run(fromPrisma(transaction));
+          } catch (error) {
+            thrown = error;
+            throw error;
+          }
+        });
       } catch (error) {
-        throw translatePgError(operation, error);
+        // What the caller's own code threw is not a store error.
+        throw error === thrown ? error : translatePgError(operation, error);
       }
     },
   };

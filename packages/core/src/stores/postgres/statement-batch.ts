@@ -1,4 +1,5 @@
 import type { Connection, PoolClient } from "pg";
+import { hasSharedSession } from "./connections/configured-client.ts";
 import { type Statement, statementName, type TextRow, toWireText } from "./statement.ts";
 
 /**
@@ -13,7 +14,7 @@ const preparedOn = new WeakMap<Connection, Prepared>();
  * that comes before one Sync in a transaction of its own and commits it at the Sync ("Pipelining", chapter 55.2.3). If any
  * of them fails, those behind it are skipped and nothing is written.
  *
- * Each statement is prepared once a connection. `pg` calls this object as it calls its own queries.
+ * If `named`, each statement is prepared once per connection. `pg` calls this object as it calls its own queries.
  */
 export interface StatementBatch {
   readonly statements: readonly Statement[];
@@ -42,15 +43,17 @@ export interface BatchAnswer {
 export function sendBatch(
   client: PoolClient,
   statements: readonly Statement[],
+  named: boolean,
 ): Promise<readonly (readonly TextRow[])[]> {
   return new Promise((resolve, reject) => {
-    client.query(createStatementBatch(statements, { resolve, reject }));
+    client.query(createStatementBatch(statements, { resolve, reject }, named));
   });
 }
 
 export function createStatementBatch(
   statements: readonly Statement[],
   answer: BatchAnswer,
+  named = true,
 ): StatementBatch {
   const rows: TextRow[][] = statements.map(() => []);
   let answered = 0;
@@ -60,11 +63,17 @@ export function createStatementBatch(
     statements,
     answer,
     submit(connection) {
-      prepared = preparedOn.get(connection) ?? new Map();
-      preparedOn.set(connection, prepared);
+      const isNamed = named && !hasSharedSession(connection);
+      if (isNamed) {
+        prepared = preparedOn.get(connection) ?? prepared;
+        preparedOn.set(connection, prepared);
+      }
       connection.stream.cork();
       try {
-        for (const statement of statements) send(connection, prepared, statement);
+        for (const statement of statements) {
+          if (isNamed) send(connection, prepared, statement);
+          else sendUnnamed(connection, statement);
+        }
         connection.sync();
       } finally {
         connection.stream.uncork();
@@ -99,5 +108,11 @@ function send(connection: Connection, prepared: Prepared, { text, values }: Stat
     prepared.set(name, "unsure");
   }
   connection.bind({ statement: name, values: values.map(toWireText) }, true);
+  connection.execute({}, true);
+}
+
+function sendUnnamed(connection: Connection, { text, values }: Statement): void {
+  connection.parse({ name: "", text, types: [] }, true);
+  connection.bind({ values: values.map(toWireText) }, true);
   connection.execute({}, true);
 }

@@ -1,5 +1,6 @@
 import type { Socket } from "node:net";
 import pg from "pg";
+import { ConfiguredClient } from "./connections/configured-client.ts";
 
 /** A statement that nothing was heard of for so long is asked after. */
 const QUIET_MS = 10_000;
@@ -7,9 +8,23 @@ const QUIET_MS = 10_000;
 const PROBE_MS = 5_000;
 const LOOKS_A_QUIET_TIME = 5;
 
-/** Sessions that do not work on anything: what was sent to them, or their answer, is lost. Those that it does not know are not judged. */
-const LIST_IDLE = `
-  SELECT pid FROM pg_stat_activity WHERE pid = ANY ($1::int[]) AND state LIKE 'idle%'`;
+/** If the server cannot say what a session is doing, the statement is abandoned after this many quiet periods. */
+const UNKNOWN_QUIET_TIMES = 6;
+
+/** A session that is waiting for its client is not working: the rest of the request, or the answer, is lost. */
+const LIST_SESSIONS = `
+  SELECT pid, application_name AS name, pid = pg_backend_pid() AS "isProbe",
+         state NOT LIKE 'idle%' AND coalesce(wait_event, '') NOT IN ('ClientRead', 'ClientWrite') AS "isWorking"
+  FROM pg_stat_activity WHERE datname = current_database()`;
+
+interface Session {
+  readonly pid: number;
+  readonly name: string;
+  readonly isProbe: boolean;
+  readonly isWorking: boolean | null;
+}
+
+type Verdict = "working" | "lost" | "unknown";
 
 /** How patient a watch is. */
 export interface AnswerPatience {
@@ -27,7 +42,11 @@ interface Seen {
 }
 
 /** A client of a pool with what the driver's types leave out. */
-type Client = pg.PoolClient & { readonly connection: pg.Connection; readonly processID: number };
+type Client = pg.PoolClient & {
+  readonly connection: pg.Connection;
+  readonly processID: number;
+  readonly pooledName?: string;
+};
 
 /**
  * Give up connections whose network swallows what is sent: their statements fail as in any outage, instead of waiting for ever. How long
@@ -62,21 +81,20 @@ export function watchAnswers(
   pool.on("remove", (client) => void watched.delete(client as Client));
 
   const look = (): void => {
+    if (pool.ended) return void clearInterval(timer);
     const nowMs = performance.now();
     const quiet = [...watched].filter(([client, seen]) => isQuiet(client, seen, nowMs, quietMs));
     if (quiet.length > 0 && !isProbing) void probe(quiet);
   };
   const probe = async (quiet: readonly (readonly [Client, Seen])[]): Promise<void> => {
     isProbing = true;
-    const lost = await findLost(
-      connectionString,
-      probeMs,
-      quiet.map(([{ processID }]) => processID),
-    );
+    const judge = await askServer(connectionString, probeMs);
     isProbing = false;
     const nowMs = performance.now();
     for (const [client, seen] of quiet) {
-      if (!lost(client.processID) || !isQuiet(client, seen, nowMs, quietMs)) continue;
+      const verdict = judge(client);
+      const limitMs = verdict === "unknown" ? quietMs * UNKNOWN_QUIET_TIMES : quietMs;
+      if (verdict === "working" || !isQuiet(client, seen, nowMs, limitMs)) continue;
       socketOf(client).destroy(noAnswer(nowMs - seen.sinceMs));
     }
   };
@@ -96,30 +114,34 @@ function isQuiet(client: Client, seen: Seen, nowMs: number, quietMs: number): bo
   return nowMs - seen.sinceMs >= quietMs;
 }
 
-/** @returns says of a session whether what was sent to it is lost */
-async function findLost(
+async function askServer(
   connectionString: string,
   probeMs: number,
-  pids: readonly number[],
-): Promise<(pid: number) => boolean> {
-  const client = new pg.Client({
-    connectionString,
-    connectionTimeoutMillis: probeMs,
-    query_timeout: probeMs,
-    application_name: "sagascope probe",
-  });
-  client.on("error", ignore);
+): Promise<(client: Client) => Verdict> {
+  let probe: ConfiguredClient | undefined;
   try {
-    await client.connect();
-    const { rows } = await client.query<{ pid: number }>(LIST_IDLE, [pids]);
-    client.end().catch(ignore);
-    const idle = new Set(rows.map(({ pid }) => pid));
-    return (pid) => idle.has(pid);
+    probe = new ConfiguredClient({
+      connectionString,
+      connectionTimeoutMillis: probeMs,
+      query_timeout: probeMs,
+      application_name: "sagascope probe",
+    });
+    await probe.connect();
+    const { rows } = await probe.query<Session>(LIST_SESSIONS);
+    const working = rows.filter(({ isWorking, isProbe }) => isWorking && !isProbe);
+    const isPooled = probe.pooledName !== undefined;
+    return ({ processID, pooledName }) => {
+      // A plain `pg` client cannot be identified behind a pooler.
+      if (isPooled && pooledName === undefined) return working.length > 0 ? "working" : "unknown";
+      const isOwn = ({ pid, name }: Session) =>
+        isPooled ? name === pooledName : pid === processID;
+      return working.some(isOwn) ? "working" : "lost";
+    };
   } catch (error) {
-    client.end().catch(ignore);
-    // Whatever the server answers, also that it has no connection to spare, it is there.
-    const isReached = error instanceof pg.DatabaseError;
-    return () => !isReached;
+    // A server that refuses the probe, for example at its connection limit, may still be working.
+    return () => (error instanceof pg.DatabaseError ? "unknown" : "lost");
+  } finally {
+    probe?.end().catch(ignore);
   }
 }
 
@@ -129,7 +151,9 @@ function socketOf({ connection }: Client): Socket {
 
 /** With the code by which Node says the same of a connection. */
 function noAnswer(ms: number): Error {
-  const error = new Error(`no answer for ${Math.round(ms / 1_000)} s, and the server is not at it`);
+  const error = new Error(
+    `no answer for ${Math.round(ms / 1_000)} s, and the server is not running the statement`,
+  );
   return Object.assign(error, { code: "ETIMEDOUT" });
 }
 

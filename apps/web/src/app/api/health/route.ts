@@ -4,12 +4,16 @@ import { findSchemaDifferences } from "@/server/health/schema-differences.ts";
 
 export const dynamic = "force-dynamic";
 
-/** 200 once console, database, its schema and a worker are there; 503 with the missing part otherwise. */
-export async function GET(): Promise<Response> {
+/**
+ * 200 once console, database, its schema and a worker are there; 503 with the missing part otherwise. Stalled work answers 503 only
+ * with `?strict`: a load balancer must keep the console reachable, since that is where an operator investigates.
+ */
+export async function GET(request: Request): Promise<Response> {
+  const isStrict = new URL(request.url).searchParams.has("strict");
   const { prisma } = database();
   const health = await checkHealth({ prisma, findDifferences: findSchemaDifferences });
   return Response.json(health, {
-    status: health.status === "ok" ? 200 : 503,
+    status: health.status === "ok" || (health.status === "degraded" && !isStrict) ? 200 : 503,
     headers: { "cache-control": "no-store" },
   });
 }

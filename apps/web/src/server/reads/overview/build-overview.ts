@@ -3,6 +3,7 @@ import type {
   LetterBucket,
   OpenCause,
   OpenLetters,
+  StalledWork,
   WorkCounted,
 } from "@sagascope/core/postgres";
 import type { OverdueCount } from "../attention/count-overdue.ts";
@@ -26,6 +27,7 @@ export interface OverviewFacts {
   readonly letterSpans: number;
   readonly queue: QueueState;
   readonly workersAlive: number;
+  readonly stalled: readonly StalledWork[];
   readonly at: Date;
 }
 
@@ -99,6 +101,7 @@ export interface Overview {
   readonly overdueByMachine: readonly OverdueCount[];
   readonly queue: QueueState;
   readonly workersAlive: number;
+  readonly stalled: readonly StalledWork[];
 }
 
 const STUCK_SHOWN = 20; // more than a page names
@@ -159,6 +162,7 @@ export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview 
     overdueByMachine: facts.overdue,
     queue: facts.queue,
     workersAlive: facts.workersAlive,
+    stalled: facts.stalled,
   };
 }
 

@@ -1,4 +1,9 @@
-import { fromPrismaClient, measureOpenLetters, readCounts } from "@sagascope/core/postgres";
+import {
+  fromPrismaClient,
+  listStalledWork,
+  measureOpenLetters,
+  readCounts,
+} from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { countOverdue } from "../attention/count-overdue.ts";
 import { listStuckGroups } from "../attention/list-stuck-groups.ts";
@@ -20,29 +25,40 @@ export async function getOverview(
   const buckets = bucketsOf(range, now);
   const letterSpans = letterBucketsOf(range, now);
   const sql = fromPrismaClient(prisma);
-  const [machines, active, counted, durations, stuck, overdue, letters, queue, workersAlive] =
-    await Promise.all([
-      prisma.machine.findMany({
-        select: { machineId: true, machineVersion: { select: { version: true } } },
-        orderBy: { machineId: "asc" },
-      }),
-      countActiveInstances(prisma),
-      readCounts(sql, {
-        grain: buckets.grain,
-        since: new Date(buckets.sinceMs),
-        bucketMs: buckets.bucketMs,
-      }),
-      measureDurations(prisma, new Date(buckets.sinceMs)),
-      listStuckGroups(prisma),
-      countOverdue(prisma),
-      measureOpenLetters(
-        sql,
-        { since: new Date(letterSpans.sinceMs), bucketMs: letterSpans.bucketMs },
-        CAUSES_SHOWN,
-      ),
-      measureQueue(prisma),
-      countWorkersAlive(prisma),
-    ]);
+  const [
+    machines,
+    active,
+    counted,
+    durations,
+    stuck,
+    overdue,
+    letters,
+    queue,
+    workersAlive,
+    stalled,
+  ] = await Promise.all([
+    prisma.machine.findMany({
+      select: { machineId: true, machineVersion: { select: { version: true } } },
+      orderBy: { machineId: "asc" },
+    }),
+    countActiveInstances(prisma),
+    readCounts(sql, {
+      grain: buckets.grain,
+      since: new Date(buckets.sinceMs),
+      bucketMs: buckets.bucketMs,
+    }),
+    measureDurations(prisma, new Date(buckets.sinceMs)),
+    listStuckGroups(prisma),
+    countOverdue(prisma),
+    measureOpenLetters(
+      sql,
+      { since: new Date(letterSpans.sinceMs), bucketMs: letterSpans.bucketMs },
+      CAUSES_SHOWN,
+    ),
+    measureQueue(prisma),
+    countWorkersAlive(prisma),
+    listStalledWork(sql),
+  ]);
   return buildOverview(buckets, {
     machines: machines.map(({ machineId, machineVersion }) => ({
       machineId,
@@ -57,6 +73,7 @@ export async function getOverview(
     letterSpans: letterSpans.count,
     queue,
     workersAlive,
+    stalled,
     at: now,
   });
 }

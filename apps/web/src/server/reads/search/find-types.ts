@@ -1,6 +1,7 @@
-import { type Chart, parseChart, publicationsOf } from "@sagascope/core/charts";
+import { type Chart, publicationsOf } from "@sagascope/core/charts";
 import type { PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
+import { createChartCache } from "../charts/chart-cache.ts";
 import { listDocumentedServices } from "../observers/list-documented-services.ts";
 import type { SearchHit } from "./search.ts";
 import { escapeLike } from "./subject-patterns.ts";
@@ -67,23 +68,7 @@ async function findPublished(prisma: PrismaClient, text: string): Promise<Search
 }
 
 /** By chart, which never changes: read and looked into once, however many letters somebody types. */
-const typesOfCharts = new Map<number, readonly string[]>();
-const CHARTS_REMEMBERED = 2_000;
-
-async function publishedBy(
-  prisma: PrismaClient,
-  chartIds: readonly number[],
-): Promise<ReadonlyMap<number, readonly string[]>> {
-  const unknown = chartIds.filter((id) => !typesOfCharts.has(id));
-  if (unknown.length === 0) return typesOfCharts;
-  const versions = await prisma.machineVersion.findMany({
-    where: { id: { in: unknown } },
-    select: { id: true, chart: true },
-  });
-  if (typesOfCharts.size + versions.length > CHARTS_REMEMBERED) typesOfCharts.clear();
-  for (const { id, chart } of versions) typesOfCharts.set(id, typesOf(parseChart(chart)));
-  return typesOfCharts;
-}
+const publishedBy = createChartCache(typesOf);
 
 function typesOf(chart: Chart): readonly string[] {
   return [...new Set(publicationsOf(chart).map(({ type }) => type))].sort();

@@ -16,15 +16,25 @@ export interface QueueView {
  * A transaction draws the id of a delivery after it has written the delivery's event, and so has a number of its own by then: whoever
  * draws an id up to one that was seen handed out is among the transactions that had begun before the next look. When all
  * of those have ended, everything that will ever have such an id is to be seen.
+ *
+ * The floor is only an optimisation, and reads verify it: a failover, a restore or a reset sequence breaks the reasoning above.
  */
 export interface DeliveryFloor {
   /** The lowest id that is worth looking at. */
   readonly id: string;
   /** Learn from a read that began at the floor. */
   learn(view: QueueView): void;
+  /** A delivery was found below the floor: start again from zero. */
+  reset(): void;
+  /** True once per interval: it is time to search everything below the floor. */
+  isAuditDue(): boolean;
 }
 
-export function createDeliveryFloor(): DeliveryFloor {
+/** The longest that a wrong floor can hide a delivery. */
+const AUDIT_MS = 5_000;
+
+export function createDeliveryFloor(auditMs = AUDIT_MS): DeliveryFloor {
+  let auditedAtMs = performance.now();
   let floor = 0n;
   let last: bigint | undefined; // handed out at the look before this one
   let awaited: { readonly id: bigint; readonly nextXid: bigint } | undefined;
@@ -32,6 +42,16 @@ export function createDeliveryFloor(): DeliveryFloor {
   return {
     get id() {
       return floor.toString();
+    },
+    reset() {
+      floor = 0n;
+      last = undefined;
+      awaited = undefined;
+    },
+    isAuditDue() {
+      if (floor === 0n || performance.now() - auditedAtMs < auditMs) return false;
+      auditedAtMs = performance.now();
+      return true;
     },
     learn({ xmin, nextXid, lastId, lowestId }) {
       if (awaited !== undefined && BigInt(xmin) >= awaited.nextXid) {

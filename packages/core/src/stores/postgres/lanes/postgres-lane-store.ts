@@ -20,6 +20,7 @@ export function postgresLaneStore(
   relaxed: SqlSession,
   announcer: Announcer,
   committer: Committer,
+  onCommit?: () => void,
 ): LaneStore {
   const reader = { sql, relaxed, floor: createDeliveryFloor(), ...committer };
   return {
@@ -28,6 +29,7 @@ export function postgresLaneStore(
     load: (instances, receipts) => loadWork(sql, instances, receipts),
     commit: async (commits) => {
       const { effects, projects, topics } = await commitSteps(sql, committer, commits);
+      onCommit?.();
       announcer.announce(commits, projects, topics);
       return { effects, hasDeliveries: projects.includes(committer.project) };
     },

@@ -72,6 +72,40 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     expect(reader.floor.id).toBe("0");
   });
 
+  const raiseFloorWrongly = (id: string) => {
+    for (let look = 0; look < LOOKS; look += 1)
+      reader.floor.learn({ xmin: "1", nextXid: "1", lastId: id });
+    expect(reader.floor.id).toBe(id);
+  };
+
+  it.each<[string, DeliveryRequest["lanes"], number]>([
+    ["of all lanes", undefined, 0],
+    ["of one lane", { kind: "only", names: [{ machineId: "order", subject: "o-1" }] }, 0],
+    ["shard by shard", { kind: "except", names: [{ machineId: "order", subject: "hot" }] }, 1_100],
+  ])(
+    "keeps a subject in order when the floor is wrong, in a read %s",
+    async (_how, lanes, between) => {
+      reader = { ...reader, floor: createDeliveryFloor(Number.POSITIVE_INFINITY) };
+      await publish(reader.sql, ["o-1", ...Array<string>(between).fill("hot"), "o-1"]);
+      raiseFloorWrongly("2");
+      const found = await readDeliveries(reader, {
+        shards,
+        exceptIds: [],
+        limit: 10,
+        lanes,
+        ...request,
+      });
+      expect(found.map(({ id }) => Number(id))).toEqual([1, between + 2]);
+    },
+  );
+
+  it("strands no delivery when the floor is wrong", async () => {
+    reader = { ...reader, floor: createDeliveryFloor(0) };
+    await publish(reader.sql, ["o-1", "o-2"]);
+    raiseFloorWrongly("1000");
+    expect(await read()).toEqual(["o-1", "o-2"]);
+  });
+
   it("comes to begin behind what is done", async () => {
     await publish(reader.sql, ["o-1", "o-2", "o-3"]);
     await database.pool.query("DELETE FROM sagascope.delivery WHERE subject <> 'o-3'");

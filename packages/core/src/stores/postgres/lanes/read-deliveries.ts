@@ -41,6 +41,21 @@ const HEAD = "(SELECT * FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY 
 const NEXT_XID = `
   pg_snapshot_xmax(pg_current_snapshot())::text::bigint + age(pg_snapshot_xmax(pg_current_snapshot())::xid)`;
 
+/** Replaces the view of a read whose floor was wrong. */
+const SKIPPED = "skipped";
+
+/**
+ * {@link SKIPPED} if a subject in `rows` has a delivery below the floor, in the snapshot of the read itself; otherwise NULL. One
+ * probe of `delivery_subject_idx` per subject.
+ */
+const skipped = (rows: string, floor: string) => `
+  (SELECT '${SKIPPED}' FROM (SELECT DISTINCT hashtext(subject) AS hash FROM ${rows}) s
+   CROSS JOIN LATERAL (
+     SELECT FROM sagascope.delivery b WHERE hashtext(b.subject) = s.hash AND -b.id > -(${floor}::bigint) ORDER BY -b.id LIMIT 1) b
+   LIMIT 1)`;
+
+const AUDIT = "SELECT id FROM sagascope.delivery WHERE id < $1::bigint ORDER BY id LIMIT 1";
+
 /**
  * A {@link QueueView} as one text; the sequence is looked at after the statement has its view. Before it: whether rows lie behind the
  * head, which is asked only where the head had too few.
@@ -56,7 +71,7 @@ const VIEW = `
 
 /** The view stands in the first row, which is there even if no delivery is. */
 const answerOf = (columns: string, joined = "") => `
-  SELECT CASE WHEN found.id IS NOT DISTINCT FROM n.first_id THEN n.view END, found.*
+  SELECT CASE WHEN found.id IS NOT DISTINCT FROM n.first_id THEN coalesce(${skipped("mine", "$8")}, n.view) END, found.*
   FROM (${VIEW}) n
   LEFT JOIN (
     SELECT ${columns} FROM mine d
@@ -99,7 +114,7 @@ const READ_AND_CLAIM_ANY = readAndClaim(`true OR ${IS_WANTED}`);
 
 /** From a table of ids to deliveries, without a view. */
 const FOUND = `
-  SELECT NULL, ${DELIVERY_COLUMNS}
+  SELECT ${skipped("first", "$7")}, ${DELIVERY_COLUMNS}
   FROM first f
   CROSS JOIN LATERAL (SELECT w.* FROM sagascope.delivery w WHERE w.id = f.id) d
   JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at
@@ -110,11 +125,11 @@ const FOUND = `
  */
 const READ_SHARDS = `
   WITH ${HELD}, first AS (
-    SELECT w.id
+    SELECT w.id, w.subject
     FROM held h
     CROSS JOIN LATERAL unnest(h.tokens) WITH ORDINALITY AS s (token, place)
     CROSS JOIN LATERAL (
-      SELECT w.id FROM sagascope.delivery w
+      SELECT w.id, w.subject FROM sagascope.delivery w
       WHERE w.project = $1 AND w.shard = s.place - 1 AND w.id >= $7::bigint AND ${IS_WANTED}
       ORDER BY w.id LIMIT $4
     ) w
@@ -125,7 +140,7 @@ const READ_SHARDS = `
 /** Only some lanes ($5 and $6), each from its start in its shard's index. */
 const READ_LANES = `
   WITH ${HELD}, first AS (
-    SELECT w.id
+    SELECT w.id, n.subject
     FROM held h
     CROSS JOIN unnest($5::text[], $6::text[]) AS n (sink, subject)
     CROSS JOIN LATERAL (
@@ -154,6 +169,7 @@ export async function readDeliveries(
   request: DeliveryRequest,
 ): Promise<readonly DeliveryRecord[]> {
   const { limit, exceptIds, claimWith, lanes } = request;
+  if (reader.floor.isAuditDue()) await auditFloor(reader);
   if (lanes?.kind === "only") return readBeyond(reader, request, READ_LANES);
   const scannedMax = limit + exceptIds.length + PASSED_OVER_MAX;
   const values = [...valuesOf(reader, request), scannedMax, reader.floor.id];
@@ -163,11 +179,24 @@ export async function readDeliveries(
     ? send(reader.sql, READ_HEAD, values)
     : send(reader.relaxed, claiming, [...values, reader.workerId, claimWith]));
   const told = rows[0]?.[0];
+  if (told === SKIPPED) return readFromStart(reader, request);
   // Only if the first delivery has lost its event: the floor must learn nothing that was not seen.
   if (!told) return readBeyond(reader, request, READ_SHARDS);
   const view = viewOf(told);
   reader.floor.learn(view);
   return view.hasMoreBehind ? readBeyond(reader, request, READ_SHARDS) : recordsOf(rows, request);
+}
+
+async function auditFloor({ sql, floor }: Reader): Promise<void> {
+  if ((await send(sql, AUDIT, [floor.id])).length > 0) floor.reset();
+}
+
+function readFromStart(
+  reader: Reader,
+  request: DeliveryRequest,
+): Promise<readonly DeliveryRecord[]> {
+  reader.floor.reset();
+  return readDeliveries(reader, request);
 }
 
 /** What lies behind too much that is not wanted: shard by shard, or lane by lane. */
@@ -177,6 +206,7 @@ async function readBeyond(
   text: string,
 ): Promise<readonly DeliveryRecord[]> {
   const rows = await send(reader.sql, text, [...valuesOf(reader, request), reader.floor.id]);
+  if (rows[0]?.[0] === SKIPPED) return readFromStart(reader, request);
   const found = recordsOf(rows, request);
   const { claimWith } = request;
   if (claimWith !== undefined && found.length > 0) {

@@ -24,6 +24,8 @@ export interface RegistrationOptions {
   readonly logger: Logger;
   /** How long no worker of a newer revision must have run before this one becomes current; default 30 s. */
   readonly rollbackMs?: number;
+  /** The process registers again after a database outage, when the leases of newer workers only look abandoned. */
+  readonly isReconnect?: boolean;
 }
 
 /**
@@ -35,7 +37,7 @@ export interface RegistrationOptions {
 export async function keepRegistered(
   pool: SqlPool,
   project: Project,
-  { logger, rollbackMs = DEFAULT_ROLLBACK_MS }: RegistrationOptions,
+  { logger, isReconnect, rollbackMs = DEFAULT_ROLLBACK_MS }: RegistrationOptions,
 ): Promise<Registration> {
   const revision = { project: project.name, hash: revisionHashOf(project) };
   const lease = { holder: newId(), rollbackMs };
@@ -49,7 +51,11 @@ export async function keepRegistered(
       : "a newer revision of the project is running: its routes, relays and feeds apply";
     logger.info(message, { project: project.name });
   };
-  const first = await registerRevision(pool, project, lease);
+  const first = await registerRevision(
+    pool,
+    project,
+    isReconnect ? { ...lease, rollbackMs: Number.MAX_VALUE } : lease,
+  );
   report(first.isCurrent);
 
   // Counted in consecutive renewals, not in time: after a database outage every lease looks abandoned.

@@ -9,13 +9,16 @@ export const DEFAULT_SESSION_GRACE_MS = 2_000;
  * was not heard of in all the grace since somebody first saw that. Counting from its last beat would take workers for gone whose
  * sessions all broke at once, as soon as the first of them is back.
  *
+ * The start of another role's session is hidden, for example during a rotation of credentials; then its process id must do.
+ *
  * Locked one at a time: several workers may see it at once.
  */
 const MARK_GONE = `
   WITH seen AS (
     SELECT g.id, g.heartbeat_at, g.session_lost_at,
            g.backend_start IS NOT NULL AND NOT EXISTS (
-             SELECT 1 FROM pg_stat_activity a WHERE a.pid = g.backend_pid AND a.backend_start = g.backend_start) AS lost
+             SELECT 1 FROM pg_stat_activity a
+             WHERE a.pid = g.backend_pid AND coalesce(a.backend_start = g.backend_start, true)) AS lost
     FROM sagascope.worker g
     WHERE g.project = $1 AND g.id <> $2 AND g.stopped_at IS NULL
     FOR UPDATE SKIP LOCKED

@@ -14,7 +14,9 @@ const REGISTER = `
         heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL`;
 
 const BEAT = `
-  UPDATE sagascope.worker SET heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL WHERE id = $1`;
+  UPDATE sagascope.worker SET heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL,
+    progressed_at = CASE WHEN $2 THEN clock_timestamp() ELSE progressed_at END
+  WHERE id = $1`;
 
 const RELEASE_SHARDS = `
   UPDATE sagascope.lane_shard SET owner = NULL, leased_until = NULL
@@ -43,7 +45,8 @@ const TAKE_SHARDS = `
     ORDER BY shard LIMIT $4 FOR UPDATE SKIP LOCKED)
   RETURNING shard, token`;
 
-const LEAVE = `
+/** $1: project; $2: worker. */
+export const LEAVE = `
   WITH freed AS (
     UPDATE sagascope.lane_shard SET owner = NULL, leased_until = NULL WHERE project = $1 AND owner = $2
   ), unclaimed AS (
@@ -60,6 +63,8 @@ export interface WorkerStoreSettings {
   readonly leaseMs: number;
   /** How long another worker whose database session broke may take to be heard of again; 2 s by default. */
   readonly sessionGraceMs?: number;
+  /** Whether the worker has committed work since this was last called. */
+  readonly hasProgressed?: () => boolean;
 }
 
 /** {@link WorkerStore} of one worker over Postgres. */
@@ -70,7 +75,7 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
 
     balance: ({ release }) =>
       sql.transaction("balance shards", async (tx) => {
-        await tx.query("beat", BEAT, [workerId]);
+        await tx.query("beat", BEAT, [workerId, settings.hasProgressed?.() ?? false]);
         if (release.length > 0) {
           await tx.query("release shards", RELEASE_SHARDS, [project, workerId, release]);
           await tx.query("tell other workers", TELL_WORKERS, [project]);

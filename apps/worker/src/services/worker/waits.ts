@@ -1,0 +1,31 @@
+import { once } from "node:events";
+
+/** Resolves when any of the signals is aborted. */
+export async function aborted(...signals: readonly AbortSignal[]): Promise<void> {
+  if (signals.some((signal) => signal.aborted)) return;
+  const done = new AbortController();
+  await Promise.race(signals.map((signal) => once(signal, "abort", { signal: done.signal })));
+  done.abort();
+}
+
+/** The task's result. @throws the signal's reason as soon as it is aborted; the task is left behind */
+export async function unlessAborted<Result>(
+  signal: AbortSignal,
+  task: Promise<Result>,
+): Promise<Result> {
+  const settled = new AbortController();
+  const settle = () => settled.abort();
+  task.then(settle, settle);
+  await aborted(signal, settled.signal);
+  if (!settled.signal.aborted) throw signal.reason;
+  return task;
+}
+
+/** Wait for a cleanup task, but no longer than `ms`. */
+export async function atMost(ms: number, task: Promise<unknown> | undefined): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise((resolve) => {
+    timer = setTimeout(resolve, ms);
+  });
+  await Promise.race([task, timeout]).finally(() => clearTimeout(timer));
+}

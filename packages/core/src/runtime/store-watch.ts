@@ -1,0 +1,86 @@
+import type { LaneStore } from "../engine/engine-store.ts";
+import { StoreUnavailableError } from "../kernel/errors.ts";
+import type { Logger } from "../kernel/logger.ts";
+
+/** Failed operations are retried twice per second. One that was not retried for this long is no longer needed. */
+const ABANDONED_MS = 5_000;
+
+/** Observes the store operations that a worker needs in order to make progress. */
+export interface StoreWatch {
+  /** The store, observed. */
+  readonly lanes: LaneStore;
+  /** Observe one more kind of operation. */
+  track<Result>(kind: string, operation: Promise<Result>): Promise<Result>;
+  isUnavailable(): boolean;
+  /** For how long an operation has been unanswered, or one kind of operation has done nothing but fail. */
+  stalledMs(): number;
+}
+
+/**
+ * Logs the start and the end of each outage once. Kinds are tracked separately, because reads still succeed while a lock or a full
+ * disk blocks every commit.
+ *
+ * @param system - the store's name in the log
+ */
+export function watchStore(
+  lanes: LaneStore,
+  system: string,
+  logger: Logger,
+  nowMs = () => performance.now(),
+): StoreWatch {
+  const pending = new Set<{ readonly kind: string; readonly sinceMs: number }>();
+  const failing = new Map<string, { readonly sinceMs: number; readonly lastMs: number }>();
+  let outageSinceMs = 0;
+
+  const failed = (kind: string, sinceMs: number, error: unknown): void => {
+    if (failing.size === 0) {
+      outageSinceMs = sinceMs;
+      logger.error(`${system} outage started; work is retried without using attempts`, { error });
+    }
+    failing.set(kind, { sinceMs: failing.get(kind)?.sinceMs ?? sinceMs, lastMs: nowMs() });
+  };
+
+  const answered = (kind: string): void => {
+    if (failing.size === 0) return;
+    failing.delete(kind);
+    for (const [other, { lastMs }] of failing) {
+      const isRetried = [...pending].some((call) => call.kind === other);
+      if (!isRetried && nowMs() - lastMs > ABANDONED_MS) failing.delete(other);
+    }
+    if (failing.size > 0) return;
+    logger.info(`${system} outage ended`, { durationMs: Math.round(nowMs() - outageSinceMs) });
+  };
+
+  const track: StoreWatch["track"] = (kind, operation) => {
+    const call = { kind, sinceMs: nowMs() };
+    pending.add(call);
+    operation.then(
+      () => {
+        pending.delete(call);
+        answered(kind);
+      },
+      (error: unknown) => {
+        pending.delete(call);
+        if (error instanceof StoreUnavailableError) failed(kind, call.sinceMs, error);
+        else answered(kind);
+      },
+    );
+    return operation;
+  };
+
+  return {
+    track,
+    lanes: {
+      readDeliveries: (request) => track("read", lanes.readDeliveries(request)),
+      holdDeliveries: (ids, alone) => track("claim", lanes.holdDeliveries(ids, alone)),
+      load: (instances, receipts) => track("load", lanes.load(instances, receipts)),
+      commit: (commits) => track("commit", lanes.commit(commits)),
+      dueTimers: (shards, limit, after) => track("timers", lanes.dueTimers(shards, limit, after)),
+      countTimerTry: (timer, change) => track("timer attempt", lanes.countTimerTry(timer, change)),
+      findEnvelope: (envelopeId) => lanes.findEnvelope(envelopeId),
+    },
+    isUnavailable: () => failing.size > 0,
+    stalledMs: () =>
+      Math.max(0, ...[...pending, ...failing.values()].map(({ sinceMs }) => nowMs() - sinceMs)),
+  };
+}

@@ -1,0 +1,125 @@
+import { randomBytes } from "node:crypto";
+import pg from "pg";
+import { STEADY_CONNECTION } from "../steady-connection.ts";
+import { connectionAdvice } from "./connection-advice.ts";
+import { prefixTransactions } from "./prefix-transactions.ts";
+import { SERVER_IDENTITY, type ServerPin } from "./server-pin.ts";
+import { type SessionSettings, settingsSql } from "./session-settings.ts";
+
+/** A peer that has not closed its side this long after our goodbye is unreachable. */
+const CLOSE_MS = 1_000;
+/** Timeouts that the URL may override. The driver would send them as startup parameters, which PgBouncer rejects. */
+const URL_SETTINGS = ["statement_timeout", "lock_timeout", "idle_in_transaction_session_timeout"];
+/** The server keeps 63 bytes of an application name; the rest is for the tag. */
+const NAME_LENGTH_MAX = 50;
+
+/** The driver's options and ours. */
+export interface ClientOptions extends pg.ClientConfig {
+  /** In addition to, or instead of, the base settings. */
+  readonly settings?: SessionSettings;
+  readonly pin?: ServerPin;
+}
+
+const sharedSessions = new WeakSet<pg.Connection>();
+
+/** Whether each transaction of a connection may run in a different server session. */
+export function hasSharedSession(connection: pg.Connection): boolean {
+  return sharedSessions.has(connection);
+}
+
+/**
+ * A `pg` client whose results depend on no server, database or role default, with or without a pooler.
+ *
+ * A pooler is recognised by announcing a process id that is not the server's. Its mode cannot be detected with certainty, so unless
+ * the URL says `pool_mode=session`, settings are applied per transaction and no statement is prepared by name.
+ */
+export class ConfiguredClient extends pg.Client {
+  declare readonly processID: number;
+  declare readonly connectionParameters: Record<string, unknown>;
+  /** Behind a pooler, the unique application name that identifies this client in `pg_stat_activity`. */
+  pooledName: string | undefined;
+  readonly #options: ClientOptions;
+  readonly #settings: Record<string, string>;
+
+  constructor(options: ClientOptions = {}) {
+    super({ ...STEADY_CONNECTION, ...options });
+    this.#options = options;
+    this.#settings = { ...options.settings };
+    for (const name of URL_SETTINGS) {
+      const value = this.connectionParameters[name];
+      if (value) this.#settings[name] = String(value);
+      this.connectionParameters[name] = false;
+    }
+    // An unheard error event would end the process. The next statement reports the failure.
+    this.on("error", () => undefined);
+  }
+
+  override connect(): Promise<this>;
+  override connect(callback: (error: Error) => void): void;
+  override connect(callback?: (error: Error) => void): Promise<this> | undefined {
+    const connected = this.#open();
+    if (callback === undefined) return connected;
+    connected.then(() => (callback as () => void)(), callback);
+    return undefined;
+  }
+
+  override end(): Promise<void>;
+  override end(callback: (error: Error) => void): void;
+  override end(callback?: (error: Error) => void): unknown {
+    setTimeout(() => this.connection.stream.destroy(), CLOSE_MS).unref();
+    return callback === undefined ? super.end() : super.end(callback);
+  }
+
+  async #open(): Promise<this> {
+    const timer = setTimeout(
+      () => this.connection.stream.destroy(new Error("timeout expired")),
+      this.#options.connectionTimeoutMillis ?? STEADY_CONNECTION.connectionTimeoutMillis,
+    );
+    try {
+      await super.connect();
+      await this.#configure();
+      return this;
+    } catch (error) {
+      this.connection.stream.destroy();
+      const advice = connectionAdvice(error as Error);
+      if (advice !== undefined) (error as Error).message += `: ${advice}`;
+      throw error;
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  async #configure(): Promise<void> {
+    const { pin, connectionString = "" } = this.#options;
+    const {
+      rows: [server],
+    } = await this.query<{ pid: number; identity: string }>(
+      `SELECT pg_backend_pid() AS pid, ${SERVER_IDENTITY} AS identity`,
+    );
+    const guard = pin?.guard(this.connection, server?.identity ?? "") ?? "NULL";
+    if (server?.pid !== this.processID) {
+      const name = String(this.connectionParameters.application_name ?? "sagascope");
+      const printable = name.replace(/[^ -~]/g, "?").slice(0, NAME_LENGTH_MAX);
+      this.pooledName = `${printable} ${randomBytes(6).toString("hex")}`;
+      this.#settings.application_name = this.pooledName;
+    }
+    if (this.pooledName === undefined || /[?&]pool_mode=session(&|$)/.test(connectionString)) {
+      await this.query(`SELECT ${guard}, ${settingsSql(this.#settings, "session")}`);
+      return;
+    }
+    sharedSessions.add(this.connection);
+    dropStatementNames(this);
+    prefixTransactions(this.connection, [
+      "SET transaction_isolation = 'read committed'", // lasts for one transaction, and must precede its first query
+      `SELECT ${guard}, ${settingsSql(this.#settings, "transaction")}`,
+    ]);
+  }
+}
+
+function dropStatementNames(client: pg.Client): void {
+  const query = client.query.bind(client) as (...args: unknown[]) => unknown;
+  client.query = ((config: string | pg.QueryConfig, ...rest: unknown[]) => {
+    const isNamed = typeof config === "object" && config.name !== undefined;
+    return query(isNamed ? { ...config, name: undefined } : config, ...rest);
+  }) as pg.Client["query"];
+}

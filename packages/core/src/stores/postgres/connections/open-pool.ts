@@ -1,0 +1,37 @@
+import pg from "pg";
+import { STEADY_CONNECTION } from "../steady-connection.ts";
+import { type AnswerPatience, watchAnswers } from "../watch-answers.ts";
+import { type ClientOptions, ConfiguredClient } from "./configured-client.ts";
+
+/** How a pool differs from the default one. */
+export interface PoolOptions extends AnswerPatience, Pick<ClientOptions, "settings" | "pin"> {
+  /** Connections; default 10. */
+  readonly max?: number;
+  /** Time allowed for getting a connection; default 10 s. */
+  readonly connectMs?: number;
+  /** The `application_name`, unless the URL has one. */
+  readonly name?: string;
+}
+
+/** The console's pool, which `sagascope doctor` opens too. No page may occupy the database for more than 10 s. */
+export const CONSOLE_POOL: PoolOptions = {
+  name: "sagascope-web",
+  max: 10,
+  connectMs: 5_000,
+  settings: { statement_timeout: "10s" },
+};
+
+/** A `pg` pool that works through poolers, overrides server defaults that would change results, and bounds every wait. */
+export function openPool(connectionString: string, options: PoolOptions = {}): pg.Pool {
+  const { max, settings, pin, name = "sagascope" } = options;
+  const config: pg.PoolConfig & ClientOptions = {
+    ...{ connectionString, max, settings, pin },
+    Client: ConfiguredClient,
+    application_name: name,
+    connectionTimeoutMillis: options.connectMs ?? STEADY_CONNECTION.connectionTimeoutMillis,
+  };
+  const pool = new pg.Pool(config);
+  pool.on("error", () => undefined); // an idle connection broke; the next statement opens another
+  watchAnswers(pool, connectionString, options);
+  return pool;
+}

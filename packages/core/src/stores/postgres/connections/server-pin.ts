@@ -1,0 +1,43 @@
+import pg from "pg";
+
+/**
+ * Identifies one run of one server with one copy of the schema. A timeline id would not do: a server restored from a disk snapshot
+ * keeps its timeline.
+ */
+export const SERVER_IDENTITY = `concat(extract(epoch FROM pg_postmaster_start_time()), '/', to_regnamespace('sagascope')::oid)`;
+
+/** No such parameter exists. Reading it raises an error that names it, without needing a function in the schema. */
+const CHANGED = "sagascope.server_was_restarted_or_replaced";
+
+/**
+ * Ties connections to the first server that one of them reached. After a failover or a restore, ids, revisions and lease tokens
+ * are issued a second time, so a statement built from what a process read earlier could match an unrelated row.
+ */
+export interface ServerPin {
+  /** Aborted when a connection reaches another server. No statement of that connection has run. */
+  readonly changed: AbortSignal;
+  /**
+   * An SQL expression for the connection to evaluate, which fails on any server but the pinned one.
+   *
+   * @param identity - {@link SERVER_IDENTITY} as the connection read it
+   */
+  guard(connection: pg.Connection, identity: string): string;
+}
+
+/** A pin that is not tied to a server yet. */
+export function createServerPin(): ServerPin {
+  const changed = new AbortController();
+  let pinned: string | undefined;
+  return {
+    changed: changed.signal,
+    guard(connection, identity) {
+      pinned ??= identity;
+      connection.prependListener("errorMessage", (error: pg.DatabaseError) => {
+        if (error.code !== "42704" || !error.message.includes(CHANGED)) return;
+        error.message = "the PostgreSQL server was restarted or replaced";
+        changed.abort();
+      });
+      return `CASE WHEN ${SERVER_IDENTITY} <> ${pg.escapeLiteral(pinned)} THEN current_setting('${CHANGED}') END`;
+    },
+  };
+}

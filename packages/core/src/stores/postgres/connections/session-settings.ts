@@ -1,0 +1,40 @@
+import pg from "pg";
+
+/** PostgreSQL run-time parameters by name. */
+export type SessionSettings = Readonly<Record<string, string>>;
+
+/** Everything that changes how a statement is parsed, how a value is printed, or when a transaction is ended. */
+const BASE_SETTINGS: SessionSettings = {
+  TimeZone: "UTC",
+  DateStyle: "ISO, MDY",
+  IntervalStyle: "postgres",
+  extra_float_digits: "1",
+  bytea_output: "hex",
+  standard_conforming_strings: "on",
+  array_nulls: "on",
+  transform_null_equals: "off",
+  quote_all_identifiers: "off",
+  default_transaction_isolation: "read committed",
+  statement_timeout: "10min",
+  lock_timeout: "60s",
+  idle_in_transaction_session_timeout: "60s",
+};
+
+/**
+ * The select list that applies the base settings and then `settings`.
+ *
+ * @param scope - `transaction` leaves nothing behind on a server connection that a pooler shares with other clients
+ */
+export function settingsSql(settings: SessionSettings, scope: "session" | "transaction"): string {
+  const set = (name: string, value: string) =>
+    `set_config('${name}', ${pg.escapeLiteral(value)}, ${scope === "transaction"})`;
+  return [
+    // An acknowledged event must be on disk. Other values, such as remote_apply, are the administrator's choice.
+    `CASE WHEN current_setting('synchronous_commit') = 'off' THEN ${set("synchronous_commit", "on")} END`,
+    // Older servers lack these two.
+    ...["idle_session_timeout", "transaction_timeout"].map(
+      (name) => `CASE WHEN current_setting('${name}', true) <> '0' THEN ${set(name, "0")} END`,
+    ),
+    ...Object.entries({ ...BASE_SETTINGS, ...settings }).map(([name, value]) => set(name, value)),
+  ].join(", ");
+}

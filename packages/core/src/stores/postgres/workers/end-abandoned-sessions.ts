@@ -1,0 +1,27 @@
+import { WORKER_APPLICATION } from "../engine-pools.ts";
+import type { Sql } from "../sql.ts";
+
+const ABANDONED_MS = 20_000;
+
+const END = `
+  SELECT pid, pg_terminate_backend(pid) FROM pg_stat_activity
+  WHERE datname = current_database() AND usename = current_user AND starts_with(application_name, $1)
+    AND state = 'active' AND wait_event IN ('ClientRead', 'ClientWrite')
+    AND query_start < clock_timestamp() - $2::double precision * interval '1 millisecond'`;
+
+/**
+ * Terminate worker sessions whose client vanished halfway through sending a commit or reading a result. They hold row locks, and no
+ * server timeout applies: they are neither idle nor executing. A role needs no privilege to terminate its own sessions.
+ *
+ * @returns their process ids
+ */
+export async function endAbandonedSessions(
+  sql: Sql,
+  abandonedMs = ABANDONED_MS,
+): Promise<readonly number[]> {
+  const rows = await sql.query<{ pid: number }>("end abandoned sessions", END, [
+    WORKER_APPLICATION,
+    abandonedMs,
+  ]);
+  return rows.map(({ pid }) => pid);
+}

@@ -1,0 +1,51 @@
+import type { Sql } from "../sql.ts";
+
+/** Long enough for a lease to expire and for another worker to take over. */
+const STALLED_SECONDS = 60;
+/** Rows of each kind that are examined per project, which bounds the cost of a health check. */
+const EXAMINED_MAX = 10_000;
+
+const CUTOFF = "statement_timestamp() - $1::int * interval '1 second'";
+
+/** Only the first delivery of a lane can be due: the others wait for it, for example during its retry delay. */
+const LIST = `
+  WITH idle AS (
+    SELECT l.project, array_agg(l.shard) AS shards
+    FROM sagascope.lane_shard l
+    LEFT JOIN sagascope.worker w ON w.id = l.owner AND l.leased_until > statement_timestamp()
+    WHERE w.id IS NULL OR coalesce(w.progressed_at, w.started_at) < ${CUTOFF}
+    GROUP BY l.project
+  )
+  SELECT i.project, count(DISTINCT due.subject)::int AS subjects,
+         extract(epoch FROM statement_timestamp() - min(due.due_at))::int AS "oldestSeconds"
+  FROM idle i CROSS JOIN LATERAL (
+    (SELECT DISTINCT ON (d.sink, d.subject) d.subject, d.due_at
+     FROM (
+       SELECT id, sink, subject, due_at FROM sagascope.delivery
+       WHERE project = i.project AND shard = ANY (i.shards) ORDER BY shard, id LIMIT $2) d
+     ORDER BY d.sink, d.subject, d.id)
+    UNION ALL
+    (SELECT subject, due_at FROM sagascope.timer
+     WHERE project = i.project AND shard = ANY (i.shards) AND due_at < ${CUTOFF} LIMIT $2)
+    UNION ALL
+    (SELECT subject, greatest(due_at, leased_until) FROM sagascope.effect
+     WHERE project = i.project AND shard = ANY (i.shards) AND status = 'pending' AND due_at < ${CUTOFF} LIMIT $2)
+  ) due
+  WHERE due.due_at < ${CUTOFF}
+  GROUP BY i.project ORDER BY i.project`;
+
+/** Due work of one project that is not moving. */
+export interface StalledWork {
+  readonly project: string;
+  /** Subjects affected; a lower bound when the backlog is very large. */
+  readonly subjects: number;
+  readonly oldestSeconds: number;
+}
+
+/**
+ * Deliveries, timers and service calls that have been due for a minute in a shard that has no owner, or whose owner has committed
+ * nothing in that minute. A backlog that is being processed is not stalled, however old it is.
+ */
+export function listStalledWork(sql: Sql): Promise<readonly StalledWork[]> {
+  return sql.query<StalledWork>("list stalled work", LIST, [STALLED_SECONDS, EXAMINED_MAX]);
+}

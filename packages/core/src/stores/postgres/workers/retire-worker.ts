@@ -1,0 +1,18 @@
+import type { SqlPool } from "../sql.ts";
+import { LEAVE } from "./postgres-worker-store.ts";
+
+const LOCK_WORKER = "SELECT FROM sagascope.worker WHERE id = $1 FOR UPDATE";
+
+const RELEASE_CALLS = `
+  UPDATE sagascope.effect
+  SET leased_by = NULL, leased_until = NULL, alone = false, attempts = greatest(0, attempts - 1)
+  WHERE project = $1 AND leased_by = $2 AND status = 'pending'`;
+
+/** Release what this process held under an earlier worker id. It did not crash, so nothing counts against any message. */
+export function retireWorker(pool: SqlPool, project: string, workerId: string): Promise<void> {
+  return pool.transaction("retire worker", async (sql) => {
+    await sql.query("lock worker", LOCK_WORKER, [workerId]);
+    await sql.query("leave", LEAVE, [project, workerId]);
+    await sql.query("release service calls", RELEASE_CALLS, [project, workerId]);
+  });
+}
