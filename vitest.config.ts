@@ -22,6 +22,7 @@ function project(test: TestProjectInlineConfiguration["test"]): TestProjectInlin
     resolve: { alias: { "@": path.resolve("apps/web/src") } },
     test: {
       isolate: false,
+      maxConcurrency: 12, // concurrent tests mostly wait for a broker
       setupFiles: [SETUP],
       exclude: [INT, ...NEVER],
       testTimeout: 60_000,

@@ -2,6 +2,7 @@ import { createEnvelope } from "@sagascope/core";
 import {
   createTestDatabase,
   eventually,
+  skipReason,
   startTestEngine,
   type TestDatabase,
   testBrokers,
@@ -25,7 +26,7 @@ describe.each(await testBrokers())("the shop on $name", ({ isMissing, open }) =>
   });
 
   it.skipIf(isMissing)(
-    "takes orders from it and tells its events there, past a consumer that crashed and a message that is too large [EXA-08]",
+    `takes orders from it and tells its events there, past a consumer that crashed and a message that is too large [EXA-08]${skipReason(isMissing, "this broker")}`,
     async () => {
       const server = await open();
       const sender = server.connect();
@@ -56,11 +57,11 @@ describe.each(await testBrokers())("the shop on $name", ({ isMissing, open }) =>
           );
           return found.length > 0 && found;
         });
-        expect(letters).toMatchObject([{ reason: "corrupt", sealed: null }]);
+        expect(letters).toMatchObject([{ reason: "corrupt", sealed: expect.any(Buffer) }]);
         expect(letters[0]?.errors).not.toContain("xxxx");
 
         const told = new Map<string, string[]>();
-        const events = server.connect().subscribe(EVENTS_AT_BROKER);
+        const events = sender.subscribe(EVENTS_AT_BROKER);
         await eventually("the shop's events", async () => {
           for (const { envelope, ack } of await events.take(10)) {
             const { subject = "", type } = envelope;

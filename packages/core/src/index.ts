@@ -63,6 +63,7 @@ export type {
   BrokerHealth,
   BrokerSubscription,
   Capability,
+  DecodeMessage,
   NackOptions,
   OnUndecodable,
   SubscribeOptions as BrokerSubscribeOptions,
@@ -78,7 +79,12 @@ export type {
 } from "./brokers/broker-driver.ts";
 export { brokerOfUrl } from "./brokers/broker-of-url.ts";
 export { type BrokerOptions, createBroker } from "./brokers/create-broker.ts";
-export { BrokerDeniedError, BrokerRefusedError, BrokerUnavailableError } from "./brokers/errors.ts";
+export {
+  BrokerDeniedError,
+  BrokerNotReadyError,
+  BrokerRefusedError,
+  BrokerUnavailableError,
+} from "./brokers/errors.ts";
 export { type KafkaOptions, kafkaBroker } from "./brokers/kafka/kafka-broker.ts";
 export type { KafkaPackage, KafkaSettings } from "./brokers/kafka/kafka-client.ts";
 export {
@@ -169,6 +175,7 @@ export {
   type Message,
   type NewMessage,
 } from "./envelope/messages/message.ts";
+export type { RawMessage } from "./envelope/messages/raw-message.ts";
 export { parseEnvelope } from "./envelope/parse-envelope.ts";
 export { type EnvelopeEvent, toEvent } from "./envelope/to-event.ts";
 export { cloudEventEncoding } from "./feeds/encoding/cloud-event-encoding.ts";

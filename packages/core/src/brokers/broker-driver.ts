@@ -1,3 +1,4 @@
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { BrokerCapabilities } from "./broker.ts";
 
 /**
@@ -58,6 +59,8 @@ export interface Inflow {
 export interface Arrival {
   readonly body: Uint8Array;
   readonly headers: Readonly<Record<string, string>>;
+  /** What `headers` cannot hold. Called only for a message that is not an acceptable CloudEvent. */
+  readonly details?: () => Pick<RawMessage, "rawHeaders" | "properties">;
   /** How often it was handed out before; undefined where the broker does not count. */
   readonly redeliveries: number | undefined;
   /** Gone for good. */

@@ -1,6 +1,7 @@
 import { afterEach, expect, it } from "vitest";
 import type { BrokerElsewhere } from "../testing/doomed-consumer.ts";
 import { eventually } from "../testing/eventually.ts";
+import { sized } from "../testing/soak.ts";
 import type { Broker, Capability } from "./broker.ts";
 import { consume, envelopeOf, newTopic, numberOf } from "./contract/contract-bench.ts";
 import { killedConsumerCase } from "./contract/killed-consumer.contract.ts";
@@ -83,7 +84,7 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
     expect(told).toEqual([]);
     away(true);
     try {
-      for (let tries = 0; tries < 3; tries += 1) await untilUnreachable(broker, topic);
+      for (let tries = 0; tries < sized(2, 3); tries += 1) await untilUnreachable(broker, topic);
       expect([told, broker.health().healthy]).toEqual([["gone"], false]);
     } finally {
       away(false);

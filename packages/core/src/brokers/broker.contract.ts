@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll } from "vitest";
+import { afterAll, afterEach, beforeAll, describe } from "vitest";
 import type { Broker } from "./broker.ts";
 import { consumingCases } from "./contract/consuming.contract.ts";
 import {
@@ -19,10 +19,13 @@ export function brokerContract(options: BrokerContractOptions): void {
   beforeAll(async () => {
     server = await options.open();
   });
-  afterEach(async () => {
+  const closeBrokers = async () => {
     await Promise.all(brokers.splice(0).map((broker) => broker.close({ drainMs: 0 })));
-  });
+  };
+  const { concurrent = false } = options;
+  if (!concurrent) afterEach(closeBrokers);
   afterAll(async () => {
+    await closeBrokers();
     await server?.close();
   });
 
@@ -40,8 +43,10 @@ export function brokerContract(options: BrokerContractOptions): void {
     },
     putRaw: (...message) => server.putRaw(...message),
   };
-  settlingCases(bench);
-  consumingCases(bench);
-  orderCases(bench);
-  unreadableCases(bench);
+  describe("as a broker", { concurrent }, () => {
+    consumingCases(bench);
+    settlingCases(bench);
+    orderCases(bench);
+    unreadableCases(bench);
+  });
 }

@@ -1,4 +1,5 @@
 import type { Envelope } from "../envelope/envelope.ts";
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Logger } from "../kernel/logger.ts";
 
 /**
@@ -12,10 +13,13 @@ export interface Broker {
   /** The kind, for people and logs: `redis-streams`. */
   readonly name: string;
   readonly capabilities: BrokerCapabilities;
+  /** Largest message that is published or decoded; default 1 MiB. */
+  readonly maxBytes?: number;
   /**
    * Hand over one envelope. Text is sent as it is, once it was found to be an envelope.
    *
    * @throws {BrokerUnavailableError} if the broker cannot be reached or does not answer in time: then it may have it or not
+   * @throws {BrokerNotReadyError | BrokerDeniedError} if it rejects the call for a reason other than the message
    * @throws {BrokerRefusedError} if it does not take this one
    * @throws {EnvelopeTooLargeError | EnvelopeCorruptError} if it is too large or no envelope
    */
@@ -59,6 +63,10 @@ export interface BrokerDelivery {
   readonly envelope: Envelope;
   /** The message's bytes as they came. */
   readonly body: Uint8Array;
+  /** Whether `body` is the whole envelope, not only its data. */
+  readonly isStructured?: boolean;
+  /** The message with its headers, for a consumer that has to dead-letter it. */
+  raw?(): RawMessage;
   /** Times it was handed out before this one, as far as the broker knows. */
   readonly attempt: number;
   ack(): Promise<void>;
@@ -77,21 +85,28 @@ export interface SubscribeOptions {
   readonly idleMs?: number;
   /** Most envelopes held and unsettled at once; default 256. */
   readonly windowMax?: number;
+  readonly decode?: DecodeMessage;
   /** In place of the broker's own, for this topic. */
   readonly onUndecodable?: OnUndecodable;
   /** Where the broker reports, if it was given no logger of its own. */
   readonly logger?: Logger;
 }
 
-/** What is told of a message that cannot be read: never a byte of it. */
+/** Turns a message that is not a CloudEvent into an envelope. Returning undefined, or throwing, leaves it undecodable. */
+export type DecodeMessage = (message: RawMessage) => Envelope | undefined;
+
+/** A summary of an undecodable message that is safe to log. */
 export interface UndecodableMessage {
   readonly topic: string;
   readonly bytes: number;
   readonly error: { readonly name: string; readonly message: string };
 }
 
-/** A message is no envelope, or too large. It is dropped once this has returned, and stays while it throws. */
-export type OnUndecodable = (message: UndecodableMessage) => Promise<void> | void;
+/**
+ * Stores a message that is no envelope, or too large. The message is acknowledged once this returns, and stays with the broker
+ * while it throws. Every broker made by `createBroker` passes `raw`.
+ */
+export type OnUndecodable = (message: UndecodableMessage, raw?: RawMessage) => Promise<void> | void;
 
 /**
  * What a topic brings. Ending it, by `break` or by `close`, hands back what is held; what was handed out stays the consumer's

@@ -18,3 +18,15 @@ export function checkUrl(setting: string, url: string, schemes: readonly string[
     `must be a URL with ${schemes.map((s) => `${s}://`).join(" or ")}`,
   );
 }
+
+/** Clients that disagree on a topic's shard count would miss messages or reorder a subject. */
+export function shardMismatch(
+  topic: string,
+  existing: number | string,
+  shards: number,
+): InvalidConfigError {
+  return new InvalidConfigError(
+    "shards",
+    `of topic '${topic}' is ${existing} already, got ${shards}`,
+  );
+}

@@ -2,12 +2,12 @@ import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { DEFAULT_MAX_BYTES, type Envelope } from "../envelope/envelope.ts";
 import { systemTimers, type Timers } from "../kernel/clock.ts";
-import { type Logger, silentLogger } from "../kernel/logger.ts";
+import { isDestinationOutage } from "../kernel/destination-outage.ts";
+import type { Logger } from "../kernel/logger.ts";
 import { checkByteLimit } from "../kernel/parse-json.ts";
 import type { Broker, BrokerDelivery, OnUndecodable } from "./broker.ts";
 import type { BrokerDriver, OutgoingMessage } from "./broker-driver.ts";
 import { type ConnectionHooks, createConnectionWatch } from "./connection-watch.ts";
-import { BrokerDeniedError, isOutage } from "./errors.ts";
 import { STRUCTURED_CONTENT_TYPE } from "./read-arrival.ts";
 import { createSubscription, type SubscriptionInUse } from "./subscription.ts";
 import { withinMs } from "./within-ms.ts";
@@ -16,7 +16,7 @@ import { withinMs } from "./within-ms.ts";
 export interface BrokerOptions extends ConnectionHooks {
   /** Largest envelope that is published or taken, in bytes; default 1 MiB. */
   readonly maxBytes?: number;
-  /** Default: a line in the log. */
+  /** Default: the message stays with the broker, and `health()` and the log report it. */
   readonly onUndecodable?: OnUndecodable;
   /** Default: that of the engine whose project consumes; or else nothing is written. */
   readonly logger?: Logger;
@@ -75,6 +75,7 @@ export function createBroker(
   return {
     name: driver.name,
     capabilities: driver.capabilities,
+    maxBytes,
     async publish(topic, envelope) {
       const message = toMessage(topic, envelope, maxBytes);
       try {
@@ -82,16 +83,15 @@ export function createBroker(
         publishing.worked();
       } catch (error) {
         // What it does not take is its sender's to know.
-        if (isOutage(error) || error instanceof BrokerDeniedError) publishing.failed(error);
+        if (isDestinationOutage(error)) publishing.failed(error);
         throw error;
       }
     },
     subscribe(topic, settings = {}) {
       const onUndecodable = settings.onUndecodable ?? options.onUndecodable;
-      const logger = options.logger ?? settings.logger ?? silentLogger;
       if (settings.logger !== undefined) watch.logTo(settings.logger);
       const subscription: SubscriptionInUse = createSubscription({
-        ...{ driver, topic, settings, maxBytes, watch, clock, logger },
+        ...{ driver, topic, settings, maxBytes, watch, clock },
         ...(onUndecodable === undefined ? {} : { onUndecodable }),
         onHandedOut: (delivery) => settledBy.set(delivery, subscription),
         onEnd: () => subscriptions.delete(subscription),

@@ -23,7 +23,20 @@ export class BrokerDeniedError extends SagascopeError {
   }
 }
 
-/** A broker answered, and does not take this. */
+/**
+ * A broker answered with an error that the message did not cause: it is full, or a queue is missing or set up differently. Never
+ * counted against an envelope.
+ */
+export class BrokerNotReadyError extends SagascopeError {
+  readonly code = "BROKER_NOT_READY";
+  readonly fault = "infrastructure";
+
+  constructor(broker: string, problem: string, options?: ErrorOptions) {
+    super(`${broker}: ${problem}`, options);
+  }
+}
+
+/** A broker rejects this particular message, for example because of its size. */
 export class BrokerRefusedError extends SagascopeError {
   readonly code = "BROKER_REFUSED";
   readonly fault = "message";
@@ -35,6 +48,19 @@ export class BrokerRefusedError extends SagascopeError {
 
 /** Whether an error says that the broker was not reached, rather than what it answered. */
 export function isOutage(error: unknown): boolean {
-  if (error instanceof BrokerDeniedError) return false;
+  if (error instanceof BrokerDeniedError || error instanceof BrokerNotReadyError) return false;
   return error instanceof SagascopeError && error.fault === "infrastructure";
+}
+
+/** An undecodable message could not be stored, so it was not acknowledged. */
+export class MessageNotStoredError extends SagascopeError {
+  readonly code = "MESSAGE_NOT_STORED";
+  readonly fault = "caller";
+
+  constructor(cause: unknown) {
+    super(
+      `an undecodable message stays with the broker: ${cause instanceof Error ? cause.message : String(cause)}`,
+      { cause },
+    );
+  }
 }

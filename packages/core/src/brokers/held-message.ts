@@ -1,15 +1,16 @@
 import type { Envelope } from "../envelope/envelope.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
-import type { Logger } from "../kernel/logger.ts";
 import type { OnUndecodable } from "./broker.ts";
 import type { Arrival } from "./broker-driver.ts";
-import { readArrival } from "./read-arrival.ts";
+import { type ReadSettings, rawMessageOf, readArrival } from "./read-arrival.ts";
 
 /** A message that is here. */
 export interface Held {
   readonly arrival: Arrival;
   readonly lane: string;
   readonly envelope: Envelope | undefined;
+  readonly isStructured: boolean;
   /** Why it is no envelope. */
   readonly problem: unknown;
   redeliveries: number;
@@ -18,12 +19,13 @@ export interface Held {
 }
 
 /** What arrived, read. One that is no envelope has a lane of its own: nothing waits for it. */
-export function toHeld(arrival: Arrival, maxBytes: number, nowMs: number): Held {
-  const read = readArrival(arrival, maxBytes);
+export function toHeld(arrival: Arrival, settings: ReadSettings, nowMs: number): Held {
+  const read = readArrival(arrival, settings);
   const isEnvelope = read.kind === "envelope";
   return {
     arrival,
     envelope: isEnvelope ? read.envelope : undefined,
+    isStructured: isEnvelope && read.isStructured,
     problem: isEnvelope ? undefined : read.error,
     lane: isEnvelope ? `subject ${read.envelope.subject ?? ""}` : `unreadable ${newId()}`,
     redeliveries: arrival.redeliveries ?? 0,
@@ -39,20 +41,19 @@ export async function releaseAll(all: readonly Held[]): Promise<void> {
   }
 }
 
-/** Tell of a message that is no envelope whoever is to know, or the log. */
+/** Pass an undecodable message to the hook that stores it. @throws if it was not stored */
 export async function tellUndecodable(
   { arrival, problem }: Held,
   to: {
     readonly topic: string;
-    readonly logger: Logger;
     readonly onUndecodable?: OnUndecodable;
   },
 ): Promise<void> {
-  const { topic, logger, onUndecodable } = to;
+  const { topic, onUndecodable } = to;
   const { name, message } = problem instanceof Error ? problem : new Error(String(problem));
   const told = { topic, bytes: arrival.body.byteLength, error: { name, message } };
-  if (onUndecodable === undefined) logger.warn("a message is no envelope and was dropped", told);
-  else await onUndecodable(told);
+  if (onUndecodable === undefined) throw new InvalidConfigError("onUndecodable", "is not set");
+  await onUndecodable(told, rawMessageOf(arrival));
 }
 
 /** What a connection that breaks while it is let go of says is of no use to anybody. */

@@ -1,8 +1,11 @@
 import { attemptOf, replaceEnvelope, withAttempt } from "../envelope/create-envelope.ts";
 import { decodeEnvelope } from "../envelope/decode-envelope.ts";
+import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { ATTEMPT_EXTENSION, type Envelope } from "../envelope/envelope.ts";
-import { EnvelopeTooLargeError } from "../envelope/errors.ts";
-import { envelopeOfMessage } from "../envelope/messages/envelope-message.ts";
+import { EnvelopeCorruptError } from "../envelope/errors.ts";
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
+import { type ReadMessage, readMessage } from "../envelope/messages/read-message.ts";
+import type { DecodeMessage } from "./broker.ts";
 import type { Arrival } from "./broker-driver.ts";
 
 /** CloudEvents JSON: what our own publishers send, and how a message without a word about itself is read. */
@@ -10,22 +13,55 @@ export const STRUCTURED_CONTENT_TYPE = "application/cloudevents+json; charset=ut
 
 /** What a message turned out to be. */
 export type ReadArrival =
-  | { readonly kind: "envelope"; readonly envelope: Envelope }
+  | ({ readonly kind: "envelope" } & ReadMessage)
   | { readonly kind: "undecodable"; readonly error: unknown };
 
-/** Read a message: its size first, then structured or binary mode by its headers. */
-export function readArrival({ body, headers }: Arrival, maxBytes: number): ReadArrival {
+type Content = Pick<Arrival, "body" | "headers" | "details">;
+
+/** How messages are read. */
+export interface ReadSettings {
+  readonly maxBytes?: number;
+  readonly decode?: DecodeMessage;
+}
+
+/** Read a message as a CloudEvent or, failing that, through `decode`. Never throws. */
+export function readArrival(content: Content, { maxBytes, decode }: ReadSettings): ReadArrival {
   try {
-    if (body.byteLength > maxBytes) throw new EnvelopeTooLargeError(body.byteLength, maxBytes);
-    const names = Object.keys(headers).map((name) => name.toLowerCase());
-    const saysWhatItIs = names.some((name) => name === "content-type" || name.startsWith("ce_"));
-    const envelope = saysWhatItIs
-      ? envelopeOfMessage({ headers, payload: body }, { maxBytes })
-      : decodeEnvelope(body, { maxBytes });
-    return { kind: "envelope", envelope };
+    const { envelope, isStructured } = readMessage(
+      { headers: content.headers, payload: content.body },
+      { maxBytes },
+    );
+    return { kind: "envelope", envelope, isStructured };
   } catch (error) {
-    return { kind: "undecodable", error };
+    const mapped =
+      decode && error instanceof EnvelopeCorruptError ? mapMessage(content, decode) : undefined;
+    return mapped ?? { kind: "undecodable", error };
   }
+}
+
+function mapMessage(content: Content, decode: DecodeMessage): ReadArrival | undefined {
+  try {
+    const mapped = decode(rawMessageOf(content));
+    if (mapped === undefined) return undefined;
+    return {
+      kind: "envelope",
+      envelope: decodeEnvelope(encodeEnvelope(mapped)),
+      isStructured: false,
+    };
+  } catch (error) {
+    // A parser's message quotes the body, which must stay sealed.
+    const isQuoting = error instanceof SyntaxError;
+    return {
+      kind: "undecodable",
+      error: isQuoting ? new SyntaxError("decode could not parse the message") : error,
+    };
+  }
+}
+
+/** Everything that a driver knows of a message. */
+export function rawMessageOf({ body, headers, details }: Content): RawMessage {
+  const { rawHeaders = Object.entries(headers), properties = {} } = details?.() ?? {};
+  return { body, headers, rawHeaders, properties };
 }
 
 /** The envelope as it is handed out: a sender's own count is taken away, ours stands there from the second time on. */

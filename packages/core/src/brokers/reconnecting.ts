@@ -65,9 +65,12 @@ export function createReconnecting<Connection>(
     },
     drop(connection) {
       const opened = current;
-      void opened?.then((now) => {
-        if (now === connection) drop(connection, opened);
-      });
+      void opened?.then(
+        (now) => {
+          if (now === connection) drop(connection, opened);
+        },
+        () => undefined,
+      ); // a failure to connect is reported to the caller of `use`
     },
     async close() {
       isClosed = true;

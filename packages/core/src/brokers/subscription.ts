@@ -1,14 +1,13 @@
 import type { Envelope } from "../envelope/envelope.ts";
-import type { Logger } from "../kernel/logger.ts";
 import { createBroadcast } from "./broadcast.ts";
 import type { BrokerDelivery, BrokerSubscription, SubscribeOptions } from "./broker.ts";
 import type { BrokerDriver, BrokerSource, Inflow } from "./broker-driver.ts";
 import type { ConnectionWatch, WatchedPart } from "./connection-watch.ts";
 import type { BrokerClock, BrokerOptions } from "./create-broker.ts";
-import { BrokerUnavailableError } from "./errors.ts";
+import { BrokerUnavailableError, MessageNotStoredError } from "./errors.ts";
 import { type Held, ignoring, releaseAll, tellUndecodable, toHeld } from "./held-message.ts";
 import { createLanes } from "./lanes.ts";
-import { stampAttempt } from "./read-arrival.ts";
+import { rawMessageOf, stampAttempt } from "./read-arrival.ts";
 import { withinMs } from "./within-ms.ts";
 
 const DEFAULT_WINDOW = 256;
@@ -26,7 +25,6 @@ export interface SubscriptionParts extends Pick<BrokerOptions, "onUndecodable"> 
   readonly maxBytes: number;
   readonly watch: ConnectionWatch;
   readonly clock: BrokerClock;
-  readonly logger: Logger;
   readonly onHandedOut: (delivery: BrokerDelivery) => void;
   /** Nothing of it is left. */
   readonly onEnd: () => void;
@@ -49,14 +47,15 @@ export interface SubscriptionInUse extends BrokerSubscription {
 }
 
 export function createSubscription(parts: SubscriptionParts): SubscriptionInUse {
-  const { driver, topic, settings, maxBytes, watch, clock, logger } = parts;
+  const { driver, topic, settings, maxBytes, watch, clock } = parts;
   const { idleMs, windowMax = DEFAULT_WINDOW } = settings;
   const lanes = createLanes<Held>();
   const inFlight = new Map<BrokerDelivery, Held>();
   const changes = createBroadcast();
   /** On its way back, since it came when nothing more was wanted. */
   const late: Promise<unknown>[] = [];
-  let recording = 0;
+  /** Undecodable messages that are being stored. */
+  const recording = new Set<Held>();
   let isClosed = false;
   let ending: Promise<void> | undefined;
   let cancelRenewal: (() => void) | undefined;
@@ -67,13 +66,14 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     return made;
   };
   // Each fails by itself: what cannot be settled is not mended by what can be brought.
-  const [bringing, renewing, settling] = [part(), part(), part()];
+  const [bringing, renewing, settling, storing] = [part(), part(), part(), part()];
 
   const inflow: Inflow = {
-    room: () => (isClosed ? 0 : Math.max(0, windowMax - lanes.size() - inFlight.size - recording)),
+    room: () =>
+      isClosed ? 0 : Math.max(0, windowMax - lanes.size() - inFlight.size - recording.size),
     push(arrivals) {
       for (const arrival of arrivals) {
-        const held = toHeld(arrival, maxBytes, clock.nowMs());
+        const held = toHeld(arrival, { maxBytes, decode: settings.decode }, clock.nowMs());
         if (isClosed) late.push(ignoring(held.arrival.release(false)));
         else lanes.add(held.lane, held);
       }
@@ -90,7 +90,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
       const gone = new Set(arrivals);
       for (const held of lanes.waiting()) held.isLost ||= gone.has(held.arrival);
       lanes.removeWaiting(({ isLost }) => isLost);
-      for (const held of inFlight.values()) {
+      for (const held of [...inFlight.values(), ...recording]) {
         if (held.isLost || !gone.has(held.arrival)) continue;
         held.isLost = true;
         lanes.free(held.lane);
@@ -105,11 +105,14 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
 
   const renew = async (): Promise<void> => {
     const startedMs = clock.nowMs();
-    const here = [...lanes.waiting(), ...inFlight.values()].filter(({ isLost }) => !isLost);
+    const here = [...lanes.waiting(), ...inFlight.values(), ...recording].filter(
+      ({ isLost }) => !isLost,
+    );
     try {
       if (here.length > 0) await source.renew?.(here.map(({ arrival }) => arrival));
       for (const held of here) held.renewedAtMs = startedMs;
       if (here.length > 0) renewing.worked();
+      else renewing.end();
     } catch (error) {
       renewing.failed(error);
     }
@@ -131,17 +134,21 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   };
 
   const record = async (held: Held): Promise<void> => {
-    recording += 1;
+    recording.add(held);
     try {
       await tellUndecodable(held, parts);
-      await held.arrival.ack();
+      storing.worked();
+      await held.arrival.ack().then(settling.worked, settling.failed);
       lanes.free(held.lane);
     } catch (error) {
-      logger.warn("an unreadable message could not be recorded", { topic, error });
+      storing.failed(new MessageNotStoredError(error));
+      // A subscription that only drains would never end if it retried.
+      const againAtMs = idleMs === 0 ? Infinity : clock.nowMs() + RECORD_AGAIN_MS;
       if (held.isLost) lanes.free(held.lane);
-      else lanes.putBack(held.lane, held, clock.nowMs() + RECORD_AGAIN_MS);
+      else if (isClosed) await releaseAll([held]);
+      else lanes.putBack(held.lane, held, againAtMs);
     } finally {
-      recording -= 1;
+      recording.delete(held);
       changes.notify();
     }
   };
@@ -152,6 +159,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
       topic,
       envelope: stampAttempt(envelope, attempt),
       body: held.arrival.body,
+      isStructured: held.isStructured,
+      raw: () => rawMessageOf(held.arrival),
       attempt,
       ack: () => settle(delivery, { kind: "ack" }),
       nack: ({ requeue = true, delayMs = 0 } = {}) =>
@@ -214,9 +223,9 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
 
   /** Nothing can be handed out, and nothing more will come unless it is published or settled. */
   const hasNothing = async (): Promise<boolean> => {
-    if (recording > 0) return false;
+    if (recording.size > 0) return false;
     const isEmpty = await source.isEmpty();
-    return isEmpty && recording === 0;
+    return isEmpty && recording.size === 0;
   };
 
   const close = async (): Promise<void> => {
@@ -225,11 +234,11 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     changes.notify();
     await ignoring(source.pause());
     await releaseAll(lanes.removeWaiting());
-    if (inFlight.size === 0) await end();
+    if (inFlight.size + recording.size === 0) await end();
     else void drained().then(end);
   };
   const drained = async (): Promise<void> => {
-    while (!isClosed || inFlight.size > 0 || recording > 0) await changes.next();
+    while (!isClosed || inFlight.size > 0 || recording.size > 0) await changes.next();
   };
   const letGo = async (): Promise<void> => {
     const unsettled = [...inFlight.values()].filter(({ isLost }) => !isLost);
@@ -259,7 +268,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
         }
         const late = handOutUpTo(max);
         if (late.length > 0) return late;
-        if (recording === 0) await close();
+        if (recording.size === 0) await close();
         continue;
       }
       const nowMs = clock.nowMs();

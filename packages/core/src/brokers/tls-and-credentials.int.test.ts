@@ -3,6 +3,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isRabbitMissing, startOwnRabbit } from "../testing/own-rabbitmq.ts";
 import { hasProgram, type OwnServer, startOwnServer } from "../testing/own-server.ts";
+import { skipReason } from "../testing/skip-reason.ts";
 import { makeTestCertificate, type TestCertificate } from "../testing/test-certificate.ts";
 
 const PASSWORD = "p@ss/word:1"; // has to be written as %40, %2F, %3A in a URL
@@ -57,48 +58,50 @@ const SCRIPT = `import { brokerOfUrl } from ${moduleOf("./broker-of-url.ts")};
   await broker.close({ drainMs: 0 });
   process.exit(0);`;
 
-describe.each(SERVERS)("$name by TLS, with a password", (kind) => {
-  let certificate: TestCertificate;
-  let server: OwnServer;
-  beforeAll(async () => {
-    if (kind.isMissing) return;
-    certificate = await makeTestCertificate();
-    server = await kind.start(certificate);
-  });
-  afterAll(async () => {
-    await server?.stop();
-    await certificate?.remove();
-  });
+for (const kind of SERVERS)
+  describe
+    .skipIf(kind.isMissing)
+    .concurrent(
+      `${kind.name} by TLS, with a password${skipReason(kind.isMissing, "openssl and the server program")}`,
+      () => {
+        let certificate: TestCertificate;
+        let server: OwnServer;
+        beforeAll(async () => {
+          certificate = await makeTestCertificate();
+          server = await kind.start(certificate);
+        });
+        afterAll(async () => {
+          await server?.stop();
+          await certificate?.remove();
+        });
 
-  const goThereAndBack = async (password: string, trusted: readonly string[]) => {
-    const login = `${kind.user}:${encodeURIComponent(password)}`;
-    const url = `${kind.scheme}://${login}@localhost:${server.port}`;
-    const [file] = trusted;
-    const env = {
-      ...{ ...process.env, BROKER_URL: url },
-      ...(file === undefined ? {} : { NODE_EXTRA_CA_CERTS: file }),
-    };
-    const args = ["--import", "tsx", "--input-type=module", "-e", SCRIPT];
-    const { stdout } = await promisify(execFile)(process.execPath, args, { env });
-    return stdout.trim();
-  };
+        const goThereAndBack = async (password: string, trusted: readonly string[]) => {
+          const login = `${kind.user}:${encodeURIComponent(password)}`;
+          const url = `${kind.scheme}://${login}@localhost:${server.port}`;
+          const [file] = trusted;
+          const env = {
+            ...{ ...process.env, BROKER_URL: url },
+            ...(file === undefined ? {} : { NODE_EXTRA_CA_CERTS: file }),
+          };
+          const args = ["--import", "tsx", "--input-type=module", "-e", SCRIPT];
+          const { stdout } = await promisify(execFile)(process.execPath, args, { env });
+          return stdout.trim();
+        };
 
-  it.skipIf(kind.isMissing)("publishes and consumes, by its URL alone", async () => {
-    const said = await goThereAndBack(kind.password, [certificate.certificateFile]);
-    expect(said).toBe("there-and-back");
-  });
+        it("publishes and consumes, by its URL alone", async () => {
+          const said = await goThereAndBack(kind.password, [certificate.certificateFile]);
+          expect(said).toBe("there-and-back");
+        });
 
-  it.skipIf(kind.isMissing)(
-    "says of a wrong password that it was not let in, and not the password",
-    async () => {
-      const said = await goThereAndBack("hunter2", [certificate.certificateFile]);
-      expect(said).toMatch(/^BROKER_DENIED .*(password|auth|login)/i);
-      expect(said).not.toContain("hunter2");
-    },
-  );
+        it("says of a wrong password that it was not let in, and not the password", async () => {
+          const said = await goThereAndBack("hunter2", [certificate.certificateFile]);
+          expect(said).toMatch(/^BROKER_DENIED .*(password|auth|login)/i);
+          expect(said).not.toContain("hunter2");
+        });
 
-  it.skipIf(kind.isMissing)("does not talk to a server that nobody vouches for", async () => {
-    const said = await goThereAndBack(kind.password, []);
-    expect(said).toMatch(/^BROKER_UNAVAILABLE .*self[- ]signed/i);
-  });
-});
+        it("does not talk to a server that nobody vouches for", async () => {
+          const said = await goThereAndBack(kind.password, []);
+          expect(said).toMatch(/^BROKER_UNAVAILABLE .*self[- ]signed/i);
+        });
+      },
+    );

@@ -25,7 +25,8 @@ export interface LetterCapture {
   seal(original: Uint8Array, letterId: string): { sealed: Uint8Array; keyId: string } | undefined;
 }
 
-const MESSAGE_CHARACTERS_MAX = 1000;
+/** Longest error message that a dead letter keeps. */
+export const MESSAGE_CHARACTERS_MAX = 1000;
 const NAME_CHARACTERS_MAX = 200;
 const STACK_FRAMES_MAX = 6;
 

@@ -1,7 +1,9 @@
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { newId } from "../kernel/ids.ts";
 import { buildLetter } from "./build-letter.ts";
-import type { LetterCapture } from "./capture.ts";
+import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
 import type { NewDeadLetter } from "./letter.ts";
+import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
 /** What came and cannot be stored. */
 export interface UnreadableFacts {
@@ -14,13 +16,17 @@ export interface UnreadableFacts {
   readonly at: Date;
 }
 
-/** The letter of something that is no envelope. Size and error are all that is kept: what cannot be read cannot be redacted. */
+/** The dead letter of something that is no envelope, with its size and error. {@link withSealedMessage} adds the content. */
 export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture): NewDeadLetter {
   const { project, topic, source, error, bytes, at } = facts;
-  const { name, message } = error as { readonly name: string; readonly message: string };
+  const { name = "Error", message = String(error) } = (error ?? {}) as Partial<Error>;
   const id = newId();
   const record = {
-    ...{ name, message: `${message} (${bytes} bytes)`, at: at.toISOString() },
+    ...{
+      name,
+      message: `${capture.scrub(message).slice(0, MESSAGE_CHARACTERS_MAX)} (${bytes} bytes)`,
+      at: at.toISOString(),
+    },
     ...{ attempt: 1, source },
   };
   return buildLetter(
@@ -31,4 +37,26 @@ export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture)
     id,
     capture,
   );
+}
+
+/** Redaction rules cannot be applied to an unknown format, so these parts are masked whole until they are unsealed. */
+const MASKED = { body: "***", rawHeaders: "***", properties: "***" };
+
+/** The dead letter with the whole message sealed in it; undefined if there is no seal key. */
+export function withSealedMessage(
+  letter: NewDeadLetter,
+  origin: MessageOrigin,
+  message: RawMessage,
+  capture: LetterCapture,
+): NewDeadLetter | undefined {
+  const kept = capture.seal(packMessage(origin, message), letter.id);
+  if (kept === undefined) return undefined;
+  return {
+    ...letter,
+    source: "intake",
+    envelope: { ...origin, bytes: message.body.byteLength, ...MASKED },
+    redactedPaths: Object.keys(MASKED).map((name) => `/${name}`),
+    sealed: kept.sealed,
+    sealKeyId: kept.keyId,
+  };
 }

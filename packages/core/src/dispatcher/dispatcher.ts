@@ -17,7 +17,13 @@ import type { EffectOutcome } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { createRedeliveryWatch } from "./redelivery-watch.ts";
 import { createRelayOffers } from "./relay-offers.ts";
-import { isForgotten, type ResultSettling, settleResult } from "./settle-result.ts";
+import {
+  isForgotten,
+  isRelayOutage,
+  type ResultSettling,
+  settleResult,
+  shedRelayBacklog,
+} from "./settle-result.ts";
 import { shardChangeOf } from "./shard-change.ts";
 import { type BatchWork, type CommandWork, sortWork } from "./sort-work.ts";
 import { createSuspectTurns } from "./suspect-turns.ts";
@@ -142,7 +148,9 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     const outcome = await runBatch({ env, store, prepareCharts, cache, redeliveries }, batch, hold);
     traceResults(outcome.results);
     const settling = { lanes, effects, nowMs: nowMs(), holdMs: HOLD_MS };
-    for (const result of outcome.results) settle(settling, result);
+    const isCrowded = lanes.heldDeliveries() > limits.heldMax / 2;
+    for (const result of outcome.results)
+      settle(settling, isCrowded ? shedRelayBacklog(result) : result);
     effects?.start(outcome.effects);
     if (outcome.hasDeliveries) poke();
   };
@@ -158,7 +166,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const settle = (settling: ResultSettling, result: BatchResult): void => {
     const { work } = result;
     tellHook(deps.onResult, logger, result);
-    if (result.kind === "held") {
+    if (result.kind === "held" && !isRelayOutage(result)) {
       logger.warn("work is held", { lane: laneOf(work), why: result.why });
     }
     settleResult(settling, result);
@@ -192,6 +200,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
 
   const offers = createRelayOffers({
     relays: deps.relays,
+    logger,
     claim,
     onResult: (result) => {
       ready.push(result);

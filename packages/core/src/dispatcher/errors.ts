@@ -9,3 +9,13 @@ export class UnknownRelayError extends SagascopeError {
     super(`relay '${relay}' is not in this worker: start a worker of the project that defines it`);
   }
 }
+
+/** A relay's destination is down, slow or misconfigured. Never counted against an envelope. */
+export class RelayUnavailableError extends SagascopeError {
+  readonly code = "RELAY_UNAVAILABLE";
+  readonly fault = "infrastructure";
+
+  constructor(relay: string, cause: unknown) {
+    super(`relay '${relay}': ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+  }
+}

@@ -25,7 +25,8 @@ export function planRelayResult(
     return { outcome: "held", why: error.message, isElsewhere: true };
   }
   const settled = settleFailure(error, delivery.attempts, env.relayAttemptsMax(delivery.sink));
-  if (settled.action === "hold") return { outcome: "held", why: "the store is unavailable" };
+  if (settled.action === "hold")
+    return { outcome: "held", why: `the destination of relay '${delivery.sink}' is unavailable` };
   const record = toErrorRecord(error, {
     attempt: settled.attempts,
     at: env.clock.now(),

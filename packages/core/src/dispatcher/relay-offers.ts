@@ -1,4 +1,5 @@
 import type { DeliveryRecord } from "../engine/records.ts";
+import type { Logger } from "../kernel/logger.ts";
 import type { RelayDefinition } from "../projects/project.ts";
 import type { DeliveryClaim } from "./delivery-claim.ts";
 import { createRelayRunner } from "./relay-runner.ts";
@@ -17,6 +18,7 @@ export interface RelayOffers {
 /** @param onResult - told once of each that was offered */
 export function createRelayOffers(deps: {
   readonly relays: ReadonlyMap<string, RelayDefinition>;
+  readonly logger: Logger;
   readonly claim: Pick<DeliveryClaim, "begin" | "end">;
   readonly onResult: (result: Extract<Work, { readonly kind: "relay-result" }>) => void;
 }): RelayOffers {
@@ -24,12 +26,16 @@ export function createRelayOffers(deps: {
   const whenKnown = new Map<string, () => void>();
   let underWay = 0;
 
-  const runner = createRelayRunner(deps.relays, (delivery, outcome) => {
-    underWay -= 1;
-    claim.end([delivery.id]);
-    deps.onResult({ kind: "relay-result", delivery, outcome });
-    whenKnown.get(delivery.id)?.();
-  });
+  const runner = createRelayRunner(
+    deps.relays,
+    (delivery, outcome) => {
+      underWay -= 1;
+      claim.end([delivery.id]);
+      deps.onResult({ kind: "relay-result", delivery, outcome });
+      whenKnown.get(delivery.id)?.();
+    },
+    deps.logger,
+  );
 
   return {
     async offer(deliveries) {

@@ -1,9 +1,16 @@
 import type { DeliveryRecord } from "../engine/records.ts";
+import {
+  type DestinationWatch,
+  isDestinationOutage,
+  watchDestination,
+} from "../kernel/destination-outage.ts";
+import { type Logger, silentLogger } from "../kernel/logger.ts";
 import { inSpan } from "../kernel/tracing.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import { withinTime } from "../kernel/within-time.ts";
+import { isBrokerPublish } from "../projects/intake.ts";
 import type { RelayDefinition } from "../projects/project.ts";
-import { UnknownRelayError } from "./errors.ts";
+import { RelayUnavailableError, UnknownRelayError } from "./errors.ts";
 import type { EffectOutcome } from "./plan-effect-result.ts";
 import { DEFAULT_ATTEMPTS_MAX } from "./settle-failure.ts";
 import { spanOfHandover } from "./trace-work.ts";
@@ -23,13 +30,18 @@ export interface RelayRunner {
 export function createRelayRunner(
   relays: ReadonlyMap<string, RelayDefinition>,
   onOutcome: (delivery: DeliveryRecord, outcome: EffectOutcome) => void,
+  logger: Logger = silentLogger,
 ): RelayRunner {
   const lines = new Map<string, Line>();
 
   const lineOf = (sink: string): Line => {
     const known = lines.get(sink);
     if (known !== undefined) return known;
-    const line = { waiting: [], running: 0 };
+    const publish = relays.get(sink)?.publish;
+    const broker =
+      publish !== undefined && isBrokerPublish(publish) ? { broker: publish.broker.name } : {};
+    const watch = watchDestination(logger, "a relay's destination", { relay: sink, ...broker });
+    const line = { waiting: [], running: 0, outage: undefined, watch };
     lines.set(sink, line);
     return line;
   };
@@ -40,12 +52,19 @@ export function createRelayRunner(
       const delivery = line.waiting.shift();
       if (delivery === undefined) return;
       line.running += 1;
+      const isProbe = line.watch.isDown();
       void offerToRelay(relay, delivery).then((outcome) => {
         line.running -= 1;
+        // A call from an outage that has ended meanwhile does not start another.
+        if (!isProbe || line.watch.isDown()) noteOutcome(line, outcome);
         onOutcome(delivery, outcome);
         pump(line, relay);
       });
     }
+    // A backlog queued behind calls that time out would occupy the worker for minutes.
+    const { outage } = line;
+    if (outage !== undefined)
+      for (const delivery of line.waiting.splice(0)) onOutcome(delivery, outage);
   };
 
   return {
@@ -70,6 +89,19 @@ export function createRelayRunner(
 interface Line {
   readonly waiting: DeliveryRecord[];
   running: number;
+  /** The latest outcome, if it was an outage. */
+  outage: EffectOutcome | undefined;
+  readonly watch: DestinationWatch;
+}
+
+function noteOutcome(line: Line, outcome: EffectOutcome): void {
+  if (outcome.kind === "failed" && outcome.error instanceof RelayUnavailableError) {
+    line.outage = outcome;
+    line.watch.failed(outcome.error.cause);
+  } else {
+    line.outage = undefined;
+    if (outcome.kind === "answered") line.watch.worked();
+  }
 }
 
 /** Tries of one envelope before it is a dead letter. */
@@ -105,6 +137,10 @@ export async function offerToRelay(
     );
     return { kind: "answered", output: null };
   } catch (error) {
-    return { kind: "failed", error };
+    const isOutage = isDestinationOutage(error, relay);
+    return {
+      kind: "failed",
+      error: isOutage ? new RelayUnavailableError(relay.name, error) : error,
+    };
   }
 }

@@ -1,6 +1,7 @@
 import type { StepCommit } from "../engine/step-commit.ts";
 import type { BatchResult } from "./batch.ts";
 import type { EffectCalls } from "./effect-calls.ts";
+import { RelayUnavailableError } from "./errors.ts";
 import { isDelivery } from "./lane.ts";
 import type { Lanes } from "./lanes.ts";
 import type { Work } from "./work.ts";
@@ -22,6 +23,23 @@ const ELSEWHERE_MS = 5_000;
 export function isForgotten(result: BatchResult): boolean {
   if (!isDelivery(result.work)) return false;
   return result.kind === "gone" || (result.kind === "held" && result.isElsewhere === true);
+}
+
+/** Whether a relay is waiting out an outage, which the relay runner logs once. */
+export function isRelayOutage(result: BatchResult): boolean {
+  return (
+    result.kind === "held" &&
+    result.work.kind === "relay-result" &&
+    result.work.outcome.kind === "failed" &&
+    result.work.outcome.error instanceof RelayUnavailableError
+  );
+}
+
+/** Leave the lane of an unavailable relay in the store for a while, so that its backlog does not crowd out other work. */
+export function shedRelayBacklog(result: BatchResult): BatchResult {
+  return result.kind === "held" && isRelayOutage(result)
+    ? { ...result, isElsewhere: true }
+    : result;
 }
 
 /** Bring what became of a piece of work back to its lane: it is over, waits, or is somebody else's. */

@@ -1,6 +1,7 @@
+import { watchDestination } from "../kernel/destination-outage.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { FeedPoisonPolicy, FeedRecord } from "../projects/feed.ts";
-import { DeadlyEventError, SinkTimeoutError } from "./errors.ts";
+import { DeadlyEventError, SinkAbandonedError, SinkTimeoutError } from "./errors.ts";
 import { buildFeedLetter, type FeedLetterContext, feedErrorRecord } from "./feed-letter.ts";
 import type { CursorMove, FeedCursorStore, FeedPage, FeedPartition } from "./feed-stores.ts";
 import type { LeaseKeeper } from "./lease-keeper.ts";
@@ -46,6 +47,8 @@ interface Leftover {
 export function createBatchHandover(options: BatchHandoverOptions): BatchHandover {
   const { partition, policy, cursors, sink, lease, letters, onSkipped, logger } = options;
 
+  const destination = watchDestination(logger, "a feed's sink", { ...partition });
+
   const moveTo = async (tally: Tally, move: Omit<CursorMove, "fence">): Promise<boolean> => {
     const moved = await cursors.advance(partition, { ...move, fence: lease.fence() });
     if (moved === "fenced") return false;
@@ -63,9 +66,12 @@ export function createBatchHandover(options: BatchHandoverOptions): BatchHandove
       if (batch.length > 0) {
         tally.taken(batch.length, await sink.deliver(lineage, batch));
         tally.batchTaken();
+        destination.worked();
       }
     } catch (thrown) {
       const refusal = refusalOf(thrown);
+      const isStalled = refusal.accepted === 0 && !(refusal.error instanceof SinkAbandonedError);
+      if (isStalled && !refusal.counts) destination.failed(refusal.error);
       const taken = batch.slice(0, refusal.accepted);
       tally.taken(taken.length, 0);
       const leads =

@@ -21,6 +21,8 @@ export interface FeedCycle {
    * @throws {ForeignCursorError | UnknownFeedError} if the feed is not what is registered
    */
   runOnce(): Promise<FeedCycleResult>;
+  /** Renew the lease, if it is held and due, without delivering anything. */
+  keepLease(): Promise<void>;
   /** Let others lead. May be repeated. */
   release(): Promise<void>;
   /** Begin no further batch: the cycle under way ends as completed. */
@@ -101,6 +103,7 @@ export function createFeedCycle(options: FeedCycleOptions): FeedCycle {
       last = next;
       return next;
     },
+    keepLease: async () => void (await lease.renewIfDue()),
     release: () => lease.release(),
     stop() {
       isStopping = true;

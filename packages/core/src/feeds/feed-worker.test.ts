@@ -6,6 +6,7 @@ import { readGolden } from "../testing/golden.ts";
 import type { FeedSource } from "./feed-stores.ts";
 import { createFeedWorker, type FeedWorker } from "./feed-worker.ts";
 import { feedRetryDelayMs } from "./retry-delay.ts";
+import { toWebhook } from "./sinks/webhook/to-webhook.ts";
 
 const golden = readGolden<{
   readonly retry_backoff_s: { readonly failures_1_to_6: readonly number[] };
@@ -276,4 +277,49 @@ describe("a feed's worker", () => {
     expect(aborted).toMatchObject([{ code: "SINK_TIMEOUT" }]);
     expect(scene.cycle.state().lastError).toMatchObject({ code: "SINK_TIMEOUT" });
   });
+});
+
+describe("a feed to a webhook", () => {
+  it.each([
+    [429, "120", 120],
+    [503, "Thu, 01 Jan 1970 00:03:00 GMT", 180],
+    [500, "999999", 3_600],
+    [401, "soon", 1],
+  ])(
+    "waits out status %i with Retry-After %s for %i s, and logs the outage",
+    async (status, retryAfter, waitS) => {
+      let requests = 0;
+      const sink = toWebhook({
+        url: "http://127.0.0.1/hook",
+        secret: `whsec_${"A".repeat(32)}`,
+        clock: { now: () => new Date(0) },
+        fetch: async () => {
+          requests += 1;
+          return new Response(
+            null,
+            requests > 1 ? {} : { status, headers: { "retry-after": retryAfter } },
+          );
+        },
+      });
+      const scene = workerScene({
+        sink,
+        renewMs: 20 * SECOND_MS,
+        onPoison: { kind: "dead_letter", afterFailures: 1 },
+      });
+      scene.publish(1);
+      scene.worker.start();
+      await settle();
+      for (let second = 0; second < waitS; second += 1) {
+        expect([requests, scene.leader() !== undefined]).toEqual([1, waitS > 1]);
+        scene.worker.hint();
+        scene.clock.advance(SECOND_MS);
+        await settle();
+      }
+      expect(requests).toBe(2);
+      expect(scene.log.filter(({ message }) => message.startsWith("a feed's sink"))).toMatchObject([
+        { level: "warn" },
+        { level: "info" },
+      ]);
+    },
+  );
 });

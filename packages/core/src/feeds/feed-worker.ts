@@ -3,7 +3,7 @@ import type { Logger } from "../kernel/logger.ts";
 import type { FeedSettings } from "../projects/feed-settings.ts";
 import type { FeedCycle } from "./feed-cycle.ts";
 import type { FeedPartition } from "./feed-stores.ts";
-import { feedRetryDelayMs } from "./retry-delay.ts";
+import { feedRetryDelayMs, requestedDelayMs } from "./retry-delay.ts";
 import type { SinkInUse } from "./sink-in-use.ts";
 
 /** Wait before another look for events that an open transaction held back: few are open for longer. */
@@ -25,7 +25,10 @@ export interface FeedWorkerOptions {
   readonly cycle: FeedCycle;
   readonly sink: SinkInUse;
   readonly partition: FeedPartition;
-  readonly settings: Pick<FeedSettings, "pollMs" | "retryMinMs" | "retryMaxMs">;
+  readonly settings: Pick<
+    FeedSettings,
+    "pollMs" | "retryMinMs" | "retryMaxMs" | "leaseMs" | "renewMs"
+  >;
   readonly timers: Timers;
   readonly logger: Logger;
   /** Whether it is this worker's turn to ask for the lease; default always. */
@@ -65,14 +68,27 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
     } catch (error) {
       failures += 1;
       if (!isStopping) logger.error("a feed's cycle failed", { ...partition, failures, error });
-      await cycle.release(); // before the wait: another worker may fare better
-      const forMs = feedRetryDelayMs(failures, settings.retryMinMs, settings.retryMaxMs);
-      return { forMs, hintsEndIt: false };
+      const requestedMs = requestedDelayMs(error);
+      await waitAsLeader(requestedMs);
+      await cycle.release(); // before the backoff: another worker may fare better
+      const backoffMs = feedRetryDelayMs(failures, settings.retryMinMs, settings.retryMaxMs);
+      return { forMs: Math.max(0, backoffMs - requestedMs), hintsEndIt: false };
+    }
+  };
+
+  /** Keeping the lease stops other workers from calling a sink that asked for a pause. */
+  const waitAsLeader = async (waitMs: number): Promise<void> => {
+    const stepMs = (settings.leaseMs - settings.renewMs) / 2;
+    for (let leftMs = waitMs; leftMs > 0 && !isStopping; leftMs -= stepMs) {
+      await cycle.keepLease().catch((error: unknown) => {
+        logger.warn("a feed's lease could not be renewed", { ...partition, error });
+      });
+      await pause({ forMs: Math.min(leftMs, stepMs), hintsEndIt: false });
     }
   };
 
   const pause = ({ forMs, hintsEndIt }: Pause): Promise<void> => {
-    if (isStopping || (hintsEndIt && isHinted)) return Promise.resolve();
+    if (isStopping || forMs === 0 || (hintsEndIt && isHinted)) return Promise.resolve();
     return new Promise((resolve) => {
       const cancel = timers.after(forMs, () => endPause?.());
       hintsEndPause = hintsEndIt;

@@ -1,4 +1,5 @@
 import { EnvelopeCorruptError } from "../envelope/errors.ts";
+import { isDestinationOutage } from "../kernel/destination-outage.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import type { FeedPoisonPolicy, FeedRecord } from "../projects/feed.ts";
 import { BatchRefusedError } from "./errors.ts";
@@ -23,7 +24,8 @@ export function refusalOf(thrown: unknown): Refusal {
     accepted: partial ? thrown.accepted : 0,
     error,
     pointsAtOne: partial,
-    counts: error instanceof SagascopeError ? error.fault === "message" : true,
+    counts:
+      error instanceof SagascopeError ? error.fault === "message" : !isDestinationOutage(error),
   };
 }
 

@@ -8,3 +8,12 @@ export function feedRetryDelayMs(failures: number, minMs: number, maxMs: number)
   const doubling = { baseMs: minMs, factor: 2, maxMs };
   return exponentialDelayMs(doubling, Math.min(failures, DOUBLINGS_MAX + 1));
 }
+
+/** A mistaken `Retry-After` must not stop a feed for days. */
+const REQUESTED_MAX_MS = 3_600_000;
+
+/** The wait that a sink asked for through its error's `retryAfterMs`; 0 if it asked for none. */
+export function requestedDelayMs(error: unknown): number {
+  const asked = error instanceof Error && "retryAfterMs" in error ? error.retryAfterMs : 0;
+  return typeof asked === "number" && asked > 0 ? Math.min(asked, REQUESTED_MAX_MS) : 0;
+}

@@ -4,15 +4,20 @@ import { BrokerRefusedError } from "../brokers/errors.ts";
 import { createMemoryBrokerServer, memoryDriver } from "../brokers/memory/memory-broker.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
+import { unpackMessage } from "../dead-letters/stored-message.ts";
 import type { ReceivedEvent } from "../engine/intake-store.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
+import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { systemClock } from "../kernel/clock.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
 import { jsonLogger, silentLogger } from "../kernel/logger.ts";
+import { unseal } from "../kernel/seal/seal.ts";
+import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { eventually } from "../testing/eventually.ts";
 import { createIntake, type Intake } from "./intake.ts";
 
+const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 const started: Intake[] = [];
 afterEach(async () => {
   await Promise.all(started.splice(0).map((intake) => intake.stop()));
@@ -21,7 +26,7 @@ afterEach(async () => {
 /** An intake over a store that fails as it is told to. */
 function begin(
   fail: (events: readonly ReceivedEvent[]) => void = () => undefined,
-  { driverOf = memoryDriver, logger = silentLogger } = {},
+  { driverOf = memoryDriver, logger = silentLogger, hasKeys = true } = {},
 ) {
   const server = createMemoryBrokerServer();
   const broker = createBroker(driverOf(server));
@@ -44,7 +49,7 @@ function begin(
         return { effects: [], hasDeliveries: false };
       },
     },
-    capture: createLetterCapture(project, undefined),
+    capture: createLetterCapture(project, hasKeys ? KEYS : undefined),
     clock: systemClock,
     logger,
   });
@@ -101,6 +106,7 @@ describe("an intake", () => {
     await eventually("three events", async () => stored.length === 3);
     expect(stored.map(({ envelope }) => (envelope.data as { n: number }).n)).toEqual([1, 2, 3]);
     expect(letters).toEqual([]);
+    expect(stored[0]?.text).toContain('"n":1');
   });
 
   it("gives up an envelope that the store does not take, and that one alone", async () => {
@@ -110,19 +116,71 @@ describe("an intake", () => {
     for (const subject of ["a", "bad", "b"]) await broker.publish("in", envelopeOf(subject, 1));
     intake.start();
     await eventually("the others", async () => stored.length === 2 && letters.length === 1);
-    expect(letters[0]).toMatchObject({ reason: "corrupt", topic: "events", project: "shop" });
+    expect(letters[0]).toMatchObject({
+      reason: "corrupt",
+      topic: "events",
+      project: "shop",
+      sealKeyId: "k1",
+    });
   });
 
-  it("leaves a dead letter of a message that is no envelope: size and error, and nothing of it [BRK-29]", async () => {
+  it("leaves a dead letter of a message that is no envelope: its body and headers sealed, and none of them in the clear [BRK-29]", async () => {
     const { server, stored, letters, broker, intake } = begin();
-    server.put("in", "x", Buffer.from("password=hunter2"));
+    server.put("in", "x", Buffer.from("password=hunter2"), { pin: "hunter2" });
     await broker.publish("in", envelopeOf("a", 1));
     intake.start();
     await eventually("both", async () => stored.length === 1 && letters.length === 1);
     const [letter] = letters;
     expect(letter).toMatchObject({ reason: "corrupt", attempts: 1, subject: "" });
     expect(letter?.errors[0]?.message).toContain("(16 bytes)");
-    expect(letter?.sealed).toBeUndefined();
+    const { message } = unpackMessage(
+      unseal(KEYS, letter?.sealed ?? Buffer.alloc(0), letter?.id ?? ""),
+    );
+    expect(message).toMatchObject({
+      body: Buffer.from("password=hunter2"),
+      rawHeaders: [["pin", "hunter2"]],
+    });
     expect(JSON.stringify(letter)).not.toContain("hunter2");
   });
+
+  it("acknowledges nothing that it cannot seal, and says what to set [BRK-29]", async () => {
+    const reject = (events: readonly ReceivedEvent[]) => {
+      if (events.some(({ envelope }) => envelope.subject === "bad")) throw new RangeError("no");
+    };
+    const { server, stored, letters, broker, intake } = begin(reject, { hasKeys: false });
+    server.put("in", "x", Buffer.from("<order/>"));
+    for (const subject of ["bad", "good"]) await broker.publish("in", envelopeOf(subject, 1));
+    intake.start();
+    await eventually("the valid event", async () => stored.length === 1);
+    expect(broker.health().problem).toContain("SAGASCOPE_SEAL_KEYS");
+    await intake.stop();
+    expect([letters, server.topic("in").size()]).toEqual([[], 2]);
+  });
+
+  it.each([
+    ["ce_", "a%20b"],
+    ["cloudEvents_", "a%20b"],
+    ["cloudEvents:", "a%20b"],
+    ["ce-", "a b"],
+  ])(
+    "records binary mode with prefix %s under its own attributes, even if its data is an event",
+    async (prefix, subject) => {
+      const { server, stored, intake } = begin();
+      const inner = encodeEnvelope(envelopeOf("inner", 1));
+      const attributes = {
+        specversion: "1.0",
+        id: "outer",
+        source: "/s",
+        type: "t",
+        subject: "a%20b",
+        datacontenttype: "application/json",
+      };
+      const headers = Object.entries(attributes).map(([name, value]) => [prefix + name, value]);
+      server.put("in", "x", Buffer.from(inner), Object.fromEntries(headers));
+      intake.start();
+      const event = await eventually("the event", async () => stored[0]);
+      expect(event.envelope).toMatchObject({ id: "outer", subject, data: JSON.parse(inner) });
+      expect(event.text).toBeUndefined();
+    },
+  );
 });

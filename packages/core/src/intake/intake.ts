@@ -1,19 +1,18 @@
-import type {
-  Broker,
-  BrokerDelivery,
-  BrokerSubscription,
-  UndecodableMessage,
-} from "../brokers/broker.ts";
+import type { Broker, BrokerDelivery, BrokerSubscription } from "../brokers/broker.ts";
+import { rawMessageOf } from "../brokers/read-arrival.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
-import { unreadableLetter } from "../dead-letters/unreadable-letter.ts";
+import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-letter.ts";
 import type { LaneStore } from "../engine/engine-store.ts";
 import type { IntakeStore } from "../engine/intake-store.ts";
 import { settleOnly } from "../engine/step-commit.ts";
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Clock } from "../kernel/clock.ts";
-import { SagascopeError } from "../kernel/errors.ts";
+import { watchDestination } from "../kernel/destination-outage.ts";
+import { InvalidConfigError, SagascopeError } from "../kernel/errors.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { IntakeDefinition } from "../projects/intake.ts";
+import { receivedEventOf } from "./received-event.ts";
 
 /** Envelopes recorded in one statement: more would hold up others, fewer cost more of them. */
 const BATCH_MAX = 500;
@@ -53,39 +52,70 @@ export function createIntake(options: IntakeOptions): Intake {
   let received = 0;
   let failures = 0;
 
-  const giveUp = async (facts: { readonly error: unknown; readonly bytes: number }) => {
+  const database = watchDestination(logger, "an intake's database", about);
+
+  /** @throws unless the whole message is committed, so that it is not acknowledged */
+  const deadLetter = async (error: unknown, raw: RawMessage | undefined): Promise<void> => {
     const { project, capture, clock } = options;
-    const about = { project, topic, source: intakeName(intake), at: clock.now() };
-    const letter = unreadableLetter({ ...about, ...facts }, capture);
+    if (raw === undefined)
+      throw new InvalidConfigError("broker", "must pass the raw message to onUndecodable");
+    const facts = {
+      project,
+      topic,
+      error,
+      source: intakeName(intake),
+      at: clock.now(),
+      bytes: raw.body.byteLength,
+    };
+    const letter = withSealedMessage(
+      unreadableLetter(facts, capture),
+      { broker: broker.name, from },
+      raw,
+      capture,
+    );
+    if (letter === undefined)
+      throw new InvalidConfigError(
+        "SAGASCOPE_SEAL_KEYS",
+        "must be set to keep it as a dead letter",
+      );
     const lane = { machineId: letter.consumer, subject: letter.subject };
     await lanes.commit([settleOnly(lane, [], { deadLetters: [letter] })]);
   };
 
-  /** All of them, or those that the store takes one by one: one that it does not take must not hold up the others. */
-  const record = async (batch: readonly BrokerDelivery[]): Promise<void> => {
+  /** @returns false if the store rejects one of several, which must then be recorded one by one */
+  const record = async (batch: readonly BrokerDelivery[]): Promise<boolean> => {
     try {
-      await store.receive(batch.map((delivery) => toEvent(topic, delivery)));
+      await store.receive(batch.map((delivery) => receivedEventOf(topic, delivery)));
       received += batch.length;
     } catch (error) {
       const [only] = batch;
       if (isOutage(error) || only === undefined) throw error;
-      if (batch.length === 1) return giveUp({ error, bytes: only.body.byteLength });
-      for (const delivery of batch) await record([delivery]);
+      if (batch.length > 1) return false;
+      await deadLetter(error, only.raw?.() ?? rawMessageOf({ body: only.body, headers: {} }));
     }
+    return true;
   };
 
   const handle = async (batch: readonly BrokerDelivery[]): Promise<void> => {
     try {
-      await record(batch);
+      if (!(await record(batch))) {
+        for (const delivery of batch) await handle([delivery]);
+        return;
+      }
       failures = 0;
+      database.worked();
     } catch (error) {
       failures += 1;
-      const delayMs = exponentialDelayMs(OUTAGE_DELAY, failures);
-      logger.warn("what a broker brought could not be recorded", { ...about, failures, error });
+      if (isOutage(error)) database.failed(error);
+      else
+        logger.error("a message cannot be stored and stays with the broker", { ...about, error });
+      const delayMs = isOutage(error)
+        ? exponentialDelayMs(OUTAGE_DELAY, failures)
+        : OUTAGE_DELAY.maxMs;
       await settleAll(batch, (delivery) => delivery.nack({ delayMs }));
       return;
     }
-    // What the broker did not take note of comes again, and is a duplicate then.
+    // If an acknowledgement is lost, the inbox recognises the redelivery.
     await settleAll(batch, (delivery) => delivery.ack());
   };
 
@@ -101,7 +131,8 @@ export function createIntake(options: IntakeOptions): Intake {
     start() {
       subscription ??= broker.subscribe(from, {
         ...{ windowMax: BATCH_MAX, logger },
-        onUndecodable: ({ bytes, error }: UndecodableMessage) => giveUp({ bytes, error }),
+        decode: intake.decode,
+        onUndecodable: ({ error }, raw) => deadLetter(error, raw),
       });
       running ??= loop(subscription);
     },
@@ -123,17 +154,6 @@ async function settleAll(
   settle: (delivery: BrokerDelivery) => Promise<void>,
 ): Promise<void> {
   await Promise.allSettled(batch.map(settle));
-}
-
-function toEvent(topic: string, { envelope, body }: BrokerDelivery) {
-  const { extensions } = envelope;
-  const text = Buffer.from(body).toString("utf8");
-  // Structured messages are kept to the byte; of others there is no text to keep.
-  return { topic, envelope, ...(isWholeEnvelope(text, extensions) ? { text } : {}) };
-}
-
-function isWholeEnvelope(text: string, extensions: object): boolean {
-  return text.startsWith("{") && text.includes('"specversion"') && !("xsmattempt" in extensions);
 }
 
 function isOutage(error: unknown): boolean {

@@ -1,11 +1,13 @@
 import type { LetterRecord } from "../engine/records.ts";
 
-/** Where a relay or feed hands envelopes on to, for one envelope that it gave up. */
+/** Where the replay of a relay's, feed's or intake's dead letter goes. */
 export type FarSide =
   | {
       readonly kind: "found";
       /** For people: `relay 'to-kafka'`. */
       readonly name: string;
+      /** What a dry run says instead of the name alone. */
+      readonly detail?: string;
       /** The envelope as it was sent, for the letter of another failure. */
       readonly text: string;
       /** Hand it on, by itself, once. @throws whatever the far side throws */

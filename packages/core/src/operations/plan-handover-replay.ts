@@ -13,7 +13,7 @@ import { emptyReport, type ReplayReport } from "./replay-report.ts";
 type Found = Extract<FarSide, { readonly kind: "found" }>;
 
 /**
- * Hand the envelope of a relay's or feed's letter on again, by itself. Nobody can know beforehand what the far side says, so that a dry run
+ * Hand the envelope of a relay's, feed's or intake's letter on again, by itself. Nobody can know beforehand what the far side says, so that a dry run
  * looks at everything but that. A real one asks the far side before it commits: if the worker dies in between, the
  * envelope goes out again under its id.
  */
@@ -65,12 +65,17 @@ function dealtWith(
 }
 
 function lookAt(command: CommandRecord, letter: LetterRecord, far: FarSide): readonly Finding[] {
+  const name = letter.source === "intake" ? "Message" : "Far side";
   const needsReason = !command.dryRun && (command.reason ?? "").trim() === "";
   return [
     ...(needsReason ? [finding("Reason", "refusal", "a reason is required")] : []),
     far.kind === "none"
-      ? finding("Far side", "refusal", far.why)
-      : finding("Far side", "fine", `goes to ${far.name}, which is asked by a real replay only`),
+      ? finding(name, "refusal", far.why)
+      : finding(
+          name,
+          "fine",
+          far.detail ?? `goes to ${far.name}, which is asked by a real replay only`,
+        ),
     ...(letter.resolvedAt === undefined
       ? []
       : [finding("Letter", "forcible", "the letter is resolved: it would be handed on once more")]),

@@ -97,7 +97,15 @@ async function planReplay(
     await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
     return planEffectReplay(deps.env, { command, letter, effect, instance });
   }
-  if (letter.source === "relay" || letter.source === "feed") {
+  if (letter.source === "relay" || letter.source === "feed" || letter.source === "intake") {
+    if (command.parameters.edit !== undefined) {
+      return refuse(
+        deps,
+        command,
+        letter,
+        `dead letters of source '${letter.source}' cannot be edited`,
+      );
+    }
     return planHandoverReplay(deps, command, letter);
   }
   const kept = openOriginal(letter, deps.keys);

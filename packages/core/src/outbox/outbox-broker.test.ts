@@ -5,6 +5,7 @@ import { outboxBroker } from "./outbox-broker.ts";
 
 describe("a broker on a table of messages in memory [BRK-15]", () => {
   brokerContract({
+    concurrent: true,
     async open() {
       const { storage, add } = createMemoryOutbox();
       const put = async (message: Parameters<typeof add>[0][number]) => void add([message]);

@@ -52,10 +52,14 @@ export function outboxBroker(options: OutboxBrokerOptions): Broker {
           return (await storage.claim(request)).map((row) => toArrival(storage, claims, row));
         },
         async renew(arrivals) {
-          await storage.renew(
-            arrivals.flatMap((arrival) => claims.get(arrival) ?? []),
-            leaseMs,
-          );
+          const rows = arrivals.flatMap((arrival) => claims.get(arrival) ?? []);
+          const kept = new Set((await storage.renew(rows, leaseMs)).map(({ id }) => id));
+          const lost = arrivals.filter((arrival) => {
+            const row = claims.get(arrival);
+            return row !== undefined && !kept.has(row.id);
+          });
+          for (const arrival of lost) claims.delete(arrival);
+          if (lost.length > 0) inflow.lost(lost);
         },
         close: async () => undefined,
       });
@@ -76,6 +80,10 @@ function toArrival(
   const arrival: Arrival = {
     body: row.payload,
     headers: textsOf(row.headers),
+    details: () => ({
+      rawHeaders: Object.entries(row.headers ?? {}),
+      properties: { id: row.id, key: row.key },
+    }),
     redeliveries,
     async ack() {
       claims.delete(arrival);

@@ -28,6 +28,7 @@ export const T_RELAY: RelaySettings = {
   order: "strict",
   leaseMs: 60_000,
   publishTimeoutMs: 5_000,
+  countsNetworkErrors: true,
   retry: exponentialRetry({
     ...{ initialMs: 1_000, factor: 2, maxMs: 300_000 },
     jitter: { kind: "around", share: 0.25 },

@@ -1,4 +1,4 @@
-import type { Broker } from "../brokers/broker.ts";
+import type { Broker, DecodeMessage } from "../brokers/broker.ts";
 import type { RelayPublish } from "./project.ts";
 
 /** Records what a broker's topic brings on a topic of the project, as if it had been sent to the HTTP endpoint. */
@@ -8,6 +8,8 @@ export interface IntakeDefinition {
   readonly from: string;
   /** The project's topic; default the same name. */
   readonly topic?: string;
+  /** Maps messages that are not CloudEvents, on arrival and on replay. Derive the id from the message, so that redeliveries are recognised. */
+  readonly decode?: DecodeMessage;
 }
 
 /** A relay's publish function that knows where it leads. */

@@ -141,7 +141,9 @@ export interface RelayDefinition {
   readonly publish: RelayPublish;
   /** Tries of one envelope before it is a dead letter; default 5. */
   readonly attemptsMax?: number;
-  /** An offer that takes longer has failed; default 5,000. */
+  /** Count timeouts and connection errors as attempts, for a destination that depends on the envelope; default false. */
+  readonly countsNetworkErrors?: boolean;
+  /** A publish that takes longer is aborted and retried as an outage; default 5,000. */
   readonly timeoutMs?: number;
   /** Envelopes of different subjects offered at once by one worker; default 64. */
   readonly concurrency?: number;

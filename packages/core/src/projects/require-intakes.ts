@@ -16,6 +16,9 @@ export function requireIntakes(
     const { broker, from, topic = from } = intake;
     const field = `intakes[${index}]`;
     requireName(`${field}.from`, from);
+    if (intake.decode !== undefined && typeof intake.decode !== "function") {
+      throw new InvalidProjectError(`${field}.decode`, "must be a function");
+    }
     if (!topics.has(topic)) {
       throw new InvalidProjectError(`${field}.topic`, `'${topic}' is not among the topics`);
     }

@@ -83,7 +83,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const prepareCharts = (ids: readonly number[]) => catalog.prepare(ids);
   const { lanes, commands, charts } = stores;
   const { feeds, timers = systemTimers } = options;
-  const farSides = createFarSides({ project, lanes, feeds, keys, timers });
+  const farSides = createFarSides({ project, lanes, feeds, keys, timers, intake: stores.intake });
   return {
     env,
     prepareCharts,

@@ -29,9 +29,15 @@ async function askedFor(given: LetterRecord): Promise<unknown> {
   };
   const feeds = { name: "fake", source: { findRecord } } as unknown as FeedStores;
   const lanes = { findEnvelope: async () => undefined };
-  await createFarSides({ project, lanes, feeds, keys: undefined, timers: systemTimers }).find(
-    given,
-  );
+  const intake = { receive: async () => ({ events: 0, deliveries: 0 }) };
+  await createFarSides({
+    project,
+    intake,
+    lanes,
+    feeds,
+    keys: undefined,
+    timers: systemTimers,
+  }).find(given);
   return asked;
 }
 

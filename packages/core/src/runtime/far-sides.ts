@@ -5,25 +5,24 @@ import type { FeedStores } from "../feeds/feed-stores.ts";
 import { createSinkInUse } from "../feeds/sink-in-use.ts";
 import type { Timers } from "../kernel/clock.ts";
 import { unseal } from "../kernel/seal/seal.ts";
-import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { FarSide, FarSides } from "../operations/far-side.ts";
-import type { Project } from "../projects/define-project.ts";
 import { feedSettingsOf } from "../projects/feed-settings.ts";
+import { findIntakeReplay, type IntakeReplayParts } from "./intake-replay.ts";
 
 /** What far sides are reached with. */
-export interface FarSideParts {
-  readonly project: Project;
+export interface FarSideParts extends IntakeReplayParts {
   readonly lanes: Pick<LaneStore, "findEnvelope">;
   readonly feeds: FeedStores | undefined;
-  readonly keys: SealKeyRing | undefined;
   readonly timers: Timers;
 }
 
 /** {@link FarSides} of a project, by its own functions and sinks: what runs in production is what a replay runs. */
 export function createFarSides(parts: FarSideParts): FarSides {
   return {
-    find: (letter) =>
-      letter.source === "relay" ? findRelay(parts, letter) : findFeed(parts, letter),
+    async find(letter) {
+      if (letter.source === "intake") return findIntakeReplay(parts, letter);
+      return letter.source === "relay" ? findRelay(parts, letter) : findFeed(parts, letter);
+    },
   };
 }
 

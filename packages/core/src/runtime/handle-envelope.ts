@@ -1,5 +1,6 @@
+import { rawMessageOf } from "../brokers/read-arrival.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
-import { unreadableLetter } from "../dead-letters/unreadable-letter.ts";
+import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-letter.ts";
 import { decodeForPlan } from "../dispatcher/delivery-work.ts";
 import type { EngineStores } from "../engine/engine-stores.ts";
 import type { ReceivedCounts } from "../engine/intake-store.ts";
@@ -66,7 +67,7 @@ async function giveUp(
   topic: string | undefined,
   error: unknown,
 ): Promise<HandleOutcome> {
-  const letter = unreadableLetter(
+  const bare = unreadableLetter(
     {
       ...{ project: project.name, source: "handle", at: clock.now(), error },
       topic: topic ?? topicFor(project, ""),
@@ -74,6 +75,17 @@ async function giveUp(
     },
     capture,
   );
+  const origin = { broker: "handle", from: bare.topic ?? "" };
+  const sealed =
+    typeof handed === "string"
+      ? withSealedMessage(
+          bare,
+          origin,
+          rawMessageOf({ body: Buffer.from(handed), headers: {} }),
+          capture,
+        )
+      : undefined;
+  const letter = sealed ?? bare;
   const lane = { machineId: letter.consumer, subject: letter.subject };
   await stores.lanes.commit([settleOnly(lane, [], { deadLetters: [letter] })]);
   return "dead_lettered:corrupt";

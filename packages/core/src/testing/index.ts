@@ -83,6 +83,7 @@ export {
   SEEDED_SECRETS,
 } from "./seeded-secrets.ts";
 export { type SimulatedClock, simulatedClock } from "./simulated-clock.ts";
+export { skipReason } from "./skip-reason.ts";
 export { IS_SOAK, sized } from "./soak.ts";
 export { storyOf } from "./story-of.ts";
 export { type SubjectStory, subjectStories } from "./subject-story.ts";

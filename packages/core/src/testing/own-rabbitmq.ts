@@ -18,14 +18,26 @@ const programOf = (name: string) => (isDebian ? `${BEHIND}${name}` : name);
  */
 const WRITE_DOWN = "[dets:sync(Table) || Table <- dets:all()].";
 
+/** A RabbitMQ node that a test controls. */
+export interface OwnRabbit extends OwnServer {
+  /** Run `rabbitmqctl` against this node. */
+  control(...args: readonly string[]): Promise<void>;
+}
+
+/** The `max_message_size` of such a node. */
+export const OWN_RABBIT_BYTES_MAX = 65_536;
+
 /** A node of RabbitMQ of the test's own, beside the machine's: another name, other ports, other folders. With a certificate it speaks TLS only. */
-export async function startOwnRabbit(tls?: TestCertificate): Promise<OwnServer> {
+export async function startOwnRabbit(tls?: TestCertificate): Promise<OwnRabbit> {
   const node = `sagascope-${newId().slice(-12)}@localhost`;
   const distributionPort = await freePort();
   const environmentOf = ({ port, folder }: Place) => ({
     RABBITMQ_NODENAME: node,
     // Also keeps out what the machine's own node is set to, and would have both listen at one address.
-    RABBITMQ_CONFIG_FILE: writeSettings(listenersOf(port, tls), folder),
+    RABBITMQ_CONFIG_FILE: writeSettings(
+      [...listenersOf(port, tls), `max_message_size = ${OWN_RABBIT_BYTES_MAX}`],
+      folder,
+    ),
     RABBITMQ_ADVANCED_CONFIG_FILE: path.join(folder, "advanced"),
     RABBITMQ_DIST_PORT: String(distributionPort),
     RABBITMQ_MNESIA_BASE: path.join(folder, "mnesia"),
@@ -36,11 +48,15 @@ export async function startOwnRabbit(tls?: TestCertificate): Promise<OwnServer> 
     HOME: folder, // the cookie
   });
   const server = await startOwnServer(programOf("rabbitmq-server"), () => [], environmentOf);
+  const control = async (...args: readonly string[]) => {
+    const env = { ...process.env, ...environmentOf(server) };
+    await promisify(execFile)(programOf("rabbitmqctl"), args, { env });
+  };
   return {
     ...server,
+    control,
     async killAndRestart() {
-      const env = { ...process.env, ...environmentOf(server) };
-      await promisify(execFile)(programOf("rabbitmqctl"), ["eval", WRITE_DOWN], { env });
+      await control("eval", WRITE_DOWN);
       await server.killAndRestart();
     },
   };

@@ -62,7 +62,9 @@ function Shown(props: {
       <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_380px] wide:grid-cols-[minmax(0,1fr)_440px]">
         <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
           <WhatWentWrong letter={letter} />
-          <WhereItFailed letter={letter} renderChart={renderChart} />
+          {letter.source !== "intake" && (
+            <WhereItFailed letter={letter} renderChart={renderChart} />
+          )}
           <div className="grid min-h-56 flex-[5] grid-cols-1 gap-3.5 narrow:grid-cols-2">
             <EnvelopeCard letter={letter} mayUnseal={permissions?.includes("unseal") ?? false} />
             <div className="flex min-h-0 flex-col gap-3.5">
@@ -104,12 +106,14 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
         </>
       }
     >
-      <Link href={paths.search(subject)}>
-        <Chip mono outlined>
-          {subject}
-        </Chip>
-      </Link>
-      <Chip mono>{eventType}</Chip>
+      {subject !== "" && (
+        <Link href={paths.search(subject)}>
+          <Chip mono outlined>
+            {subject}
+          </Chip>
+        </Link>
+      )}
+      {eventType !== "" && <Chip mono>{eventType}</Chip>}
       {letter.archivedAt && <Chip>archived</Chip>}
       {resolvedAt && (
         <Chip glyph="check" tone="green">

@@ -32,7 +32,9 @@ export function machineWords(letter: {
   readonly consumer: string;
 }): string {
   const { reason, project, consumer } = letter;
-  return reason === "unknown_event" && consumer === project ? "none" : consumer;
+  return (reason === "unknown_event" || reason === "corrupt") && consumer === project
+    ? "none"
+    : consumer;
 }
 
 /** What a letter is called: what its last error said, as it said it; else its cause. */

@@ -16,7 +16,9 @@ export function verdictOf(report: Report): Verdict {
       return {
         title: say("Would be processed", "Processed"),
         detail: say(
-          "On today’s chart and snapshot. Services were not called.",
+          report.machineId === undefined
+            ? "It can be delivered. The dry run does not predict what its consumer will do."
+            : "On today’s chart and snapshot. Services were not called.",
           "The letter is resolved.",
         ),
         tone: "green",

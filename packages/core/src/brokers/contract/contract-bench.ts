@@ -19,6 +19,8 @@ export interface BrokerUnderTest {
 }
 
 export interface BrokerContractOptions {
+  /** Run the cases concurrently, each on its own topic, and close their brokers at the end; default false. */
+  readonly concurrent?: boolean;
   /** Called once, before the first case. */
   open(): Promise<BrokerUnderTest>;
 }
@@ -68,4 +70,14 @@ export async function takeOne(broker: Broker, topic: string): Promise<BrokerDeli
 /** A topic's name that no other run uses. */
 export function newTopic(): string {
   return `t-${newId().slice(-12)}`;
+}
+
+/** An envelope that is slightly larger than `bytes`. */
+export function largeEnvelope(subject: string, bytes: number): Envelope {
+  return createEnvelope({
+    type: "t.large",
+    source: "/test",
+    subject,
+    data: { filler: "x".repeat(bytes) },
+  });
 }

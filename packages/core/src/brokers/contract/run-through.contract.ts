@@ -1,12 +1,14 @@
 import { expect, it } from "vitest";
 import { eventually } from "../../testing/eventually.ts";
+import { sized } from "../../testing/soak.ts";
 import type { Broker } from "../broker.ts";
 import { envelopeOf, newTopic, numberOf } from "./contract-bench.ts";
 
 const SUBJECTS = 6;
 export const EACH = 12;
+const BREAKS_BEFORE = sized([6], [2, 6, 10]);
 
-/** Publish and consume while something breaks three times; then look at what came, first occurrences only. */
+/** Publish and consume while something breaks; then look at what came, first occurrences only. */
 export async function runThrough(
   connect: () => Broker,
   breakIt: () => Promise<void>,
@@ -28,7 +30,7 @@ export async function runThrough(
   const consuming = consume();
   alsoConsume?.(topic);
   for (let n = 0; n < EACH; n += 1) {
-    if (n % 4 === 2) await breakIt();
+    if (BREAKS_BEFORE.includes(n)) await breakIt();
     for (let s = 0; s < SUBJECTS; s += 1) await publishSurely(publisher, topic, `order-${s}`, n);
   }
   await eventually("everything to have come", async () => {

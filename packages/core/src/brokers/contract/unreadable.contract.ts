@@ -1,11 +1,13 @@
 import { expect, it } from "vitest";
+import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
+import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { eventually } from "../../testing/eventually.ts";
 import type { UndecodableMessage } from "../broker.ts";
 import { type ContractBench, consume, envelopeOf, numberOf } from "./contract-bench.ts";
 
 /** Messages that are no envelopes. */
 export function unreadableCases(bench: ContractBench): void {
-  it("tells of a message that is no envelope, by size and error only, and drops it [BRK-29]", async () => {
+  it("passes a message that is no envelope to the hook, with a summary that is safe to log, and acknowledges it then [BRK-29]", async () => {
     const told: UndecodableMessage[] = [];
     const onUndecodable = (message: UndecodableMessage) => void told.push(message);
     const broker = bench.connect({ maxBytes: 4_000, onUndecodable });
@@ -47,6 +49,34 @@ export function unreadableCases(bench: ContractBench): void {
     await eventually("nothing in flight", async () => broker.health().inFlight === 0);
     expect(await consume(bench.connect(), topic, 1, { idleMs: 0 })).toEqual([]);
     expect(tries).toBe(2);
+  });
+
+  it("leaves an unreadable message with the broker until a hook takes its body and headers [BRK-29]", async () => {
+    const [unable, topic] = [bench.connect(), await bench.topic()];
+    await bench.putRaw(topic, Buffer.from("<order/>"), { tenant: "acme" });
+    void unable.subscribe(topic).take(1);
+    await eventually("a report", async () =>
+      unable.health().problem?.includes("stays with the broker"),
+    );
+    await unable.close();
+
+    const kept = await new Promise<RawMessage | undefined>((resolve) => {
+      void bench
+        .connect({ onUndecodable: (_, raw) => resolve(raw) })
+        .subscribe(topic)
+        .take(1);
+    });
+    expect(Buffer.from(kept?.body ?? []).toString()).toBe("<order/>");
+    expect(kept?.headers.tenant).toBe("acme");
+    expect(kept?.rawHeaders.map(([name]) => name)).toContain("tenant");
+  });
+
+  it("reads a structured event that is labelled as JSON or repeats its type in a header", async () => {
+    const topic = await bench.topic();
+    const bodyOf = (n: number) => Buffer.from(encodeEnvelope(envelopeOf("order-1", n)));
+    await bench.putRaw(topic, bodyOf(1), { "content-type": "application/json" });
+    await bench.putRaw(topic, bodyOf(2), { ce_type: "t.counted" });
+    expect((await consume(bench.connect(), topic, 2)).map(numberOf)).toEqual([1, 2]);
   });
 
   it("reads what others send in binary mode, where messages have headers", async () => {

@@ -4,7 +4,7 @@ import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { type BrokerOptions, createBroker } from "../create-broker.ts";
-import { BrokerDeniedError, BrokerRefusedError } from "../errors.ts";
+import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { type KafkaPackage, type KafkaSettings, loadKafka } from "./kafka-client.ts";
@@ -143,7 +143,7 @@ function kafkaDriver(options: Settings): BrokerDriver {
           ),
         );
       } catch (error) {
-        if (error instanceof BrokerRefusedError) topics.forget(message.topic);
+        if (error instanceof BrokerNotReadyError) topics.forget(message.topic);
         throw error;
       }
     },

@@ -26,6 +26,7 @@ export interface KafkaOffset extends KafkaPartition {
 }
 
 export interface KafkaMessage extends KafkaOffset {
+  readonly key?: Buffer | string | null;
   readonly value: Buffer | null;
   readonly headers?: readonly Readonly<Record<string, Buffer | string>>[];
 }

@@ -17,8 +17,9 @@ describe("what Kafka's client says", () => {
     ["a producer that the server has forgotten", 59, "BROKER_UNAVAILABLE"],
     ["a generation that is over", 22, "BROKER_UNAVAILABLE"],
     ["a message that is too large", 10, "BROKER_REFUSED"],
-    ["a topic that is not there", 3, "BROKER_REFUSED"],
-    ["a topic that the library does not know", -188, "BROKER_REFUSED"],
+    ["a topic that is not there", 3, "BROKER_NOT_READY"],
+    ["a topic that the library does not know", -188, "BROKER_NOT_READY"],
+    ["a code that is not known here", 999, "BROKER_NOT_READY"],
     ["a topic that is not allowed", 29, "BROKER_DENIED"],
     ["a record that is invalid", 87, "BROKER_REFUSED"],
   ])("%s (%i) is %s", (_, code, expected) => {

@@ -1,4 +1,9 @@
-import { BrokerDeniedError, BrokerRefusedError, BrokerUnavailableError } from "../errors.ts";
+import {
+  BrokerDeniedError,
+  BrokerNotReadyError,
+  BrokerRefusedError,
+  BrokerUnavailableError,
+} from "../errors.ts";
 import type { KafkaError } from "./kafka-client.ts";
 
 /** The kind, for people and logs. */
@@ -24,6 +29,12 @@ const LOCAL_REFUSALS: ReadonlySet<number> = new Set([
   -190, // unknown partition
   -186, // invalid argument
   CODES.unsupported,
+]);
+/** The only codes that a message itself causes. */
+const MESSAGE_FAULTS: ReadonlySet<number> = new Set([
+  10, // message too large
+  18, // batch larger than a log segment
+  87, // invalid record
 ]);
 /** User and password, or rights: as the library says it, and as the server does. */
 const DENIALS: ReadonlySet<number> = new Set([
@@ -70,9 +81,10 @@ export function blame(error: unknown): unknown {
     return new BrokerUnavailableError(NAME, problem, { cause: error });
   }
   if (DENIALS.has(code)) return new BrokerDeniedError(NAME, problem, { cause: error });
+  if (MESSAGE_FAULTS.has(code)) return new BrokerRefusedError(NAME, problem, { cause: error });
   const isRefusal = code > 0 ? !isTransient({ code }) : LOCAL_REFUSALS.has(code);
   return isRefusal
-    ? new BrokerRefusedError(NAME, problem, { cause: error })
+    ? new BrokerNotReadyError(NAME, problem, { cause: error })
     : new BrokerUnavailableError(NAME, problem, { cause: error });
 }
 

@@ -36,7 +36,7 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
   const all = new Map<number, Owned>();
   const changes = createBroadcast();
 
-  const toArrival = (owned: Owned, { value, offset, headers = [] }: KafkaMessage): Arrival => {
+  const toArrival = (owned: Owned, { key, value, offset, headers = [] }: KafkaMessage): Arrival => {
     let redeliveries = 0;
     /** Whether it was still ours to settle. */
     const done = (): boolean => {
@@ -47,6 +47,10 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
     const arrival: Arrival = {
       body: value ?? Buffer.alloc(0),
       headers: Object.fromEntries(headers.flatMap(Object.entries).map(toText)),
+      details: () => ({
+        rawHeaders: headers.flatMap(Object.entries),
+        properties: { key, partition: owned.partition, offset, isTombstone: value === null },
+      }),
       redeliveries: undefined,
       async ack() {
         if (!done()) return;

@@ -5,6 +5,7 @@ import { createMemoryBrokerServer, memoryBroker } from "./memory-broker.ts";
 
 describe("a broker in memory [BRK-15]", () => {
   brokerContract({
+    concurrent: true,
     async open() {
       const server = createMemoryBrokerServer();
       return {

@@ -1,19 +1,22 @@
 import type { NatsConnection, NodeConnectionOptions } from "@nats-io/transport-node";
+import { InvalidConfigError } from "../../kernel/errors.ts";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { type BrokerOptions, createBroker } from "../create-broker.ts";
-import { BrokerDeniedError, BrokerRefusedError, BrokerUnavailableError } from "../errors.ts";
+import { isOutage } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
+import { blame, isDenied, isStreamMissing, NAME } from "./nats-errors.ts";
 import { createNatsSource } from "./nats-source.ts";
+import { checkNatsTopic, makeNatsTopic } from "./nats-topic.ts";
 
 /** NATS JetStream, from server 2.9 on. */
 export interface NatsOptions extends BrokerOptions {
-  /** `nats://user:password@host:4222`, or `tls://…`; needs `@nats-io/transport-node` and `@nats-io/jetstream`. */
+  /** `nats://user:password@host:4222`, `nats://token@host:4222` or `tls://…`; needs `@nats-io/transport-node` and `@nats-io/jetstream`. */
   readonly url: string;
   /** Whatever else the client can be told: `token`, `authenticator`, `tls` with certificates. */
   readonly connection?: Partial<NodeConnectionOptions>;
@@ -31,7 +34,6 @@ export interface NatsOptions extends BrokerOptions {
   readonly createsTopics?: boolean;
 }
 
-const NAME = "nats";
 const SHARDS = 16;
 const LEASE_MS = 30_000;
 const TIMEOUT_MS = 5_000;
@@ -79,30 +81,39 @@ function natsDriver(options: Settings): BrokerDriver {
   const streamOf = (topic: string) => `${prefix}_${topic.replace(/[^A-Za-z0-9_-]/g, hexOf)}`;
   const subjectOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
 
-  const topics = createMadeTopics(async (topic) => {
-    if (options.createsTopics === false) return;
+  const topics = createMadeTopics((topic, isRepair) =>
+    use(async ({ connection: opened, jetstream }) => {
+      const manager = await jetstream.jetstreamManager(opened, {
+        timeout: timeoutMs,
+        checkAPI: false,
+      });
+      const wanted = {
+        topic,
+        shards,
+        leaseMs,
+        stream: streamOf(topic),
+        subjectPrefix: `${prefix}.${topic}`,
+        replicas: options.replicas ?? 1,
+      };
+      if (options.createsTopics !== false) return makeNatsTopic(manager, wanted, isRepair);
+      // A publisher may use a stream of another name or account, which cannot be inspected.
+      await checkNatsTopic(manager, wanted).catch((error: unknown) => {
+        if (error instanceof InvalidConfigError) throw error;
+      });
+    }),
+  );
+
+  const publish: BrokerDriver["publish"] = async ({ topic, subject, body, contentType }) => {
+    await topics.ensure(topic);
     await use(async ({ connection: opened, jetstream }) => {
-      const manager = await jetstream.jetstreamManager(opened, { timeout: timeoutMs });
-      const name = streamOf(topic);
-      const exists = await manager.streams.info(name).then(
-        () => true,
-        () => false,
-      );
-      if (!exists) {
-        await manager.streams.add({
-          ...{ name, subjects: [`${prefix}.${topic}.*`], num_replicas: options.replicas ?? 1 },
-          ...{ retention: "workqueue", storage: "file", discard: "new" },
-        });
-      }
-      for (let shard = 0; shard < shards; shard += 1) {
-        await manager.consumers.add(name, {
-          ...{ durable_name: `shard-${shard}`, filter_subject: subjectOf(topic, shard) },
-          ...{ ack_policy: "explicit", deliver_policy: "all", max_ack_pending: 1 },
-          ...{ ack_wait: leaseMs * 1_000_000, max_deliver: -1 },
-        });
-      }
+      const { headers } = await import("@nats-io/transport-node");
+      const told = headers();
+      told.set("content-type", contentType);
+      const target = subjectOf(topic, shardOfSubject(subject, shards));
+      const client = jetstream.jetstream(opened, { timeout: timeoutMs });
+      await client.publish(target, body, { headers: told, timeout: timeoutMs, retries: 1 });
     });
-  });
+  };
 
   return {
     name: NAME,
@@ -111,16 +122,15 @@ function natsDriver(options: Settings): BrokerDriver {
       countsRedeliveries: true,
       survivesRestart: true,
     },
-    async publish({ topic, subject, body, contentType }) {
-      await topics.ensure(topic);
-      await use(async ({ connection: opened, jetstream }) => {
-        const { headers } = await import("@nats-io/transport-node");
-        const told = headers();
-        told.set("content-type", contentType);
-        const target = subjectOf(topic, shardOfSubject(subject, shards));
-        const client = jetstream.jetstream(opened, { timeout: timeoutMs });
-        await client.publish(target, body, { headers: told, timeout: timeoutMs, retries: 1 });
-      });
+    async publish(message) {
+      try {
+        await publish(message);
+      } catch (error) {
+        // With a plain subscriber on the subject, a missing stream shows only as a timeout.
+        if (isOutage(error)) topics.forget(message.topic);
+        if (!isStreamMissing(error)) throw error;
+        await publish(message);
+      }
     },
     open: (topic, inflow) =>
       createNatsSource(inflow, {
@@ -143,43 +153,27 @@ async function connect(options: Settings): Promise<NatsParts> {
   );
   const jetstream = await loadExtra("@nats-io/jetstream", () => import("@nats-io/jetstream"));
   const url = new URL(options.url);
-  const connection = await transport.connect({
-    servers: url.host,
-    ...(url.username === "" ? {} : { user: decodeURIComponent(url.username) }),
-    ...(url.password === "" ? {} : { pass: decodeURIComponent(url.password) }),
-    ...(url.protocol === "tls:" ? { tls: {} } : {}),
-    ...{ timeout: options.timeoutMs, maxReconnectAttempts: -1, reconnectTimeWait: 250 },
-    ...{ pingInterval: 5_000, maxPingOut: 2 },
-    ...options.connection,
+  const open = (login: Partial<NodeConnectionOptions>) =>
+    transport.connect({
+      servers: url.host,
+      ...login,
+      ...(url.protocol === "tls:" ? { tls: {} } : {}),
+      ...{ timeout: options.timeoutMs, maxReconnectAttempts: -1, reconnectTimeWait: 250 },
+      ...{ pingInterval: 5_000, maxPingOut: 2 },
+      ...options.connection,
+    });
+  const [user, pass] = [url.username, url.password].map(decodeURIComponent);
+  if (!user || pass) return { connection: await open(user ? { user, pass } : {}), jetstream };
+  // NATS clients read a lone name as a token, but it can also be a user without a password.
+  const connection = await open({ token: user }).catch((error: unknown) => {
+    if (!isDenied(error)) throw error;
+    return open({ user });
   });
   return { connection, jetstream };
 }
 
 function isClosed(error: unknown): boolean {
   return error instanceof Error && /Closed|Draining/.test(error.name);
-}
-
-/** No user, a wrong password, one that has run out, or no right to a subject. */
-function isDenied(error: unknown): boolean {
-  const names = [
-    "AuthorizationError",
-    "UserAuthenticationExpiredError",
-    "PermissionViolationError",
-  ];
-  return error instanceof Error && names.includes(error.name);
-}
-
-/** JetStream's own answers have a code of the API; everything else is a matter of the connection. */
-function blame(error: unknown): unknown {
-  if (!(error instanceof Error) || "fault" in error) return error;
-  const { code } = error as { readonly code?: unknown };
-  if (error.name === "TimeoutError") return new BrokerUnavailableError(NAME, "no answer in time");
-  const isAnswer = error.name === "JetStreamApiError" || (typeof code === "number" && code < 500);
-  const options = { cause: error };
-  if (isDenied(error)) return new BrokerDeniedError(NAME, error.message, options);
-  return isAnswer
-    ? new BrokerRefusedError(NAME, error.message, options)
-    : new BrokerUnavailableError(NAME, error.message, options);
 }
 
 function hexOf(character: string): string {

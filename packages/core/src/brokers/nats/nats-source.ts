@@ -33,6 +33,12 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     const arrival: Arrival = {
       body: message.data,
       headers: headersOf(message),
+      details: () => ({
+        rawHeaders: [...(message.headers ?? [])].flatMap(([name, values]) =>
+          values.map((value) => [name, value] as const),
+        ),
+        properties: { subject: message.subject, stream, sequence: message.seq },
+      }),
       redeliveries: deliveryCount - 1,
       async ack() {
         done();

@@ -1,14 +1,21 @@
 import { connect } from "amqplib";
-import { describe } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
+import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { newId } from "../../kernel/ids.ts";
+import { closedAfterTest } from "../../testing/closed-after-test.ts";
+import { skipReason } from "../../testing/skip-reason.ts";
 import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/test-servers.ts";
 import { brokerContract } from "../broker.contract.ts";
+import { consume, newTopic } from "../contract/contract-bench.ts";
 import { rabbitMqBroker } from "./rabbitmq-broker.ts";
 
 const SHARDS = 3;
 
-describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("RabbitMQ [BRK-15]", () => {
+const isMissing = await isServerMissing(TEST_RABBITMQ_URL);
+
+describe.skipIf(isMissing)(`RabbitMQ [BRK-15]${skipReason(isMissing, "a RabbitMQ server")}`, () => {
   brokerContract({
+    concurrent: true,
     async open() {
       const prefix = `sagascope-test-${newId().slice(-12)}`;
       const client = await connect(TEST_RABBITMQ_URL);
@@ -47,5 +54,47 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("RabbitMQ [BRK-15]", (
         },
       };
     },
+  });
+
+  it("reads attributes of native AMQP types, and keeps the typed headers of other messages", async () => {
+    const [prefix, topic] = ["sagascope-test", newTopic()];
+    const queue = `${prefix}.${topic}.0`;
+    const client = await connect(TEST_RABBITMQ_URL);
+    const channel = await client.createChannel();
+    onTestFinished(() => channel.deleteQueue(queue).then(() => client.close()));
+    let kept: RawMessage | undefined;
+    const broker = closedAfterTest(
+      rabbitMqBroker({
+        url: TEST_RABBITMQ_URL,
+        prefix,
+        shards: 1,
+        onUndecodable: (_, raw) => {
+          kept = raw;
+        },
+      }),
+    );
+    await broker.createTopics([topic]);
+    const headers = { count: 3, flag: true, bytes: Buffer.from([255]), table: { list: [1, "a"] } };
+    channel.sendToQueue(queue, Buffer.from([0, 255]), { headers, correlationId: "c-1" });
+    channel.sendToQueue(queue, Buffer.from("{}"), {
+      headers: {
+        "cloudEvents:specversion": "1.0",
+        "cloudEvents:id": 7,
+        "cloudEvents:type": Buffer.from("t"),
+        "cloudEvents:source": "/s",
+        "cloudEvents:time": { "!": "timestamp", value: 60 },
+      },
+    });
+    const [delivery] = await consume(broker, topic, 1);
+    expect(delivery?.envelope).toMatchObject({
+      id: "7",
+      type: "t",
+      time: "1970-01-01T00:01:00.000Z",
+    });
+    expect(kept).toMatchObject({
+      body: Buffer.from([0, 255]),
+      properties: { correlationId: "c-1" },
+    });
+    expect(Object.fromEntries(kept?.rawHeaders ?? [])).toMatchObject(headers);
   });
 });

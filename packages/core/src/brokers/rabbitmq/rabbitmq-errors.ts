@@ -1,4 +1,10 @@
-import { BrokerDeniedError, BrokerRefusedError, BrokerUnavailableError } from "../errors.ts";
+import { SagascopeError } from "../../kernel/errors.ts";
+import {
+  BrokerDeniedError,
+  BrokerNotReadyError,
+  BrokerUnavailableError,
+  isOutage,
+} from "../errors.ts";
 
 /** The kind, for people and logs. */
 export const NAME = "rabbitmq";
@@ -10,7 +16,7 @@ const REFUSALS: ReadonlySet<unknown> = new Set([404, 405, 406]);
 
 /** Whether the server answered, and said no: the connection is good. */
 export function isRefusal(error: unknown): boolean {
-  if (error instanceof BrokerRefusedError) return true;
+  if (error instanceof SagascopeError) return !isOutage(error);
   const code = codeOf(error);
   return REFUSALS.has(code) || DENIALS.has(code);
 }
@@ -22,12 +28,12 @@ export function blame(error: unknown): unknown {
   const code = codeOf(error);
   if (DENIALS.has(code)) return new BrokerDeniedError(NAME, error.message, options);
   return REFUSALS.has(code)
-    ? new BrokerRefusedError(NAME, error.message, options)
+    ? new BrokerNotReadyError(NAME, error.message, options)
     : new BrokerUnavailableError(NAME, error.message, options);
 }
 
-/** That of a handshake stands in its words only. */
-function codeOf(error: unknown): unknown {
+/** The AMQP reply code; a failed handshake has it only in its message. */
+export function codeOf(error: unknown): unknown {
   const { code, message } = (error ?? {}) as { readonly code?: unknown; readonly message?: string };
   if (typeof code === "number") return code;
   const inWords = /^Handshake terminated by server: (\d{3})/.exec(message ?? "")?.[1];

@@ -1,16 +1,15 @@
 import { EventEmitter } from "node:events";
-import type { Channel } from "amqplib";
+import type { Channel, ChannelModel } from "amqplib";
 import { afterEach, expect, it, vi } from "vitest";
-import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { IDLE_INFLOW } from "../../testing/idle-inflow.ts";
 import type { Arrival } from "../broker-driver.ts";
-import { rabbitMqBroker } from "./rabbitmq-broker.ts";
+import { startSession } from "./rabbitmq-session.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";
 
-const connect = vi.hoisted(() => vi.fn());
-vi.mock("amqplib", () => ({ connect }));
-
-afterEach(() => vi.useRealTimers());
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
 
 it("a connection without a channel is closed, and its error ends nothing", async () => {
   const model = Object.assign(new EventEmitter(), {
@@ -20,14 +19,10 @@ it("a connection without a channel is closed, and its error ends nothing", async
       throw new Error("no channel");
     },
   });
-  connect.mockResolvedValue(model);
-  const broker = rabbitMqBroker({ url: "amqp://nowhere.invalid", createsTopics: false });
-
-  const envelope = createEnvelope({ type: "t", source: "/s", subject: "o-1", data: {} });
-  await expect(broker.publish("orders", envelope)).rejects.toThrow("no channel");
+  const parts = { timeoutMs: 5_000, onLost: vi.fn(), destroy: vi.fn() };
+  await expect(startSession(model as unknown as ChannelModel, parts)).rejects.toThrow("no channel");
 
   expect(model.close).toHaveBeenCalledOnce();
-  await broker.close();
 });
 
 it("an outage leaves no listeners behind, however often it is tried again", async () => {
@@ -82,4 +77,31 @@ it("a stop waits for a channel that is being closed, and whoever settled last he
   channel.emit("close");
   await Promise.all([settled, closed]);
   expect(ends.sort()).toEqual(["closed", "settled"]);
+});
+
+it("requeues a failed message with reject, which RabbitMQ 4.3 counts, and an untouched one with nack", async () => {
+  const pushed: Arrival[] = [];
+  const message = { content: Buffer.from("{}"), fields: {}, properties: {} };
+  const channel = Object.assign(new EventEmitter(), {
+    prefetch: vi.fn(),
+    close: vi.fn(),
+    nack: vi.fn(),
+    reject: vi.fn(),
+    consume: async (_queue: string, onMessage: (message: object) => void) => onMessage(message),
+  });
+  const source = createRabbitSource(
+    { ...IDLE_INFLOW, push: (arrivals) => void pushed.push(...arrivals) },
+    {
+      queues: ["a", "b"],
+      ensure: async () => undefined,
+      onMissing: () => undefined,
+      openChannel: async () => channel as unknown as Channel,
+    },
+  );
+  await vi.waitFor(() => expect(pushed).toHaveLength(2));
+  await pushed[0]?.requeue(0);
+  expect(channel.reject.mock.calls).toEqual([[message, true]]);
+  await pushed[1]?.release(false);
+  expect(channel.nack.mock.calls).toEqual([[message, false, true]]);
+  await source.close();
 });

@@ -2,6 +2,7 @@ import type { Channel, ConsumeMessage } from "amqplib";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
 import { BrokerUnavailableError } from "../errors.ts";
 import { blame, NAME } from "./rabbitmq-errors.ts";
+import { headersOf } from "./rabbitmq-headers.ts";
 
 export interface RabbitSourceParts {
   readonly queues: readonly string[];
@@ -64,15 +65,25 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     let redeliveries = redeliveriesOf(message);
     const isOut = () => out.get(queue) === arrival;
     /** Once we stop, a channel is there for what it has out only. */
-    const giveBack = async (): Promise<void> => {
+    const giveBack = async (wasHandedOut: boolean): Promise<void> => {
       if (!isOut()) return;
       if (signal.aborted) return letGo(queue);
       out.delete(queue);
-      from.nack(message, false, true);
+      // From RabbitMQ 4.3 on, only `reject` increments `x-delivery-count`.
+      if (wasHandedOut) from.reject(message, true);
+      else from.nack(message, false, true);
     };
     const arrival: Arrival = {
       body: message.content,
       headers: headersOf(properties.headers ?? {}, properties.contentType),
+      details() {
+        const { headers, ...others } = properties;
+        const { exchange, routingKey } = message.fields;
+        return {
+          rawHeaders: Object.entries(headers ?? {}),
+          properties: { ...others, queue, exchange, routingKey },
+        };
+      },
       redeliveries,
       async ack() {
         if (!isOut()) return;
@@ -84,7 +95,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
         redeliveries += 1;
         // The broker knows no delay: what has to wait does so here, unsettled.
         if (delayMs > 0) return { kind: "kept", redeliveries };
-        await giveBack();
+        await giveBack(true);
         return { kind: "returned" };
       },
       release: giveBack,
@@ -224,17 +235,4 @@ function redeliveriesOf({ fields, properties }: ConsumeMessage): number {
   const count = Number(properties.headers?.["x-delivery-count"] ?? Number.NaN);
   if (Number.isSafeInteger(count)) return count;
   return fields.redelivered ? 1 : 0;
-}
-
-function headersOf(
-  headers: Readonly<Record<string, unknown>>,
-  contentType: unknown,
-): Readonly<Record<string, string>> {
-  const entries = Object.entries(headers).flatMap(([name, value]) =>
-    typeof value === "string" ? [[name, value] as const] : [],
-  );
-  return {
-    ...Object.fromEntries(entries),
-    ...(typeof contentType === "string" ? { "content-type": contentType } : {}),
-  };
 }

@@ -1,5 +1,6 @@
 import { MissingExtraError } from "../../kernel/errors.ts";
 import { loadExtra } from "../../kernel/load-extra.ts";
+import { withinTime } from "../../kernel/within-time.ts";
 
 /** What a command is made of. */
 export type RedisArgument = string | Buffer;
@@ -24,8 +25,22 @@ export interface IoRedisClient {
   callBuffer(command: string, args: RedisArgument[]): Promise<unknown>;
 }
 
+/** The part of a `createCluster` client of the package `redis` that is used; it must be connected. */
+interface NodeRedisCluster {
+  readonly masters: unknown;
+  sendCommand(
+    key: RedisArgument | undefined,
+    isReadonly: boolean,
+    command: RedisArgument[],
+    options?: object,
+  ): Promise<unknown>;
+}
+
+/** Position of the key that routes a command in a cluster, where it is not the first argument. */
+const KEY_AT: Readonly<Record<string, number>> = { EVAL: 3, XGROUP: 2 };
+
 /** A client of either package. */
-export type RedisClient = NodeRedisClient | IoRedisClient;
+export type RedisClient = NodeRedisClient | NodeRedisCluster | IoRedisClient;
 
 /** A command fails rather than waits for a connection that may never come back: the feed tries again by itself. */
 const COMMAND_TIMEOUT_MS = 5_000;
@@ -43,11 +58,14 @@ function sendersOf(
   timeoutMs: number,
 ): Pick<RedisConnection, "send" | "sendForBytes"> {
   if (!("call" in client)) {
+    const send = (command: readonly RedisArgument[], options?: object) =>
+      "masters" in client
+        ? client.sendCommand(command[KEY_AT[String(command[0])] ?? 1], false, [...command], options)
+        : client.sendCommand([...command], options);
     return {
-      send: (command) => client.sendCommand([...command]),
+      send: (command) => send(command),
       // Options of a call take the place of the client's.
-      sendForBytes: (command) =>
-        client.sendCommand([...command], { typeMapping: AS_BYTES, timeout: timeoutMs }),
+      sendForBytes: (command) => send(command, { typeMapping: AS_BYTES, timeout: timeoutMs }),
     };
   }
   return {
@@ -100,7 +118,8 @@ async function connectNodeRedis(
   });
   client.on("error", ignore);
   try {
-    await client.connect();
+    // `connectTimeout` covers the socket only, not the handshake.
+    await withinTime({ timeoutMs }, () => client.connect());
   } catch (error) {
     client.destroy();
     throw error;
@@ -121,7 +140,12 @@ async function connectIoRedis(
     retryStrategy: () => null,
   });
   client.on("error", ignore);
-  await client.connect();
+  try {
+    await withinTime({ timeoutMs }, () => client.connect());
+  } catch (error) {
+    client.disconnect();
+    throw error;
+  }
   return { ...sendersOf(client, timeoutMs), close: async () => client.disconnect() };
 }
 

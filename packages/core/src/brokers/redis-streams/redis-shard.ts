@@ -32,10 +32,16 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
     const redeliveries = Number(times);
     let claims = redeliveries;
     held.add(name);
-    const { event = Buffer.alloc(0), ...others } = fieldsOf(fields);
+    const all = fieldsOf(fields);
+    const body = all.find(([field]) => field === "event") ?? all.find(([field]) => field === "ce"); // xstate-statemachine's
+    const others = all.filter((field) => field !== body);
     return {
-      body: event,
+      body: body?.[1] ?? Buffer.alloc(0),
       headers: headersOf(others),
+      details: () => ({
+        rawHeaders: others,
+        properties: { stream: key, id: name, bodyField: body?.[0] },
+      }),
       redeliveries,
       async ack() {
         await run(SETTLE, name).finally(() => held.delete(name));
@@ -65,19 +71,21 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
   };
 }
 
-function fieldsOf(fields: readonly Buffer[]): Record<string, Buffer> {
-  const entries: Record<string, Buffer> = {};
+type Field = readonly [name: string, value: Buffer];
+
+function fieldsOf(fields: readonly Buffer[]): readonly Field[] {
+  const entries: Field[] = [];
   for (let at = 0; at + 1 < fields.length; at += 2) {
     const [name, value] = [fields[at], fields[at + 1]];
-    if (name !== undefined && value !== undefined) entries[name.toString()] = value;
+    if (name !== undefined && value !== undefined) entries.push([name.toString(), value]);
   }
   return entries;
 }
 
 /** What stands beside the event; `contentType` is what the feeds' streams call it as well. */
-function headersOf(fields: Readonly<Record<string, Buffer>>): Readonly<Record<string, string>> {
+function headersOf(fields: readonly Field[]): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    Object.entries(fields).map(([name, value]) => [
+    fields.map(([name, value]) => [
       name === "contentType" ? "content-type" : name,
       value.toString(),
     ]),

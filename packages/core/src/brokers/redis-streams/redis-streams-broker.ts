@@ -2,9 +2,14 @@ import { InvalidConfigError } from "../../kernel/errors.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
-import { checkUrl, checkWhole } from "../check-broker-options.ts";
+import { checkUrl, checkWhole, shardMismatch } from "../check-broker-options.ts";
 import { type BrokerOptions, createBroker } from "../create-broker.ts";
-import { BrokerDeniedError, BrokerRefusedError, BrokerUnavailableError } from "../errors.ts";
+import {
+  BrokerDeniedError,
+  BrokerNotReadyError,
+  BrokerRefusedError,
+  BrokerUnavailableError,
+} from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
@@ -38,12 +43,17 @@ const TIMEOUT_MS = 5_000;
 const NOT_NOW = /^(LOADING|READONLY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|BUSY |OOM|MISCONF|NOREPLICAS)/;
 /** Answers to who may not: no password or a wrong one, no right to the command, the key or the channel. */
 const DENIED = /^(NOAUTH|WRONGPASS|NOPERM)/;
+/** The only replies that a message itself causes. */
+const TOO_LARGE = /invalid bulk length|exceeds maximum allowed size|too large to be stored/;
+const REDIRECTED = /^(MOVED|ASK) /;
+const CLUSTER_HELP =
+  "the server is part of a Redis Cluster; pass a cluster client of redis or ioredis as `client`";
 /** The server lost what it had; it is made again. */
 const GONE = /NOGROUP/;
 
 /**
- * A broker on Redis Streams: a stream a shard, each owned by one consumer at a time. An entry that was acknowledged is deleted,
- * unless other groups read the stream.
+ * A broker on Redis Streams: a stream a shard, each owned by one consumer at a time. An entry is deleted once every group
+ * has acknowledged it.
  *
  * @throws {InvalidConfigError} if a setting cannot be used
  */
@@ -61,7 +71,8 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
     open: async () =>
       client === undefined ? connectRedis(url, undefined, timeoutMs) : borrowRedis(client),
     close: (opened) => opened.close(),
-    isAnswer: isReply,
+    // After a failover, only a new connection reaches the new primary.
+    isAnswer: (error) => isReply(error) && !String(error).includes("READONLY"),
     isDenied,
   });
   const send: SendRedis = async (command) => {
@@ -100,7 +111,13 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },
-    ping: async () => void (await send(["PING"])),
+    async ping() {
+      await send(["PING"]);
+      if (client !== undefined) return;
+      const cluster = await send(["CLUSTER", "INFO"]).catch(() => ""); // an error on a standalone server
+      if (Number(/cluster_size:(\d+)/.exec(String(cluster))?.[1]) > 1)
+        throw new BrokerNotReadyError(NAME, CLUSTER_HELP);
+    },
     close: () => connection.close(),
   };
 }
@@ -112,10 +129,7 @@ async function makeTopic(send: SendRedis, settings: RedisSettings, topic: string
   await send(["SET", key, String(shards), "NX"]);
   const agreed = String(await send(["GET", key]));
   if (agreed !== String(shards)) {
-    throw new InvalidConfigError(
-      "shards",
-      `of topic '${topic}' is ${agreed} already, got ${shards}`,
-    );
+    throw shardMismatch(topic, agreed, shards);
   }
   for (let shard = 0; shard < shards; shard += 1) {
     const make = ["XGROUP", "CREATE", `${key}:${shard}`, group, "0", "MKSTREAM"];
@@ -143,9 +157,12 @@ function blame(error: unknown): unknown {
   if (!isReply(error)) return error;
   const { message } = error as Error;
   if (isDenied(error)) return new BrokerDeniedError(NAME, message, { cause: error });
+  if (TOO_LARGE.test(message)) return new BrokerRefusedError(NAME, message, { cause: error });
+  if (REDIRECTED.test(message))
+    return new BrokerNotReadyError(NAME, `${message}: ${CLUSTER_HELP}`, { cause: error });
   return NOT_NOW.test(message)
     ? new BrokerUnavailableError(NAME, message, { cause: error })
-    : new BrokerRefusedError(NAME, message, { cause: error });
+    : new BrokerNotReadyError(NAME, message, { cause: error });
 }
 
 function checkOptions({ url, client, shards = SHARDS, leaseMs = LEASE_MS }: RedisStreamsOptions) {

@@ -12,6 +12,7 @@ local stream, group, me = KEYS[1], ARGV[1], ARGV[2]
 local lease, room, held = tonumber(ARGV[3]), tonumber(ARGV[4]), ARGV[5]
 local taken = {}
 local pending = redis.call('XPENDING', stream, group, '-', '+', room + 300)
+redis.call('XGROUP', 'CREATECONSUMER', stream, group, me) -- marks the group as in use, even on an empty stream
 for _, entry in ipairs(pending) do
   local id, owner, idle, times = entry[1], entry[2], entry[3], entry[4]
   if owner == me and string.find(held, ',' .. id .. ',', 1, true) then
@@ -37,10 +38,35 @@ end
 return taken
 `;
 
-/** Settles an entry, and deletes it unless other groups may still have to read it. KEYS: stream. ARGV: group, consumer, id. */
+/**
+ * A publisher creates its group too, so that a consumer that starts later misses nothing. If the default group is never read, it
+ * holds entries that the other groups have acknowledged for only this long.
+ */
+const UNUSED_GROUP_MS = 86_400_000;
+
+/** Acknowledges an entry and trims what every group has acknowledged. KEYS: stream. ARGV: group, consumer, id. */
 export const SETTLE = `
-redis.call('XACK', KEYS[1], ARGV[1], ARGV[3])
-if #redis.call('XINFO', 'GROUPS', KEYS[1]) == 1 then redis.call('XDEL', KEYS[1], ARGV[3]) end
+local stream = KEYS[1]
+redis.call('XACK', stream, ARGV[1], ARGV[3])
+local groups = redis.call('XINFO', 'GROUPS', stream)
+if #groups == 1 then return redis.call('XDEL', stream, ARGV[3]) end
+-- The parts of an id have 64 bits, more than a Lua number holds: compare them as padded text.
+local function padded(digits) return string.rep('0', 20 - #digits) .. digits end
+local lowest, lowestRank, keepsLowest
+for _, fields in ipairs(groups) do
+  local group = {}
+  for at = 1, #fields, 2 do group[fields[at]] = fields[at + 1] end
+  local id, keeps = group['last-delivered-id'], false
+  if group.pending > 0 then
+    id, keeps = redis.call('XPENDING', stream, group.name)[2], true
+  elseif group.name == 'sagascope' and group.consumers == 0 and id == '0-0' then
+    id = string.format('%.0f-0', redis.call('TIME')[1] * 1000 - ${UNUSED_GROUP_MS})
+  end
+  local rank = string.gsub(id, '%d+', padded) .. (keeps and '0' or '1')
+  if not lowest or rank < lowestRank then lowest, lowestRank, keepsLowest = id, rank, keeps end
+end
+redis.call('XTRIM', stream, 'MINID', lowest)
+if not keepsLowest then redis.call('XDEL', stream, lowest) end
 return 1
 `;
 

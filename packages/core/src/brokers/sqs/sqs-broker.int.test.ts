@@ -8,6 +8,7 @@ import { sqsBroker } from "./sqs-broker.ts";
 
 describe("Amazon SQS [BRK-15]", () => {
   brokerContract({
+    concurrent: true,
     async open() {
       const app = buildApp({ logger: false });
       const endpoint = await app.listen({ host: "127.0.0.1", port: 0 });

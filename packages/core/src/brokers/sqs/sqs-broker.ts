@@ -6,8 +6,9 @@ import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
 import { checkWhole } from "../check-broker-options.ts";
 import { type BrokerOptions, createBroker } from "../create-broker.ts";
-import { BrokerDeniedError, BrokerRefusedError, BrokerUnavailableError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
+import { blame, isQueueMissing, NAME } from "./sqs-errors.ts";
+import { ensureQueue } from "./sqs-queue.ts";
 import { createSqsSource, type SqsParts } from "./sqs-source.ts";
 
 /** Amazon SQS, FIFO queues. */
@@ -27,7 +28,6 @@ export interface SqsOptions extends BrokerOptions {
   readonly createsTopics?: boolean;
 }
 
-const NAME = "sqs";
 const LEASE_MS = 30_000;
 const TIMEOUT_MS = 5_000;
 const QUEUE_NAME_MAX = 80;
@@ -60,6 +60,7 @@ function sqsDriver(options: Settings): BrokerDriver {
     try {
       return await clients.use(act);
     } catch (error) {
+      if (isQueueMissing(error)) urls.clear(); // the next call creates it again
       throw blame(error);
     }
   };
@@ -67,7 +68,7 @@ function sqsDriver(options: Settings): BrokerDriver {
   const urlOf = (topic: string): Promise<string> => {
     const known = urls.get(topic);
     if (known !== undefined) return known;
-    const finding = use((parts) => findQueue(parts, queueName(prefix, topic), options));
+    const finding = use((parts) => ensureQueue(parts, queueName(prefix, topic), options));
     urls.set(topic, finding);
     finding.catch(() => urls.delete(topic));
     return finding;
@@ -106,7 +107,7 @@ function sqsDriver(options: Settings): BrokerDriver {
           }),
         );
       } catch (error) {
-        if (!(error instanceof BrokerRefusedError)) throw error; // that there is no such queue is an answer
+        if (!isQueueMissing(error)) throw error; // that there is no such queue is an answer
       }
     },
     close: () => clients.close(),
@@ -121,27 +122,6 @@ async function openClient({ client: settings = {}, timeoutMs }: Settings): Promi
     ...settings,
   });
   return { sdk, client };
-}
-
-async function findQueue(
-  { sdk, client }: SqsParts,
-  name: string,
-  { createsTopics = true, leaseMs }: Settings,
-): Promise<string> {
-  const found = createsTopics
-    ? await client.send(
-        new sdk.CreateQueueCommand({
-          QueueName: name,
-          Attributes: {
-            ...{ FifoQueue: "true", DeduplicationScope: "messageGroup" },
-            ...{ FifoThroughputLimit: "perMessageGroupId" },
-            VisibilityTimeout: String(Math.ceil(leaseMs / 1_000)),
-          },
-        }),
-      )
-    : await client.send(new sdk.GetQueueUrlCommand({ QueueName: name }));
-  if (found.QueueUrl === undefined) throw new BrokerRefusedError(NAME, `no queue '${name}'`);
-  return found.QueueUrl;
 }
 
 /** Letters, digits, `-` and `_`, 80 of them at most, the ending included. */
@@ -171,23 +151,4 @@ function bodyOf(body: Uint8Array) {
     MessageBody: Buffer.from(body).toString("base64"),
     MessageAttributes: { encoding: { DataType: "String", StringValue: "base64" } },
   };
-}
-
-/** An answer has a status; one below 500 that is not about too many requests is about what was asked. */
-function blame(error: unknown): unknown {
-  if (!(error instanceof Error) || "fault" in error) return error;
-  const { $metadata } = error as { readonly $metadata?: { readonly httpStatusCode?: number } };
-  const status = $metadata?.httpStatusCode ?? 0;
-  const isRefusal =
-    status >= 400 &&
-    status < 500 &&
-    status !== 429 &&
-    !/Throttl|TooMany|OverLimit/.test(error.name);
-  const problem = `${error.name}: ${error.message}`;
-  if (status === 401 || status === 403 || error.name === "CredentialsProviderError") {
-    return new BrokerDeniedError(NAME, problem, { cause: error });
-  }
-  return isRefusal
-    ? new BrokerRefusedError(NAME, problem, { cause: error })
-    : new BrokerUnavailableError(NAME, problem, { cause: error });
 }

@@ -1,6 +1,8 @@
 import type { Message, SQSClient } from "@aws-sdk/client-sqs";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
+import { BrokerNotReadyError } from "../errors.ts";
 import { createPullSource } from "../pull-source.ts";
+import { NAME } from "./sqs-errors.ts";
 
 /** The package, and a client of it. */
 export interface SqsParts {
@@ -28,6 +30,7 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
   const { use, leaseMs, timeoutMs } = parts;
   const visibleS = Math.ceil(leaseMs / 1_000);
   const receipts = new Map<Arrival, string>();
+  const groups = new WeakMap<Arrival, string | undefined>();
   const limit = () => ({ abortSignal: AbortSignal.timeout(timeoutMs + WAIT_S * 1_000) });
 
   const makeVisible = async (receipt: string): Promise<void> => {
@@ -48,6 +51,7 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     const arrival: Arrival = {
       body: bodyOf(message),
       headers: headersOf(message),
+      details: () => detailsOf(message),
       redeliveries,
       async ack() {
         receipts.delete(arrival);
@@ -66,6 +70,7 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
       },
     };
     receipts.set(arrival, receipt);
+    groups.set(arrival, Attributes.MessageGroupId);
     return arrival;
   };
 
@@ -88,17 +93,40 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     return [];
   };
 
+  /** SQS will redeliver this message, so the rest of its group must not be handled ahead of it. */
+  const loseGroupOf = (failed: Arrival): void => {
+    const lost = [...receipts.keys()].filter(
+      (arrival) => groups.get(arrival) === groups.get(failed),
+    );
+    for (const arrival of lost) receipts.delete(arrival);
+    inflow.lost(lost);
+  };
+
   const renew = async (arrivals: readonly Arrival[]): Promise<void> => {
     const QueueUrl = await parts.url();
-    const held = arrivals.flatMap((arrival) => receipts.get(arrival) ?? []);
-    for (let at = 0; at < held.length; at += PER_REQUEST) {
-      const Entries = held.slice(at, at + PER_REQUEST).map((ReceiptHandle, index) => ({
-        ...{ Id: String(index), ReceiptHandle, VisibilityTimeout: visibleS },
-      }));
-      await use(({ sdk, client }) =>
+    const entries = arrivals
+      .map((arrival, index) => ({
+        Id: String(index),
+        ReceiptHandle: receipts.get(arrival),
+        VisibilityTimeout: visibleS,
+      }))
+      .filter(({ ReceiptHandle }) => ReceiptHandle !== undefined);
+    const codes = new Set<string | undefined>();
+    for (let at = 0; at < entries.length; at += PER_REQUEST) {
+      const Entries = entries.slice(at, at + PER_REQUEST);
+      // A batch answers 200 even when some of its entries fail.
+      const { Failed = [] } = await use(({ sdk, client }) =>
         client.send(new sdk.ChangeMessageVisibilityBatchCommand({ QueueUrl, Entries }), limit()),
       );
+      for (const { Id, Code, SenderFault } of Failed) {
+        const arrival = arrivals[Number(Id)];
+        if (arrival === undefined || !receipts.has(arrival)) continue; // settled meanwhile
+        codes.add(Code);
+        if (SenderFault) loseGroupOf(arrival);
+      }
     }
+    if (codes.size > 0)
+      throw new BrokerNotReadyError(NAME, `lease renewal failed: ${[...codes].join(", ")}`);
   };
 
   return createPullSource(inflow, {
@@ -109,7 +137,10 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
 
 function bodyOf({ Body = "", MessageAttributes = {} }: Message): Uint8Array {
   const isBase64 = MessageAttributes.encoding?.StringValue === "base64";
-  return Buffer.from(Body, isBase64 ? "base64" : "utf8");
+  if (!isBase64) return Buffer.from(Body);
+  const decoded = Buffer.from(Body, "base64");
+  // Decoding skips invalid characters, which would lose part of a mislabelled body.
+  return decoded.toString("base64") === Body.replace(/\s/g, "") ? decoded : Buffer.from(Body);
 }
 
 function headersOf({ MessageAttributes = {} }: Message): Readonly<Record<string, string>> {
@@ -117,4 +148,12 @@ function headersOf({ MessageAttributes = {} }: Message): Readonly<Record<string,
     StringValue === undefined || name === "encoding" ? [] : [[name, StringValue] as const],
   );
   return Object.fromEntries(entries);
+}
+
+function detailsOf({ MessageId, Attributes, MessageAttributes = {} }: Message) {
+  const rawHeaders = Object.entries(MessageAttributes).map(
+    ([name, { DataType = "String", StringValue, BinaryValue }]) =>
+      [name, { type: DataType, value: StringValue ?? BinaryValue ?? null }] as const,
+  );
+  return { rawHeaders, properties: { MessageId, ...Attributes } };
 }

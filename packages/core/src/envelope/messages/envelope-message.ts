@@ -1,15 +1,11 @@
-import { checkByteLimit } from "../../kernel/parse-json.ts";
-import { mediaTypeOf } from "../content-type.ts";
 import { dataToBytes } from "../data-bytes.ts";
 import { type DecodeOptions, decodeEnvelope } from "../decode-envelope.ts";
-import { DEFAULT_MAX_BYTES, type Envelope } from "../envelope.ts";
-import { EnvelopeCorruptError, EnvelopeTooLargeError } from "../errors.ts";
-import { decodeBinaryEvent } from "../http/decode-binary-event.ts";
-import { STRUCTURED_TYPE } from "../http/decode-http-events.ts";
+import type { Envelope } from "../envelope.ts";
 import { isRfc3339 } from "../rfc3339.ts";
 import { CONTENT_TYPE_HEADER, createMessage, type Message } from "./message.ts";
+import { readMessage } from "./read-message.ts";
 
-/** CloudEvents' bindings for Kafka and AMQP: attributes travel under this prefix, as plain UTF-8. */
+/** The CloudEvents Kafka binding: attributes travel under this prefix, as plain UTF-8. */
 const ATTRIBUTE_PREFIX = "ce_";
 
 /** What a relay is handed for one envelope. */
@@ -42,7 +38,7 @@ export function messageOf({ topic, envelope: text, attempt }: HandedOut): Messag
 }
 
 /**
- * Read a broker's message as an envelope: structured by its content type, else binary by its `ce_` headers, of which those
+ * Read a broker's message as an envelope, in structured or binary mode (see `readMessage`). Headers
  * that look credential-bearing are dropped.
  *
  * @throws {EnvelopeTooLargeError} if the payload is larger than `maxBytes`, before anything is read
@@ -52,24 +48,7 @@ export function envelopeOfMessage(
   { headers, payload }: Pick<Message, "headers" | "payload">,
   options: DecodeOptions = {},
 ): Envelope {
-  const { maxBytes = DEFAULT_MAX_BYTES } = options;
-  checkByteLimit("maxBytes", maxBytes);
-  if (payload.byteLength > maxBytes) throw new EnvelopeTooLargeError(payload.byteLength, maxBytes);
-  const lowered = Object.entries(headers).map(
-    ([name, value]) => [name.toLowerCase(), value] as const,
-  );
-  const contentType = lowered.find(([name]) => name === CONTENT_TYPE_HEADER)?.[1];
-  if (mediaTypeOf(contentType ?? "") === STRUCTURED_TYPE) return decodeEnvelope(payload, options);
-  const attributes = lowered
-    .filter(([name]) => name.startsWith(ATTRIBUTE_PREFIX))
-    .map(([name, value]) => [name.slice(ATTRIBUTE_PREFIX.length), value] as const);
-  if (attributes.length === 0) {
-    throw new EnvelopeCorruptError(
-      undefined,
-      `must have ${ATTRIBUTE_PREFIX} headers or come as JSON`,
-    );
-  }
-  return decodeBinaryEvent(attributes, contentType, payload, options, (value) => value);
+  return readMessage({ headers, payload }, options).envelope;
 }
 
 /** Other senders write any text as time; a leap second is a time that `Date` does not have. */

@@ -142,6 +142,27 @@ describe("a relay's round", () => {
     expect(row(id)?.lastError).toMatch(/^TimeoutError: /);
   });
 
+  it.each([
+    [false, { retried: 1 }],
+    [true, { deadLettered: 1 }],
+  ])(
+    "with countsNetworkErrors %s, a timeout of the last attempt gives %o [RLY-18]",
+    async (countsNetworkErrors, result) => {
+      const { add, relay, clock } = relayBench();
+      add(["x"]);
+      const publish = () => new Promise(() => undefined);
+      const round = relay({
+        publish,
+        publishTimeoutMs: 5_000,
+        attemptsMax: 1,
+        countsNetworkErrors,
+      }).runOnce();
+      while (clock.waitingTimers() < 2) await Promise.resolve();
+      clock.advance(5_000);
+      expect(await round).toMatchObject(result);
+    },
+  );
+
   it("counts no outage of the far side against a message", async () => {
     const { add, relay, row } = relayBench();
     const [id] = add(["x"]);

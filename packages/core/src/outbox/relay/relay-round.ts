@@ -1,5 +1,6 @@
 import type { Message } from "../../envelope/messages/message.ts";
 import type { Timers } from "../../kernel/clock.ts";
+import { isDestinationOutage, watchDestination } from "../../kernel/destination-outage.ts";
 import type { Logger } from "../../kernel/logger.ts";
 import { withSignal } from "../../kernel/with-signal.ts";
 import { withinTime } from "../../kernel/within-time.ts";
@@ -74,6 +75,9 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
     onLost: teller.leaseLost,
   });
 
+  const destination = watchDestination(logger, "a relay's destination", { owner });
+  const isOutage = (error: unknown) => isDestinationOutage(error, settings);
+
   const claim = async (limit: number): Promise<readonly ClaimedRow[]> => {
     const { visibilityDelayMs, reclaimsOwn } = settings;
     const askedAtMs = nowMs();
@@ -112,7 +116,7 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
       if (rows.length === 0) return NOTHING;
       const desk = createDesk(options, settle);
       const crew: Crew<Body> = {
-        policy: policyOf(settings),
+        policy: { ...policyOf(settings), isOutage },
         decode: options.decode,
         nowMs,
         isHeld: watch.isHeld,
@@ -121,7 +125,12 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
           teller.tell("onOffered", message);
           return offer(options, { ...message, body }, signal, desk.fail);
         },
-        onOutcome: desk.note,
+        onOutcome: (outcome) => {
+          if (outcome.kind === "delivered") destination.worked();
+          else if (outcome.kind === "retry" && isOutage(outcome.error))
+            destination.failed(outcome.error);
+          desk.note(outcome);
+        },
       };
       const { back, toComeBack } = await work(rows, desk, crew);
       let claimed = rows.length - back.length;
@@ -201,7 +210,7 @@ function logFailure(outcome: Outcome, logger: Logger): void {
   const { row } = outcome;
   const facts = { id: row.id, topic: row.topic, key: row.key };
   if (outcome.kind === "retry") {
-    const line = row.attempts === 0 ? logger.info : logger.debug;
+    const line = row.attempts === 0 && outcome.counts ? logger.info : logger.debug;
     line("a message failed", { ...facts, attempts: row.attempts + 1, error: outcome.error });
   }
   if (outcome.kind === "dead" || outcome.kind === "dropped") {

@@ -16,7 +16,9 @@ export interface RelaySettings {
   readonly order: OutboxOrder;
   /** Renewed while a round lasts: what counts is how long the messages of a relay that died have to wait. */
   readonly leaseMs: number;
-  /** A message that takes longer has failed. */
+  /** Count timeouts and connection errors as attempts instead of treating them as outages; default false. */
+  readonly countsNetworkErrors?: boolean;
+  /** A publish that takes longer is aborted and retried. */
   readonly publishTimeoutMs: number;
   readonly retry: RetryStrategy;
   /** Tries of one message; `Infinity` for as many as the strategy allows. */

@@ -11,6 +11,8 @@ export interface FailurePolicy {
   readonly onPoison: OutboxPoisonPolicy;
   /** Wait between tries where a message is kept for ever, or an outage is waited out, and the strategy gives up. */
   readonly longestWaitMs: number;
+  /** Recognises further outages, besides errors whose fault is `infrastructure`. */
+  readonly isOutage?: (error: unknown) => boolean;
 }
 
 /** What becomes of a message that is hopeless. */
@@ -50,7 +52,10 @@ export function decideFailure(row: ClaimedRow, failure: Failure, policy: Failure
   } catch (strategyError) {
     return { kind: "retry", row, delayMs: longestWaitMs, error: strategyError, counts: true };
   }
-  if (error instanceof SagascopeError && error.fault === "infrastructure") {
+  if (
+    (error instanceof SagascopeError && error.fault === "infrastructure") ||
+    policy.isOutage?.(error)
+  ) {
     return { kind: "retry", row, delayMs: delayMs ?? longestWaitMs, error, counts: false };
   }
   if (delayMs !== undefined && attempts < policy.attemptsMax) {

@@ -15,9 +15,14 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
   const { letter, mayUnseal } = props;
   const [isUnsealing, setIsUnsealing] = useState(false);
   const { envelope, envelopeBytes, redacted, snapshot, revision, source } = letter;
+  const isRaw = source === "intake";
+  const title = isRaw ? "Message" : "Envelope";
   return (
-    <Card label="Envelope" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title="Envelope" sub={envelope === null ? undefined : formatBytes(envelopeBytes)}>
+    <Card label={title} className="flex min-h-0 flex-col overflow-hidden">
+      <CardHeader
+        title={title}
+        sub={envelope === null || isRaw ? undefined : formatBytes(envelopeBytes)}
+      >
         {redacted > 0 && <Redacted count={redacted} />}
         {redacted > 0 && mayUnseal && letter.sealKeyId !== null && (
           <Button size="sm" kind="ghost" onClick={() => setIsUnsealing(true)}>
@@ -35,6 +40,12 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
       )}
       <div className="min-h-0 flex-1 overflow-y-auto max-narrow:max-h-96">
         <div className="px-3.5 py-2.5">
+          {isRaw && (
+            <p className="mb-2 text-12 text-ink-3">
+              The body and headers are sealed. A replay decodes them again with the intake’s current{" "}
+              <code>decode</code> and <code>maxBytes</code>.
+            </p>
+          )}
           {envelope === null ? (
             <p className="text-12 text-ink-3">
               {source === "state"

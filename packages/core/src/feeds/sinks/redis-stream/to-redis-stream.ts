@@ -5,6 +5,7 @@ import {
   type RedisConnection,
 } from "../../../brokers/redis-streams/redis-connection.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
+import { withinTime } from "../../../kernel/within-time.ts";
 import type { FeedReceipt, FeedRecord, FeedSink, FeedSinkContext } from "../../../projects/feed.ts";
 import { cloudEventEncoding } from "../../encoding/cloud-event-encoding.ts";
 import { encodeFront, type FeedEncoding } from "../../encoding/feed-encoding.ts";
@@ -63,16 +64,22 @@ export function toRedisStream(options: RedisStreamOptions): FeedSink {
         connection = undefined;
         await closing?.close();
       };
-      const append = async (batch: readonly FeedRecord[]): Promise<FeedReceipt> => {
+      const append = async (
+        batch: readonly FeedRecord[],
+        signal: AbortSignal,
+      ): Promise<FeedReceipt> => {
         connection ??= await connect();
+        const opened = connection;
         try {
-          return await appendBatch(connection, target, batch, encoding);
+          return await withinTime({ timeoutMs: undefined, signal }, () =>
+            appendBatch(opened, target, batch, encoding),
+          );
         } catch (error) {
-          if (isOutage(error)) await close(); // another one for the next try
+          if (isOutage(error) || signal.aborted) await close(); // another one for the next try
           throw error;
         }
       };
-      return { deliver: (batch) => append(batch), close };
+      return { deliver: (batch, { signal }) => append(batch, signal), close };
     },
   };
 }

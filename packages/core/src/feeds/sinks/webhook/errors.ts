@@ -16,8 +16,11 @@ export class WebhookRefusedError extends SagascopeError {
 export class WebhookUnavailableError extends SagascopeError {
   readonly code = "WEBHOOK_UNAVAILABLE";
   readonly fault = "infrastructure";
+  /** The wait that the receiver asked for in `Retry-After`. */
+  readonly retryAfterMs: number | undefined;
 
-  constructor(problem: string, options?: ErrorOptions) {
+  constructor(problem: string, options?: ErrorOptions & { readonly retryAfterMs?: number }) {
     super(`webhook: ${problem}`, options);
+    this.retryAfterMs = options?.retryAfterMs;
   }
 }

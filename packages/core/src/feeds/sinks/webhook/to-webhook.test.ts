@@ -8,7 +8,7 @@ import { InvalidConfigError } from "../../../kernel/errors.ts";
 import type { FeedRecord } from "../../../projects/feed.ts";
 import { stateChangeEncoding } from "../../encoding/state-change-encoding.ts";
 import { BatchRefusedError } from "../../errors.ts";
-import { WebhookRefusedError, WebhookUnavailableError } from "./errors.ts";
+import { WebhookUnavailableError } from "./errors.ts";
 import { parseWebhookSecret, webhookHeaders } from "./sign-webhook.ts";
 import { toWebhook, type WebhookOptions } from "./to-webhook.ts";
 
@@ -183,7 +183,7 @@ describe("a webhook", () => {
   it("that redirects is not followed", async () => {
     answer = (_request, response) => void response.writeHead(307, { location: "/else" }).end();
     const { cause } = await deliver([record(1)]).catch((error) => error);
-    expect(cause).toBeInstanceOf(WebhookRefusedError);
+    expect(cause).toBeInstanceOf(WebhookUnavailableError);
     expect(received).toHaveLength(1);
   });
 

@@ -16,8 +16,8 @@ import {
   webhookIdOf,
 } from "./sign-webhook.ts";
 
-/** Answers that speak of the receiver's state, not of the message: too many requests, and gateways without a server behind. */
-const UNAVAILABLE_STATUSES: ReadonlySet<number> = new Set([408, 425, 429, 502, 503, 504]);
+/** Statuses that a message can cause: the receiver rejects its content, or its handler throws on it. */
+const REFUSAL_STATUSES: ReadonlySet<number> = new Set([400, 409, 412, 413, 415, 422, 500]);
 
 export interface WebhookOptions {
   readonly url: string;
@@ -44,7 +44,8 @@ interface Message {
  * Send events to a URL, signed by the Standard Webhooks specification. Any 2xx answer takes a message; redirects are not
  * followed. `webhook-id` is the same when the same events are sent again, so that receivers can tell.
  *
- * Answers 408, 425, 429, 502, 503 and 504, and connections that fail, are outages: waited out, never counted as poison.
+ * Statuses 400, 409, 412, 413, 415, 422 and 500 count against the message, unless they carry `Retry-After`. Every other failure
+ * is an outage.
  *
  * @throws {InvalidConfigError} if URL or secret cannot be used
  */
@@ -125,8 +126,17 @@ async function post(
     throw new WebhookUnavailableError(reasonOf(error), { cause: error });
   }
   if (response.ok) return;
-  if (!UNAVAILABLE_STATUSES.has(response.status)) throw new WebhookRefusedError(response.status);
-  throw new WebhookUnavailableError(`answered ${response.status}`);
+  const retryAfterMs = parseRetryAfter(response.headers.get("retry-after") ?? "", clock.now());
+  if (REFUSAL_STATUSES.has(response.status) && retryAfterMs === undefined)
+    throw new WebhookRefusedError(response.status);
+  throw new WebhookUnavailableError(`answered ${response.status}`, { retryAfterMs });
+}
+
+/** Seconds or an HTTP date (RFC 9110, 10.2.3), as milliseconds from now. */
+function parseRetryAfter(value: string, now: Date): number | undefined {
+  if (/^\d+(\.\d+)?$/.test(value)) return Number(value) * 1_000;
+  const atMs = value.endsWith("GMT") ? Date.parse(value) : Number.NaN;
+  return Number.isNaN(atMs) ? undefined : Math.max(0, atMs - now.getTime());
 }
 
 /** `fetch failed` says nothing; its cause does. */

@@ -8,6 +8,7 @@ import { publishMessages } from "./publish-messages.ts";
 
 describe("a broker on a table of Postgres [BRK-15]", () => {
   brokerContract({
+    concurrent: true,
     async open() {
       const database = await createTestDatabase();
       await database.pool.query(outboxTableSql(BROKER_TABLE));

@@ -1,5 +1,5 @@
 import { buildApp } from "fauxqs";
-import { afterAll, beforeAll, describe } from "vitest";
+import { afterAll, beforeAll } from "vitest";
 import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fault-proxy.ts";
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import { sqsBroker } from "./sqs-broker.ts";
@@ -7,7 +7,8 @@ import { sqsBroker } from "./sqs-broker.ts";
 /** The service, unlike it, keeps queues for good. */
 const IN_MEMORY = "the server of the tests has its queues in memory";
 
-describe("Amazon SQS in trouble", () => {
+/** The fault cases on the SQS stand-in. */
+export function sqsFaults(): void {
   const app = buildApp({ logger: false });
   let proxy: FaultProxy;
 
@@ -36,4 +37,4 @@ describe("Amazon SQS in trouble", () => {
     }),
     ...faultsOf(proxy),
   }));
-});
+}

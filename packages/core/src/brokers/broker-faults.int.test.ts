@@ -1,0 +1,27 @@
+import { describe } from "vitest";
+import { isKafkaMissing } from "../testing/mock-kafka.ts";
+import { isRabbitMissing } from "../testing/own-rabbitmq.ts";
+import { hasProgram } from "../testing/own-server.ts";
+import { skipReason } from "../testing/skip-reason.ts";
+import { kafkaFaults } from "./kafka/kafka-faults.contract.ts";
+import { natsFaults } from "./nats/nats-faults.contract.ts";
+import { rabbitMqFaults } from "./rabbitmq/rabbitmq-faults.contract.ts";
+import { redisFaults } from "./redis-streams/redis-faults.contract.ts";
+import { sqsFaults } from "./sqs/sqs-faults.contract.ts";
+
+const KAFKA = "the Kafka stand-in: npm run kafka";
+const SUITES = [
+  ["RabbitMQ", rabbitMqFaults, await isRabbitMissing(), "rabbitmq-server"],
+  ["Kafka, classic protocol", () => kafkaFaults("classic"), isKafkaMissing(), KAFKA],
+  ["Kafka, consumer protocol", () => kafkaFaults("consumer"), isKafkaMissing(), KAFKA],
+  ["NATS JetStream", natsFaults, !(await hasProgram("nats-server")), "nats-server"],
+  ["Redis Streams", redisFaults, !(await hasProgram("redis-server")), "redis-server"],
+  ["Amazon SQS", sqsFaults, false, ""],
+] as const;
+
+// These cases mostly wait for timeouts, so the brokers run concurrently. The cases of one broker share a server and run in turn.
+for (const [name, cases, isMissing, needed] of SUITES) {
+  describe.skipIf(isMissing).concurrent(`${name}${skipReason(isMissing, needed)}`, () => {
+    describe("under faults", { concurrent: false }, cases);
+  });
+}

@@ -1,0 +1,50 @@
+import {
+  BrokerDeniedError,
+  BrokerNotReadyError,
+  BrokerRefusedError,
+  BrokerUnavailableError,
+} from "../errors.ts";
+
+/** The broker's name in errors and logs. */
+export const NAME = "nats";
+
+/** JetStream API codes: the message, or its headers, exceed the stream's limit. */
+const TOO_LARGE: ReadonlySet<unknown> = new Set([10_054, 10_097]);
+
+/** Missing, wrong or expired credentials, or no permission for a subject. */
+export function isDenied(error: unknown): boolean {
+  const names = [
+    "AuthorizationError",
+    "UserAuthenticationExpiredError",
+    "PermissionViolationError",
+  ];
+  return error instanceof Error && (names.includes(error.name) || isDenied(error.cause));
+}
+
+/** Whether no stream listens on a publish's subject, which the client reports as JetStream being disabled. */
+export function isStreamMissing(error: unknown): boolean {
+  return (
+    error instanceof Error && (error.name === "JetStreamNotEnabled" || isStreamMissing(error.cause))
+  );
+}
+
+/** Classify a client error. Only its size is the message's fault. */
+export function blame(error: unknown): unknown {
+  if (!(error instanceof Error) || "fault" in error) return error;
+  const { code } = error as { readonly code?: unknown };
+  if (error.name === "TimeoutError") return new BrokerUnavailableError(NAME, "no answer in time");
+  const options = { cause: error };
+  if (isDenied(error)) return new BrokerDeniedError(NAME, error.message, options);
+  if (TOO_LARGE.has(code) || error.message.includes("max_payload"))
+    return new BrokerRefusedError(NAME, error.message, options);
+  if (isStreamMissing(error))
+    return new BrokerUnavailableError(
+      NAME,
+      "the stream is missing, or JetStream is not running",
+      options,
+    );
+  const isAnswer = "apiError" in error || (typeof code === "number" && code < 500);
+  return isAnswer
+    ? new BrokerNotReadyError(NAME, error.message, options)
+    : new BrokerUnavailableError(NAME, error.message, options);
+}

@@ -1,0 +1,86 @@
+import { writeFileSync } from "node:fs";
+import { type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
+import { connect, type NatsConnection } from "@nats-io/transport-node";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { closedAfterTest } from "../../testing/closed-after-test.ts";
+import { eventually } from "../../testing/eventually.ts";
+import { hasProgram, type OwnServer, startOwnServer } from "../../testing/own-server.ts";
+import { skipReason } from "../../testing/skip-reason.ts";
+import { consume, envelopeOf, largeEnvelope, numberOf } from "../contract/contract-bench.ts";
+import { type NatsOptions, natsBroker } from "./nats-broker.ts";
+
+const isMissing = !(await hasProgram("nats-server"));
+
+describe.skipIf(isMissing)(
+  `NATS with a token and limits${skipReason(isMissing, "nats-server")}`,
+  () => {
+    let server: OwnServer;
+    let client: NatsConnection;
+    let manager: JetStreamManager;
+    beforeAll(async () => {
+      server = await startOwnServer("nats-server", ({ port, folder }) => {
+        writeFileSync(`${folder}/conf`, `listen: "127.0.0.1:${port}"\nmax_payload: 65536`);
+        return ["-js", "-sd", folder, "-c", `${folder}/conf`, "--auth", "dummy"];
+      });
+      client = await connect({ servers: `127.0.0.1:${server.port}`, token: "dummy" });
+      manager = await jetstreamManager(client);
+    });
+    afterAll(async () => {
+      await client?.close();
+      await server?.stop();
+    });
+    const open = (options: Partial<NatsOptions> = {}) =>
+      closedAfterTest(
+        natsBroker({ url: `nats://dummy@127.0.0.1:${server.port}`, shards: 2, ...options }),
+      );
+
+    it("takes the token from the URL", async () => {
+      await open().ping?.();
+      await expect(
+        open({ url: `nats://wrong@127.0.0.1:${server.port}` }).ping?.(),
+      ).rejects.toMatchObject({ code: "BROKER_DENIED" });
+    });
+
+    it("blames a message over the size limit of the server or the stream", async () => {
+      const broker = open();
+      const refused = { fault: "message" };
+      await expect(broker.publish("big", largeEnvelope("a", 65_536))).rejects.toMatchObject(
+        refused,
+      );
+      await manager.streams.update("sagascope_big", { max_msg_size: 1_000 });
+      await expect(broker.publish("big", largeEnvelope("a", 1_000))).rejects.toMatchObject(refused);
+      expect(broker.health().healthy).toBe(true);
+    });
+
+    it("does not blame a message for a full stream", async () => {
+      const broker = open();
+      await broker.publish("full", envelopeOf("a", 1));
+      await manager.streams.update("sagascope_full", { max_msgs: 1 });
+      await expect(broker.publish("full", envelopeOf("a", 2))).rejects.toMatchObject({
+        fault: "infrastructure",
+      });
+      expect(broker.health().problem).toContain("maximum messages");
+    });
+
+    it("recreates a deleted stream, and accepts a changed lease", async () => {
+      const broker = open();
+      await broker.publish("gone", envelopeOf("a", 1));
+      await manager.streams.delete("sagascope_gone");
+      await broker.publish("gone", envelopeOf("a", 2));
+      expect((await consume(open({ leaseMs: 9_000 }), "gone", 1)).map(numberOf)).toEqual([2]);
+      expect((await manager.consumers.info("sagascope_gone", "shard-0")).config.ack_wait).toBe(9e9);
+    });
+
+    it.each([{ shards: 1 }, { shards: 3 }, { shards: 1, createsTopics: false }])(
+      "refuses a topic of two shards with %o",
+      async (options) => {
+        await open().createTopics(["two"]);
+        const other = open(options);
+        other.subscribe("two");
+        const problem = `shards of topic 'two' is 2 already, got ${options.shards}`;
+        expect(await eventually("a report", async () => other.health().problem)).toBe(problem);
+        await expect(other.publish("two", envelopeOf("a", 1))).rejects.toThrow(problem);
+      },
+    );
+  },
+);

@@ -1,0 +1,80 @@
+import type { ConsumerInfo, JetStreamManager } from "@nats-io/jetstream";
+import { shardMismatch } from "../check-broker-options.ts";
+import { isDenied } from "./nats-errors.ts";
+
+/** A topic's stream, with one subject and one durable consumer per shard. */
+export interface NatsTopic {
+  readonly topic: string;
+  readonly stream: string;
+  readonly subjectPrefix: string;
+  readonly shards: number;
+  readonly replicas: number;
+  readonly leaseMs: number;
+}
+
+/**
+ * Create whatever is missing of a topic. The highest shard is created first, so it records the count from the start.
+ *
+ * @throws {InvalidConfigError} if the topic has another shard count
+ */
+export async function makeNatsTopic(
+  manager: JetStreamManager,
+  wanted: NatsTopic,
+  isRepair: boolean,
+): Promise<void> {
+  const { stream, subjectPrefix, shards } = wanted;
+  await manager.streams.info(stream).catch(() =>
+    manager.streams.add({
+      name: stream,
+      subjects: [`${subjectPrefix}.*`],
+      num_replicas: wanted.replicas,
+      retention: "workqueue",
+      storage: "file",
+      discard: "new",
+    }),
+  );
+  const existing = await listShards(manager, stream);
+  if (!isRepair) requireCount(existing, wanted);
+  const ack_wait = wanted.leaseMs * 1_000_000;
+  for (let shard = shards - 1; shard >= 0; shard -= 1) {
+    const found = existing.get(shard);
+    if (found === undefined) {
+      await manager.consumers.add(stream, {
+        durable_name: `shard-${shard}`,
+        filter_subject: `${subjectPrefix}.${shard}`,
+        ack_policy: "explicit",
+        deliver_policy: "all",
+        max_ack_pending: 1,
+        ack_wait,
+        max_deliver: -1,
+      });
+    } else if (found.config.ack_wait !== ack_wait) {
+      await manager.consumers.update(stream, found.name, { ack_wait });
+    }
+  }
+  await checkNatsTopic(manager, wanted); // another client may have created it at the same time
+}
+
+/** @throws {InvalidConfigError} if the topic has another shard count */
+export async function checkNatsTopic(manager: JetStreamManager, wanted: NatsTopic): Promise<void> {
+  requireCount(await listShards(manager, wanted.stream), wanted);
+}
+
+function requireCount(existing: ReadonlyMap<number, unknown>, { topic, shards }: NatsTopic): void {
+  const count = Math.max(-1, ...existing.keys()) + 1;
+  if (count > 0 && count !== shards) throw shardMismatch(topic, count, shards);
+}
+
+/** Empty if the account may not list consumers: it can still work, without the check. */
+async function listShards(manager: JetStreamManager, stream: string) {
+  const shards = new Map<number, ConsumerInfo>();
+  try {
+    for await (const info of manager.consumers.list(stream)) {
+      const shard = /^shard-(\d+)$/.exec(info.name)?.[1];
+      if (shard !== undefined) shards.set(Number(shard), info);
+    }
+  } catch (error) {
+    if (!isDenied(error)) throw error;
+  }
+  return shards;
+}

@@ -1,0 +1,96 @@
+import { connect } from "amqplib";
+import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { eventually } from "../../testing/eventually.ts";
+import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fault-proxy.ts";
+import {
+  OWN_RABBIT_BYTES_MAX,
+  type OwnRabbit,
+  startOwnRabbit,
+} from "../../testing/own-rabbitmq.ts";
+import type { Broker } from "../broker.ts";
+import { brokerFaultsContract } from "../broker-faults.contract.ts";
+import {
+  consume,
+  envelopeOf,
+  largeEnvelope,
+  newTopic,
+  numberOf,
+} from "../contract/contract-bench.ts";
+import { rabbitMqBroker } from "./rabbitmq-broker.ts";
+
+/** The fault cases on RabbitMQ. */
+export function rabbitMqFaults(): void {
+  let server: OwnRabbit;
+  let proxy: FaultProxy;
+
+  beforeAll(async () => {
+    server = await startOwnRabbit();
+    proxy = await startFaultProxy({ host: "127.0.0.1", port: server.port });
+  });
+  afterAll(async () => {
+    await proxy?.close();
+    await server?.stop();
+  });
+
+  const settings = () => ({
+    ...{ url: `amqp://guest:guest@127.0.0.1:${proxy.port}`, shards: 2, timeoutMs: 2_000 },
+  });
+  brokerFaultsContract({ restarts: true }, () => ({
+    connect: (options) => rabbitMqBroker({ ...settings(), ...options }),
+    elsewhere: () => ({
+      imports: { rabbitMqBroker: new URL("./rabbitmq-broker.ts", import.meta.url).href },
+      broker: `rabbitMqBroker(${JSON.stringify(settings())})`,
+    }),
+    ...faultsOf(proxy),
+    restart: () => server.killAndRestart(),
+  }));
+
+  const brokers: Broker[] = [];
+  const open = (shards = 2) => {
+    const broker = rabbitMqBroker({ ...settings(), shards, timeoutMs: 4_000 });
+    brokers.push(broker);
+    return broker;
+  };
+  afterEach(() => Promise.all(brokers.splice(0).map((broker) => broker.close({ drainMs: 0 }))));
+
+  it("blames a message over max_message_size, but not its neighbour", async () => {
+    const [broker, topic] = [open(), newTopic()];
+    const envelopes = [largeEnvelope("a", OWN_RABBIT_BYTES_MAX), envelopeOf("b", 1)];
+    const [large, small] = await Promise.all(
+      envelopes.map((envelope) => broker.publish(topic, envelope).catch(({ fault }) => fault)),
+    );
+    expect(large).toBe("message");
+    expect(small).not.toBe("message");
+  });
+
+  it("refuses another shard count, and recreates a deleted queue without blaming the message", async () => {
+    const [broker, topic] = [open(), newTopic()];
+    await broker.createTopics([topic]);
+    for (const shards of [1, 3])
+      await expect(open(shards).createTopics([topic])).rejects.toThrow(/^shards of topic/);
+    const client = await connect(settings().url);
+    const channel = await client.createChannel();
+    for (const shard of [0, 1]) await channel.deleteQueue(`sagascope.${topic}.${shard}`);
+    await client.close();
+    await expect(broker.publish(topic, envelopeOf("a", 1))).rejects.toMatchObject({
+      fault: "infrastructure",
+    });
+    await broker.publish(topic, envelopeOf("a", 2));
+    expect((await consume(broker, topic, 1)).map(numberOf)).toEqual([2]);
+  });
+
+  it("treats a memory alarm as an outage, and keeps consuming during it", async () => {
+    const [broker, topic] = [open(), newTopic()];
+    for (const n of [1, 2]) await broker.publish(topic, envelopeOf("a", n));
+    await server.control("set_vm_memory_high_watermark", "0");
+    const publish = () => broker.publish(topic, envelopeOf("a", 3)).catch((error: Error) => error);
+    expect(await eventually("the alarm", publish)).toMatchObject({
+      fault: "infrastructure",
+      message: "rabbitmq: publishing is blocked: low on memory",
+    });
+    expect((await consume(broker, topic, 2)).map(numberOf)).toEqual([1, 2]);
+    await server.control("set_vm_memory_high_watermark", "0.4");
+    await eventually("the end of the alarm", async () => (await publish()) === undefined);
+    expect(broker.health().healthy).toBe(true);
+  });
+}

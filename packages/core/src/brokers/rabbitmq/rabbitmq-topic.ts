@@ -1,0 +1,68 @@
+import type { Channel, Options } from "amqplib";
+import { withinTime } from "../../kernel/within-time.ts";
+import { shardMismatch } from "../check-broker-options.ts";
+import { codeOf, isRefusal } from "./rabbitmq-errors.ts";
+
+/** Without a limit what is handed back goes to the end of its queue; the broker is never to be the one that gives up. */
+const DELIVERY_LIMIT = 1_000_000_000;
+
+const QUEUE: Options.AssertQueue = {
+  durable: true,
+  arguments: {
+    "x-queue-type": "quorum",
+    "x-single-active-consumer": true,
+    "x-delivery-limit": DELIVERY_LIMIT,
+  },
+};
+
+const NOT_FOUND = 404;
+
+interface RabbitTopic {
+  readonly topic: string;
+  readonly shards: number;
+  readonly queueOf: (shard: number) => string;
+  readonly openChannel: () => Promise<Channel>;
+  readonly timeoutMs: number;
+  readonly creates: boolean;
+}
+
+/**
+ * Create a topic's missing queues. Shard 0 is created last, so a topic that has it is complete.
+ *
+ * @throws {InvalidConfigError} if the topic has another shard count
+ */
+export async function makeRabbitTopic(wanted: RabbitTopic, isRepair: boolean): Promise<void> {
+  const { topic, shards, queueOf } = wanted;
+  if (await exists(wanted, shards)) throw shardMismatch(topic, `more than ${shards}`, shards);
+  if (!isRepair && (await exists(wanted, 0)) && (await exists(wanted, shards - 1)) === false) {
+    throw shardMismatch(topic, `less than ${shards}`, shards);
+  }
+  if (!wanted.creates) return;
+  for (let shard = shards - 1; shard >= 0; shard -= 1) {
+    await onChannel(wanted, (channel) => channel.assertQueue(queueOf(shard), QUEUE));
+  }
+}
+
+/** Undefined if the account may not ask. */
+async function exists(wanted: RabbitTopic, shard: number): Promise<boolean | undefined> {
+  try {
+    await onChannel(wanted, (channel) => channel.checkQueue(wanted.queueOf(shard)));
+    return true;
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+    return codeOf(error) === NOT_FOUND ? false : undefined;
+  }
+}
+
+/** Each call gets its own channel, because the server closes a channel whose call fails. */
+function onChannel(
+  { openChannel, timeoutMs }: RabbitTopic,
+  call: (channel: Channel) => Promise<unknown>,
+): Promise<void> {
+  return withinTime({ timeoutMs }, async () => {
+    const channel = await openChannel();
+    channel.on("error", () => undefined); // the call rejects as well
+    await call(channel);
+    await channel.close();
+  });
+}

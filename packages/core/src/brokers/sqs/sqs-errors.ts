@@ -1,0 +1,35 @@
+import {
+  BrokerDeniedError,
+  BrokerNotReadyError,
+  BrokerRefusedError,
+  BrokerUnavailableError,
+} from "../errors.ts";
+
+/** The broker's name in errors and logs. */
+export const NAME = "sqs";
+
+/** Whether an error of the SDK, or its classified form, says that the queue does not exist. */
+export function isQueueMissing(error: unknown): boolean {
+  return /QueueDoesNotExist|NonExistentQueue/.test(String(error));
+}
+
+/** Classify an error of the SDK. Only its size and characters are the message's fault. */
+export function blame(error: unknown): unknown {
+  if (!(error instanceof Error) || "fault" in error) return error;
+  const { $metadata } = error as { readonly $metadata?: { readonly httpStatusCode?: number } };
+  const status = $metadata?.httpStatusCode ?? 0;
+  const problem = `${error.name}: ${error.message}`;
+  const options = { cause: error };
+  if (
+    status === 413 ||
+    /^InvalidMessageContents|^InvalidParameterValue.*must be shorter/.test(problem)
+  )
+    return new BrokerRefusedError(NAME, problem, options);
+  const isThrottled = status === 429 || /Throttl|TooMany|OverLimit/.test(error.name);
+  if (isThrottled) return new BrokerUnavailableError(NAME, problem, options);
+  if (status === 401 || status === 403 || /AccessDenied|CredentialsProviderError/.test(error.name))
+    return new BrokerDeniedError(NAME, problem, options);
+  return status >= 400 && status < 500
+    ? new BrokerNotReadyError(NAME, problem, options)
+    : new BrokerUnavailableError(NAME, problem, options);
+}

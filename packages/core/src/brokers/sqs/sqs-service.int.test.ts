@@ -1,0 +1,107 @@
+import { SQS } from "@aws-sdk/client-sqs";
+import { buildApp } from "fauxqs";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { closedAfterTest } from "../../testing/closed-after-test.ts";
+import { eventually } from "../../testing/eventually.ts";
+import { envelopeOf, numberOf } from "../contract/contract-bench.ts";
+import { type SqsOptions, sqsBroker } from "./sqs-broker.ts";
+
+const QueueName = "sagascope-t.fifo";
+
+/** The stand-in, with scripted answers for the actions in `answers`. */
+async function startSqs() {
+  const app = buildApp({ logger: false });
+  const answers = new Map<string, readonly [status: number, body: object]>();
+  app.addHook(
+    "preHandler",
+    async (
+      request: { headers: Record<string, unknown> },
+      reply: { code(status: number): { send(body: object): unknown } },
+    ) => {
+      const answer = answers.get(String(request.headers["x-amz-target"]).replace("AmazonSQS.", ""));
+      if (answer !== undefined) await reply.code(answer[0]).send(answer[1]);
+    },
+  );
+  const client = {
+    endpoint: await app.listen({ host: "127.0.0.1", port: 0 }),
+    region: "us-east-1",
+    credentials: { accessKeyId: "test", secretAccessKey: "test" },
+    useQueueUrlAsEndpoint: false,
+  };
+  const sqs = new SQS(client);
+  onTestFinished(async () => {
+    sqs.destroy();
+    await app.close();
+  });
+  return {
+    sqs,
+    answers,
+    open: (options: SqsOptions = {}) => closedAfterTest(sqsBroker({ client, ...options })),
+  };
+}
+
+describe("Amazon SQS", () => {
+  it.each([
+    [undefined, "1209600"],
+    ["345600", "1209600"],
+    ["600", "600"],
+  ])(
+    "turns a queue's retention of %s seconds into %s, whatever its other attributes",
+    async (before, after) => {
+      const { sqs, open } = await startSqs();
+      if (before !== undefined)
+        await sqs.createQueue({
+          QueueName,
+          Attributes: { FifoQueue: "true", MessageRetentionPeriod: before },
+        });
+      await open({ leaseMs: 60_000 }).publish("t", envelopeOf("a", 1));
+      const { QueueUrl } = await sqs.getQueueUrl({ QueueName });
+      const { Attributes } = await sqs.getQueueAttributes({ QueueUrl, AttributeNames: ["All"] });
+      expect(Attributes?.MessageRetentionPeriod).toBe(after);
+    },
+  );
+
+  it.each([
+    ["KmsAccessDenied", "no", "infrastructure"],
+    ["KmsDisabled", "no", "infrastructure"],
+    ["QueueNameExists", "no", "infrastructure"],
+    ["SomethingNew", "no", "infrastructure"],
+    ["InvalidMessageContents", "no", "message"],
+    ["InvalidParameterValue", "Message must be shorter than 1024 bytes.", "message"],
+  ])("classifies %s (%s) as a fault of the %s", async (name, message, fault) => {
+    const { answers, open } = await startSqs();
+    answers.set("SendMessage", [400, { __type: `com.amazonaws.sqs#${name}`, message }]);
+    await expect(open().publish("t", envelopeOf("a", 1))).rejects.toMatchObject({
+      fault,
+      message: expect.stringContaining(name),
+    });
+  });
+
+  it("recreates a deleted queue", async () => {
+    const { sqs, open } = await startSqs();
+    const broker = open();
+    await broker.createTopics(["t"]);
+    await sqs.deleteQueue({ QueueUrl: (await sqs.getQueueUrl({ QueueName })).QueueUrl });
+    await expect(broker.publish("t", envelopeOf("a", 1))).rejects.toMatchObject({
+      fault: "infrastructure",
+    });
+    await broker.publish("t", envelopeOf("a", 1));
+  });
+
+  it("reports a lease that a batch failed to renew, and redelivers its subject in order", async () => {
+    const { answers, open } = await startSqs();
+    const reported: unknown[] = [];
+    const broker = open({ leaseMs: 1_000, onRefused: (error) => reported.push(error) });
+    for (const n of [1, 2]) await broker.publish("t", envelopeOf("a", n));
+    const subscription = broker.subscribe("t");
+    const [first] = await subscription.take(1);
+    const Failed = [{ Id: "0", Code: "ReceiptHandleIsInvalid", SenderFault: true }];
+    answers.set("ChangeMessageVisibilityBatch", [200, { Successful: [], Failed }]);
+    expect(String(await eventually("a report", async () => reported[0]))).toContain(
+      "ReceiptHandleIsInvalid",
+    );
+    answers.clear();
+    await expect(first?.ack()).rejects.toMatchObject({ fault: "infrastructure" });
+    expect((await subscription.take(2)).map(numberOf)).toEqual([1]);
+  });
+});

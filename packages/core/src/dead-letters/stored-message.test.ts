@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
+import { packMessage, unpackMessage } from "./stored-message.ts";
+
+it.each(["", "00ff80", "efbbbf7b7d", "eda080", "e282ac"])(
+  "a stored message keeps the body 0x%s and the order and types of its headers",
+  (hex) => {
+    const body = Buffer.from(hex, "hex");
+    const origin = { broker: "rabbitmq", from: "orders" };
+    const message: RawMessage = {
+      body,
+      headers: { n: "1" },
+      rawHeaders: [
+        ["n", "1"],
+        ["n", 1],
+        ["n", 2n ** 63n],
+        ["__proto__", body],
+        ["x-death", [{ number: "1", at: null, is: true, rate: Number.NaN }]],
+      ],
+      properties: { key: body, priority: 4 },
+    };
+    expect(unpackMessage(packMessage(origin, message))).toEqual({ origin, message });
+  },
+);

@@ -1,0 +1,105 @@
+import { isUtf8 } from "node:buffer";
+import type { HeaderValue, RawMessage } from "../envelope/messages/raw-message.ts";
+
+/** Where a message was read. */
+export interface MessageOrigin {
+  /** The kind of broker, such as `rabbitmq`. */
+  readonly broker: string;
+  /** The topic or queue. */
+  readonly from: string;
+}
+
+type StoredBytes = { readonly utf8: string } | { readonly base64: string };
+
+/** Types that JSON lacks are tagged. Every table is tagged too, so that no header can imitate a tag. */
+type StoredValue =
+  | string
+  | boolean
+  | null
+  | StoredBytes
+  | { readonly number: string }
+  | { readonly bigint: string }
+  | { readonly array: readonly StoredValue[] }
+  | { readonly table: StoredEntries };
+
+type StoredEntries = readonly (readonly [string, StoredValue])[];
+
+/** What a dead letter seals of a broker's message. It is JSON, so that its parts can be unsealed by JSON Pointer. */
+interface StoredMessage extends MessageOrigin {
+  readonly version: 1;
+  readonly body: StoredBytes;
+  readonly headers: RawMessage["headers"];
+  readonly rawHeaders: StoredEntries;
+  readonly properties: StoredEntries;
+}
+
+/** Serialise a message without loss, for sealing. */
+export function packMessage(origin: MessageOrigin, message: RawMessage): Uint8Array {
+  const stored: StoredMessage = {
+    version: 1,
+    ...origin,
+    body: packBytes(message.body),
+    headers: message.headers,
+    rawHeaders: packEntries(message.rawHeaders),
+    properties: packEntries(Object.entries(message.properties)),
+  };
+  return Buffer.from(JSON.stringify(stored));
+}
+
+/** Read what {@link packMessage} wrote. The seal authenticates the bytes, so their shape is trusted. */
+export function unpackMessage(packed: Uint8Array): {
+  readonly origin: MessageOrigin;
+  readonly message: RawMessage;
+} {
+  const stored = JSON.parse(Buffer.from(packed).toString("utf8")) as StoredMessage;
+  return {
+    origin: { broker: stored.broker, from: stored.from },
+    message: {
+      body: unpackBytes(stored.body),
+      headers: stored.headers,
+      rawHeaders: unpackEntries(stored.rawHeaders),
+      properties: Object.fromEntries(unpackEntries(stored.properties)),
+    },
+  };
+}
+
+function packBytes(bytes: Uint8Array): StoredBytes {
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  return isUtf8(buffer) && !buffer.includes(0)
+    ? { utf8: buffer.toString("utf8") }
+    : { base64: buffer.toString("base64") };
+}
+
+function unpackBytes(stored: StoredBytes): Uint8Array {
+  return "utf8" in stored ? Buffer.from(stored.utf8) : Buffer.from(stored.base64, "base64");
+}
+
+function packEntries(
+  entries: readonly (readonly [string, HeaderValue | undefined])[],
+): StoredEntries {
+  return entries.flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, packValue(value)] as const],
+  );
+}
+
+function unpackEntries(entries: StoredEntries): RawMessage["rawHeaders"] {
+  return entries.map(([name, value]) => [name, unpackValue(value)]);
+}
+
+function packValue(value: HeaderValue): StoredValue {
+  if (typeof value === "number") return { number: String(value) };
+  if (typeof value === "bigint") return { bigint: String(value) };
+  if (typeof value !== "object" || value === null) return value;
+  if (value instanceof Uint8Array) return packBytes(value);
+  return Array.isArray(value)
+    ? { array: value.map(packValue) }
+    : { table: packEntries(Object.entries(value)) };
+}
+
+function unpackValue(stored: StoredValue): HeaderValue {
+  if (typeof stored !== "object" || stored === null) return stored;
+  if ("number" in stored) return Number(stored.number);
+  if ("bigint" in stored) return BigInt(stored.bigint);
+  if ("array" in stored) return stored.array.map(unpackValue);
+  return "table" in stored ? Object.fromEntries(unpackEntries(stored.table)) : unpackBytes(stored);
+}

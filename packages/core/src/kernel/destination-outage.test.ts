@@ -1,0 +1,23 @@
+import { expect, it } from "vitest";
+import { isDestinationOutage } from "./destination-outage.ts";
+import {
+  InvalidConfigError,
+  InvalidJsonError,
+  MissingExtraError,
+  StoreUnavailableError,
+} from "./errors.ts";
+
+const refused = Object.assign(new Error("connect"), { code: "ECONNREFUSED" });
+
+it.each([
+  [new StoreUnavailableError("publish"), true, true],
+  [new InvalidConfigError("shards", "differ"), true, true],
+  [new MissingExtraError("redis"), true, true],
+  [new DOMException("late", "TimeoutError"), true, false],
+  [new TypeError("fetch failed", { cause: refused }), true, false],
+  [new InvalidJsonError("syntax", "bad", { cause: refused }), false, false],
+  [new Error("unknown schema"), false, false],
+])("%s is an outage: %s, and with countsNetworkErrors: %s", (error, byDefault, whenCounting) => {
+  expect(isDestinationOutage(error)).toBe(byDefault);
+  expect(isDestinationOutage(error, { countsNetworkErrors: true })).toBe(whenCounting);
+});

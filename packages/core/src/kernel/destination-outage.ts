@@ -1,0 +1,62 @@
+import { InvalidConfigError, MissingExtraError, SagascopeError } from "./errors.ts";
+import type { LogFields, Logger } from "./logger.ts";
+
+/** Socket and DNS error codes of Node and its `fetch`. */
+const NETWORK_CODE =
+  /^(ECONN(REFUSED|RESET|ABORTED)|ETIMEDOUT|EPIPE|E(HOST|NET)(UNREACH|DOWN)|ENOTFOUND|EAI_AGAIN|UND_ERR_(SOCKET|\w+_TIMEOUT))$/;
+/** Bounds the walk through `cause`, which may be cyclic. */
+const CAUSES_MAX = 5;
+
+/**
+ * Whether a failed publish says nothing about the message, and so must not use up an attempt.
+ *
+ * Our own errors state their fault; a misconfigured destination fails every message alike. Of the errors of a user's function,
+ * only timeouts and connection errors are outages, because throwing is how such a function rejects a message.
+ */
+export function isDestinationOutage(
+  error: unknown,
+  { countsNetworkErrors = false }: { readonly countsNetworkErrors?: boolean } = {},
+): boolean {
+  let current = error;
+  for (let depth = 0; depth < CAUSES_MAX && current instanceof Error; depth += 1) {
+    if (current instanceof InvalidConfigError || current instanceof MissingExtraError) return true;
+    if (current instanceof SagascopeError) return current.fault === "infrastructure";
+    const code = "code" in current ? String(current.code) : "";
+    if (current.name === "TimeoutError" || NETWORK_CODE.test(code)) return !countsNetworkErrors;
+    current = current.cause;
+  }
+  return false;
+}
+
+/** Logs the start and the end of each outage once. */
+export interface DestinationWatch {
+  failed(error: unknown): void;
+  worked(): void;
+  isDown(): boolean;
+}
+
+/** @param system - constant text that names what is watched, such as `a relay's destination` */
+export function watchDestination(
+  logger: Logger,
+  system: string,
+  fields: LogFields,
+): DestinationWatch {
+  let downSinceMs: number | undefined;
+  return {
+    failed(error) {
+      if (downSinceMs !== undefined) return;
+      downSinceMs = performance.now();
+      logger.warn(`${system} is unavailable; retrying without counting attempts`, {
+        ...fields,
+        error,
+      });
+    },
+    worked() {
+      if (downSinceMs === undefined) return;
+      const outageMs = Math.round(performance.now() - downSinceMs);
+      downSinceMs = undefined;
+      logger.info(`${system} is available again`, { ...fields, outageMs });
+    },
+    isDown: () => downSinceMs !== undefined,
+  };
+}

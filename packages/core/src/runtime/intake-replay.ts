@@ -1,0 +1,64 @@
+import { readArrival } from "../brokers/read-arrival.ts";
+import { unpackMessage } from "../dead-letters/stored-message.ts";
+import type { IntakeStore, ReceivedEvent } from "../engine/intake-store.ts";
+import type { LetterRecord } from "../engine/records.ts";
+import { encodeEnvelope } from "../envelope/encode-envelope.ts";
+import { receivedEventOf } from "../intake/received-event.ts";
+import { redactErrorText } from "../kernel/redaction/redactor.ts";
+import { unseal } from "../kernel/seal/seal.ts";
+import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import type { FarSide } from "../operations/far-side.ts";
+import type { Project } from "../projects/define-project.ts";
+
+/** What the replay of an intake's dead letter needs. */
+export interface IntakeReplayParts {
+  readonly project: Project;
+  readonly intake: IntakeStore;
+  readonly keys: SealKeyRing | undefined;
+}
+
+/** Decode a dead letter's sealed message with the intake's current settings. A replay records the event as newly received. */
+export function findIntakeReplay(
+  { project, intake, keys }: IntakeReplayParts,
+  letter: LetterRecord,
+): FarSide {
+  if (letter.sealed === undefined || keys === undefined)
+    return { kind: "none", why: "the message cannot be unsealed without SAGASCOPE_SEAL_KEYS" };
+  try {
+    const event = decodeAgain(project, letter, unseal(keys, letter.sealed, letter.id));
+    const { topic, envelope } = event;
+    if (!project.topics.some(({ name }) => name === topic))
+      return { kind: "none", why: `topic '${topic}' is no longer declared` };
+    const machines = project.routes
+      .filter((route) => route.topic === topic && route.type === envelope.type)
+      .map(({ machine }) => `machine '${machine}'`);
+    return {
+      kind: "found",
+      name: `topic '${topic}'`,
+      detail: `decodes as '${envelope.type}' for subject '${envelope.subject ?? ""}' on topic '${topic}', routed to ${machines.join(", ") || "no machine"}`,
+      text: encodeEnvelope(envelope),
+      hand: async () => void (await intake.receive([event])),
+    };
+  } catch (error) {
+    const problem = redactErrorText(error instanceof Error ? error.message : String(error));
+    return { kind: "none", why: `the message still cannot be read: ${problem}` };
+  }
+}
+
+function decodeAgain(project: Project, letter: LetterRecord, packed: Uint8Array): ReceivedEvent {
+  const { origin, message } = unpackMessage(packed);
+  const candidates = (project.intakes ?? []).filter(
+    ({ broker, from }) => broker.name === origin.broker && from === origin.from,
+  );
+  const intake =
+    candidates.find(({ from, topic = from }) => topic === letter.topic) ?? candidates[0];
+  const read = readArrival(
+    { ...message, details: () => message },
+    { maxBytes: intake?.broker.maxBytes, decode: intake?.decode },
+  );
+  if (read.kind === "undecodable") throw read.error;
+  return receivedEventOf(intake?.topic ?? intake?.from ?? letter.topic ?? "", {
+    ...read,
+    body: message.body,
+  });
+}
