@@ -1,6 +1,7 @@
 // `npm test`: unit, web, integration and browser tests, with a JSON report a suite in .reports/. The last line counts.
 //   npm test                     everything
-//   npm test -- int              one or several of: unit, int, e2e
+//   npm test -- int              one or several of: unit, int, e2e, sql (the part of int that depends on the PostgreSQL version)
+//   … --soak                     full-size soak, hostile-input and property tests: `npm run test:soak`
 //   … --suffix pg15              report files of another name: int-pg15.json
 //   … --no-skips                 a skipped test is a failure; so it is wherever CI is set
 const { requireNode } = await import("./steps/node-version.mjs");
@@ -12,10 +13,12 @@ const { parseArgs } = await import("node:util");
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
+    soak: { type: "boolean" },
     suffix: { type: "string" },
     "no-skips": { type: "boolean", default: Boolean(process.env.CI) },
   },
 });
+if (values.soak) process.env.SAGASCOPE_SOAK = "1";
 await ensureInstalled();
 ensurePrismaClient();
 

@@ -1,4 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import os from "node:os";
 import { listBrowserTests, prepareChromium } from "./browser.mjs";
 import {
   addTotals,
@@ -16,14 +17,28 @@ import { runNode } from "./run-node.mjs";
 const VITEST = fromRoot("node_modules/vitest/vitest.mjs");
 const PLAYWRIGHT = fromRoot("node_modules/@playwright/test/cli.js");
 
+/** The integration tests whose result depends on the server version: migrations, SQL and query plans. */
+const VERSION_DEPENDENT = [
+  "prisma/src/",
+  "packages/core/src/stores/postgres/",
+  "packages/core/src/runtime/engine.int",
+  "apps/web/src/server/reads/",
+  "apps/web/src/server/access/limited-role",
+  "scripts/compatibility/",
+  "bench/read-plans",
+];
+
 const SUITES = {
-  unit: (report) => runVitest(report, ["unit", "web"]),
-  int: (report) => runVitest(report, ["int"]),
+  unit: (report) => runVitest(report, ["--project=unit", "--project=web", `--maxWorkers=${os.availableParallelism()}`]),
+  int: (report) => runVitest(report, ["--project=int"]),
   e2e: runPlaywright,
+  // Two files at a time stay within a default server's 100 connections.
+  sql: (report) => runVitest(report, ["--project=int", "--maxWorkers=2", ...VERSION_DEPENDENT]),
 };
+const DEFAULT_SUITES = ["unit", "int", "e2e"];
 
 /**
- * Run some suites, all where none is named, one after the other, and count what came of them.
+ * Run the named suites, or the default ones, and count the results.
  *
  * @param options.suffix - added to the names of the report files
  * @param options.noSkips - whether a skipped test counts as a failed one
@@ -33,7 +48,7 @@ export async function runSuites(names, { suffix, noSkips }) {
   if (unknown.length > 0) throw new Error(`suite '${unknown[0]}' does not exist`);
   mkdirSync(fromRoot(".reports"), { recursive: true });
   let totals = NOTHING;
-  for (const name of names.length > 0 ? names : Object.keys(SUITES)) {
+  for (const name of names.length > 0 ? names : DEFAULT_SUITES) {
     const report = fromRoot(`.reports/${name}${suffix}.json`);
     rmSync(report, { force: true }); // an old one must not count for a run that wrote none
     totals = addTotals(totals, await SUITES[name](report));
@@ -43,11 +58,11 @@ export async function runSuites(names, { suffix, noSkips }) {
   return { ...totals, failed: totals.failed + totals.skipped, skipped: 0 };
 }
 
-async function runVitest(report, projects) {
+async function runVitest(report, selection) {
   const code = await runNode([
     VITEST,
     "run",
-    ...projects.flatMap((project) => ["--project", project]),
+    ...selection,
     "--passWithNoTests",
     "--reporter=default",
     "--reporter=json",
