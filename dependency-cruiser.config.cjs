@@ -123,7 +123,7 @@ module.exports = {
       severity: "error",
       comment: "console and worker meet in the database",
       from: { path: "^apps/([^/]+)/" },
-      to: { path: "^apps/", pathNot: "^apps/$1/" },
+      to: { path: "^apps/", pathNot: "^apps/$1/|/testing/bundled-programs" },
     },
     {
       name: "web-features-stand-alone",

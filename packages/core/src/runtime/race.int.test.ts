@@ -9,12 +9,13 @@ import { publishEvents } from "../stores/postgres/outbox/publish-events.ts";
 import { postgresEngineStores } from "../stores/postgres/postgres-engine-stores.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
+import { sized } from "../testing/soak.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
 import { eventually } from "../testing/test-engine.ts";
 import { createEngine, type Engine } from "./engine.ts";
 
-const WORKERS = 20;
-const EVENTS = 200;
+const WORKERS = sized(10, 20);
+const EVENTS = sized(150, 200);
 const SUBJECT = "account-1";
 /** Steps between one handing over and the next. */
 const STEPS_A_HOLDER = 12;
@@ -138,7 +139,7 @@ const writers = async (): Promise<number> => {
 
 const names = Array.from({ length: WORKERS }, (_worker, at) => `w-${at}`);
 
-describe("twenty workers at one subject", () => {
+describe("many workers at one subject", () => {
   it(
     "handle each event once and in order while its shard is handed on behind their backs [ORD-01][DSP-07]",
     async () => {

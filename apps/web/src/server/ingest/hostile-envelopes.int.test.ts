@@ -4,6 +4,7 @@ import {
   eventually,
   type HostileRequest,
   hostileRequest,
+  sized,
   startTestEngine,
 } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -16,7 +17,7 @@ import { ingestEvents } from "./ingest-events.ts";
 import { refusalOf } from "./serve-events.ts";
 
 const SEED = 7;
-const COUNT = 40_000;
+const COUNT = sized(3_000, 40_000);
 const AT_ONCE = 20; // requests, as many senders would have under way
 const WAIT_MS = 1_800_000;
 

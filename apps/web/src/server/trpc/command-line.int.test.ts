@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
 import type { Engine } from "@sagascope/core";
 import { createApiToken, fromPg, type TokenScope } from "@sagascope/core/postgres";
 import {
@@ -14,12 +13,11 @@ import {
   tillProject,
 } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { BUNDLED_CLI } from "../../../../worker/src/cli/testing/bundled-programs.ts";
 import { database as processDatabase } from "../database/database.ts";
 import { liveHub } from "../live/process-hub.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { serveTRPC } from "./serve-trpc.ts";
-
-const BIN = fileURLToPath(new URL("../../../../worker/bin/sagascope.mjs", import.meta.url));
 
 const till: Till = { isBroken: false };
 let database: WebTestDatabase;
@@ -64,7 +62,7 @@ const tokenFor = async (scope: TokenScope) =>
 /** The real program, with no database to fall back on. */
 async function cli(token: string, ...argv: string[]) {
   const { DATABASE_URL: _none, ...rest } = process.env;
-  const child = spawn(process.execPath, [BIN, ...argv], {
+  const child = spawn(process.execPath, [BUNDLED_CLI, ...argv], {
     env: { ...rest, SAGASCOPE_CONSOLE: base, SAGASCOPE_TOKEN: token },
   });
   const [stdout, stderr, [code]] = await Promise.all([

@@ -1,9 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { env, execPath } from "node:process";
-import { fileURLToPath } from "node:url";
-
-const BIN = fileURLToPath(new URL("../../../bin/sagascope.mjs", import.meta.url));
+import { BUNDLED_CLI } from "./bundled-programs.ts";
 
 /** What a run of the real program left. */
 export interface CliRun {
@@ -18,7 +16,7 @@ export async function runCli(
   argv: readonly string[],
   options: { readonly stdin?: string; readonly cwd?: string } = {},
 ): Promise<CliRun> {
-  const child = spawn(execPath, [BIN, ...argv], {
+  const child = spawn(execPath, [BUNDLED_CLI, ...argv], {
     cwd: options.cwd,
     env: { ...env, DATABASE_URL: databaseUrl },
     stdio: ["pipe", "pipe", "pipe"],

@@ -113,8 +113,9 @@ describe("a worker killed in the middle of a bulk replay", () => {
     const frozen = await freezeSelection(sql, { project: "crash", filter, actor: "mara" });
     expect(frozen).toMatchObject({ letters: LETTERS, leftOut: {} });
     const real = { dryRun: false, reason: "it listens again", actor: "mara", parallel: inHand };
-    const job = await startReplayJob(sql, { selectionId: frozen.id, hash: frozen.hash, ...real });
+    // Started first: the previous test's worker could otherwise finish the job meanwhile.
     const worker = await scene.startWorker();
+    const job = await startReplayJob(sql, { selectionId: frozen.id, hash: frozen.hash, ...real });
     await eventually("some to be handed on", async () => (await resolved("told-%")) >= LETTERS / 3);
     await worker.kill();
     expect(await resolved("told-%")).toBeLessThan(LETTERS);

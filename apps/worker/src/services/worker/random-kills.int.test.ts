@@ -1,13 +1,13 @@
-import { eventually, type SubjectStory, subjectStories } from "@sagascope/core/testing";
+import { eventually, type SubjectStory, sized, subjectStories } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 import { killAtRandom } from "./testing/kill-at-random.ts";
 
-const SAGAS = 320;
+const SAGAS = sized(160, 320);
 /** Sagas that run at once. */
 const OPEN_MAX = 40;
-const WORKERS = 4;
-const KILLS = 10;
+const WORKERS = sized(2, 4);
+const KILLS = sized(3, 10);
 const SEED = 20_261_130;
 /** Half a minute on two idle cores; a busy machine takes a multiple. */
 const TIMEOUT_MS = 600_000;

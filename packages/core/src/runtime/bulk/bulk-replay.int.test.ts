@@ -7,6 +7,7 @@ import { listReplayItems } from "../../stores/postgres/replay-jobs/list-jobs.ts"
 import { startReplayJob } from "../../stores/postgres/replay-jobs/start-job.ts";
 import { fromPgPool, type SqlPool } from "../../stores/postgres/sql.ts";
 import { replayJobEnd } from "../../testing/replay-job-end.ts";
+import { sized } from "../../testing/soak.ts";
 import { tableChecksums } from "../../testing/table-checksums.ts";
 import { createTestDatabase, type TestDatabase } from "../../testing/test-database.ts";
 import { eventually, publish, startTestEngine, TEST_SEAL_KEYS } from "../../testing/test-engine.ts";
@@ -193,8 +194,9 @@ describe("a bulk replay", () => {
 
 /** For the slowest machine: each request writes its link of the audit's chain after the one before. */
 const THOUSAND_MS = 900_000;
+const REQUESTS = sized(100, 1_000);
 
-describe("a thousand requests at once for the same letters", () => {
+describe("many requests at once for the same letters", () => {
   it("give one transition a letter [RPL-03]", { timeout: THOUSAND_MS }, async () => {
     const purses = pursesOf("often", 5);
     await refuse(purses, 1);
@@ -202,7 +204,7 @@ describe("a thousand requests at once for the same letters", () => {
       "SELECT id FROM sagascope.dead_letter WHERE subject LIKE 'often-%'",
     );
     const ids = await Promise.all(
-      Array.from({ length: 1_000 }, (_request, at) =>
+      Array.from({ length: REQUESTS }, (_request, at) =>
         requestCommand(sql, {
           project: "shop",
           kind: "replay",
@@ -213,14 +215,14 @@ describe("a thousand requests at once for the same letters", () => {
         }),
       ),
     );
-    expect(new Set(ids).size).toBe(1_000);
+    expect(new Set(ids).size).toBe(REQUESTS);
     await eventually(
       "all of them",
       async () =>
         (await count(
           "operator_command WHERE id = ANY ($1) AND status NOT IN ('waiting', 'running')",
           ids,
-        )) === 1_000,
+        )) === REQUESTS,
       THOUSAND_MS,
     );
     const outcomes = await rows<{ outcome: string; n: number }>(
@@ -228,7 +230,7 @@ describe("a thousand requests at once for the same letters", () => {
       ids,
     );
     expect(outcomes).toEqual([
-      { outcome: "duplicate", n: 995 },
+      { outcome: "duplicate", n: REQUESTS - 5 },
       { outcome: "processed", n: 5 },
     ]);
     expect(await count("history WHERE subject LIKE 'often-%'")).toBe(5);

@@ -1,12 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { createRequire } from "node:module";
 import path from "node:path";
 import { createInterface } from "node:readline";
-import { pathToFileURL } from "node:url";
+import { findBundled } from "../../../cli/testing/bundled-programs.ts";
 import type { ReadyHouse } from "../build-house.ts";
 
 const FAKE_HOUSE = path.join(import.meta.dirname, "fake-house.ts");
-const TSX = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
 
 /** What a fake house is started with. */
 export interface FakeHouseOptions {
@@ -39,7 +37,7 @@ export interface FakeHouse {
 /** Start `fake-house.ts`. */
 export function startFakeHouse(options: FakeHouseOptions): FakeHouse {
   const { dir, dataDir, port = 0, databaseUrl, uid } = options;
-  const args = ["--import", TSX, FAKE_HOUSE, dir, dataDir, String(port)];
+  const args = [findBundled(FAKE_HOUSE) ?? FAKE_HOUSE, dir, dataDir, String(port)];
   const house = spawn(process.execPath, databaseUrl ? [...args, databaseUrl] : args, {
     cwd: dir,
     stdio: ["ignore", "pipe", "pipe"],

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { env, execPath } from "node:process";
 import { fileURLToPath } from "node:url";
+import { BUNDLED_CLI, findBundled, SOURCE_CLI } from "../../../cli/testing/bundled-programs.ts";
 
-const BIN = fileURLToPath(new URL("../../../../bin/sagascope.mjs", import.meta.url));
 const CRASH_PROJECT = new URL("./crash-project.ts", import.meta.url);
 
 /** A real worker in a process of its own. */
@@ -28,12 +28,13 @@ export function startWorker(
   project: URL = CRASH_PROJECT,
   settings: Readonly<Record<string, string>> = {},
 ): WorkerProcess {
-  const child = spawn(execPath, [BIN, "worker"], {
+  const bundled = findBundled(fileURLToPath(project));
+  const child = spawn(execPath, [bundled ? BUNDLED_CLI : SOURCE_CLI, "worker"], {
     env: {
       ...env,
       ...settings,
       DATABASE_URL: databaseUrl,
-      SAGASCOPE_PROJECT: fileURLToPath(project),
+      SAGASCOPE_PROJECT: bundled ?? fileURLToPath(project),
       TEST_SERVICES_URL: servicesUrl,
     },
     stdio: ["ignore", "pipe", "pipe"],
