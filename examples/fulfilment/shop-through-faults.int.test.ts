@@ -2,13 +2,14 @@ import type { Broker } from "@sagascope/core";
 import {
   createTestDatabase,
   eventually,
+  skipReason,
   startDoomedConsumer,
   startTestEngine,
   type TestBrokerServer,
   type TestDatabase,
   testBrokers,
 } from "@sagascope/core/testing";
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { COMMANDS_AT_BROKER, EVENTS_AT_BROKER } from "./shop-broker.ts";
 import { shopOn } from "./shop-project.ts";
 import { placedOrder } from "./testing/placed-order.ts";
@@ -16,37 +17,42 @@ import { worldFetch } from "./testing/world-fetch.ts";
 import { publishEvents } from "./traffic/publish-events.ts";
 import { createWorld } from "./world/world.ts";
 
-const ORDERS = Array.from({ length: 6 }, (_, n) => `order-${n + 1}`);
-const FIRST = ORDERS.slice(0, 4);
+const SENT_FIRST = 4;
 const CAPTURES = "card/captures";
 
-describe.each(await testBrokers())("the shop on $name, in trouble", ({ isMissing, open }) => {
+// The brokers run concurrently and share the outside world, so each has its own order numbers.
+const world = createWorld(1, true, () => performance.now());
+const KINDS = (await testBrokers()).map((kind, index) => ({
+  ...kind,
+  orders: Array.from({ length: 6 }, (_, n) => `order-${10 * index + n + 1}`),
+}));
+beforeAll(() => void vi.stubGlobal("fetch", worldFetch(world)));
+afterAll(() => void vi.unstubAllGlobals());
+
+describe.concurrent.each(KINDS)("the shop on $name, in trouble", ({ isMissing, open, orders }) => {
   let database: TestDatabase;
   beforeAll(async () => {
     database = await createTestDatabase();
   });
-  afterEach(() => void vi.unstubAllGlobals());
   afterAll(async () => {
     await database?.drop();
   });
 
   it.skipIf(isMissing)(
-    "charges each order once, though connections are cut, a consumer is killed with orders in hand, and all of them come twice [EXA-08]",
+    `charges each order once, though connections are cut, a consumer is killed with orders in hand, and all of them come twice [EXA-08]${skipReason(isMissing, "this broker")}`,
     async () => {
-      const world = createWorld(1, true, () => performance.now());
-      vi.stubGlobal("fetch", worldFetch(world));
       const server = await open();
       const [sender, broker] = [server.connect(), server.connect()];
       await sender.createTopics([COMMANDS_AT_BROKER, EVENTS_AT_BROKER]);
-      await sendSurely(sender, FIRST);
+      await sendSurely(sender, orders.slice(0, SENT_FIRST));
       const vanish = await takeSome(server);
       const engine = await startTestEngine(database, shopOn(broker));
       try {
         server.cut();
-        await sendSurely(sender, ORDERS);
+        await sendSurely(sender, orders);
         vanish();
         server.cut();
-        await sendSurely(sender, ORDERS.slice(FIRST.length));
+        await sendSurely(sender, orders.slice(SENT_FIRST));
 
         const count = async (text: string) =>
           Number((await database.pool.query<{ n: string }>(text)).rows[0]?.n);
@@ -54,16 +60,16 @@ describe.each(await testBrokers())("the shop on $name, in trouble", ({ isMissing
           const complete = await count(
             "SELECT count(DISTINCT subject) AS n FROM sagascope.event WHERE type = 'order.completed'",
           );
-          return complete === ORDERS.length;
+          return complete === orders.length;
         });
         await eventually("everything to have come twice, and to be done with", async () => {
           const came = await count(
             "SELECT count(*) AS n FROM sagascope.event WHERE type = 'shop.order.place'",
           );
           const open = await count("SELECT count(*) AS n FROM sagascope.delivery");
-          return came >= 2 * ORDERS.length && open === 0;
+          return came >= 2 * orders.length && open === 0;
         });
-        for (const order of ORDERS) {
+        for (const order of orders) {
           const charges = world.calls(order).filter(({ operation }) => operation === CAPTURES);
           expect(charges).toMatchObject([{ order, carriedOut: 1 }]);
         }
@@ -95,7 +101,7 @@ async function takeSome(server: TestBrokerServer): Promise<() => void> {
     return doomed.kill;
   }
   const dying = server.connect();
-  const taken = await dying.subscribe(COMMANDS_AT_BROKER).take(FIRST.length);
+  const taken = await dying.subscribe(COMMANDS_AT_BROKER).take(SENT_FIRST);
   expect(taken.length).toBeGreaterThan(0);
   return () => void dying.close({ drainMs: 0 });
 }

@@ -6,6 +6,7 @@ import { connectRedis } from "../../../brokers/redis-streams/redis-connection.ts
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { FeedRecord, FeedSinkContext, OpenFeedSink } from "../../../projects/feed.ts";
+import { skipReason } from "../../../testing/skip-reason.ts";
 import { isRedisMissing, TEST_REDIS_URL } from "../../../testing/test-redis.ts";
 import { stateChangeEncoding } from "../../encoding/state-change-encoding.ts";
 import { BatchRefusedError } from "../../errors.ts";
@@ -30,7 +31,7 @@ const record = (position: number, fields: { readonly id?: string } = {}): FeedRe
   };
 };
 
-describe.skipIf(missing)("a Redis stream", () => {
+describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}`, () => {
   const client = createClient({ url: TEST_REDIS_URL });
   const opened: OpenFeedSink[] = [];
 
