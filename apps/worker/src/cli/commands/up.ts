@@ -64,6 +64,7 @@ function readSettings({ options, env, cwd, variables }: Invocation): HouseSettin
     port: readPort(options.port) ?? env.port,
     host: env.host,
     databaseUrl: env.databaseUrl,
+    directDatabaseUrl: env.databaseUrl && env.directDatabaseUrl,
     project,
     demo: isExample ? readDemo(options) : "none",
     sealKeys: env.sealKeys,

@@ -1,6 +1,6 @@
 import { pid } from "node:process";
+import { openPool } from "@sagascope/core/postgres";
 import { migrate } from "@sagascope/database/migrate";
-import pg from "pg";
 import { ensureDatabase } from "../embedded-postgres/ensure-database.ts";
 import { startEmbeddedPostgres } from "../embedded-postgres/start-embedded-postgres.ts";
 import { findFreePort, LOOPBACK } from "../processes/free-port.ts";
@@ -99,7 +99,9 @@ async function openDatabase(
 ): Promise<string> {
   if (settings.databaseUrl) await checkDatabase(settings.databaseUrl);
   const databaseUrl = settings.databaseUrl ?? (await startDatabase(house, folder));
-  const applied = await migrate(databaseUrl);
+  const applied = await migrate(settings.directDatabaseUrl ?? databaseUrl, undefined, {
+    onWait: control.note,
+  });
   if (applied.length > 0) control.note(`migrated the database: ${applied.join(", ")}`);
   return databaseUrl;
 }
@@ -117,7 +119,7 @@ async function startDatabase(house: House, folder: DataFolder): Promise<string> 
 }
 
 async function prepareAccess(databaseUrl: string, folder: DataFolder) {
-  const pool = new pg.Pool({ connectionString: databaseUrl, max: 1 });
+  const pool = openPool(databaseUrl, { max: 1 });
   try {
     return {
       ingestToken: await ensureIngestToken(pool, folder.ingestTokenFile),

@@ -14,6 +14,8 @@ export interface HouseSettings {
   readonly host: string;
   /** Absent for the embedded Postgres. */
   readonly databaseUrl: string | undefined;
+  /** The same database without a pooler. */
+  readonly directDatabaseUrl?: string;
   /** The project file. */
   readonly project: string;
   /** How much of the example's demo runs as well: outside services and customers, or only the former. */
@@ -55,6 +57,7 @@ export function buildProgramEnv(
     NODE_ENV: "production",
     NEXT_TELEMETRY_DISABLED: "1",
     DATABASE_URL: facts.databaseUrl,
+    SAGASCOPE_DIRECT_DATABASE_URL: settings.directDatabaseUrl,
     PORT: String(facts.port),
     SAGASCOPE_DATA: settings.dataDir,
     SAGASCOPE_PROJECT: settings.project,

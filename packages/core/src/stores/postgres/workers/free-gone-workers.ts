@@ -1,3 +1,4 @@
+import type { Logger } from "../../../kernel/logger.ts";
 import type { Sql } from "../sql.ts";
 import { withDeath } from "../worker-died.ts";
 
@@ -79,6 +80,7 @@ export async function freeGoneWorkers(
     readonly workerId: string;
     readonly leaseMs: number;
     readonly sessionGraceMs?: number;
+    readonly logger?: Logger;
   },
 ): Promise<void> {
   const gone = await sql.query<{ id: string }>("find workers that are gone", MARK_GONE, [
@@ -88,11 +90,9 @@ export async function freeGoneWorkers(
     settings.sessionGraceMs ?? DEFAULT_SESSION_GRACE_MS,
   ]);
   if (gone.length === 0) return;
-  await freeLeases(
-    sql,
-    settings.project,
-    gone.map((row) => row.id),
-  );
+  const workerIds = gone.map((row) => row.id);
+  settings.logger?.warn("taking over from workers that stopped responding", { workerIds });
+  await freeLeases(sql, settings.project, workerIds);
 }
 
 /** Free what workers hold, and count what they may have been handling as handed out once more. */

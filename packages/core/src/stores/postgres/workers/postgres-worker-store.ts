@@ -1,5 +1,6 @@
 import type { WorkerRegistration, WorkerStore } from "../../../engine/engine-store.ts";
 import type { ShardFence } from "../../../engine/step-commit.ts";
+import type { Logger } from "../../../kernel/logger.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { WORKERS_CHANNEL } from "./channels.ts";
 import { freeGoneWorkers } from "./free-gone-workers.ts";
@@ -63,6 +64,7 @@ export interface WorkerStoreSettings {
   readonly leaseMs: number;
   /** How long another worker whose database session broke may take to be heard of again; 2 s by default. */
   readonly sessionGraceMs?: number;
+  readonly logger?: Logger;
   /** Whether the worker has committed work since this was last called. */
   readonly hasProgressed?: () => boolean;
 }
