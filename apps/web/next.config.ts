@@ -14,6 +14,19 @@ const config = (phase: string): NextConfig => ({
     ...["redis", "ioredis", "amqplib", "@nats-io/jetstream", "@nats-io/transport-node"],
     "@aws-sdk/client-sqs",
   ],
+  // The npm package ships this output, so its users install neither Next.js nor its compiler.
+  output: "standalone",
+  images: { unoptimized: true },
+  // Every fresh clone pays for one build, so skip the work that a running console does not need.
+  experimental:
+    phase === PHASE_DEVELOPMENT_SERVER
+      ? {}
+      : {
+          turbopackFileSystemCacheForBuild: false,
+          turbopackSourceMaps: false,
+          turbopackInputSourceMaps: false,
+          turbopackMinify: { server: false, client: true },
+        },
   turbopack: { root: path.resolve(import.meta.dirname, "../..") },
   // `page.dev.tsx` is a page only while developing: the specimens of states and charts.
   pageExtensions: phase === PHASE_DEVELOPMENT_SERVER ? ["dev.tsx", "tsx", "ts"] : ["tsx", "ts"],

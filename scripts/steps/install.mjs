@@ -13,7 +13,9 @@ export async function ensureInstalled() {
     if (missing.length === 0) return;
   }
   console.error("sagascope: installing packages (about a minute, once)");
-  const code = await npm(["ci", "--no-audit", "--no-fund", "--loglevel=error"]);
+  // Under `npm pack`, flags such as --dry-run are inherited, and stdout is reserved for the tarball's name.
+  const flags = ["--include=dev", "--no-dry-run", "--no-audit", "--no-fund", "--loglevel=error"];
+  const code = await npm(["ci", ...flags], ["ignore", 2, 2]);
   if (code === 0) return;
   console.error(`sagascope: packages could not be installed: npm ci ended with exit code ${code}`);
   process.exit(1);
@@ -24,12 +26,12 @@ function readPackages(file) {
 }
 
 /** npm tells where it is when it runs us; otherwise it is on the path. Resolves to its exit code. */
-function npm(args) {
+export function npm(args, stdio = "inherit") {
   const self = process.env.npm_execpath;
   const [command, before] = self?.endsWith(".js") ? [process.execPath, [self]] : ["npm", []];
   return new Promise((resolve) => {
     const shell = command === "npm" && process.platform === "win32";
-    const child = spawn(command, [...before, ...args], { cwd: ROOT, stdio: "inherit", shell });
+    const child = spawn(command, [...before, ...args], { cwd: ROOT, stdio, shell });
     for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => child.kill(signal));
     child.once("error", () => resolve(127));
     child.once("exit", (code) => resolve(code ?? 1));

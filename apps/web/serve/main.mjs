@@ -1,22 +1,29 @@
 // Serves the built console: `node serve/main.mjs PORT HOST`.
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import next from "next";
 import { createGuardedServer, stopServer } from "./guarded-server.mjs";
 
 const [port = "3000", hostname = "127.0.0.1"] = process.argv.slice(2);
 const proxies = Number(process.env.SAGASCOPE_PROXIES || 0);
+const dir = path.resolve(import.meta.dirname, "..");
 
-const app = next({
-  dev: false,
-  dir: path.resolve(import.meta.dirname, ".."),
-  hostname,
-  port: Number(port),
-});
+// Like Next's own standalone server, use the configuration recorded by the build: loading next.config.ts needs a compiler.
+const built = JSON.parse(readFileSync(path.join(dir, ".next/required-server-files.json"), "utf8"));
+built.config.experimental.isrFlushToDisk = false; // the installed package is read-only
+process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(built.config);
+
+const app = next({ dev: false, dir, hostname, port: Number(port) });
 await app.prepare();
 const handle = app.getRequestHandler();
-const server = createGuardedServer((request, response) => void handle(request, response), {
-  proxies,
-});
+const server = createGuardedServer(
+  (request, response) => {
+    // /api/health also fails when no worker is alive, which is no reason to restart a console.
+    if (request.url === "/livez") response.end("ok\n");
+    else void handle(request, response);
+  },
+  { proxies },
+);
 server.on("upgrade", (_request, socket) => socket.destroy()); // the console has no such protocol
 server.listen(Number(port), hostname);
 

@@ -9,6 +9,7 @@ const folders = [
 ];
 
 register();
+registerHooks("./engine-aliases.mjs", import.meta.url);
 // After tsx, so that it is asked before it.
 registerHooks("./own-sources.mjs", {
   parentURL: import.meta.url,

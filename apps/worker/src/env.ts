@@ -143,10 +143,12 @@ export const VARIABLES: readonly string[] = Object.keys(schema.shape);
 
 /** @throws {UsageError} naming the first variable that cannot be used */
 export function parseEnv(variables: Readonly<Record<string, string | undefined>>): Env {
-  const parsed = schema.safeParse(withFiles(variables));
+  const parsed = schema.safeParse(withFiles(withOwnDatabase(variables)));
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
-    throw new UsageError(`environment variable ${issue?.path.join(".")}: ${issue?.message}`);
+    const name = issue?.path.join(".");
+    const advice = name === "DATABASE_URL" ? ` (${OWN_DATABASE_ADVICE})` : "";
+    throw new UsageError(`environment variable ${name}: ${issue?.message}${advice}`);
   }
   const { data } = parsed;
   return {
@@ -187,6 +189,23 @@ export function parseEnv(variables: Readonly<Record<string, string | undefined>>
     alertHosts: listOf(data.SAGASCOPE_ALERT_HOSTS),
     debug: data.SAGASCOPE_DEBUG !== undefined,
   };
+}
+
+/** How to keep Sagascope out of the database that an application's `.env` names. */
+export const OWN_DATABASE_ADVICE =
+  "set SAGASCOPE_DATABASE_URL to another PostgreSQL URL, or to 'embedded', to override it";
+
+/** SAGASCOPE_DATABASE_URL takes precedence, because DATABASE_URL often belongs to the application. */
+function withOwnDatabase(
+  variables: Readonly<Record<string, string | undefined>>,
+): Readonly<Record<string, string | undefined>> {
+  const own = variables.SAGASCOPE_DATABASE_URL;
+  if (!own) return variables;
+  const url = own === "embedded" ? undefined : own;
+  if (isPostgresUrl(url)) return { ...variables, DATABASE_URL: url, DATABASE_URL_FILE: undefined };
+  throw new UsageError(
+    "environment variable SAGASCOPE_DATABASE_URL: must be a postgresql:// URL or 'embedded'",
+  );
 }
 
 function listOf(text: string | undefined): readonly string[] {

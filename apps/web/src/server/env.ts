@@ -12,6 +12,12 @@ const webAddress = z.url({ protocol: /^https?$/, error: "must begin with http://
 
 const postgresUrl = z.string().regex(/^postgres(ql)?:\/\//, "must be a postgresql:// URL");
 
+/** Next.js fixes the base path at build time, and the console ships prebuilt. */
+const rootAddress = webAddress.refine(
+  (url) => !/^https?:/.test(url) || !URL.canParse(url) || new URL(url).pathname === "/",
+  "must not have a path: give the console its own host name or port",
+);
+
 const schema = z
   .object({
     DATABASE_URL: postgresUrl,
@@ -24,7 +30,7 @@ const schema = z
     SAGASCOPE_ALERT_HOSTS: z.string().default(""),
     PORT: z.preprocess(emptyIsUnset, z.coerce.number().int().min(1).max(65_535).default(3000)),
     /** Where browsers reach the console, if that is not `http://localhost:PORT`; https makes cookies secure. */
-    SAGASCOPE_PUBLIC_URL: z.preprocess(emptyIsUnset, webAddress.optional()),
+    SAGASCOPE_PUBLIC_URL: z.preprocess(emptyIsUnset, rootAddress.optional()),
     /** The company's own sign-in: an OpenID Connect issuer, and what it knows the console by. */
     SAGASCOPE_OIDC_ISSUER: z.preprocess(emptyIsUnset, webAddress.optional()),
     SAGASCOPE_OIDC_CLIENT_ID: optionalText,

@@ -119,3 +119,11 @@ export function durationMsOf(name: string, text: string): number {
   }
   return Number(number) * unitMs;
 }
+
+/** A TCP port; 0 asks for any free one. @throws {UsageError} if the option's value is not a port */
+export function portOf(options: Parameters<typeof textOf>[0], name: string): number | undefined {
+  const text = textOf(options, name);
+  if (text === undefined) return undefined;
+  if (/^\d+$/.test(text) && Number(text) <= 65_535) return Number(text);
+  throw new UsageError(`--${name} must be an integer from 0 to 65535, got '${text}'`);
+}

@@ -9,6 +9,8 @@ export interface Invocation {
   readonly env: Env;
   /** The whole environment, for programs that are started; settings are read from `env`. */
   readonly variables: Readonly<Record<string, string | undefined>>;
+  /** The names in `variables` that came from `.env`. */
+  readonly envFileNames?: readonly string[];
   readonly cwd: string;
   /** Aborted by Ctrl-C and SIGTERM. */
   readonly signal: AbortSignal;
@@ -33,6 +35,8 @@ export interface Command {
   readonly options: NonNullable<ParseArgsConfig["options"]>;
   /** Explanations of the options, by name, for `--help`. */
   readonly help?: Readonly<Record<string, string>>;
+  /** The command uses no settings, so invalid ones must not stop it. */
+  readonly ignoresEnv?: boolean;
   /**
    * Do it. Loads what it needs itself, so that `--help` stays quick.
    *

@@ -4,6 +4,7 @@ import { asyncapiDiff } from "./commands/asyncapi-diff.ts";
 import { asyncapiForget, asyncapiImport, asyncapiList } from "./commands/asyncapi-services.ts";
 import { auditExport, auditList, auditVerify } from "./commands/audit.ts";
 import { chartCheck } from "./commands/chart.ts";
+import { consoleCommand } from "./commands/console.ts";
 import { dlqList, dlqReplay, dlqResolve, dlqShow } from "./commands/dlq.ts";
 import { dlqArchive, dlqRestore } from "./commands/dlq-archive.ts";
 import { dlqGroup, dlqGroups } from "./commands/dlq-groups.ts";
@@ -12,6 +13,7 @@ import { dlqUnseal } from "./commands/dlq-unseal.ts";
 import { docs } from "./commands/docs.ts";
 import { doctor } from "./commands/doctor.ts";
 import { feedsForget, feedsList, feedsMove } from "./commands/feeds.ts";
+import { init } from "./commands/init.ts";
 import {
   instancesCancel,
   instancesMigrate,
@@ -37,15 +39,18 @@ import {
 import { scheduledCancel, scheduledList } from "./commands/scheduled.ts";
 import { sealKeysList, sealKeysNew, sealKeysReseal } from "./commands/seal-keys.ts";
 import { tokenCreate, tokenList, tokenRevoke } from "./commands/token.ts";
-import { up } from "./commands/up.ts";
+import { dev, up } from "./commands/up.ts";
 import { worker } from "./commands/worker.ts";
 import { workersHandBack, workersList } from "./commands/workers.ts";
 
 /** Every command by its name, which may be several words: `token create`. */
 export const COMMANDS: Readonly<Record<string, Command>> = {
+  init,
+  dev,
   up,
   migrate,
   doctor,
+  console: consoleCommand,
   worker,
   publish,
   "instances list": instancesList,

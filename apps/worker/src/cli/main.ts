@@ -1,8 +1,10 @@
 import { parseArgs } from "node:util";
 import { SagascopeError } from "@sagascope/core/errors";
+import packageJson from "../../package.json" with { type: "json" };
 import { parseEnv } from "../env.ts";
 import type { Command, Output } from "./command.ts";
 import { COMMANDS } from "./commands.ts";
+import { readEnvFile } from "./env-file.ts";
 import { UsageError } from "./errors.ts";
 import { findCommand } from "./find-command.ts";
 import { commandText, overviewText } from "./help.ts";
@@ -12,6 +14,8 @@ export interface Host {
   /** Without the program's own name. */
   readonly argv: readonly string[];
   readonly variables: Readonly<Record<string, string | undefined>>;
+  /** Add variables from `.env` to the process's environment, where the project's code reads them. */
+  readonly setVariables?: (variables: Readonly<Record<string, string>>) => void;
   readonly cwd: string;
   readonly signal: AbortSignal;
   /** Write one line to stdout. */
@@ -52,14 +56,19 @@ async function runCommand(
   if (first === undefined || first === "--help" || first === "help") {
     return host.print(overviewText(commands));
   }
+  if (first === "--version") return host.print(packageJson.version);
   const { name, command, rest } = findCommand(commands, host.argv);
   const { values, positionals } = parse(rest, command);
   if (values.help === true) return host.print(commandText(name, command));
+  const fromFile = command.ignoresEnv ? {} : readEnvFile(host.cwd, host.variables);
+  const variables = { ...host.variables, ...fromFile };
+  host.setVariables?.(fromFile);
   await command.run({
     options: values,
     positionals,
-    env: parseEnv(host.variables),
-    variables: host.variables,
+    env: parseEnv(command.ignoresEnv ? {} : variables),
+    variables,
+    envFileNames: Object.keys(fromFile),
     cwd: host.cwd,
     signal: host.signal,
     output: makeOutput(host, json),

@@ -3,6 +3,7 @@ import path from "node:path";
 import { CONSOLE_SECRET_SETTINGS, SECRET_SETTINGS } from "../../env.ts";
 import type { Finding } from "../../services/doctor/finding.ts";
 import { dataFolderAt } from "../../services/up/data-folder.ts";
+import { findConfig } from "../../services/up/locate-project.ts";
 import { argumentsOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
 import { findDatabaseUrl } from "../database-url.ts";
@@ -80,8 +81,7 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
 /** Of the project that a worker would run from here. */
 async function brokers({ env, cwd }: Invocation): Promise<readonly Finding[]> {
   const { checkBrokers } = await import("../../services/doctor/check-brokers.ts");
-  const here = path.join(cwd, "sagascope.config.ts");
-  const file = env.project ?? (existsSync(here) ? here : undefined);
+  const file = env.project ?? findConfig(cwd);
   return file === undefined ? [] : checkBrokers(path.resolve(cwd, file));
 }
 

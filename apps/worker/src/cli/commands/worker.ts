@@ -1,25 +1,25 @@
-import { textOf } from "../arguments.ts";
+import { locateProject } from "../../services/up/locate-project.ts";
+import { portOf, textOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
 import { getDatabaseUrl } from "../database-url.ts";
-import { UsageError } from "../errors.ts";
 
 /** `sagascope worker` */
 export const worker: Command = {
   summary: "Run the project's machines, effects and timers until stopped.",
-  usage: "[--health-port N]",
-  options: { "health-port": { type: "string" } },
-  help: { "health-port": "serve /livez and /readyz on this port (or SAGASCOPE_HEALTH_PORT)" },
+  usage: "[--project FILE] [--health-port N]",
+  options: { project: { type: "string" }, "health-port": { type: "string" } },
+  help: {
+    project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)",
+    "health-port": "serve /livez and /readyz on this port (or SAGASCOPE_HEALTH_PORT)",
+  },
   run: async (invocation) => {
-    const healthPort =
-      portOf(textOf(invocation.options, "health-port")) ?? invocation.env.healthPort;
-    const { runWorker } = await import("../../services/worker/run-worker.ts");
+    const { options, env, cwd, signal } = invocation;
+    const healthPort = portOf(options, "health-port") ?? env.healthPort;
     const databaseUrl = getDatabaseUrl(invocation);
-    await runWorker({ ...invocation.env, databaseUrl, healthPort }, invocation.signal);
+    const project = locateProject({ named: textOf(options, "project") ?? env.project, cwd });
+    const { runWorker } = await import("../../services/worker/run-worker.ts");
+    const { checkProject } = await import("../../services/worker/check-project.ts");
+    await checkProject(project);
+    await runWorker({ ...env, project, databaseUrl, healthPort }, signal);
   },
 };
-
-function portOf(text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
-  if (/^\d+$/.test(text) && Number(text) <= 65_535) return Number(text);
-  throw new UsageError(`--health-port must be an integer from 0 to 65535, got '${text}'`);
-}

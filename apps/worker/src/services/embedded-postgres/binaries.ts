@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import {
-  accessSync,
   chmodSync,
   constants,
   cpSync,
@@ -31,11 +30,8 @@ export function prepareBinaries(user: ServerUser | undefined, copiesDir: string)
   const packageDir = findPackage();
   const programs = path.join("native", "bin");
   const usable = isReachable(path.join(packageDir, programs, programName("postgres")), user);
-  const missing = missingLinks(packageDir);
-  if (usable && (missing.length === 0 || isWritable(path.join(packageDir, "native/lib")))) {
-    createLinks(packageDir, missing);
-    return path.join(packageDir, programs);
-  }
+  // Missing links are created in a copy: node_modules may be read-only, or shared with other projects.
+  if (usable && missingLinks(packageDir).length === 0) return path.join(packageDir, programs);
   return path.join(copyPackage(packageDir, copiesDir), programs);
 }
 
@@ -65,12 +61,7 @@ function missingLinks(packageDir: string): Link[] {
 
 function createLinks(packageDir: string, links: readonly Link[]): void {
   for (const { source, target } of links) {
-    const at = path.join(packageDir, target);
-    try {
-      symlinkSync(path.relative(path.dirname(target), source), at);
-    } catch (error) {
-      if (!isPresent(at)) throw error; // another process was faster
-    }
+    symlinkSync(path.relative(path.dirname(target), source), path.join(packageDir, target));
   }
 }
 
@@ -81,7 +72,11 @@ function copyPackage(packageDir: string, copiesDir: string): string {
   if (existsSync(copy)) return copy;
   const aside = `${copy}.${Date.now()}`;
   mkdirSync(copiesDir, { recursive: true, mode: 0o755 });
-  cpSync(packageDir, aside, { recursive: true, verbatimSymlinks: true });
+  cpSync(packageDir, aside, {
+    recursive: true,
+    verbatimSymlinks: true,
+    mode: constants.COPYFILE_FICLONE,
+  });
   createLinks(aside, missingLinks(aside));
   openToOthers(aside);
   try {
@@ -105,13 +100,4 @@ function openToOthers(at: string): void {
 
 function isPresent(at: string): boolean {
   return lstatSync(at, { throwIfNoEntry: false }) !== undefined;
-}
-
-function isWritable(at: string): boolean {
-  try {
-    accessSync(at, constants.W_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }

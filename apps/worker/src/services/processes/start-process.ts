@@ -1,11 +1,13 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, existsSync, openSync, readFileSync } from "node:fs";
 import { execPath } from "node:process";
+import { createInterface } from "node:readline";
+import { binUrl } from "../../installation.ts";
 import { sendSignal } from "./running-process.ts";
 
-const FOLLOW_PARENT = new URL("../../../bin/follow-parent.mjs", import.meta.url).href;
+const FOLLOW_PARENT = binUrl("follow-parent.mjs");
 const TELLING_LINES = 30;
-const TELLING_CHARS = 300;
+const TELLING_CHARS = 600;
 
 /** How a Node program is run as a child. */
 export interface ProcessOptions {
@@ -13,8 +15,10 @@ export interface ProcessOptions {
   readonly args: readonly string[];
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Takes everything the program prints. */
-  readonly logFile: string;
+  /** Takes everything the program prints. Without this and `onLine`, it shares our stdout and stderr. */
+  readonly logFile?: string;
+  /** Receives each line that the program prints, if there is no `logFile`. */
+  readonly onLine?: (line: string) => void;
   /** Whether what is in the log stays; by default it is written anew. */
   readonly keepsLog?: boolean;
   /** How long it may take to stop before it is killed. */
@@ -26,7 +30,7 @@ export interface RunningProcess {
   /** Settles once it has ended, with how; never rejects. */
   readonly ended: Promise<string>;
   /** Send SIGTERM, then after `stopMs` SIGKILL to it and its children, and wait until it is gone. */
-  stop(): Promise<void>;
+  stop(stopMs?: number): Promise<void>;
 }
 
 /**
@@ -34,15 +38,17 @@ export interface RunningProcess {
  * process group of its own, so that Ctrl-C in a terminal reaches only us, who stop things in order.
  */
 export function startProcess(options: ProcessOptions): RunningProcess {
-  const { stopMs = 10_000 } = options;
   const child = spawnLogged(options);
+  for (const input of [child.stdout, child.stderr]) {
+    if (input && options.onLine) createInterface({ input }).on("line", options.onLine);
+  }
   let running = true;
   const ended = whenEnded(child, options.logFile).finally(() => {
     running = false;
   });
   return {
     ended,
-    stop: async () => {
+    stop: async (stopMs = options.stopMs ?? 10_000) => {
       const { pid } = child;
       if (!running || pid === undefined) return void (await ended);
       sendSignal(pid, "SIGTERM");
@@ -53,8 +59,16 @@ export function startProcess(options: ProcessOptions): RunningProcess {
   };
 }
 
-function spawnLogged({ args, cwd, env, logFile, keepsLog = false }: ProcessOptions): ChildProcess {
-  const log = openSync(logFile, keepsLog ? "a" : "w", 0o600);
+function spawnLogged({
+  args,
+  cwd,
+  env,
+  logFile,
+  onLine,
+  keepsLog = false,
+}: ProcessOptions): ChildProcess {
+  const stream = onLine ? "pipe" : "inherit";
+  const log = logFile === undefined ? stream : openSync(logFile, keepsLog ? "a" : "w", 0o600);
   try {
     return spawn(execPath, ["--import", FOLLOW_PARENT, ...args], {
       cwd,
@@ -64,16 +78,16 @@ function spawnLogged({ args, cwd, env, logFile, keepsLog = false }: ProcessOptio
       stdio: ["ignore", log, log, "ipc"],
     });
   } finally {
-    closeSync(log);
+    if (typeof log === "number") closeSync(log);
   }
 }
 
-function whenEnded(child: ChildProcess, logFile: string): Promise<string> {
+function whenEnded(child: ChildProcess, logFile: string | undefined): Promise<string> {
   return new Promise((resolve) => {
     child.once("error", (error) => resolve(error.message));
     child.once("exit", (code, signal) => {
       const how = signal ? `signal ${signal}` : `exit code ${code}`;
-      const line = existsSync(logFile) ? tellingLine(readFileSync(logFile, "utf8")) : "";
+      const line = logFile && existsSync(logFile) ? tellingLine(readFileSync(logFile, "utf8")) : "";
       resolve(line === "" ? how : `${how}: ${line}`);
     });
   });

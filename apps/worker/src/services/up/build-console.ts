@@ -5,6 +5,7 @@ import { takeLock } from "../processes/pid-lock.ts";
 import { startProcess } from "../processes/start-process.ts";
 import { hasBuild, hashConsoleSources, isConsoleBuilt, markConsoleBuilt } from "./console-build.ts";
 import { CannotStartError } from "./errors.ts";
+import { NEXT_ENV } from "./house-settings.ts";
 import type { Program } from "./programs.ts";
 
 const LOCK_POLL_MS = 250;
@@ -12,7 +13,8 @@ const LOCK_POLL_MS = 250;
 /** What building the console needs. */
 export interface BuildOptions {
   readonly root: string;
-  readonly program: Program;
+  /** Undefined if the console is prebuilt. */
+  readonly program: Program | undefined;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly logFile: string;
   readonly signal: AbortSignal;
@@ -25,14 +27,15 @@ export interface BuildOptions {
  * @throws {CannotStartError} if it cannot be built; the message names the log
  */
 export async function buildConsole(options: BuildOptions): Promise<void> {
-  const { root, signal, note } = options;
+  const { root, program, signal, note } = options;
+  if (program === undefined) return;
   const sourcesHash = hashConsoleSources(root);
   if (isConsoleBuilt(root, sourcesHash)) return;
   const lock = await waitForLock(root, signal);
   try {
     if (isConsoleBuilt(root, sourcesHash)) return; // somebody else built it meanwhile
-    note("building the console (about half a minute, once)");
-    await runBuild(options);
+    note("building the console (about a minute, once)");
+    await runBuild(program, options);
     markConsoleBuilt(root, sourcesHash);
   } finally {
     lock.release();
@@ -55,8 +58,12 @@ async function waitForLock(root: string, signal: AbortSignal) {
   }
 }
 
-async function runBuild({ root, program, env, logFile, signal }: BuildOptions): Promise<void> {
-  const build = startProcess({ ...program, env, logFile });
+async function runBuild(
+  program: Program,
+  { root, env, logFile, signal }: BuildOptions,
+): Promise<void> {
+  mkdirSync(path.dirname(logFile), { recursive: true });
+  const build = startProcess({ ...program, env: { ...env, ...NEXT_ENV }, logFile });
   const stop = () => void build.stop();
   signal.addEventListener("abort", stop);
   try {

@@ -13,6 +13,7 @@ import { CannotStartError } from "./errors.ts";
 import { createFirstAdminInvite } from "./first-admin-invite.ts";
 import {
   buildProgramEnv,
+  buildWorkerEnv,
   type Demo,
   type HouseFacts,
   type HouseSettings,
@@ -74,7 +75,7 @@ export async function buildHouse(house: House, plan: HousePlan): Promise<void> {
 
   await startPrograms(house, plan, facts);
   announce(house, folder, { pid, url: consoleUrl, databaseUrl });
-  const welcomeUrl = invite && `${consoleUrl}/welcome?token=${invite}`;
+  const welcomeUrl = invite && `${settings.publicUrl ?? consoleUrl}/welcome?token=${invite}`;
   control.onReady({
     url: consoleUrl,
     welcomeUrl,
@@ -102,7 +103,7 @@ async function openDatabase(
   const applied = await migrate(settings.directDatabaseUrl ?? databaseUrl, undefined, {
     onWait: control.note,
   });
-  if (applied.length > 0) control.note(`migrated the database: ${applied.join(", ")}`);
+  if (applied.length > 0) control.note(`migrated the database to ${applied.at(-1)}`);
   return databaseUrl;
 }
 
@@ -146,11 +147,14 @@ async function startPrograms(house: House, plan: HousePlan, facts: HouseFacts): 
   const { root, host, demo } = settings;
   const programs = programsOn({ port: facts.port, host });
   const env = buildProgramEnv(settings, facts);
-  const start = async (name: string, program: Programs["worker"]) => {
+  const start = async (name: string, program: Programs["worker"], programEnv = env) => {
     const logFile = folder.logFile(name);
     let keepsLog = false;
     await house.start(name, async () => {
-      const started = startProcess({ ...program, env, logFile, keepsLog });
+      const started = (program.launch ?? startProcess)(
+        { ...program, env: programEnv, logFile, keepsLog },
+        signal,
+      );
       keepsLog = true; // what it said before it died is of use afterwards
       return started;
     });
@@ -160,14 +164,14 @@ async function startPrograms(house: House, plan: HousePlan, facts: HouseFacts): 
   await buildConsole({ ...build, root, signal, note: control.note });
   if (demo === "calm world") await start("world", programs.calmWorld);
   if (demo === "world and traffic") await start("world", programs.world);
-  await start("worker", programs.worker);
+  await start("worker", programs.worker, buildWorkerEnv(settings, facts));
   await start("web", programs.web);
   await waitForHealth(localUrl(host, facts.port), { signal, timeoutMs: HEALTH_MS });
   if (demo === "world and traffic") await start("traffic", programs.traffic);
 }
 
 /** Where we reach a console that listens on `host` ourselves. */
-function localUrl(host: string, port: number): string {
+export function localUrl(host: string, port: number): string {
   const everywhere = host === "0.0.0.0" || host === "::";
   const name = host.includes(":") ? `[${host}]` : host;
   return `http://${everywhere ? LOOPBACK : name}:${port}`;

@@ -40,7 +40,8 @@ export function dataFolderAt(dir: string): DataFolder {
 export function openDataFolder(dir: string): DataFolder {
   const folder = dataFolderAt(dir);
   try {
-    mkdirSync(folder.dir, { recursive: true });
+    const isNew = mkdirSync(folder.dir, { recursive: true }) !== undefined;
+    if (isNew) writeFileSync(path.join(folder.dir, ".gitignore"), "*\n"); // it will hold keys
     mkdirSync(path.join(folder.dir, "logs"), { recursive: true, mode: 0o700 });
     const probe = path.join(folder.dir, `.probe-${randomBytes(4).toString("hex")}`);
     writeFileSync(probe, "");

@@ -1,6 +1,9 @@
 import { SECRET_SETTINGS } from "../../env.ts";
 import { LOOPBACK } from "../processes/free-port.ts";
 
+/** What Next.js needs to build and serve the console. */
+export const NEXT_ENV = { NODE_ENV: "production", NEXT_TELEMETRY_DISABLED: "1" };
+
 /** Parts of the example's demo; in a calm world nothing goes wrong by chance. */
 export type Demo = "none" | "calm world" | "world and traffic";
 
@@ -25,6 +28,10 @@ export interface HouseSettings {
   readonly authSecret: string | undefined;
   /** Where the console is, as seen from outside; absent for the port on this machine. */
   readonly consoleUrl: string | undefined;
+  /** The origin that browsers use, if there is a proxy. */
+  readonly publicUrl?: string;
+  /** The names in `variables` that came from `.env`. */
+  readonly envFileNames?: readonly string[];
   /** The environment that the programs inherit. */
   readonly variables: Readonly<Record<string, string | undefined>>;
 }
@@ -54,8 +61,7 @@ export function buildProgramEnv(
   return {
     ...withoutFilesOf(settings.variables),
     ...world,
-    NODE_ENV: "production",
-    NEXT_TELEMETRY_DISABLED: "1",
+    ...NEXT_ENV,
     DATABASE_URL: facts.databaseUrl,
     SAGASCOPE_DIRECT_DATABASE_URL: settings.directDatabaseUrl,
     PORT: String(facts.port),
@@ -68,8 +74,25 @@ export function buildProgramEnv(
   };
 }
 
+/** The worker's environment. It reads `.env` itself, so a restarted worker sees edits to that file. */
+export function buildWorkerEnv(
+  settings: HouseSettings,
+  facts: HouseFacts,
+): Record<string, string | undefined> {
+  const variables = Object.fromEntries(
+    Object.entries(settings.variables).filter(([name]) => !settings.envFileNames?.includes(name)),
+  );
+  const { DATABASE_URL, DATABASE_URL_FILE } = variables;
+  return {
+    ...buildProgramEnv({ ...settings, variables }, facts),
+    SAGASCOPE_DATABASE_URL: facts.databaseUrl,
+    // If Sagascope was given its own database, the project's code keeps the application's.
+    ...(settings.variables.SAGASCOPE_DATABASE_URL && { DATABASE_URL, DATABASE_URL_FILE }),
+  };
+}
+
 /** What was read from a file is handed on as it is; told twice, it would be a mistake. */
-function withoutFilesOf(variables: HouseSettings["variables"]): HouseSettings["variables"] {
+export function withoutFilesOf(variables: HouseSettings["variables"]): HouseSettings["variables"] {
   const files = new Set<string>(SECRET_SETTINGS.map((name) => `${name}_FILE`));
   return Object.fromEntries(Object.entries(variables).filter(([name]) => !files.has(name)));
 }

@@ -11,7 +11,20 @@ const at = (named: string | undefined, ...files: string[]) =>
 
 describe("locateProject", () => {
   it("is the file that was named", () => {
-    expect(at("cfg/my.config.ts", "/shop/sagascope.config.ts")).toBe("/shop/cfg/my.config.ts");
+    expect(at("cfg/my.config.ts", "/shop/cfg/my.config.ts", "/shop/sagascope.config.ts")).toBe(
+      "/shop/cfg/my.config.ts",
+    );
+  });
+
+  it("finds a JavaScript config", () => {
+    expect(at(undefined, "/shop/sagascope.config.mjs")).toBe("/shop/sagascope.config.mjs");
+  });
+
+  it("reports a missing file, and suggests init when there is no fallback", () => {
+    expect(() => at("typo.ts")).toThrow("project file '/shop/typo.ts' does not exist");
+    expect(() => locateProject({ named: undefined, cwd: "/shop", exists: () => false })).toThrow(
+      "sagascope init",
+    );
   });
 
   it("is the one in the current folder, or else the example", () => {

@@ -1,23 +1,44 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
+import { UsageError } from "../../cli/errors.ts";
 
 /** The project that `npm start` runs where there is no other. */
 export const EXAMPLE_PROJECT = path.join("examples", "fulfilment", "sagascope.config.ts");
 
-const CONFIG_NAME = "sagascope.config.ts";
+const CONFIG_NAMES = ["ts", "mts", "cts", "js", "mjs", "cjs"].map(
+  (extension) => `sagascope.config.${extension}`,
+);
+
+/** The project file in a folder, if it has one. */
+export function findConfig(
+  folder: string,
+  exists: (file: string) => boolean = existsSync,
+): string | undefined {
+  return CONFIG_NAMES.map((name) => path.join(folder, name)).find((file) => exists(file));
+}
 
 /**
  * The project file: the one that was named, or the one in the current folder, or the example's.
  *
- * @param named - as given by `--project` or SAGASCOPE_PROJECT; relative to `cwd`
+ * @throws {UsageError} if the named file does not exist, or none is found
  */
 export function locateProject(options: {
+  /** From `--project` or SAGASCOPE_PROJECT; relative to `cwd`. */
   named: string | undefined;
   cwd: string;
-  root: string;
-  exists: (file: string) => boolean;
+  /** The checkout whose example is the fallback; omit for no fallback. */
+  root?: string;
+  exists?: (file: string) => boolean;
 }): string {
-  const { named, cwd, root, exists } = options;
-  if (named !== undefined) return path.resolve(cwd, named);
-  const here = path.join(cwd, CONFIG_NAME);
-  return exists(here) ? here : path.join(root, EXAMPLE_PROJECT);
+  const { named, cwd, root, exists = existsSync } = options;
+  if (named !== undefined) {
+    const file = path.resolve(cwd, named);
+    if (!exists(file)) throw new UsageError(`project file '${file}' does not exist`);
+    return file;
+  }
+  const found = findConfig(cwd, exists) ?? (root && path.join(root, EXAMPLE_PROJECT));
+  if (found) return found;
+  throw new UsageError(
+    `no project: '${cwd}' has no sagascope.config.ts; run 'sagascope init', or name one with --project or SAGASCOPE_PROJECT`,
+  );
 }

@@ -1,6 +1,8 @@
 import { createRequire } from "node:module";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { IS_CHECKOUT, ROOT } from "../../installation.ts";
+import type { ProcessOptions, RunningProcess } from "../processes/start-process.ts";
 import type { ConsoleAddress } from "./claim-port.ts";
 import { EXAMPLE_PROJECT } from "./locate-project.ts";
 
@@ -11,6 +13,8 @@ export interface Program {
   readonly cwd: string;
   /** How long it may take to stop; see `startProcess`. */
   readonly stopMs?: number;
+  /** Starts it in place of `startProcess`. */
+  readonly launch?: (options: ProcessOptions, signal: AbortSignal) => Promise<RunningProcess>;
 }
 
 /** The programs that make up a house. */
@@ -18,7 +22,7 @@ export interface Programs {
   readonly worker: Program;
   readonly web: Program;
   /** Makes what `web` serves; runs only when that is missing or stale. */
-  readonly build: Program;
+  readonly build: Program | undefined;
   /** The services outside the example's shop. */
   readonly world: Program;
   /** The same, but nothing goes wrong unless told to. */
@@ -27,6 +31,7 @@ export interface Programs {
   readonly traffic: Program;
 }
 
+const WEB_DIR = path.join(ROOT, IS_CHECKOUT ? "apps/web" : "dist/console/apps/web");
 /** Streams to open browsers end only when they are cut. */
 const WEB_STOP_MS = 3_000;
 /** A worker finishes the steps and calls it has begun. */
@@ -34,28 +39,37 @@ const WORKER_STOP_MS = 10_000;
 /** What it needs besides: to close connections, brokers and traces. */
 const WORKER_CLOSE_MS = 10_000;
 
-/** The programs of this repository. @param stopMs - how long a worker may take to finish what it holds */
+/** The programs of this installation. `worker.stopMs` is how long a worker may take to finish in-flight work. */
 export function sagascopePrograms(
-  root: string,
-  { port, host }: ConsoleAddress,
-  stopMs = WORKER_STOP_MS,
+  address: ConsoleAddress,
+  { stopMs = WORKER_STOP_MS, ...worker }: Omit<Program, "args">,
 ): Programs {
-  const cli = path.join(root, "apps/worker/bin/sagascope.mjs");
-  const web = path.join(root, "apps/web");
-  const next = createRequire(path.join(web, "package.json")).resolve("next/dist/bin/next");
-  const serve = path.join(web, "serve/main.mjs");
+  const cli = path.join(ROOT, "apps/worker/bin/sagascope.mjs");
   return {
-    worker: { args: [cli, "worker"], cwd: root, stopMs: stopMs + WORKER_CLOSE_MS },
-    web: { args: [serve, String(port), host], cwd: web, stopMs: WEB_STOP_MS },
-    build: { args: [next, "build"], cwd: web },
-    world: exampleProgram(root, "world/main.ts"),
-    calmWorld: exampleProgram(root, "world/main.ts", "--calm"),
-    traffic: exampleProgram(root, "traffic/main.ts"),
+    worker: { ...worker, args: [cli, "worker"], stopMs: stopMs + WORKER_CLOSE_MS },
+    web: consoleProgram(address),
+    build: findBuildProgram(),
+    world: exampleProgram("world/main.ts"),
+    calmWorld: exampleProgram("world/main.ts", "--calm"),
+    traffic: exampleProgram("traffic/main.ts"),
   };
 }
 
-function exampleProgram(root: string, file: string, ...args: string[]): Program {
+/** The console's server. */
+export function consoleProgram({ port, host }: ConsoleAddress): Program {
+  const serve = path.join(WEB_DIR, "serve/main.mjs");
+  return { args: [serve, String(port), host], cwd: WEB_DIR, stopMs: WEB_STOP_MS };
+}
+
+/** The console's build; the installed package needs none. */
+export function findBuildProgram(): Program | undefined {
+  if (!IS_CHECKOUT) return undefined;
+  const next = createRequire(path.join(WEB_DIR, "package.json")).resolve("next/dist/bin/next");
+  return { args: [next, "build"], cwd: WEB_DIR };
+}
+
+function exampleProgram(file: string, ...args: string[]): Program {
   const tsx = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-  const example = path.dirname(path.join(root, EXAMPLE_PROJECT));
-  return { args: ["--import", tsx, path.join(example, file), ...args], cwd: root };
+  const example = path.dirname(path.join(ROOT, EXAMPLE_PROJECT));
+  return { args: ["--import", tsx, path.join(example, file), ...args], cwd: ROOT };
 }

@@ -5,18 +5,18 @@ const POLL_MS = 100;
 const REQUEST_MS = 5_000;
 
 /**
- * Wait until `GET /api/health` answers 200.
+ * Wait until `GET /api/health`, or another `path`, answers 200.
  *
  * @throws {CannotStartError} if it has not after `timeoutMs`; the message holds what was missing last
  */
 export async function waitForHealth(
   consoleUrl: string,
-  options: { signal: AbortSignal; timeoutMs: number },
+  options: { signal: AbortSignal; timeoutMs: number; path?: string },
 ): Promise<void> {
-  const { signal, timeoutMs } = options;
+  const { signal, timeoutMs, path = "/api/health" } = options;
   const giveUpAt = performance.now() + timeoutMs;
   for (;;) {
-    const missing = await findMissing(`${consoleUrl}/api/health`, signal);
+    const missing = await findMissing(`${consoleUrl}${path}`, signal);
     if (missing === undefined) return;
     if (performance.now() > giveUpAt) {
       throw new CannotStartError(`not ready after ${timeoutMs / 1000} s: ${missing}`);

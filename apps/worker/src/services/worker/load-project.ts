@@ -2,6 +2,9 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Project } from "@sagascope/core";
 import { UsageError } from "../../cli/errors.ts";
+import { binUrl, IS_CHECKOUT } from "../../installation.ts";
+
+type Exported = Partial<Project> & { readonly default?: Exported };
 
 /**
  * The user's project, from its `sagascope.config.ts`.
@@ -12,8 +15,10 @@ export async function loadProject(file: string | undefined): Promise<Project> {
   if (file === undefined) {
     throw new UsageError("no project: set SAGASCOPE_PROJECT to a sagascope.config.ts");
   }
-  const loaded: unknown = await import(pathToFileURL(path.resolve(file)).href);
-  const project = (loaded as { default?: Partial<Project> }).default;
+  if (!IS_CHECKOUT) await import(binUrl("register.mjs")); // a checkout has its loaders already
+  const loaded: Exported = await import(pathToFileURL(path.resolve(file)).href);
+  // In a CommonJS package, `export default` ends up on `module.exports`, itself the default export.
+  const project = loaded.default?.default ?? loaded.default;
   if (project?.name === undefined || project.machines === undefined) {
     throw new UsageError(`project '${file}' must export defineProject(…) as its default`);
   }

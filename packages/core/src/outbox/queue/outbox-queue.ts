@@ -6,6 +6,7 @@ import { NotAQueueOperationError } from "../errors.ts";
 import { type DecodeBody, decodeBody } from "../message-body.ts";
 import type { OutboxStorage, OutboxWakeUps } from "../outbox-storage.ts";
 import type { RelayHooks } from "../relay/relay-hooks.ts";
+import type { WithRetryPolicy } from "../retry/retry-strategies.ts";
 import { defaultOwner } from "../work/default-owner.ts";
 import { createInTurn } from "../work/in-turn.ts";
 import type { MessageHandler } from "./handle-message.ts";
@@ -46,7 +47,7 @@ export interface OutboxQueue {
 }
 
 /** What a subscriber may say about itself. */
-export interface SubscribeOptions<Body> extends Partial<QueueSettings> {
+export interface SubscribeOptions<Body> extends WithRetryPolicy<QueueSettings> {
   /** Default: by the content type. */
   readonly decode?: DecodeBody<Body>;
 }
@@ -58,7 +59,7 @@ export interface OutboxQueueOptions {
   /** Stands before the name of each topic; default nothing. */
   readonly topicPrefix?: string;
   /** What subscribers do that say nothing themselves. */
-  readonly defaults?: Partial<QueueSettings>;
+  readonly defaults?: WithRetryPolicy<QueueSettings>;
   readonly wakeUps?: OutboxWakeUps;
   readonly hooks?: Omit<RelayHooks, "onRound">;
   readonly logger?: Logger;

@@ -1,7 +1,11 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { requireCount, requireDuration, requireLimit, requireOneOf } from "../check-settings.ts";
 import type { OutboxOrder } from "../outbox-storage.ts";
-import { exponentialRetry } from "../retry/retry-strategies.ts";
+import {
+  exponentialRetry,
+  toRetryStrategy,
+  type WithRetryPolicy,
+} from "../retry/retry-strategies.ts";
 import type { RetryStrategy } from "../retry/retry-strategy.ts";
 import { createAdaptivePoll, type PollSettings } from "../work/adaptive-poll.ts";
 import type { OutboxPoisonPolicy } from "../work/decide-failure.ts";
@@ -66,9 +70,17 @@ export const QUEUE_DEFAULTS: QueueSettings = {
  *
  * @throws {InvalidConfigError} naming the setting that cannot be used
  */
-export function queueSettingsOf(given: Partial<QueueSettings>): QueueSettings {
+export function queueSettingsOf(given: WithRetryPolicy<QueueSettings>): QueueSettings {
   const said = Object.entries(given).filter(([, value]) => value !== undefined);
-  const settings: QueueSettings = { ...QUEUE_DEFAULTS, ...Object.fromEntries(said) };
+  const settings: QueueSettings = {
+    ...QUEUE_DEFAULTS,
+    // A policy brings its own limit, which the default must not cut short.
+    ...(typeof given.retry === "object" && {
+      deliveriesMax: given.retry.maxAttempts + QUEUE_DEFAULTS.deliveriesMax,
+    }),
+    ...Object.fromEntries(said),
+    retry: toRetryStrategy(given.retry ?? QUEUE_DEFAULTS.retry),
+  };
   for (const setting of ["concurrency", "fetchBatchSize", "flushSize"] as const) {
     requireCount(setting, settings[setting]);
   }

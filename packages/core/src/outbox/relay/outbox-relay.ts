@@ -3,6 +3,7 @@ import { type Logger, silentLogger } from "../../kernel/logger.ts";
 import { requireFunction, requireStorage } from "../check-sides.ts";
 import { type DecodeBody, decodeBody } from "../message-body.ts";
 import type { OutboxStorage, OutboxWakeUps } from "../outbox-storage.ts";
+import type { WithRetryPolicy } from "../retry/retry-strategies.ts";
 import { createAdaptivePoll } from "../work/adaptive-poll.ts";
 import { defaultOwner } from "../work/default-owner.ts";
 import { createGiveUp } from "../work/give-up.ts";
@@ -37,7 +38,7 @@ export interface OutboxRelay {
   isHealthy(): Promise<boolean>;
 }
 
-export interface OutboxRelayOptions<Body> extends Partial<RelaySettings> {
+export interface OutboxRelayOptions<Body> extends WithRetryPolicy<RelaySettings> {
   readonly storage: OutboxStorage;
   readonly publish: PublishMessage<Body>;
   /** Default: by the content type. */

@@ -1,6 +1,10 @@
 import { requireCount, requireDuration, requireLimit, requireOneOf } from "../check-settings.ts";
 import type { OutboxOrder } from "../outbox-storage.ts";
-import { exponentialRetry } from "../retry/retry-strategies.ts";
+import {
+  exponentialRetry,
+  toRetryStrategy,
+  type WithRetryPolicy,
+} from "../retry/retry-strategies.ts";
 import type { RetryStrategy } from "../retry/retry-strategy.ts";
 import { createAdaptivePoll, type PollSettings } from "../work/adaptive-poll.ts";
 import type { OutboxPoisonPolicy } from "../work/decide-failure.ts";
@@ -63,9 +67,18 @@ export const RELAY_DEFAULTS: RelaySettings = {
  *
  * @throws {InvalidConfigError} naming the setting that cannot be used
  */
-export function relaySettingsOf(given: Partial<RelaySettings>): RelaySettings {
+export function relaySettingsOf(given: WithRetryPolicy<RelaySettings>): RelaySettings {
   const said = Object.entries(given).filter(([, value]) => value !== undefined);
-  const settings: RelaySettings = { ...RELAY_DEFAULTS, ...Object.fromEntries(said) };
+  const settings: RelaySettings = {
+    ...RELAY_DEFAULTS,
+    // A policy brings its own limit, which the default must not cut short.
+    ...(typeof given.retry === "object" && {
+      attemptsMax: Number.POSITIVE_INFINITY,
+      deliveriesMax: given.retry.maxAttempts + RELAY_DEFAULTS.deliveriesMax,
+    }),
+    ...Object.fromEntries(said),
+    retry: toRetryStrategy(given.retry ?? RELAY_DEFAULTS.retry),
+  };
   requireCount("batchSize", settings.batchSize);
   requireCount("concurrency", settings.concurrency);
   requireLimit("attemptsMax", settings.attemptsMax);

@@ -79,6 +79,18 @@ export function policyRetry(policy: RetryPolicy): RetryStrategy {
   return ({ attempts }) => (policy.canRetry(attempts) ? policy.delayMs(attempts) : undefined);
 }
 
+/** Optional settings whose `retry` may also be the {@link RetryPolicy} that sagas and services take. */
+export type WithRetryPolicy<Settings> = Omit<Partial<Settings>, "retry"> & {
+  readonly retry?: RetryPolicy | RetryStrategy;
+};
+
+/** @throws {InvalidConfigError} if `retry` is neither a policy nor a function */
+export function toRetryStrategy(retry: RetryPolicy | RetryStrategy): RetryStrategy {
+  if (typeof retry === "function") return retry;
+  if (typeof retry?.canRetry === "function") return policyRetry(retry);
+  throw new InvalidConfigError("retry", "must be a RetryPolicy or a function");
+}
+
 /**
  * A strategy within its limits.
  *

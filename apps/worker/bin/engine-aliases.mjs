@@ -1,0 +1,27 @@
+// Resolves `sagascope` and `@sagascope/core` to the engine that this CLI runs. With a second copy, `instanceof` checks
+// would fail, and the worker would count a broker outage against the message.
+import { existsSync, readFileSync } from "node:fs";
+
+const ROOT = new URL("../../../", import.meta.url);
+const { exports } = JSON.parse(readFileSync(new URL("package.json", ROOT), "utf8"));
+
+/** Whether this is the repository, which runs from TypeScript sources, rather than the installed package. */
+export const isCheckout = existsSync(new URL("../src/", import.meta.url));
+
+/** The source file of a compiled entry point; `dist` mirrors the repository's layout. */
+export function sourceOf(target) {
+  return target.replace(/^\.\/dist\/(.+)\.[cm]js$/, "./$1.ts");
+}
+
+/** The URL of the entry point that a specifier names, if it names one. */
+export function findEngineUrl(specifier) {
+  const [, name, subpath = ""] = /^(sagascope|@sagascope\/core)(\/.+)?$/.exec(specifier) ?? [];
+  const target = name && exports[`${name === "sagascope" ? "." : "./core"}${subpath}`];
+  return target && new URL(isCheckout ? sourceOf(target) : target, ROOT).href;
+}
+
+/** Node's module resolution hook. */
+export function resolve(specifier, context, nextResolve) {
+  const url = context.conditions.includes("import") ? findEngineUrl(specifier) : undefined;
+  return nextResolve(url ?? specifier, context);
+}

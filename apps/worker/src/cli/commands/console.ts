@@ -1,0 +1,47 @@
+import path from "node:path";
+import { argumentsOf, portOf, textOf } from "../arguments.ts";
+import type { Command } from "../command.ts";
+import { getDatabaseUrl } from "../database-url.ts";
+import { UsageError } from "../errors.ts";
+import { readPublicUrl } from "../public-url.ts";
+
+const SECRET_LENGTH_MIN = 32;
+
+/** `sagascope console` */
+export const consoleCommand: Command = {
+  summary: "Serve the web console and the HTTP endpoint for events, without a worker.",
+  usage: "[--port N] [--host ADDRESS]",
+  options: { port: { type: "string" }, host: { type: "string" } },
+  help: {
+    port: "the port to listen on (PORT, or 4280); 0 for any free one",
+    host: "the address to listen on (HOST, or 127.0.0.1)",
+  },
+  run: async (invocation) => {
+    const { options, env, variables, cwd, signal, output } = invocation;
+    argumentsOf(invocation.positionals, []);
+    const settings = {
+      port: portOf(options, "port") ?? env.port,
+      host: textOf(options, "host") ?? env.host,
+      publicUrl: readPublicUrl(variables),
+      databaseUrl: getDatabaseUrl(invocation),
+      dataDir: path.resolve(cwd, env.dataDir),
+      authSecret: env.authSecret,
+      sealKeys: env.sealKeys,
+      variables,
+    };
+    if ((env.authSecret ?? "").length < SECRET_LENGTH_MIN) {
+      throw new UsageError(
+        `set BETTER_AUTH_SECRET to at least ${SECRET_LENGTH_MIN} random characters, for example from 'openssl rand -hex 32'`,
+      );
+    }
+    const { runConsole } = await import("../../services/up/run-console.ts");
+    await runConsole(settings, {
+      stop: signal,
+      note: (text) => output.note(`sagascope: ${text}`),
+      onReady: ({ url, welcomeUrl }) => {
+        const welcome = welcomeUrl ? `\nFirst sign-in, once: ${welcomeUrl}` : "";
+        output.result({ url, welcomeUrl }, `The console is ready: ${url}${welcome}`);
+      },
+    });
+  },
+};

@@ -1,0 +1,123 @@
+import path from "node:path";
+import {
+  type ProcessOptions,
+  type RunningProcess,
+  startProcess,
+} from "../processes/start-process.ts";
+import { CannotStartError } from "../up/errors.ts";
+import type { HouseSettings } from "../up/house-settings.ts";
+import { watchProject } from "./watch-project.ts";
+
+/** Editors and formatters write several times per save. */
+const DEBOUNCE_MS = 100;
+const LIFECYCLE_LOG = /\{.*"message":"worker (started|stopping)"/;
+
+/** What `sagascope dev` runs its worker with. */
+export interface ReloadOptions {
+  readonly worker: ProcessOptions;
+  readonly settings: Pick<HouseSettings, "project" | "dataDir" | "variables">;
+  /** Cancels the first start. */
+  readonly signal: AbortSignal;
+  /** Receives the worker's output and reload messages. */
+  readonly print: (line: string) => void;
+}
+
+/**
+ * Run a worker and replace it whenever the project changes. As in a rolling deploy, the old worker stops only after the new
+ * one has started, so a broken edit leaves the last good version running.
+ *
+ * @throws {CannotStartError} if the first version does not start
+ */
+export async function startReloadingWorker(options: ReloadOptions): Promise<RunningProcess> {
+  const { worker, settings, signal, print } = options;
+  const note = (text: string) => print(`sagascope: ${text}`);
+  let current: RunningProcess | undefined;
+  let attempt = new AbortController();
+  let debounce: NodeJS.Timeout | undefined;
+  let queue: Promise<unknown> = Promise.resolve();
+
+  const replace = async (cancel: AbortSignal): Promise<boolean> => {
+    const [next] = await Promise.all([startWorker(options, cancel), watcher.followImports()]);
+    if (next === undefined) return false;
+    const previous = current;
+    current = next;
+    void next.ended.then((how) => {
+      if (current !== next) return;
+      current = undefined;
+      note(`the worker exited (${how}); save a file to restart it`);
+    });
+    await previous?.stop();
+    return true;
+  };
+  const reload = (file: string) => {
+    attempt.abort(); // a version that is still loading is out of date, and may never finish
+    attempt = new AbortController();
+    const cancel = attempt.signal;
+    const change = `after a change to ${path.relative(worker.cwd, file)}`;
+    queue = queue.then(async () => {
+      if (cancel.aborted) return;
+      if (await replace(cancel)) return note(`reloaded ${change}`);
+      const state = current ? "the last good version is still running" : "no worker is running";
+      if (!cancel.aborted) note(`reload failed ${change}; ${state}`);
+    });
+  };
+  const watcher = await watchProject(
+    { folder: worker.cwd, project: settings.project, dataDir: settings.dataDir },
+    {
+      onChange: (file) => {
+        clearTimeout(debounce);
+        debounce = setTimeout(reload, DEBOUNCE_MS, file);
+      },
+      onError: (error) => note(`cannot watch for changes: ${error}`),
+    },
+  );
+
+  let onStopped: (how: string) => void;
+  const ended = new Promise<string>((resolve) => {
+    onStopped = resolve;
+  });
+  const stop = async () => {
+    await watcher.close();
+    clearTimeout(debounce);
+    attempt.abort();
+    await queue;
+    const last = current;
+    current = undefined;
+    await last?.stop();
+    onStopped("stopped");
+  };
+
+  queue = replace(signal);
+  if (await queue) return { ended, stop };
+  await stop();
+  throw new CannotStartError("the worker did not start; fix the error above and try again");
+}
+
+/** The worker once it has started; undefined if it exits or is cancelled first. */
+function startWorker(
+  { worker, settings, print }: ReloadOptions,
+  cancel: AbortSignal,
+): Promise<RunningProcess | undefined> {
+  return new Promise((resolve) => {
+    if (cancel.aborted) return resolve(undefined);
+    const child = startProcess({
+      ...worker,
+      env: {
+        ...worker.env,
+        NODE_ENV: settings.variables.NODE_ENV ?? "development",
+        SAGASCOPE_HEALTH_PORT: "", // two workers overlap during a reload
+      },
+      logFile: undefined,
+      onLine: (line) => {
+        const [, phase] = LIFECYCLE_LOG.exec(line) ?? [];
+        if (phase === undefined) print(line);
+        if (phase !== "started" || cancel.aborted) return;
+        cancel.removeEventListener("abort", kill);
+        resolve(child);
+      },
+    });
+    const kill = () => void child.stop(0);
+    cancel.addEventListener("abort", kill, { once: true });
+    void child.ended.then(() => resolve(undefined));
+  });
+}

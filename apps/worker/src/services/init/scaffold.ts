@@ -1,0 +1,54 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { CommandFailedError } from "../../cli/errors.ts";
+import { ROOT } from "../../installation.ts";
+import { findConfig } from "../up/locate-project.ts";
+
+/** The starter project's test, relative to its folder. */
+export const STARTER_TEST = "sagas/booking.test.ts";
+const STARTER_FILES = ["sagas/booking.ts", STARTER_TEST, "sagascope.config.ts"];
+const DOCKER_FILES = ["Dockerfile", ".dockerignore", "compose.production.yml"];
+
+/**
+ * Copy the templates into a folder, keeping every file that exists. A folder that has a project gets no starter saga.
+ *
+ * @throws {CommandFailedError} if a file cannot be written
+ */
+export function scaffold(
+  folder: string,
+  { docker }: { readonly docker: boolean },
+): { readonly created: readonly string[]; readonly kept: readonly string[] } {
+  const created: string[] = [];
+  const kept: string[] = [];
+  const copy = (template: string, files: readonly string[]) => {
+    for (const file of files) {
+      const content = readFileSync(path.join(ROOT, "templates", template, file));
+      (createFile(path.join(folder, file), content) ? created : kept).push(file);
+    }
+  };
+  const config = findConfig(folder);
+  if (config !== undefined) kept.push(path.basename(config));
+  else copy("starter", hasTsconfig(folder) ? STARTER_FILES : [...STARTER_FILES, "tsconfig.json"]);
+  if (docker) copy("docker", DOCKER_FILES);
+  return { created, kept };
+}
+
+/** A new tsconfig.json would hide one in a parent folder. */
+function hasTsconfig(folder: string): boolean {
+  const parent = path.dirname(folder);
+  return (
+    existsSync(path.join(folder, "tsconfig.json")) || (parent !== folder && hasTsconfig(parent))
+  );
+}
+
+function createFile(file: string, content: Buffer): boolean {
+  try {
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, content, { flag: "wx" });
+    return true;
+  } catch (cause) {
+    const { code, syscall, message } = cause as NodeJS.ErrnoException;
+    if (code === "EEXIST" && syscall === "open") return false;
+    throw new CommandFailedError(`cannot create '${file}': ${message}`, { cause });
+  }
+}

@@ -1,0 +1,73 @@
+import { migrate } from "@sagascope/database/migrate";
+import pg from "pg";
+import { ROOT } from "../../installation.ts";
+import { startProcess } from "../processes/start-process.ts";
+import { buildConsole } from "./build-console.ts";
+import { localUrl, type UpControl } from "./build-house.ts";
+import { checkDatabase } from "./check-database.ts";
+import { claimPort } from "./claim-port.ts";
+import { dataFolderAt } from "./data-folder.ts";
+import { PartEndedError } from "./errors.ts";
+import { createFirstAdminInvite } from "./first-admin-invite.ts";
+import { type HouseSettings, NEXT_ENV, withoutFilesOf } from "./house-settings.ts";
+import { consoleProgram, findBuildProgram } from "./programs.ts";
+import { type House, supervise } from "./supervise.ts";
+import { waitForHealth } from "./wait-for-health.ts";
+
+const START_MS = 60_000;
+
+/** What a console needs when it runs by itself. */
+export type ConsoleSettings = Omit<HouseSettings, "root" | "project" | "demo" | "consoleUrl"> & {
+  readonly databaseUrl: string;
+};
+
+/**
+ * Serve the console until `control.stop`. The installed package writes no files for this.
+ *
+ * @throws {CannotStartError | PartEndedError} if the server cannot start, or keeps crashing
+ */
+export async function runConsole(settings: ConsoleSettings, control: UpControl): Promise<void> {
+  const outcome = await supervise(
+    (stack) => start(stack, settings, control),
+    control.stop,
+    control.note,
+  );
+  if (outcome.kind === "crashed")
+    throw new PartEndedError(outcome.part, outcome.how, outcome.deaths);
+}
+
+async function start(
+  stack: House,
+  settings: ConsoleSettings,
+  { note, onReady }: UpControl,
+): Promise<void> {
+  const { signal } = stack;
+  const { databaseUrl, host } = settings;
+  const port = await claimPort(settings, { patienceMs: 0, signal });
+  await checkDatabase(databaseUrl);
+  await migrate(databaseUrl);
+  const env = {
+    ...withoutFilesOf(settings.variables),
+    ...NEXT_ENV,
+    PORT: String(port),
+    DATABASE_URL: databaseUrl,
+    BETTER_AUTH_SECRET: settings.authSecret,
+    SAGASCOPE_SEAL_KEYS: settings.sealKeys,
+  };
+  const logFile = dataFolderAt(settings.dataDir).logFile("build");
+  await buildConsole({ root: ROOT, program: findBuildProgram(), env, logFile, signal, note });
+  await stack.start("console", async () =>
+    startProcess({ ...consoleProgram({ port, host }), env }),
+  );
+  await waitForHealth(localUrl(host, port), { signal, timeoutMs: START_MS, path: "/livez" });
+
+  const pool = new pg.Pool({ connectionString: databaseUrl, max: 1 });
+  const invite = await createFirstAdminInvite(pool).finally(() => pool.end());
+  const url = settings.publicUrl ?? `http://localhost:${port}`;
+  onReady({
+    url,
+    welcomeUrl: invite && `${url}/welcome?token=${invite}`,
+    demo: "none",
+    worldUrl: undefined,
+  });
+}

@@ -1,0 +1,126 @@
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { buildSync, transformSync } from "esbuild";
+import ts from "typescript";
+import { sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
+import { fromRoot, ROOT } from "../steps/paths.mjs";
+import { readManifest, VENDORED } from "./manifest.mjs";
+
+const OPTIONAL_PEERS = Object.keys(readManifest(".").peerDependencies);
+const IMPORT_META_IN_COMMONJS = {
+  "import.meta.url": 'require("node:url").pathToFileURL(__filename).href',
+  "import.meta.dirname": "__dirname",
+};
+
+/**
+ * Compile the `targets` of a package's `exports`, with their imports, file by file, into a folder that mirrors the repository.
+ *
+ * Everything that a `.cjs` target imports becomes CommonJS, so `import` and `require` share one copy of the engine under
+ * any loader. The rest becomes ESM. `programs` get no declarations.
+ */
+export function compile(dist, targets, programs = []) {
+  const shared = collectFiles(targets.filter((to) => to.endsWith(".cjs")).map(sourceOf));
+  const library = collectFiles(targets.map(sourceOf), shared);
+  const outputOf = (file) =>
+    path.join(dist, path.relative(ROOT, file)).replace(/\.ts$/, shared.has(file) ? ".cjs" : ".mjs");
+  const vendored = (name) => path.join(dist, "vendor", `${name}.cjs`);
+  const relink = (file, text) =>
+    replaceImports(text, (specifier) => {
+      const own = findOwnFile(specifier, file);
+      const target = VENDORED.includes(specifier) ? vendored(specifier) : own && outputOf(own);
+      return target ? relativeSpecifier(outputOf(file), target) : specifier;
+    });
+
+  for (const file of collectFiles(programs, library)) {
+    const output = outputOf(file);
+    mkdirSync(path.dirname(output), { recursive: true });
+    if (!file.endsWith(".ts")) cpSync(file, output);
+    else
+      writeFileSync(output, transpile(relink(file, readFileSync(file, "utf8")), shared.has(file)));
+  }
+  emitDeclarations([...library], (file, text) => {
+    const output = outputOf(file).replace(/\.([cm])js$/, ".d.$1ts");
+    writeFileSync(output, tolerateMissingPeers(relink(file, text)));
+  });
+  for (const name of VENDORED) {
+    buildSync({
+      entryPoints: [name],
+      absWorkingDir: ROOT,
+      bundle: true,
+      format: "cjs",
+      outfile: vendored(name),
+    });
+  }
+}
+
+/** The entry points, the files of this repository that they import, and `known`. */
+function collectFiles(entries, known = new Set()) {
+  const files = new Set([...known, ...entries.map((entry) => fromRoot(entry))]);
+  for (const file of files) {
+    if (known.has(file) || !file.endsWith(".ts")) continue;
+    for (const { fileName } of ts.preProcessFile(readFileSync(file, "utf8")).importedFiles) {
+      const own = findOwnFile(fileName, file);
+      if (own) files.add(own);
+    }
+  }
+  return files;
+}
+
+function findOwnFile(specifier, importer) {
+  if (specifier.startsWith(".")) return path.resolve(path.dirname(importer), specifier);
+  return specifier.startsWith("@sagascope/")
+    ? createRequire(importer).resolve(specifier)
+    : undefined;
+}
+
+function replaceImports(text, replace) {
+  return ts.preProcessFile(text).importedFiles.reduceRight((result, { fileName, pos }) => {
+    const start = result.indexOf(fileName, pos);
+    return result.slice(0, start) + replace(fileName) + result.slice(start + fileName.length);
+  }, text);
+}
+
+function relativeSpecifier(from, to) {
+  const relative = path.relative(path.dirname(from), to).replaceAll(path.sep, "/");
+  return relative.startsWith(".") ? relative : `./${relative}`;
+}
+
+function transpile(text, isCommonjs) {
+  if (!isCommonjs) return transformSync(text, { loader: "ts", format: "esm" }).code;
+  // esbuild compiles faster, but its CommonJS output goes through two getters for every call between modules.
+  const { outputText } = ts.transpileModule(text, {
+    fileName: "module.cts",
+    jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
+    compilerOptions: { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.NodeNext },
+  });
+  return outputText.replace(
+    /import\.meta\.(url|dirname)/g,
+    (meta) => IMPORT_META_IN_COMMONJS[meta],
+  );
+}
+
+function emitDeclarations(files, write) {
+  const { config } = ts.readConfigFile(fromRoot("tsconfig.base.json"), ts.sys.readFile);
+  const { options } = ts.convertCompilerOptionsFromJson(config.compilerOptions, ROOT);
+  const program = ts.createProgram(files, {
+    ...options,
+    noEmit: false,
+    noCheck: true, // `npm run check` does that
+    declaration: true,
+    emitDeclarationOnly: true,
+  });
+  const { diagnostics } = program.emit(undefined, (_name, text, _bom, _onError, [source]) =>
+    write(path.resolve(source.fileName), text),
+  );
+  if (diagnostics.length > 0) {
+    throw new Error(ts.formatDiagnostics(diagnostics, ts.createCompilerHost(options)));
+  }
+}
+
+/** A broker client's types apply when it is installed, and are `any` rather than an error when it is not. */
+function tolerateMissingPeers(declarations) {
+  return declarations.replace(/^.*(?:from |import\()"([^"]+)".*$/gm, (line, name) =>
+    OPTIONAL_PEERS.includes(name) ? `// @ts-ignore optional peer dependency\n${line}` : line,
+  );
+}
