@@ -19,7 +19,9 @@ function manifestsBelow(folder) {
   const below = entries
     .filter(
       (entry) =>
-        entry.isDirectory() && entry.name !== "node_modules" && !entry.name.startsWith("."),
+        entry.isDirectory() &&
+        !["node_modules", "dist"].includes(entry.name) &&
+        !entry.name.startsWith("."),
     )
     .flatMap(({ name }) => manifestsBelow(path.posix.join(folder, name)));
   return [...own, ...below];

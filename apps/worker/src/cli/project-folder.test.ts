@@ -1,0 +1,110 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { parseEnv } from "../env.ts";
+import { readEnvFile } from "./env-file.ts";
+import { main } from "./main.ts";
+import { readPublicUrl } from "./public-url.ts";
+
+let cwd: string;
+beforeEach(() => {
+  cwd = mkdtempSync(path.join(os.tmpdir(), "sagascope-folder-"));
+});
+afterEach(() => rmSync(cwd, { recursive: true }));
+
+function write(file: string, content: string | Buffer): void {
+  mkdirSync(path.dirname(path.join(cwd, file)), { recursive: true });
+  writeFileSync(path.join(cwd, file), content);
+}
+
+async function run(...argv: string[]) {
+  const lines: string[] = [];
+  const print = (line: string) => void lines.push(line);
+  const { signal } = new AbortController();
+  const code = await main({ argv, variables: {}, cwd, signal, print, warn: print });
+  return { code, output: lines.join("\n") };
+}
+
+describe(".env", () => {
+  const TEXT = 'CITY=Zürich\n# comment\n\nexport KEY = "a#b=c" # comment\n';
+
+  it.each([
+    ["LF", TEXT],
+    ["CRLF", TEXT.replaceAll("\n", "\r\n")],
+    ["a byte order mark", `\uFEFF${TEXT}`],
+    ["UTF-16LE", Buffer.from(`\uFEFF${TEXT}`, "utf16le")],
+    ["UTF-16BE", Buffer.from(`\uFEFF${TEXT}`, "utf16le").swap16()],
+  ])("is read with %s", (_name, content) => {
+    write(".env", content);
+    expect(readEnvFile(cwd, {})).toEqual({ CITY: "Zürich", KEY: "a#b=c" });
+  });
+
+  it("is rejected if a value would be garbled", () => {
+    write(".env", Buffer.from(TEXT, "latin1"));
+    expect(() => readEnvFile(cwd, {})).toThrow("the value of CITY is not valid UTF-8");
+  });
+
+  it("does not override the environment, in either form of a secret", () => {
+    write(".env", "A=file\nB=file\nDATABASE_URL=postgres://file");
+    expect(readEnvFile(cwd, { A: "", DATABASE_URL_FILE: "/secret" })).toEqual({ B: "file" });
+  });
+
+  it("is ignored if it is a folder", () => {
+    write(".env/pyvenv.cfg", "");
+    expect(readEnvFile(cwd, {})).toEqual({});
+  });
+
+  it("may name the application's database as well as Sagascope's", () => {
+    const urlWith = (SAGASCOPE_DATABASE_URL: string) =>
+      parseEnv({ DATABASE_URL: "mysql://app", SAGASCOPE_DATABASE_URL }).databaseUrl;
+    expect(urlWith("postgres://sagas")).toBe("postgres://sagas");
+    expect(urlWith("embedded")).toBeUndefined();
+    expect(() => urlWith("")).toThrow("set SAGASCOPE_DATABASE_URL");
+    expect(() => urlWith("embeded")).toThrow("SAGASCOPE_DATABASE_URL: must be");
+  });
+});
+
+describe("sagascope init", () => {
+  it("overwrites nothing, and runs whatever .env says", async () => {
+    const own = ["sagas/booking.ts", "tsconfig.json", "Dockerfile"];
+    for (const file of own) write(file, "mine");
+    write(".env", "DATABASE_URL=mysql://app");
+    const { output } = await run("init", "--docker", "--json");
+    expect(JSON.parse(output).created).toEqual([
+      "sagas/booking.test.ts",
+      "sagascope.config.ts",
+      ".dockerignore",
+      "compose.production.yml",
+    ]);
+    for (const file of own) expect(readFileSync(path.join(cwd, file), "utf8")).toBe("mine");
+  });
+
+  it("adds no starter saga to an existing project", async () => {
+    write("sagascope.config.mjs", "");
+    const { output } = await run("init", "--json");
+    expect(JSON.parse(output)).toEqual({ created: [], kept: ["sagascope.config.mjs"] });
+  });
+});
+
+describe("the console's settings", () => {
+  it.each(["up", "dev", "console"])("stop '%s' if the public URL has a path", async (command) => {
+    write(".env", "SAGASCOPE_PUBLIC_URL=https://tools.example.com/sagas");
+    expect(await run(command)).toEqual({
+      code: 2,
+      output: expect.stringMatching(/must not have a path, got '\/sagas'.*its own host name/),
+    });
+  });
+
+  it("allow a trailing slash on the public URL", () => {
+    expect(readPublicUrl({ SAGASCOPE_PUBLIC_URL: "https://a.example/" })).toBe("https://a.example");
+  });
+
+  it("must include a session secret", async () => {
+    write(".env", "DATABASE_URL=postgres://unused");
+    expect(await run("console")).toEqual({
+      code: 2,
+      output: expect.stringContaining("set BETTER_AUTH_SECRET"),
+    });
+  });
+});

@@ -1,0 +1,29 @@
+import path from "node:path";
+import { expect } from "@playwright/test";
+import { ROOT } from "../fixtures/house.ts";
+import type { Folder } from "./folder.ts";
+
+/** Check that entry points give the same objects to `import` and `require`, and pass a strict `tsc` from both. */
+export async function checkEntryPoints(folder: Folder, names: readonly string[]): Promise<void> {
+  const compare = `
+    for (const name of process.argv.slice(1)) import(name).then((imported) => {
+      const entries = Object.entries(require(name));
+      console.log(entries.length > 0 && entries.every(([key, value]) => imported[key] === value));
+    });`;
+  const same = await folder.run(
+    `node --no-experimental-require-module -e '${compare}' ${names.join(" ")}`,
+  );
+  expect(same.split("\n")).toEqual(names.map(() => "true"));
+
+  const source = [
+    ...names.map((name, index) => `export * as entry${index} from "${name}";`),
+    `import { RetryPolicy } from "${names[0]}";`,
+    "// @ts-expect-error: the types are not any",
+    'new RetryPolicy({ maxAttempts: "3" });',
+  ].join("\n");
+  for (const file of ["build/types.mts", "build/types.cts"]) folder.write(file, source);
+  const tsc = path.join(ROOT, "node_modules/typescript/bin/tsc");
+  expect(
+    await folder.run(`node "${tsc}" --strict --noEmit --module node16 --skipDefaultLibCheck`),
+  ).toBe("");
+}

@@ -1,0 +1,109 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { type Browser, expect, test } from "@playwright/test";
+import { ROOT } from "../fixtures/house.ts";
+import { ADMIN } from "../fixtures/people.ts";
+import { accountPages } from "../pages/account-pages.ts";
+import { asyncapiPage } from "../pages/asyncapi-page.ts";
+import { instancePage } from "../pages/instance-page.ts";
+import { letterPage } from "../pages/letter-page.ts";
+import { lettersPage } from "../pages/letters-page.ts";
+import { shell } from "../pages/shell.ts";
+import type { Folder, Running } from "./folder.ts";
+
+const REASON = "we accept pounds now";
+
+/** Pack the checkout into a folder, where the tutorial expects the tarball. */
+export function packInto(folder: Folder): Promise<string> {
+  return folder.run(`npm pack --loglevel=warn --pack-destination "${folder.dir}"`, ROOT);
+}
+
+/**
+ * Follow docs/tutorial.md: run its code blocks in order, and do in a browser what its text says.
+ *
+ * @param adapt - rewrites its commands for another way to install
+ * @returns `sagascope dev`, still running
+ */
+export async function followTutorial(
+  folder: Folder,
+  browser: Browser,
+  adapt: (script: string) => string = (script) => script,
+): Promise<Running> {
+  const text = readFileSync(path.join(ROOT, "docs/tutorial.md"), "utf8");
+  const blocks = [...text.matchAll(/^```(.+)\n([\s\S]+?)^```/gm)];
+  const next = (kind = "sh") => {
+    const [, info, body = ""] = blocks.shift() ?? [];
+    expect(info).toBe(kind);
+    return adapt(body);
+  };
+
+  await test.step("install and init", () => folder.run(next()));
+  folder.write(".installed", "");
+  expect(await folder.run(next())).toContain("pass 2");
+  const dev = folder.start(next());
+  const page = await signUp(browser, dev);
+  const [frame, instance, letter, asyncapi] = [
+    shell(page),
+    instancePage(page),
+    letterPage(page),
+    asyncapiPage(page),
+  ];
+
+  await test.step("send events with the CloudEvents SDK and find the instance", async () => {
+    folder.write("send.mjs", next('js title="send.mjs"'));
+    expect(await folder.run(next())).toBe("booking-1 202\nbooking-2 202");
+    await expect(async () => {
+      await page.keyboard.press("Escape");
+      await page.keyboard.press("/");
+      await frame.paletteBox.fill("booking-1", { timeout: 2_000 });
+      await expect(frame.paletteOptions.first()).toContainText("completed", { timeout: 5_000 });
+    }).toPass({ timeout: 60_000 });
+    await page.keyboard.press("Enter");
+    await expect(instance.title).toHaveText("booking-1");
+    await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
+  });
+
+  await test.step("fix the cause, dry-run and replay the dead letter", async () => {
+    await frame.place("Dead letters").click();
+    await lettersPage(page).link("booking-2").click();
+    await expect(letter.wrong).toContainText("currency");
+    await expect(letter.verdict).toContainText("Would fail again");
+    const [before = "", after = ""] = next('diff title="sagas/booking.ts"').split("\n");
+    folder.edit("sagas/booking.ts", before.slice(1), after.slice(1));
+    await dev.waitFor(/reloaded after a change to sagas.booking\.ts/);
+    await letter.runAgain();
+    await expect(letter.verdict).toContainText("Would be processed");
+    await letter.reason.fill(REASON);
+    await letter.replay.click();
+    await expect(letter.resolved).toBeVisible();
+    await instance.open("booking", "booking-2");
+    await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
+    expect(await folder.run(next())).toMatch(new RegExp(`completed.*${REASON}`, "s"));
+  });
+
+  await test.step("open the AsyncAPI page and the official viewer", async () => {
+    await frame.place("AsyncAPI").click();
+    await asyncapi.machine("booking").click();
+    await expect(asyncapi.operation("booking.requested")).toBeVisible();
+    await expect(asyncapi.valid).toBeVisible();
+    await asyncapi.openViewer("machine", "booking");
+    await expect(asyncapi.viewer).toContainText("booking.requested");
+  });
+
+  await page.close();
+  expect(blocks).toEqual([]);
+  expect(await folder.run("find node_modules -newer .installed"), "written into node_modules").toBe(
+    "",
+  );
+  return dev;
+}
+
+/** Open the one-time link that a command prints, and create the first admin. */
+export async function signUp(browser: Browser, server: Running) {
+  const link = (await server.waitFor(/http:\S+welcome\?token=\S+\n/)).trim();
+  const page = await browser.newPage({ baseURL: new URL(link).origin, storageState: undefined });
+  await page.goto(link);
+  await accountPages(page).createAdmin(ADMIN);
+  await expect(shell(page).person).toContainText(ADMIN.name);
+  return page;
+}
