@@ -19,7 +19,7 @@ const saga = sagaBuilder("booking", { startEvent: "booking.requested" })
   .step("charge", { invoke: "chargeCard", retry: new RetryPolicy({ maxAttempts: 3 }) });
 
 // A service runs at least once. Pass `idempotencyKey` to the system that it calls.
-const services = {
+export const services = {
   async reserveRoom({ context, idempotencyKey }: ServiceCall) {
     const { room } = context.input as Booking;
     return { room, reservation: idempotencyKey };
