@@ -108,7 +108,11 @@ module.exports = {
       name: "packages-have-doors",
       severity: "error",
       comment: "another package is imported by its name, not by a path into it",
-      from: { path: `^(${PACKAGES})/`, pathNot: `${TESTS}|${SPECIMEN}|${WEB_TESTING}` },
+      // packages/sagascope belongs to the root package, where a workspace import counts as local.
+      from: {
+        path: `^(${PACKAGES})/`,
+        pathNot: `${TESTS}|${SPECIMEN}|${WEB_TESTING}|^packages/sagascope/`,
+      },
       to: { path: `^(${PACKAGES})/`, pathNot: "^$1/", dependencyTypes: ["local"] },
     },
     {

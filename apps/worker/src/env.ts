@@ -69,6 +69,8 @@ const schema = z.object({
   SAGASCOPE_SWEEP_MS: optionalCount(10, 60_000),
   /** How long a worker that is told to stop may take to finish what it holds; the rest is handed back. */
   SAGASCOPE_STOP_MS: optionalCount(0, 600_000),
+  /** How long the workers of a newer project revision must be gone before an older one becomes current. */
+  SAGASCOPE_ROLLBACK_MS: optionalCount(1_000, 600_000),
   /** Where a worker serves `/livez` and `/readyz`; not set: no port is opened. */
   SAGASCOPE_HEALTH_PORT: optionalCount(0, 65_535),
   /** The address of that port; not set: all interfaces. */
@@ -116,6 +118,7 @@ export interface Env {
   readonly sealKeys: string | undefined;
   readonly sessionGraceMs: number | undefined;
   readonly pace: WorkerPace;
+  readonly rollbackMs?: number;
   readonly healthPort?: number;
   readonly healthHost?: string;
   readonly authSecret: string | undefined;
@@ -171,6 +174,7 @@ export function parseEnv(variables: Readonly<Record<string, string | undefined>>
       sweepMs: data.SAGASCOPE_SWEEP_MS,
       stopMs: data.SAGASCOPE_STOP_MS,
     }),
+    rollbackMs: data.SAGASCOPE_ROLLBACK_MS,
     healthPort: data.SAGASCOPE_HEALTH_PORT,
     healthHost: data.SAGASCOPE_HEALTH_HOST,
     authSecret: data.BETTER_AUTH_SECRET,

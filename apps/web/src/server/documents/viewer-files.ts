@@ -16,7 +16,7 @@ const FILES: Readonly<Record<string, { readonly path: string; readonly type: str
 /** One of the viewer's files, as its package brings it. They hold nothing of ours, so that anybody may have them. */
 export async function serveViewerFile(
   name: string,
-  from: string = process.cwd(),
+  from: string = path.dirname(process.argv[1] ?? "."), // the working directory is the user's
 ): Promise<Response> {
   const file = Object.hasOwn(FILES, name) ? FILES[name] : undefined;
   const root = file && findPackage(from);

@@ -24,6 +24,8 @@ export const consoleCommand: Command = {
       host: textOf(options, "host") ?? env.host,
       publicUrl: readPublicUrl(variables),
       databaseUrl: getDatabaseUrl(invocation),
+      directDatabaseUrl: env.directDatabaseUrl,
+      cwd,
       dataDir: path.resolve(cwd, env.dataDir),
       authSecret: env.authSecret,
       sealKeys: env.sealKeys,

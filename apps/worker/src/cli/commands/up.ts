@@ -72,7 +72,7 @@ async function runStack(
     stopMs: env.pace.stopMs,
     launch,
   };
-  const outcome = await runUp(settings, (address) => sagascopePrograms(address, worker), {
+  const outcome = await runUp(settings, (address) => sagascopePrograms(address, cwd, worker), {
     stop: signal,
     note,
     onReady: (house) =>

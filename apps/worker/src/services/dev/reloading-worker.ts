@@ -105,6 +105,7 @@ function startWorker(
       env: {
         ...worker.env,
         NODE_ENV: settings.variables.NODE_ENV ?? "development",
+        SAGASCOPE_ROLLBACK_MS: settings.variables.SAGASCOPE_ROLLBACK_MS || "1200", // undoing an edit is a rollback
         SAGASCOPE_HEALTH_PORT: "", // two workers overlap during a reload
       },
       logFile: undefined,

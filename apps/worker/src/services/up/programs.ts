@@ -42,12 +42,13 @@ const WORKER_CLOSE_MS = 10_000;
 /** The programs of this installation. `worker.stopMs` is how long a worker may take to finish in-flight work. */
 export function sagascopePrograms(
   address: ConsoleAddress,
+  cwd: string,
   { stopMs = WORKER_STOP_MS, ...worker }: Omit<Program, "args">,
 ): Programs {
   const cli = path.join(ROOT, "apps/worker/bin/sagascope.mjs");
   return {
     worker: { ...worker, args: [cli, "worker"], stopMs: stopMs + WORKER_CLOSE_MS },
-    web: consoleProgram(address),
+    web: consoleProgram(address, cwd),
     build: findBuildProgram(),
     world: exampleProgram("world/main.ts"),
     calmWorld: exampleProgram("world/main.ts", "--calm"),
@@ -55,10 +56,10 @@ export function sagascopePrograms(
   };
 }
 
-/** The console's server. */
-export function consoleProgram({ port, host }: ConsoleAddress): Program {
+/** The console's server. Relative paths in its settings, such as `sslrootcert`, resolve against `cwd`. */
+export function consoleProgram({ port, host }: ConsoleAddress, cwd: string): Program {
   const serve = path.join(WEB_DIR, "serve/main.mjs");
-  return { args: [serve, String(port), host], cwd: WEB_DIR, stopMs: WEB_STOP_MS };
+  return { args: [serve, String(port), host], cwd, stopMs: WEB_STOP_MS };
 }
 
 /** The console's build; the installed package needs none. */

@@ -1,5 +1,5 @@
+import { openPool } from "@sagascope/core/postgres";
 import { migrate } from "@sagascope/database/migrate";
-import pg from "pg";
 import { ROOT } from "../../installation.ts";
 import { startProcess } from "../processes/start-process.ts";
 import { buildConsole } from "./build-console.ts";
@@ -19,6 +19,7 @@ const START_MS = 60_000;
 /** What a console needs when it runs by itself. */
 export type ConsoleSettings = Omit<HouseSettings, "root" | "project" | "demo" | "consoleUrl"> & {
   readonly databaseUrl: string;
+  readonly cwd: string;
 };
 
 /**
@@ -45,23 +46,24 @@ async function start(
   const { databaseUrl, host } = settings;
   const port = await claimPort(settings, { patienceMs: 0, signal });
   await checkDatabase(databaseUrl);
-  await migrate(databaseUrl);
+  await migrate(settings.directDatabaseUrl ?? databaseUrl, undefined, { onWait: note });
   const env = {
     ...withoutFilesOf(settings.variables),
     ...NEXT_ENV,
     PORT: String(port),
     DATABASE_URL: databaseUrl,
+    SAGASCOPE_DIRECT_DATABASE_URL: settings.directDatabaseUrl,
     BETTER_AUTH_SECRET: settings.authSecret,
     SAGASCOPE_SEAL_KEYS: settings.sealKeys,
   };
   const logFile = dataFolderAt(settings.dataDir).logFile("build");
   await buildConsole({ root: ROOT, program: findBuildProgram(), env, logFile, signal, note });
   await stack.start("console", async () =>
-    startProcess({ ...consoleProgram({ port, host }), env }),
+    startProcess({ ...consoleProgram({ port, host }, settings.cwd), env }),
   );
   await waitForHealth(localUrl(host, port), { signal, timeoutMs: START_MS, path: "/livez" });
 
-  const pool = new pg.Pool({ connectionString: databaseUrl, max: 1 });
+  const pool = openPool(databaseUrl, { max: 1, name: "sagascope-cli" });
   const invite = await createFirstAdminInvite(pool).finally(() => pool.end());
   const url = settings.publicUrl ?? `http://localhost:${port}`;
   onReady({

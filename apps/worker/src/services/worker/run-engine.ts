@@ -68,7 +68,7 @@ export async function runEngine(context: WorkerContext, isReconnect: boolean): P
     await unlessAborted(signal, prepare(context, pools));
     registration = await unlessAborted(
       signal,
-      keepRegistered(sql, project, { logger, isReconnect }),
+      keepRegistered(sql, project, { logger, isReconnect, rollbackMs: env.rollbackMs }),
     );
     const retention = { policy: env.retention, letters: project.letterRetention ?? {} };
     await unlessAborted(signal, noteRetention(sql, project.name, retention));
