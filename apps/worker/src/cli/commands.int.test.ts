@@ -340,7 +340,8 @@ describe("a database that cannot be used", () => {
     });
     expect(await runCli("sqlite:///dead.db", ["dlq", "list"])).toMatchObject({
       code: 2,
-      stderr: "sagascope: environment variable DATABASE_URL: must be a postgresql:// URL",
+      stderr:
+        "sagascope: environment variable DATABASE_URL: must be a postgresql:// URL (set SAGASCOPE_DATABASE_URL to another PostgreSQL URL, or to 'embedded', to override it)",
     });
     const empty = await createTestDatabase({ migrated: false });
     expect(await runCli(empty.url, ["dlq", "list"])).toMatchObject({
