@@ -86,6 +86,9 @@ export function buildWorkerEnv(
   return {
     ...buildProgramEnv({ ...settings, variables }, facts),
     SAGASCOPE_DATABASE_URL: facts.databaseUrl,
+    // Empty rather than absent, so that .env cannot pair the embedded database with another server.
+    SAGASCOPE_DIRECT_DATABASE_URL: settings.directDatabaseUrl ?? "",
+    SAGASCOPE_DIRECT_DATABASE_URL_FILE: "",
     // If Sagascope was given its own database, the project's code keeps the application's.
     ...(settings.variables.SAGASCOPE_DATABASE_URL && { DATABASE_URL, DATABASE_URL_FILE }),
   };
