@@ -127,7 +127,7 @@ module.exports = {
       severity: "error",
       comment: "console and worker meet in the database",
       from: { path: "^apps/([^/]+)/" },
-      to: { path: "^apps/", pathNot: "^apps/$1/|/testing/bundled-programs" },
+      to: { path: "^apps/", pathNot: "^apps/$1/|/cli/testing/" },
     },
     {
       name: "web-features-stand-alone",

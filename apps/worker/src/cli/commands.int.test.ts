@@ -11,8 +11,8 @@ import {
   type TestDatabase,
 } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { main } from "./main.ts";
 import { runCli } from "./testing/run-cli.ts";
+import { runHere } from "./testing/run-here.ts";
 
 /** What the machine of these tests does with money it does not know; mended in the middle. */
 const bank = { knowsCrowns: false };
@@ -78,22 +78,7 @@ afterAll(async () => {
   rmSync(dir, { recursive: true });
 });
 
-const cli = (...argv: string[]) => runCli(database.url, argv, { cwd: dir });
-
-/** The same without a process of its own, which is quicker. */
-async function runHere(...argv: string[]) {
-  const stdout: string[] = [];
-  const stderr: string[] = [];
-  const code = await main({
-    argv,
-    variables: { DATABASE_URL: database.url },
-    cwd: dir,
-    signal: new AbortController().signal,
-    print: (line) => stdout.push(line),
-    warn: (line) => stderr.push(line),
-  });
-  return { code, stdout: stdout.join("\n"), stderr: stderr.join("\n") };
-}
+const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv, dir);
 
 const json = (text: string) => JSON.parse(text) as Record<string, unknown>;
 
@@ -118,7 +103,7 @@ describe("sagascope token", () => {
     expect(known).toBeDefined();
     expect(await verifyApiToken(sql, token, "operate")).toBeUndefined();
 
-    const list = await runHere("token", "list", "--json");
+    const list = await cli("token", "list", "--json");
     expect(json(list.stdout)).toMatchObject({ tokens: [{ id: known?.id, scopes: ["ingest"] }] });
     expect(list.stdout).not.toContain(token);
 
@@ -132,13 +117,13 @@ describe("sagascope token", () => {
       id: expect.any(String),
       token: expect.stringMatching(/^sgs_/),
     });
-    expect(await runHere("token", "create", "--scope", "everything")).toEqual({
+    expect(await cli("token", "create", "--scope", "everything")).toEqual({
       code: 2,
       stdout: "",
       stderr:
         "sagascope: --scope must be one of ingest, read, operate, metrics, administer, got 'everything'",
     });
-    expect((await runHere("token", "revoke", "nobody")).code).toBe(1);
+    expect((await cli("token", "revoke", "nobody")).code).toBe(1);
   });
 });
 
@@ -170,7 +155,7 @@ describe("sagascope publish and instances", () => {
       "--json",
     );
     expect(json(list.stdout)).toMatchObject({ count: 1, instances: [{ subject: "purse-1" }] });
-    expect(await runHere("instances", "show", "purse", "nobody")).toEqual({
+    expect(await cli("instances", "show", "purse", "nobody")).toEqual({
       code: 1,
       stdout: "",
       stderr: "sagascope: machine 'purse' has no instance 'nobody'",
@@ -208,7 +193,7 @@ describe("sagascope publish and instances", () => {
     [["dlq", "show", "nothing"], "no dead letter with id 'nothing'"],
     [["dlq", "replay", "nothing"], "no dead letter with id 'nothing'"],
   ])("refuses %j with exit code 2 and one line [CLI-02][CLI-03]", async (argv, problem) => {
-    const run = await runHere(...argv);
+    const run = await cli(...argv);
     expect(run).toMatchObject({ code: 2, stdout: "" });
     expect(run.stderr).toBe(`sagascope: ${problem}`);
   });
@@ -219,14 +204,14 @@ describe("sagascope dlq", () => {
     const data = { amount: 3, currency: "crowns", card: "4111 1111 1111 1111" };
     await publish(database.pool, "commands", "pay", "purse-2", data);
     const letter = await eventually("the letter", async () => {
-      const { stdout } = await runHere("dlq", "list", "--json");
+      const { stdout } = await cli("dlq", "list", "--json");
       return (json(stdout).dead_letters as { id: string; subject: string }[])[0];
     });
     expect(letter).toMatchObject({ subject: "purse-2", reason: "max_attempts", attempts: 1 });
-    const table = (await runHere("dlq", "list")).stdout;
+    const table = (await cli("dlq", "list")).stdout;
     expect(table).toMatch(/ID +REASON +MACHINE +SUBJECT +EVENT +TRIES +CAPTURED +RESOLVED/);
     expect(table).toContain(letter.id);
-    const shown = (await runHere("dlq", "show", letter.id, "--json")).stdout;
+    const shown = (await cli("dlq", "show", letter.id, "--json")).stdout;
     expect(shown).not.toContain("4111");
     expect(json(shown)).toMatchObject({ errors: [{ message: "no such currency" }] });
 
@@ -243,9 +228,9 @@ describe("sagascope dlq", () => {
     const done = await cli(...real, "--json");
     expect(done.code).toBe(0);
     expect(json(done.stdout)).toMatchObject({ outcome: "processed", dryRun: false });
-    expect(json((await runHere("dlq", "list", "--json")).stdout)).toMatchObject({ count: 0 });
-    expect((await runHere("dlq", "list", "--all")).stdout).toContain(letter.id);
-    const again = await runHere(...real, "--json");
+    expect(json((await cli("dlq", "list", "--json")).stdout)).toMatchObject({ count: 0 });
+    expect((await cli("dlq", "list", "--all")).stdout).toContain(letter.id);
+    const again = await cli(...real, "--json");
     expect(again.code).toBe(0);
     expect(json(again.stdout)).toMatchObject({ outcome: "duplicate" });
   });
@@ -258,16 +243,16 @@ describe("sagascope dlq", () => {
       );
       return rows[0] as { id: string } | undefined;
     });
-    const refused = await runHere("dlq", "replay", letter.id);
+    const refused = await cli("dlq", "replay", letter.id);
     expect(refused).toMatchObject({
       code: 2,
       stderr: expect.stringContaining("no machine handles type"),
     });
-    expect(await runHere("dlq", "resolve", letter.id)).toMatchObject({ code: 0 });
-    expect(json((await runHere("dlq", "show", letter.id, "--json")).stdout).resolvedAt).toBeNull();
+    expect(await cli("dlq", "resolve", letter.id)).toMatchObject({ code: 0 });
+    expect(json((await cli("dlq", "show", letter.id, "--json")).stdout).resolvedAt).toBeNull();
     const real = ["--no-dry-run", "--yes", "--reason", "refunded by hand"];
-    expect(await runHere("dlq", "resolve", letter.id, ...real)).toMatchObject({ code: 0 });
-    expect(json((await runHere("dlq", "show", letter.id, "--json")).stdout)).toMatchObject({
+    expect(await cli("dlq", "resolve", letter.id, ...real)).toMatchObject({ code: 0 });
+    expect(json((await cli("dlq", "show", letter.id, "--json")).stdout)).toMatchObject({
       resolution: "resolved",
     });
   });
@@ -280,7 +265,7 @@ describe("sagascope dlq", () => {
          (id, project, consumer, work_key, source, reason, subject, event_type, attempts, errors, fingerprint, cause_title)
        VALUES ('lonely', 'idle', 'm', 'envelope:1', 'envelope', 'corrupt', 's', 't', 1, '[]', 'f', 'c')`,
     );
-    expect(await runHere("dlq", "replay", "lonely", "--wait", "0.2s")).toEqual({
+    expect(await cli("dlq", "replay", "lonely", "--wait", "0.2s")).toEqual({
       code: 1,
       stdout: "",
       stderr: "sagascope: no worker of project 'idle' answered within 0.2 s",
@@ -290,11 +275,11 @@ describe("sagascope dlq", () => {
 
 describe("sagascope audit", () => {
   it("lists what operators did and proves the chain whole", async () => {
-    const list = json((await runHere("audit", "list", "--json")).stdout);
+    const list = json((await cli("audit", "list", "--json")).stdout);
     expect(list.audit).toContainEqual(
       expect.objectContaining({ action: "replay", reason: "mended?", outcome: "processed" }),
     );
-    const verified = json((await runHere("audit", "verify", "--json")).stdout);
+    const verified = json((await cli("audit", "verify", "--json")).stdout);
     expect(verified).toEqual({ intact: true, rows: await count("audit") });
   });
 
@@ -311,7 +296,7 @@ describe("sagascope audit", () => {
 
 describe("sagascope chart check", () => {
   it("prints what a sound chart is", async () => {
-    const { code, stdout } = await runHere("chart", "check", file("purse.json", CHART), "--json");
+    const { code, stdout } = await cli("chart", "check", file("purse.json", CHART), "--json");
     expect(code).toBe(0);
     expect(json(stdout)).toEqual({
       id: "purse",
@@ -326,7 +311,7 @@ describe("sagascope chart check", () => {
     const { code, stderr } = await cli("chart", "check", file("bad.json", bad));
     expect(code).toBe(1);
     expect(stderr).toContain("states.open.on.PAY");
-    expect(await runHere("chart", "check", file("text.json", "hello"))).toMatchObject({ code: 1 });
+    expect(await cli("chart", "check", file("text.json", "hello"))).toMatchObject({ code: 1 });
   });
 });
 

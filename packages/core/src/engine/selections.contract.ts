@@ -10,20 +10,21 @@ import {
   joinAs,
 } from "../testing/contract-stores.ts";
 import { seededRandom, textNoise } from "../testing/error-texts.ts";
+import { sized } from "../testing/soak.ts";
 import type { LetterFilter } from "./replay-jobs.ts";
 
 const REASONS = ["max_attempts", "corrupt", "instance_done"] as const;
 const CAUSES = ["cause-a", "cause-b", "cause-c"] as const;
 const TYPES = ["order.placed", "order.paid"] as const;
 const SOURCES = ["envelope", "envelope", "effect", "state", "relay", "feed"] as const;
-const FILTERS_PER_STORE = 100;
+const FILTERS_PER_STORE = sized(30, 100);
 
 type Letter = ReturnType<typeof letterOf>;
 
 /**
  * What is replayed is what was previewed, whatever the filter, while letters arrive.
  *
- * @param seeds - of each 100 filters are tried on stores of their own
+ * @param seeds - each tries its filters on stores of its own
  */
 export function selectionsContract(options: EngineContractOptions, seeds: readonly number[]): void {
   it.each(seeds)(

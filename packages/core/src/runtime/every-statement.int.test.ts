@@ -1,12 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NEVER_FAILED, writesOfEngineStores } from "../testing/faults/fault-coverage.ts";
-import { faultPointChooser } from "../testing/faults/fault-points.ts";
+import { type FaultPoint, faultPointChooser } from "../testing/faults/fault-points.ts";
 import {
   type FaultScene,
   type FaultTelling,
   openFaultScene,
 } from "../testing/faults/fault-scene.ts";
 import { FAULT_STORIES } from "../testing/faults/fault-stories.ts";
+import { IS_SOAK } from "../testing/soak.ts";
 import type { SubjectStory } from "../testing/subject-story.ts";
 
 /** Two hundred runs in all, each of some hundred statements: minutes only where a machine is very busy. */
@@ -14,6 +15,9 @@ const STORY_TIMEOUT_MS = 600_000;
 
 const failedWrites = new Set<string>();
 const pointsOf = faultPointChooser();
+/** A quick run fails each statement in the first story that sends it; a soak run in every kind of transaction that has it. */
+const tried = new Set<string>();
+const isNew = ({ fault, text }: FaultPoint) => !tried.has(fault + text) && tried.add(fault + text);
 let scene: FaultScene;
 beforeAll(async () => {
   scene = await openFaultScene();
@@ -38,7 +42,9 @@ describe.each(Object.entries(FAULT_STORIES))("the story of %s", (name, story) =>
       const hero = name.replaceAll(/[^a-z]+/g, "-");
       const undisturbed = await scene.tell(hero, story);
       expect(undisturbed.stored.deliveries).toEqual([]);
-      const points = pointsOf(undisturbed.sent);
+      const points = pointsOf(undisturbed.sent).filter(
+        (point, at, all) => isNew(point) || IS_SOAK || at === all.length - 1,
+      );
       expect(points).not.toEqual([]);
       for (const { n, fault, text } of points) {
         const what = `${fault}: ${n}. ${text}`;

@@ -12,7 +12,7 @@ vi.mock("next/navigation", () => ({
 }));
 
 describe("an envelope of a conversation", () => {
-  it("is shown as text alone, each that was taken of a hundred thousand hostile requests", {
+  it("is shown as text alone, each that was taken of thousands of hostile requests", {
     timeout: 3_600_000,
   }, async () => {
     let shown = 0;

@@ -17,7 +17,7 @@ const ADMIN = {
 };
 
 describe("the page of a letter", () => {
-  it("shows every letter that a hundred thousand hostile requests lead to, as text alone", {
+  it("shows every letter that thousands of hostile requests lead to, as text alone", {
     timeout: 3_600_000,
   }, async () => {
     let shown = 0;

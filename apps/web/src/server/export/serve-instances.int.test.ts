@@ -68,18 +68,13 @@ describe("the export of instances", () => {
       (await download("format=csv&attention=letters")).headers.get("content-disposition");
     await seedLetter(prisma, { id: "letter", consumer: "m", subject: "s-1", eventType: "x" });
     expect(await named()).toMatch(/filename="instances-\d/);
-    const [{ errors: _errors, redactedPaths: _paths, ...like } = expect.fail("no letter")] =
-      await prisma.deadLetter.findMany({ omit: { envelope: true, snapshot: true } });
-    await prisma.deadLetter.createMany({
-      data: Array.from({ length: KEYS_MAX }, (_, n) => ({
-        ...like,
-        id: `letter-${n}`,
-        workKey: `work-${n}`,
-        subject: `s-${n}`,
-        errors: [],
-        redactedPaths: [],
-      })),
-    });
+    const copied =
+      "project, consumer, source, reason, machine_id, topic, event_type, attempts, errors, fingerprint, cause_title";
+    await database.pool.query(
+      `INSERT INTO sagascope.dead_letter (id, work_key, subject, ${copied})
+       SELECT 'letter-' || n, 'work-' || n, 's-' || n, ${copied} FROM sagascope.dead_letter, generate_series(0, $1::int - 1) n`,
+      [KEYS_MAX],
+    );
     expect(await named()).toMatch(/filename="instances-part-\d/);
   });
 

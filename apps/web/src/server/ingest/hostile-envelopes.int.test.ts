@@ -77,7 +77,7 @@ async function stepsInOrder(): Promise<readonly string[]> {
   return rows.map(({ subject }) => subject);
 }
 
-describe("tens of thousands of hostile requests through the database", () => {
+describe("thousands of hostile requests through the database", () => {
   it("are each refused, handled or a dead letter [SEC-01]", { timeout: 3_600_000 }, async () => {
     // What is to be done waits before anybody does it: in the midst of it a good subject, behind all of it another.
     engine = await startTestEngine(database, hostileProject);

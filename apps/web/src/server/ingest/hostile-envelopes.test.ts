@@ -28,7 +28,7 @@ const STATUSES: Readonly<Record<HostileKind, readonly number[]>> = {
 const ENDS =
   /^(processed|duplicate|dead_lettered:(corrupt|max_attempts|unknown_event|idempotency_mismatch))$/;
 
-describe("a hundred thousand hostile requests", () => {
+describe("thousands of hostile requests", () => {
   it("are each taken, or refused with a status, a message and the field at fault; what is taken is planned to an end [SEC-01]", {
     timeout: 1_800_000,
   }, async () => {

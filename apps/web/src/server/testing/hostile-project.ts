@@ -1,8 +1,8 @@
 import { assign, defineProject } from "@sagascope/core";
-import { sized } from "@sagascope/core/testing";
+import { sized } from "../../../../../packages/core/src/testing/soak.ts";
 
 /** How many of the latest numbers a basket remembers. */
-export const NUMBERS_KEPT: number = sized(4, 60);
+export const NUMBERS_KEPT: number = sized(3, 60);
 
 /** What well-meant parts of hostile envelopes say; each type but the last has a route. */
 export const HOSTILE_NAMES = {

@@ -1,4 +1,3 @@
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -13,7 +12,7 @@ import {
   tillProject,
 } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { BUNDLED_CLI } from "../../../../worker/src/cli/testing/bundled-programs.ts";
+import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { database as processDatabase } from "../database/database.ts";
 import { liveHub } from "../live/process-hub.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
@@ -59,19 +58,9 @@ const tokenFor = async (scope: TokenScope) =>
     })
   ).token;
 
-/** The real program, with no database to fall back on. */
-async function cli(token: string, ...argv: string[]) {
-  const { DATABASE_URL: _none, ...rest } = process.env;
-  const child = spawn(process.execPath, [BUNDLED_CLI, ...argv], {
-    env: { ...rest, SAGASCOPE_CONSOLE: base, SAGASCOPE_TOKEN: token },
-  });
-  const [stdout, stderr, [code]] = await Promise.all([
-    text(child.stdout),
-    text(child.stderr),
-    once(child, "close"),
-  ]);
-  return { code, stdout: stdout.trimEnd(), stderr: stderr.trimEnd() };
-}
+/** The CLI, with no database to fall back on. */
+const cli = (token: string, ...argv: string[]) =>
+  runHere({ SAGASCOPE_CONSOLE: base, SAGASCOPE_TOKEN: token }, argv);
 
 async function letterOf(subject: string): Promise<string> {
   till.isBroken = true;

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import charts from "../../../../../../packages/core/golden/charts.json" with { type: "json" };
 import sagas from "../../../../../../packages/core/golden/sagas.json" with { type: "json" };
+import { sized } from "../../../../../../packages/core/src/testing/soak.ts";
 import { buildDrawing } from "../build/build-drawing.ts";
 import { layoutChart } from "./layout-chart.ts";
 import { layoutInTracks } from "./layout-in-tracks.ts";
@@ -30,7 +31,7 @@ describe("layoutInTracks", () => {
       fc.property(wordyCharts, (chart) => {
         expect(faultsOf(inTracks(chart))).toEqual([]);
       }),
-      { numRuns: 300 },
+      { numRuns: sized(60, 300) },
     );
   });
 
@@ -89,7 +90,7 @@ describe("layoutChart", () => {
       fc.asyncProperty(wordyCharts, async (chart) => {
         expect(faultsOf(await layoutChart(graphOf(chart)))).toEqual([]);
       }),
-      { numRuns: 40 },
+      { numRuns: sized(10, 40) },
     );
   });
 });

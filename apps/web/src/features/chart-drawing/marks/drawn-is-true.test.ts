@@ -1,13 +1,15 @@
 // @vitest-environment node
+
 import type { CompiledMachine } from "@sagascope/core";
 import { chartGraph, reachabilityOf } from "@sagascope/core/charts";
 import { describe, expect, it } from "vitest";
+import { sized } from "../../../../../../packages/core/src/testing/soak.ts";
 import { lookOf } from "../../../ui/state-table.ts";
 import { marksOf } from "./marks-of.ts";
 import { fixtureCharts } from "./testing/fixture-charts.ts";
 import { machineOf, randomFrom, startWalk, type Walk } from "./testing/random-walk.ts";
 
-const RUNS = 10_000;
+const RUNS = sized(2_000, 10_000);
 const STEPS_MAX = 12;
 const TIMEOUT_MS = 600_000; // thousands of walks take as long as the machine is slow
 

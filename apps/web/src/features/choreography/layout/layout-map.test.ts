@@ -1,6 +1,7 @@
 import Elk from "elkjs/lib/elk.bundled.js";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { sized } from "../../../../../../packages/core/src/testing/soak.ts";
 import { overlap } from "../../../lib/geometry.ts";
 import { bundlesOf, type MapLink, type MapNode } from "../choreography.ts";
 import { layoutMap, linesOf } from "./layout-map.ts";
@@ -87,7 +88,7 @@ describe("the layout of the map", () => {
         }
         for (const { points } of layout.bundles) expect(points.length).toBeGreaterThan(1);
       }),
-      { numRuns: 40 },
+      { numRuns: sized(10, 40) },
     );
   });
 });

@@ -3,7 +3,6 @@ import { selectionsContract } from "../../../engine/selections.contract.ts";
 import { makeMemoryStores } from "../../../testing/memory-contract-stores.ts";
 import { sized } from "../../../testing/soak.ts";
 
-/** Of 100 filters each. */
 const SEEDS = Array.from({ length: sized(10, 90) }, (_seed, at) => at + 1);
 
 describe("selections of the memory stores", () => {

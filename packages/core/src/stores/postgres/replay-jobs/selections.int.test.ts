@@ -4,7 +4,6 @@ import type { StoresRequest } from "../../../testing/contract-stores.ts";
 import { openPostgresContracts } from "../../../testing/postgres-contract-stores.ts";
 import { sized } from "../../../testing/soak.ts";
 
-/** Of 100 filters each. */
 const SEEDS = Array.from({ length: sized(1, 10) }, (_seed, at) => at + 1_001);
 
 describe("selections of the Postgres stores", () => {
