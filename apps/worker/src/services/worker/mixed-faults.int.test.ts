@@ -102,6 +102,9 @@ it(`kills, freezes, black holes, failovers, lock waits and deploys lose, double,
       // The workers that saw the old primary must cope by themselves, before a later fault restarts them.
       await withTraffic(delay(1_000));
       await ledger.verify();
+      for (const worker of [victim, other]) {
+        await expect.poll(worker.output, { timeout: 60_000 }).toContain("discarding cached state");
+      }
     }
     await ledger.verify();
   }

@@ -7,7 +7,8 @@ const STORES = fileURLToPath(new URL("../../stores/postgres/", import.meta.url))
 const NAMED = /\.query(?:<[^(]*>)?\(\s*"([^"]+)"|\boperation: "([^"]+)"/g;
 const IMPORTED = /from "(\.[^"]+)"/g;
 /** What a statement that writes nothing is called. */
-const READS = /^(find|list|load|look for|measure|read) |^count (deliveries|open letters|workers)$/;
+const READS =
+  /^(SELECT|find|list|load|look for|measure|read) |^count (deliveries|open letters|workers)$/;
 
 /**
  * The writes that an engine over Postgres can send, by name: those of its stores and of whatever they are made of. Read

@@ -26,7 +26,7 @@ export interface DeliveryFloor {
   learn(view: QueueView): void;
   /** A delivery was found below the floor: start again from zero. */
   reset(): void;
-  /** True once per interval: it is time to search everything below the floor. */
+  /** True once per interval: the next read ignores the floor. */
   isAuditDue(): boolean;
 }
 

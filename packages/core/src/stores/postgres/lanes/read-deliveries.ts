@@ -54,8 +54,6 @@ const skipped = (rows: string, floor: string) => `
      SELECT FROM sagascope.delivery b WHERE hashtext(b.subject) = s.hash AND -b.id > -(${floor}::bigint) ORDER BY -b.id LIMIT 1) b
    LIMIT 1)`;
 
-const AUDIT = "SELECT id FROM sagascope.delivery WHERE id < $1::bigint ORDER BY id LIMIT 1";
-
 /**
  * A {@link QueueView} as one text; the sequence is looked at after the statement has its view. Before it: whether rows lie behind the
  * head, which is asked only where the head had too few.
@@ -169,10 +167,10 @@ export async function readDeliveries(
   request: DeliveryRequest,
 ): Promise<readonly DeliveryRecord[]> {
   const { limit, exceptIds, claimWith, lanes } = request;
-  if (reader.floor.isAuditDue()) await auditFloor(reader);
   if (lanes?.kind === "only") return readBeyond(reader, request, READ_LANES);
   const scannedMax = limit + exceptIds.length + PASSED_OVER_MAX;
-  const values = [...valuesOf(reader, request), scannedMax, reader.floor.id];
+  const from = reader.floor.isAuditDue() ? "0" : reader.floor.id;
+  const values = [...valuesOf(reader, request), scannedMax, from];
   const wantsAll = exceptIds.length + (lanes?.names.length ?? 0) === 0;
   const claiming = wantsAll ? READ_AND_CLAIM_ANY : READ_AND_CLAIM;
   const rows = await (claimWith === undefined
@@ -183,12 +181,11 @@ export async function readDeliveries(
   // Only if the first delivery has lost its event: the floor must learn nothing that was not seen.
   if (!told) return readBeyond(reader, request, READ_SHARDS);
   const view = viewOf(told);
+  if (view.lowestId !== undefined && BigInt(view.lowestId) < BigInt(reader.floor.id)) {
+    reader.floor.reset();
+  }
   reader.floor.learn(view);
   return view.hasMoreBehind ? readBeyond(reader, request, READ_SHARDS) : recordsOf(rows, request);
-}
-
-async function auditFloor({ sql, floor }: Reader): Promise<void> {
-  if ((await send(sql, AUDIT, [floor.id])).length > 0) floor.reset();
 }
 
 function readFromStart(

@@ -144,3 +144,12 @@ describe("a rollback", () => {
       .toEqual([{ reason: "unknown_event" }]);
   });
 });
+
+it("an old worker that reconnects first after a long outage does not roll the project back", async () => {
+  await register(1);
+  await register(2, 3_600_000);
+  await rows("UPDATE sagascope.revision_lease SET renewed_at = now() - interval '1 hour'");
+  const options = { logger: silentLogger, isReconnect: true };
+  cleanUps.push((await keepRegistered(fromPgPool(database.pool), project(1), options)).release);
+  expect(await registered()).toEqual(V2);
+});
