@@ -20,6 +20,9 @@ describe("machineWords", () => {
     const letter = { reason: "unknown_event", project: "shop" };
     expect(machineWords({ ...letter, consumer: "shop" })).toBe("none");
     expect(machineWords({ ...letter, consumer: "payment" })).toBe("payment");
+    expect(machineWords({ ...letter, reason: "corrupt", consumer: "shop", subject: "" })).toBe(
+      "none",
+    );
     expect(machineWords({ ...letter, reason: "corrupt", consumer: "shop" })).toBe("shop");
   });
 });

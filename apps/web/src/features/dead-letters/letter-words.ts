@@ -30,9 +30,10 @@ export function machineWords(letter: {
   readonly reason: string;
   readonly project: string;
   readonly consumer: string;
+  readonly subject?: string;
 }): string {
   const { reason, project, consumer } = letter;
-  return (reason === "unknown_event" || reason === "corrupt") && consumer === project
+  return (reason === "unknown_event" || letter.subject === "") && consumer === project
     ? "none"
     : consumer;
 }

@@ -24,7 +24,11 @@ export function LetterPreview({ row }: { readonly row: LetterRow }) {
   });
   return (
     <Card label="Selected letter" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title={<span className="mono block max-w-48 truncate">{row.subject}</span>}>
+      <CardHeader
+        title={
+          <span className="mono block max-w-48 truncate">{row.subject || "(no subject)"}</span>
+        }
+      >
         <ButtonLink size="sm" after="arrow" href={paths.deadLetter(row.id)}>
           Open letter
         </ButtonLink>
@@ -38,7 +42,10 @@ export function LetterPreview({ row }: { readonly row: LetterRow }) {
 
 function Preview({ letter }: { readonly letter: Letter }) {
   const error = letter.errors.at(-1);
-  const data = (letter.envelope as { readonly data?: unknown } | null)?.data;
+  const data =
+    letter.source === "intake"
+      ? letter.envelope
+      : (letter.envelope as { readonly data?: unknown } | null)?.data;
   return (
     <div className="min-h-0 flex-1 overflow-y-auto">
       <Pane>
@@ -47,7 +54,10 @@ function Preview({ letter }: { readonly letter: Letter }) {
         </p>
         <KeyValues entries={factsOf(letter)} />
       </Pane>
-      <Pane title="Data" aside={letter.redacted > 0 && <Redacted count={letter.redacted} />}>
+      <Pane
+        title={letter.source === "intake" ? "Message" : "Data"}
+        aside={letter.redacted > 0 && <Redacted count={letter.redacted} />}
+      >
         {letter.envelope === null ? (
           <p className="text-12 text-ink-3">No envelope was captured.</p>
         ) : (

@@ -74,7 +74,7 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
     <>
       <Td className="max-w-44 truncate">
         <Link href={paths.deadLetter(row.id)} className="mono font-strong hover:underline">
-          {row.subject}
+          {row.subject || "(no subject)"}
         </Link>
       </Td>
       <Td className="mono max-w-52 truncate text-ink-2" title={row.eventType}>
