@@ -10,8 +10,10 @@ import { sized } from "../../packages/core/src/testing/soak.ts";
 fc.configureGlobal({ seed: Number(process.env.SAGASCOPE_TEST_SEED ?? sized(1, Date.now())) });
 
 // A module that is already loaded would not see a mock or a changed setting, and one loaded with them would keep them.
-const source = readFileSync(expect.getState().testPath ?? "", "utf8");
-const needsOwnModules = /vi\.(mock|stubEnv)\(/.test(source);
+// Components also keep caches in their modules.
+const file = expect.getState().testPath ?? "";
+const needsOwnModules =
+  file.endsWith(".tsx") || /vi\.(mock|stubEnv|stubGlobal)\(/.test(readFileSync(file, "utf8"));
 if (needsOwnModules) vi.resetModules();
 const variables = { ...process.env };
 

@@ -55,7 +55,8 @@ const BATCHED_FROM = 1_000_000; // ids of batched events are no ids of others
 export function hostileRequest(seed: number, index: number, names: HostileNames): HostileRequest {
   const draw = drawFrom(Math.imul(seed, 0x85ebca6b) ^ index);
   const at = draw();
-  const kind = KINDS.find(([upTo]) => at < upTo)?.[1] ?? "structured";
+  // The first requests are one of each kind, so that a short run has the rare ones too.
+  const kind = (KINDS[index] ?? KINDS.find(([upTo]) => at < upTo))?.[1] ?? "structured";
   return { index, kind, ...requestOf(kind, draw, { seed, index, names }) };
 }
 

@@ -7,7 +7,7 @@ import { ingestEvents } from "../ingest/ingest-events.ts";
 import { HOSTILE_NAMES, hostileProject } from "./hostile-project.ts";
 
 /** The hundred thousand that the tests of ingest, dispatcher and console share. */
-export const HOSTILE_COUNT: number = sized(2_000, 100_000);
+export const HOSTILE_COUNT: number = sized(1_000, 100_000);
 const SEED = 20_261_130;
 const CHUNK = 500; // a store in memory reads all it holds, so that small ones are quicker
 
