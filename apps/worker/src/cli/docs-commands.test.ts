@@ -29,14 +29,14 @@ describe("commands that the documentation tells readers to run", () => {
   });
 
   it("are told for every symptom that has one, and each symptom has a cause and a cure [OPS-08]", () => {
-    const rows = read("docs/how-to/find-what-is-wrong.md")
+    const rows = read("docs/how-to/troubleshooting.md")
       .split("\n")
       .filter((line) => line.startsWith("| "))
       .slice(2)
       .map((line) => line.split(" | ").map((cell) => cell.replaceAll(/^\|\s*|\s*\|$/g, "")));
     expect(rows.length).toBeGreaterThan(8);
     expect(rows.filter((row) => row.length !== 3 || row.some((cell) => cell === ""))).toEqual([]);
-    const commands = commandsIn(read("docs/how-to/find-what-is-wrong.md"));
+    const commands = commandsIn(read("docs/how-to/troubleshooting.md"));
     expect(new Set(commands)).toEqual(
       new Set([
         ...["outbox stats", "migrate", "instances migrate", "feeds list", "dlq groups"],

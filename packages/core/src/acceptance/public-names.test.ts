@@ -46,7 +46,7 @@ interface NameRow {
 }
 
 /** The rows of the page that tells users where the names went. */
-const rows: readonly NameRow[] = read("docs/reference/names-of-xstate-statemachine.md")
+const rows: readonly NameRow[] = read("docs/reference/xstate-statemachine-api.md")
   .split("\n")
   .filter((line) => line.startsWith("| `"))
   .map((line) => line.split("|").map((cell) => cell.trim()))
