@@ -10,6 +10,7 @@ import { purgeBefore } from "./purge.ts";
 const PARTITION_MS = 200;
 /** More than the producers need, on any machine; what comes later goes to the default partition. */
 const PARTITIONS = 200;
+const STALLED_SUBJECTS = 3;
 
 let database: TestDatabase;
 let pool: pg.Pool;
@@ -62,6 +63,8 @@ describe("retention beside producers, a dispatcher and a feed", () => {
     const relayed: Counted[] = [];
     const fed: Counted[] = [];
     const offered = new Map<string, number>();
+    const stalled = new Set<string>();
+    let moved = 0;
     const countedOf = (subject: string, envelope: string) => ({
       subject,
       n: JSON.parse(envelope).data.n as number,
@@ -74,12 +77,17 @@ describe("retention beside producers, a dispatcher and a feed", () => {
       relays: [
         {
           name: "copy",
+          timeoutMs: 180_000,
           topic: "events",
           publish: async ({ subject, envelope }) => {
             const counted = countedOf(subject, envelope);
+            if (stalled.size < STALLED_SUBJECTS) stalled.add(subject);
             const tries = (offered.get(envelope) ?? 0) + 1;
             offered.set(envelope, tries);
             if (counted.n === 3 && tries <= 3) throw new Error("busy"); // all behind it waits, too
+            // Some subjects stay pending until retention has had to move an event out of a partition.
+            if (counted.n === 4 && stalled.has(subject))
+              await eventually("a pending event to be moved", async () => moved > 0, 150_000);
             relayed.push(counted);
           },
         },
@@ -97,16 +105,17 @@ describe("retention beside producers, a dispatcher and a feed", () => {
     const engine = await startTestEngine(database, project);
     await openShortPartitions();
     let isOver = false;
-    let dropped = 0;
+    const deleted = { partition: 0, rows: 0 };
     let orphans = 0;
     const purgers = [1, 2].map(async () => {
       while (!isOver) {
         const { rows } = await pool.query("SELECT clock_timestamp() AS now");
         const purged = await purgeBefore(fromPgPool(pool), { events: rows[0].now });
-        dropped += purged.reduce(
-          (sum, { rows: gone, kind }) => sum + (kind === "partition" ? gone : 0),
-          0,
-        );
+        for (const { what, kind, rows: gone, kept } of purged) {
+          if (what !== "events") continue;
+          deleted[kind] += gone;
+          moved += kept;
+        }
         orphans += (await pool.query(ORPHANS)).rows[0].n;
       }
     });
@@ -117,7 +126,11 @@ describe("retention beside producers, a dispatcher and a feed", () => {
       const [one, two] = [relayed, fed].map((seen) => Object.values(bySubject(seen)).flat().length);
       return one === committed && two === committed;
     });
-    await eventually("the last partitions to go", async () => dropped > committed / 2);
+    // Events that are still pending when their partition is dropped move to the default partition and are deleted by row later.
+    // How many take each path depends on the relay's backoff.
+    await eventually("every event to be deleted", async () => {
+      return (await pool.query("SELECT 1 FROM sagascope.event LIMIT 1")).rowCount === 0;
+    });
     isOver = true;
     await Promise.all(purgers);
     await engine.stop();
@@ -126,6 +139,8 @@ describe("retention beside producers, a dispatcher and a feed", () => {
     const all = Object.fromEntries(
       rows.map(({ subject, n }) => [subject, Array.from({ length: n }, (_n, at) => at + 1)]),
     );
+    expect(deleted.partition + deleted.rows).toBe(committed);
+    expect(deleted.partition + moved).toBeGreaterThan(committed / 2);
     expect(orphans).toBe(0);
     expect(bySubject(relayed)).toEqual(all);
     expect(bySubject(fed)).toEqual(all);
