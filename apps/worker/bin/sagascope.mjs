@@ -4,6 +4,8 @@ import { existsSync } from "node:fs";
 import { isCheckout } from "./engine-aliases.mjs";
 
 const COMPILED = new URL("../../../dist/apps/worker/src/cli/main.mjs", import.meta.url);
+const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"];
+const FLUSH_AFTER_SIGNAL_MS = 1_000;
 
 if (isCheckout) await import("./typescript.mjs");
 else if (!existsSync(COMPILED)) {
@@ -15,7 +17,17 @@ else if (!existsSync(COMPILED)) {
 const { main } = await (isCheckout ? import("../src/cli/main.ts") : import(COMPILED.href));
 
 const stop = new AbortController();
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => stop.abort());
+for (const signal of SIGNALS) process.on(signal, () => stop.abort());
+
+const streams = [process.stdout, process.stderr];
+let isOutputLost = false;
+for (const stream of streams) {
+  stream.on("error", (error) => {
+    if (error.code === "EPIPE" || isOutputLost) return; // the reader has seen enough, as with `| head`
+    isOutputLost = true;
+    process.stderr.write(`sagascope: output could not be written: ${error.message}\n`);
+  });
+}
 
 const code = await main({
   argv: process.argv.slice(2),
@@ -27,5 +39,13 @@ const code = await main({
   warn: (line) => process.stderr.write(`${line}\n`),
 });
 
+// Writes to a pipe are asynchronous, and exiting would discard what the reader has not taken yet.
+for (const signal of SIGNALS)
+  process.on(signal, () => process.exit(code || Number(process.stdout.writableLength > 0)));
+if (stop.signal.aborted) setTimeout(() => process.exit(code), FLUSH_AFTER_SIGNAL_MS);
+await Promise.all(
+  streams.map((stream) => new Promise((done) => stream.write("", () => setImmediate(done)))),
+);
+
 // The command is over, whatever timer or connection it may have left behind.
-process.exit(code);
+process.exit(code || Number(isOutputLost));

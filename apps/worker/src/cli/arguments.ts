@@ -1,11 +1,14 @@
+import { z } from "zod";
 import { UsageError } from "./errors.ts";
 
-const AGE = /^\s*(\d+(?:\.\d+)?)(s|m|h|d)\s*$/;
+const DURATION_PART = /\s*(\d+(?:\.\d+)?)(ms|[smhdw])\s*/gy;
 const UNIT_MS: Readonly<Record<string, number>> = {
+  ms: 1,
   s: 1_000,
   m: 60_000,
   h: 3_600_000,
   d: 86_400_000,
+  w: 604_800_000,
 };
 
 type Options = Readonly<Record<string, string | boolean | undefined>>;
@@ -87,7 +90,11 @@ export function numberOf(
 export function instantOf(name: string, text: string | undefined): Date | undefined {
   if (text === undefined) return undefined;
   const at = new Date(text);
-  if (/^\d{4}-\d\d-\d\d/.test(text) && !Number.isNaN(at.getTime())) return at;
+  const [day] = /^\d{4}-\d\d-\d\d/.exec(text) ?? [];
+  // Date would move 30 February to March.
+  if (day !== undefined && !z.regexes.date.test(day))
+    throw new UsageError(`${name}: there is no such day as ${day}`);
+  if (day !== undefined && !Number.isNaN(at.getTime())) return at;
   throw new UsageError(`${name} must be a time such as 2026-11-30T06:00:00Z, got '${text}'`);
 }
 
@@ -107,17 +114,21 @@ export function oneOf<Word extends string>(
 }
 
 /**
- * A length of time such as `90s`, `15m`, `12h`, `1.5d`, in ms.
+ * A length of time such as `500ms`, `90s`, `1h30m`, `1.5d` or `2w`, in ms.
  *
  * @throws {UsageError} if it is none
  */
 export function durationMsOf(name: string, text: string): number {
-  const [, number, unit] = AGE.exec(text) ?? [];
-  const unitMs = UNIT_MS[unit ?? ""];
-  if (number === undefined || unitMs === undefined) {
-    throw new UsageError(`${name}: invalid age '${text}', use a number and s, m, h or d`);
+  const parts = [...text.matchAll(DURATION_PART)];
+  if (parts.length === 0 || parts.map(([part]) => part).join("") !== text) {
+    throw new UsageError(
+      `${name}: invalid age '${text}', use numbers with ms, s, m, h, d or w, such as 1h30m`,
+    );
   }
-  return Number(number) * unitMs;
+  return parts.reduce(
+    (sum, [, number, unit = ""]) => sum + Number(number) * (UNIT_MS[unit] ?? 0),
+    0,
+  );
 }
 
 /** A TCP port; 0 asks for any free one. @throws {UsageError} if the option's value is not a port */

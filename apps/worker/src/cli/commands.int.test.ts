@@ -336,3 +336,24 @@ describe("a database that cannot be used", () => {
     await empty.drop();
   });
 });
+
+it.each([
+  "outbox stats",
+  "token list",
+  "workers list",
+  "scheduled list",
+  "asyncapi list",
+  "migrate",
+])(
+  "refuses '%s' while SAGASCOPE_CONSOLE is set, instead of using another database",
+  async (command) => {
+    const run = (SAGASCOPE_CONSOLE: string) =>
+      runHere({ DATABASE_URL: database.url, SAGASCOPE_CONSOLE }, command.split(" "), dir);
+    expect(await run("http://127.0.0.1:1")).toEqual({
+      code: 2,
+      stdout: "",
+      stderr: expect.stringContaining("SAGASCOPE_CONSOLE is set"),
+    });
+    expect(await run("")).toMatchObject({ code: 0 });
+  },
+);

@@ -19,3 +19,15 @@ export function getDatabaseUrl(place: Place): string {
   if (url !== undefined) return url;
   throw new UsageError("no database: set DATABASE_URL, or start Sagascope first");
 }
+
+/**
+ * For commands that cannot go through a console. The local database may not be that console's, so they do not fall back to it.
+ *
+ * @throws {UsageError} if SAGASCOPE_CONSOLE is set
+ */
+export function requireNoConsole({ env }: Place): void {
+  if (env.askedConsole === undefined) return;
+  throw new UsageError(
+    "SAGASCOPE_CONSOLE is set, but this command only works directly on a database: run it with SAGASCOPE_CONSOLE= (empty) and that console's DATABASE_URL",
+  );
+}

@@ -1,7 +1,7 @@
 import { fromPgPool, openPool, type SqlPool, sqlStateOf } from "@sagascope/core/postgres";
 import { checkDatabase } from "../services/up/check-database.ts";
 import type { Invocation } from "./command.ts";
-import { getDatabaseUrl } from "./database-url.ts";
+import { getDatabaseUrl, requireNoConsole } from "./database-url.ts";
 import { UsageError } from "./errors.ts";
 
 /** SQLSTATEs of a database that nobody migrated: no such table, no such schema. */
@@ -19,6 +19,7 @@ export async function withDatabase<Result>(
   invocation: Pick<Invocation, "env" | "cwd">,
   use: (sql: SqlPool) => Promise<Result>,
 ): Promise<Result> {
+  requireNoConsole(invocation);
   const databaseUrl = getDatabaseUrl(invocation);
   await checkDatabase(databaseUrl).catch(blameCaller);
   const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli" });

@@ -41,18 +41,26 @@ export function toErrorRecord(
   },
 ): ErrorRecord {
   const cause = rootOf(error);
-  const message = context.scrub(cause.message).slice(0, MESSAGE_CHARACTERS_MAX);
+  const message = storable(context.scrub(cause.message), MESSAGE_CHARACTERS_MAX);
   const frames = userFramesOf(cause.stack);
   // A message of many lines reaches into the stack, and may look like a frame.
-  const stack = frames === undefined ? undefined : context.scrub(frames);
+  const stack = frames === undefined ? undefined : storable(context.scrub(frames));
   return {
-    name: context.scrub(cause.name).slice(0, NAME_CHARACTERS_MAX),
+    name: storable(context.scrub(cause.name), NAME_CHARACTERS_MAX),
     message,
     at: context.at.toISOString(),
     attempt: context.attempt,
     ...(context.source === undefined ? {} : { source: context.source }),
     ...(stack === undefined ? {} : { stack }),
   };
+}
+
+/** PostgreSQL refuses NUL in text, and half a surrogate pair in JSON, which truncation can leave. */
+function storable(text: string, charactersMax?: number): string {
+  return text
+    .replaceAll("\0", "\\u0000")
+    .slice(0, charactersMax)
+    .replace(/\p{Cs}/gu, "\uFFFD");
 }
 
 interface ErrorFacts {

@@ -25,6 +25,7 @@ describe("readSchedule", () => {
     ["an age", "delayMs=999999999999", "delayMs"],
     ["a time without its zone", "deliverAt=2026-03-01T10:00:00", "deliverAt"],
     ["a time that is none", "deliverAt=2026-13-01T10:00:00Z", "deliverAt"],
+    ["a day that does not exist", "deliverAt=2027-02-30T10:00:00Z", "deliverAt"],
     ["a key alone", "key=a", "key"],
     ["an empty key", "delayMs=1&key=", "key"],
     ["a key with a control character", "delayMs=1&key=a%00b", "key"],

@@ -1,4 +1,5 @@
 import type { ScheduleTime } from "@sagascope/core";
+import { z } from "zod";
 import { IngestRefusedError } from "./errors.ts";
 
 /** When the events of a request are to be published, and the name that one of them can be replaced by. */
@@ -41,6 +42,10 @@ function delayOf(text: string): number {
 }
 
 function instantOf(text: string): Date {
+  const day = text.slice(0, 10);
+  // Date would move 30 February to March.
+  if (INSTANT.test(text) && !z.regexes.date.test(day))
+    throw refusal("deliverAt", `names a day that does not exist: ${day}`);
   const time = new Date(INSTANT.test(text) ? text : Number.NaN);
   if (!Number.isNaN(time.getTime())) return time;
   throw refusal("deliverAt", "must be a time with its zone, 2026-03-01T10:00:00Z");

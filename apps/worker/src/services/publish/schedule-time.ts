@@ -1,5 +1,5 @@
 import type { ScheduleTime } from "@sagascope/core";
-import { durationMsOf, textOf } from "../../cli/arguments.ts";
+import { durationMsOf, instantOf, textOf } from "../../cli/arguments.ts";
 import { UsageError } from "../../cli/errors.ts";
 
 /** An absolute time needs its zone: a local one means something else on every machine. */
@@ -20,7 +20,7 @@ export function scheduleTimeOf(
   }
   if (delay !== undefined) return { delayMs: durationMsOf("--delay", delay) };
   if (at === undefined) return undefined;
-  const deliverAt = new Date(INSTANT.test(at) ? at : Number.NaN);
-  if (!Number.isNaN(deliverAt.getTime())) return { deliverAt };
+  const deliverAt = INSTANT.test(at) ? instantOf("--at", at) : undefined;
+  if (deliverAt !== undefined) return { deliverAt };
   throw new UsageError(`--at must be a time with its zone, 2026-03-01T10:00:00Z, got '${at}'`);
 }
