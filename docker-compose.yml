@@ -9,7 +9,7 @@
 #   SHOP_BROKER=redis://redis:6379 docker compose --profile redis up
 #   SHOP_BROKER=nats://nats:4222 docker compose --profile nats up
 #   SHOP_BROKER=amqp://sagascope:sagascope@rabbitmq:5672 docker compose --profile rabbitmq up
-#   SHOP_BROKER=kafka://kafka:9092 docker compose --profile kafka up   once its client is there (docs/how-to/use-a-broker.md)
+#   SHOP_BROKER=kafka://kafka:9092 docker compose --profile kafka up   needs its client (docs/reference/brokers.md)
 #   SHOP_BROKER='sqs://us-east-1?endpoint=http://sqs:4566' docker compose --profile sqs up
 #
 # The first start installs packages and builds the console inside the container; later ones reuse both.

@@ -29,7 +29,7 @@ import { sagaBuilder } from "../sagas/saga-builder.ts";
 
 const PAGE = new URL("../../../../docs/reference/defaults.md", import.meta.url);
 
-/** Sections of the page, each a table of `setting | here | there`. */
+/** Sections of the page, each a table of `Setting | Sagascope | xstate-statemachine`. */
 const sections: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
   readFileSync(PAGE, "utf8")
     .split("\n## ")
@@ -37,7 +37,7 @@ const sections: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
     .map((section) => [
       section.slice(0, section.indexOf("\n")),
       new Map(
-        [...section.matchAll(/^\| (?!setting|---)(.+?) \| (.+?) \| .+ \|$/gm)].map(
+        [...section.matchAll(/^\| (?!Setting|---)(.+?) \| (.+?) \| .+ \|$/gm)].map(
           ([, setting = "", here = ""]) => [setting, here],
         ),
       ),
@@ -79,21 +79,21 @@ const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, nu
     "CFG-01": [
       "Handling events",
       {
-        "`attemptsMax` of a machine or relay: tries before a dead letter": DEFAULT_ATTEMPTS_MAX,
-        "wait after the first failed try, at most": backoffMs(1, () => 1),
-        "wait after a failed try, doubled each time up to": backoffMs(100, () => 1),
-        "`concurrency` of a run by hand: calls of services at once": DEFAULT_CONCURRENCY,
-        "`deliveriesMax` of a run by hand: events handled in it": DEFAULT_DELIVERIES_MAX,
-        "`SAGASCOPE_CALLS_MAX` of a worker: calls of services at once": DEFAULT_EFFECT_CONCURRENCY,
-        "`SAGASCOPE_HELD_MAX`: events it holds at once": DEFAULT_LIMITS.heldMax,
+        "`attemptsMax` of a machine or relay: attempts before a dead letter": DEFAULT_ATTEMPTS_MAX,
+        "maximum backoff after the first attempt": backoffMs(1, () => 1),
+        "cap of the exponential backoff": backoffMs(100, () => 1),
+        "`concurrency` of `createOnceRunner`: concurrent service calls": DEFAULT_CONCURRENCY,
+        "`deliveriesMax` of `createOnceRunner`: events per run": DEFAULT_DELIVERIES_MAX,
+        "`SAGASCOPE_CALLS_MAX` of a worker: concurrent service calls": DEFAULT_EFFECT_CONCURRENCY,
+        "`SAGASCOPE_HELD_MAX`: buffered events": DEFAULT_LIMITS.heldMax,
         "`SAGASCOPE_BATCH_MAX`: steps in one transaction": DEFAULT_LIMITS.batchMax,
-        "`SAGASCOPE_BATCHES_MAX`: transactions with steps at once": DEFAULT_LIMITS.batchesMax,
-        "`SAGASCOPE_STOP_MS`: to finish what is held when told to stop": DEFAULT_STOP_MS,
+        "`SAGASCOPE_BATCHES_MAX`: concurrent step transactions": DEFAULT_LIMITS.batchesMax,
+        "`SAGASCOPE_STOP_MS`: shutdown grace period": DEFAULT_STOP_MS,
         "`onUnknown` of a topic": project.topics[0]?.onUnknown ?? "",
-        "`SAGASCOPE_SWEEP_MS`: look for work that no hint announced, each": DEFAULT_LIMITS.sweepMs,
+        "`SAGASCOPE_SWEEP_MS`: fallback polling interval": DEFAULT_LIMITS.sweepMs,
         "`causationDepthMax` of a project": DEFAULT_CAUSATION_DEPTH_MAX,
         "`timeoutMs` of a service": effectPolicyOf({}, true).timeoutMs,
-        "the same of a saga step's service, beyond the `timeoutMs` of the step":
+        "service timeout of a saga step, in addition to the step's `timeoutMs`":
           (patient.timeouts?.A ?? 0) - 1,
         "`timeoutMs` of a relay": DEFAULT_RELAY_TIMEOUT_MS,
       },
@@ -104,17 +104,17 @@ const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, nu
         "`maxBytes` of an envelope": DEFAULT_MAX_BYTES,
         "depth of `data`": MAX_DATA_DEPTH,
         "characters of an attribute": MAX_ATTRIBUTE_CHARACTERS,
-        "`receiptTtlMs` of a machine: a redelivery is known for": DEFAULT_RECEIPT_TTL_MS,
-        "characters of a key of the inbox": longestKey(),
+        "`receiptTtlMs` of a machine: deduplication window": DEFAULT_RECEIPT_TTL_MS,
+        "characters of a deduplication key": longestKey(),
       },
     ],
     "CFG-04": [
       "Dead letters",
       {
-        "errors kept with a letter, the newest": LETTER_ERRORS_MAX,
+        "recent errors kept per dead letter": LETTER_ERRORS_MAX,
         "characters of an error's message": ofError.message.length,
-        "letters that `dlq list` shows": 1_000, // the command's own test holds this
-        "`letterRetention` of a project": project.letterRetention === undefined ? "for ever" : "",
+        "rows that `dlq list` shows": 1_000, // the command's own test holds this
+        "`letterRetention` of a project": project.letterRetention === undefined ? "forever" : "",
       },
     ],
     "CFG-05": [
@@ -125,7 +125,7 @@ const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, nu
         "`factor`": retry.factor,
         "`maxMs`": retry.maxMs,
         "`jitter`": retry.jitter,
-        "topic of what a machine publishes": machine === undefined ? "" : outboundTopicOf(machine),
+        "a machine's output `topic`": machine === undefined ? "" : outboundTopicOf(machine),
         "`maxRounds` of `runUntilQuiet`": DEFAULT_ROUNDS_MAX,
         "protocol of an AsyncAPI document without servers": servers
           .map((server) => (server as { readonly protocol: string }).protocol)
