@@ -23,7 +23,7 @@ const ID_COLUMNS = {
 /**
  * The statements that create a table, for a migration of the user's: this package never creates or changes one by itself. Each way to
  * claim has its index; those of ways that nobody uses can be left out.
- * Times are those of the write, not of its transaction's start; see ARCHITECTURE.md.
+ * Times are those of the write, not of its transaction's start.
  *
  * @throws {InvalidConfigError} if the name of an index would be too long
  */
