@@ -1,4 +1,4 @@
-import { type MachineDefinition, RetryPolicy, type ServiceCall, sagaBuilder } from "sagascope";
+import { type MachineDefinition, type ServiceCall, sagaBuilder } from "sagascope";
 
 /** The data of the event that starts a booking. */
 export type Booking = { room: string; amount: number; currency: string };
@@ -16,7 +16,7 @@ export const bookingSchema = {
 
 const saga = sagaBuilder("booking", { startEvent: "booking.requested" })
   .step("reserve", { invoke: "reserveRoom", compensate: "releaseRoom" })
-  .step("charge", { invoke: "chargeCard", retry: new RetryPolicy({ maxAttempts: 3 }) });
+  .step("charge", { invoke: "chargeCard" });
 
 // A service runs at least once. Pass `idempotencyKey` to the system that it calls.
 export const services = {
@@ -37,4 +37,6 @@ export const services = {
 export const booking: MachineDefinition = {
   chart: saga.build(),
   logic: { ...saga.logic(), services },
+  // These attempts share one idempotency key.
+  services: { chargeCard: { attemptsMax: 3, backoffMs: 500 } },
 };
