@@ -2,10 +2,33 @@ import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { sized } from "../../packages/core/src/testing/soak.ts";
 import { consoleRoutes, isOfRoute } from "../fixtures/console-routes.ts";
-import { expect, test } from "../fixtures/test.ts";
+import { adminSession } from "../fixtures/house.ts";
+import { test as base, expect } from "../fixtures/test.ts";
 import { orderDetails } from "../fixtures/till.ts";
 import type { AsyncapiPage } from "../pages/asyncapi-page.ts";
 import type { Shell } from "../pages/shell.ts";
+
+/** These tests only look, so they share a page and its cache of compiled scripts. */
+const test = base.extend<object, { sharedPage: Page }>({
+  sharedPage: [
+    async ({ browser, house }, use, { project }) => {
+      const storageState = adminSession(house.dataDir);
+      const context = await browser.newContext({
+        baseURL: house.url,
+        viewport: project.use.viewport,
+        storageState,
+      });
+      await use(await context.newPage());
+      await context.close();
+    },
+    { scope: "worker" },
+  ],
+  page: async ({ sharedPage }, use) => {
+    await sharedPage.emulateMedia({ colorScheme: "light" });
+    await use(sharedPage);
+    sharedPage.removeAllListeners("console");
+  },
+});
 
 const ORDER = "order-460";
 const MISTYPED = "order-461";

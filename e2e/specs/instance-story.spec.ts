@@ -124,8 +124,10 @@ test.describe("one instance and its story", () => {
     await expect(went.locator("[data-state='steps.ship']")).not.toHaveAttribute("data-difference");
     await expect(compare.context).toContainText("99999");
 
+    const lastStep = await compare.currentStep.allTextContents();
     await page.keyboard.press("p");
     await expect(page).toHaveURL(/[?&]at=4/);
+    await expect.poll(() => compare.currentStep.allTextContents()).not.toEqual(lastStep);
     await page.keyboard.press("[");
     await expect(page).toHaveURL(/[?&]at=3/);
     await expect(went.locator("[data-state='steps.ship']")).toHaveAttribute("data-mark", "active");
