@@ -147,18 +147,19 @@ module.exports = {
       name: "web-ui-knows-no-domain",
       severity: "error",
       from: { path: "^apps/web/src/(ui|lib)/", pathNot: TESTS },
-      to: { path: "^apps/web/src/(?!ui/|lib/)|^packages/|^prisma/" },
+      to: { path: "^apps/web/src/(?!ui/|lib/)|^packages/(?!core/src/kernel/json-text)|^prisma/" },
     },
     {
       name: "web-client-imports-only-server-types",
       severity: "error",
-      comment: "charts/, choreography/ and odd-keys are the parts of core that run in a browser",
+      comment:
+        "charts/, choreography/, json-text and odd-keys are the parts of core that run in a browser",
       from: {
         path: "^apps/web/src/(features|trpc|ui)/",
         pathNot: `^apps/web/src/trpc/server\\.tsx?$|${TESTS}|${WEB_TESTING}`,
       },
       to: {
-        path: "^apps/web/src/server/|^packages/core/(?!src/((charts|choreography)/|kernel/odd-keys))|^prisma/",
+        path: "^apps/web/src/server/|^packages/core/(?!src/((charts|choreography)/|kernel/(odd-keys|json-text)))|^prisma/",
         dependencyTypesNot: ["type-only"],
       },
     },

@@ -177,6 +177,7 @@ export {
 } from "./envelope/messages/message.ts";
 export type { RawMessage } from "./envelope/messages/raw-message.ts";
 export { parseEnvelope } from "./envelope/parse-envelope.ts";
+export { readEnvelope } from "./envelope/read-envelope.ts";
 export { type EnvelopeEvent, toEvent } from "./envelope/to-event.ts";
 export { cloudEventEncoding } from "./feeds/encoding/cloud-event-encoding.ts";
 export type { EncodedRecord, FeedEncoding } from "./feeds/encoding/feed-encoding.ts";
@@ -308,6 +309,7 @@ export { type SignalSource, type Stoppable, stopOnSignals } from "./outbox/stop-
 export type { OutboxPoisonPolicy } from "./outbox/work/decide-failure.ts";
 export type { LeasePhase } from "./outbox/work/lease-watch.ts";
 export type { CauseFacts, CauseRule, RuledCause } from "./projects/cause-rule.ts";
+export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export { defineProject, type Project } from "./projects/define-project.ts";
 export type { DirectEvent, DirectSinkDefinition } from "./projects/direct-sink.ts";
 export { InvalidProjectError } from "./projects/errors.ts";

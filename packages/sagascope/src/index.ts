@@ -24,6 +24,7 @@ export {
   type RetryPolicyOptions,
   type Route,
   raise,
+  readEnvelope,
   type SagaBuilder,
   type SagaStepOptions,
   SagascopeError,

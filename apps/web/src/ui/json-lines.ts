@@ -1,3 +1,5 @@
+import { taggedDigits } from "@sagascope/core/json-text";
+
 /** What a piece of JSON text is, which decides its colour. `mask` stands for a value that was taken out before it came here. */
 export type JsonTokenKind = "key" | "string" | "literal" | "mark" | "mask";
 
@@ -69,6 +71,8 @@ function linesOf(
 export function inline(value: unknown, depth = 0): readonly JsonToken[] {
   if (value === MASK) return [{ kind: "mask", text: "redacted" }];
   if (typeof value === "string") return [{ kind: "string", text: JSON.stringify(value) }];
+  const digits = taggedDigits(value);
+  if (digits !== undefined) return [{ kind: "literal", text: digits }];
   if (typeof value !== "object" || value === null) {
     return [{ kind: "literal", text: String(value) }];
   }
@@ -87,6 +91,7 @@ export function inline(value: unknown, depth = 0): readonly JsonToken[] {
 }
 
 function childrenOf(value: unknown): readonly (readonly [string | undefined, unknown])[] {
+  if (taggedDigits(value) !== undefined) return [];
   if (Array.isArray(value)) return value.map((child) => [undefined, child] as const);
   if (typeof value === "object" && value !== null) return Object.entries(value);
   return [];

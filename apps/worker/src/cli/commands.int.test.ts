@@ -174,7 +174,7 @@ describe("sagascope publish and instances", () => {
     const run = await cli("publish", "commands", file("three.json", events));
     expect(run).toMatchObject({ code: 2, stdout: "" });
     expect(run.stderr.split("\n")).toEqual([
-      "event 1, field 'subject': subject is required: it names the instance",
+      "event 1, field 'subject': envelope attribute 'subject' is required as the instance key, unless the topic or route sets 'keyFrom'",
       expect.stringMatching(/^event 2, field 'id': /),
       "sagascope: 2 of 3 event(s) refused, nothing was published",
     ]);

@@ -1,5 +1,6 @@
 import { parseArgs } from "node:util";
 import { SagascopeError } from "@sagascope/core/errors";
+import { stringifyTagged } from "@sagascope/core/json-text";
 import packageJson from "../../package.json" with { type: "json" };
 import { parseEnv } from "../env.ts";
 import type { Command, Output } from "./command.ts";
@@ -88,7 +89,7 @@ function parse(args: readonly string[], command: Command) {
 
 function makeOutput(host: Host, json: boolean): Output {
   return {
-    result: (value, text) => host.print(json ? JSON.stringify(value) : text),
+    result: (value, text) => host.print(json ? stringifyTagged(value) : text),
     note: host.warn,
   };
 }

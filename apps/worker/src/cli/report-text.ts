@@ -1,4 +1,5 @@
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
+import { stringifyTagged } from "@sagascope/core/json-text";
 import { fieldsText } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
@@ -36,7 +37,7 @@ function changeText({ path, before, after }: InstanceReport["contextChanges"][nu
 const VALUE_CHARS_MAX = 60;
 
 function valueText(value: unknown): string {
-  const text = value === undefined ? "-" : JSON.stringify(value);
+  const text = value === undefined ? "-" : stringifyTagged(value);
   return text.length > VALUE_CHARS_MAX ? `${text.slice(0, VALUE_CHARS_MAX - 1)}…` : text;
 }
 

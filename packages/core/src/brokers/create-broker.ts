@@ -1,6 +1,6 @@
-import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { DEFAULT_MAX_BYTES, type Envelope } from "../envelope/envelope.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import { systemTimers, type Timers } from "../kernel/clock.ts";
 import { isDestinationOutage } from "../kernel/destination-outage.ts";
 import type { Logger } from "../kernel/logger.ts";
@@ -127,6 +127,6 @@ export function createBroker(
 function toMessage(topic: string, given: Envelope | string, maxBytes: number): OutgoingMessage {
   const text = typeof given === "string" ? given : encodeEnvelope(given, { maxBytes });
   const { id, subject = "" } =
-    typeof given === "string" ? decodeEnvelope(given, { maxBytes }) : given;
+    typeof given === "string" ? readEnvelope(given, { maxBytes }) : given;
   return { topic, id, subject, body: Buffer.from(text), contentType: STRUCTURED_CONTENT_TYPE };
 }

@@ -1,10 +1,10 @@
 import { attemptOf, replaceEnvelope, withAttempt } from "../envelope/create-envelope.ts";
-import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { ATTEMPT_EXTENSION, type Envelope } from "../envelope/envelope.ts";
 import { EnvelopeCorruptError } from "../envelope/errors.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { type ReadMessage, readMessage } from "../envelope/messages/read-message.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import type { DecodeMessage } from "./broker.ts";
 import type { Arrival } from "./broker-driver.ts";
 
@@ -45,7 +45,7 @@ function mapMessage(content: Content, decode: DecodeMessage): ReadArrival | unde
     if (mapped === undefined) return undefined;
     return {
       kind: "envelope",
-      envelope: decodeEnvelope(encodeEnvelope(mapped)),
+      envelope: readEnvelope(encodeEnvelope(mapped)),
       isStructured: false,
     };
   } catch (error) {

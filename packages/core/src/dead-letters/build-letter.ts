@@ -1,5 +1,6 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { parseTagged } from "../kernel/json-text.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
 import type { DeadLetterReason, DeadLetterSource, ErrorRecord, NewDeadLetter } from "./letter.ts";
 
@@ -87,7 +88,7 @@ export function buildLetter(facts: LetterFacts, id: string, capture: LetterCaptu
 /** The wire object for display, where the text is JSON at all; a letter of unreadable bytes shows none. */
 export function wireOf(text: string): JsonValue | undefined {
   try {
-    return JSON.parse(text) as JsonValue;
+    return parseTagged(text);
   } catch {
     return undefined;
   }

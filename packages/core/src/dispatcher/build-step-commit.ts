@@ -13,6 +13,7 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { StepResult } from "../instances/step-result.ts";
 import { outboundTopicOf } from "../projects/define-project.ts";
 import { DEPTH_EXTENSION } from "./causation-depth.ts";
+import { idempotencyKeyOf } from "./idempotency-key.ts";
 import type { MachineRuntime } from "./machine-runtime.ts";
 import { phaseOf } from "./phase.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
@@ -121,7 +122,7 @@ function effectWrite(
       context: step.context,
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },
-    idempotencyKey: `${machineId}/${subject}/${effect.ref}/${revision}`,
+    idempotencyKey: idempotencyKeyOf(machineId, subject, effect.ref, revision),
     causeEventId: cause.causeEventId,
     causeDepth: cause.causeDepth,
   };

@@ -1,8 +1,8 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { DeliveryRecord, InstanceRecord } from "../engine/records.ts";
 import type { Settlement } from "../engine/step-commit.ts";
-import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import type { Dedup } from "./dedup.ts";
 
 /** The envelope of a delivery, or why its text is none. */
@@ -13,7 +13,7 @@ export type DecodedEnvelope =
 /** Decode once, before the inbox is asked; a text that cannot be decoded is a letter, never an exception. */
 export function decodeForPlan(text: string): DecodedEnvelope {
   try {
-    return { kind: "decoded", envelope: decodeEnvelope(text) };
+    return { kind: "decoded", envelope: readEnvelope(text) };
   } catch (error) {
     return { kind: "corrupt", error };
   }

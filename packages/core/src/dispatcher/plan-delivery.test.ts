@@ -74,7 +74,7 @@ function plan(
       decoded: decodeForPlan(text),
       delivery: {
         sink: known.sink ?? "counter",
-        subject: "k",
+        subject: text.includes('"subject"') ? "k" : "",
         topic: "in",
         envelope: text,
         ...(known.event === undefined ? {} : { event: known.event }),

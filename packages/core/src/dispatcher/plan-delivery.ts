@@ -1,8 +1,11 @@
 import { settleOnly } from "../engine/step-commit.ts";
+import { roundedDataOf } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { fingerprintOf } from "../inbox/fingerprint.ts";
 import { DEFAULT_RECEIPT_TTL_MS, matchReceipt, type Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
+import { parseExact } from "../kernel/json-text.ts";
+import { MISSING_KEY } from "../projects/instance-key.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
 import { causationDepthOf } from "./causation-depth.ts";
 import { type DeliverySettlements, type DeliveryWork, laneOfDelivery } from "./delivery-work.ts";
@@ -40,8 +43,8 @@ export function planDelivery(
     return refusedPlan(handling, { reason: "corrupt", error: decoded.error });
   }
   const { envelope } = decoded;
-  if ((envelope.subject ?? "") === "") {
-    const error = new Error("attribute 'subject' is missing");
+  if (delivery.subject === "") {
+    const error = new Error(MISSING_KEY);
     return refusedPlan({ ...handling, envelope }, { reason: "corrupt", error });
   }
   if (delivery.sink === env.project) {
@@ -68,14 +71,14 @@ function planUnderstood(handling: Understood): Plan {
   if (dedup.kind === "failed") return failedPlan(handling, dedup.error);
   const fingerprint = fingerprintOf(mapped.event);
   const match = matchReceipt(work.receipt, fingerprint);
-  if (match === "duplicate") {
+  if (match === "duplicate" || (match === "mismatch" && matchesRounded(handling, mapped.event))) {
     return { outcome: "duplicate", commit: settleOnly(laneOfDelivery(work), settlements.done) };
   }
   if (match === "mismatch") {
     const error = new Error(`id '${envelope.id}' was handled before with other content`);
     return refusedPlan(handling, { reason: "idempotency_mismatch", error });
   }
-  const refusal = refuseEvent(env, work, envelope, mapped.event);
+  const refusal = refuseEvent(env, work, envelope);
   if (refusal !== undefined) return refusedPlan(handling, refusal);
   if (delivery.attempts >= attemptsMaxOf(handling)) return spentPlan(handling);
   try {
@@ -83,6 +86,14 @@ function planUnderstood(handling: Understood): Plan {
   } catch (error) {
     return failedPlan(handling, error);
   }
+}
+
+/** Earlier versions rounded long numbers, both in fingerprints and in the events that they stored. */
+function matchesRounded({ work, envelope }: Understood, { type }: MachineEvent): boolean {
+  const rounded = roundedDataOf(envelope) ?? {};
+  return [rounded, parseExact(JSON.stringify(rounded))].some(
+    (payload) => fingerprintOf({ type, payload }) === work.receipt?.fingerprint,
+  );
 }
 
 function processedPlan(handling: Understood, event: MachineEvent, fingerprint: string): Plan {

@@ -6,6 +6,7 @@ import { type AuditEntry, type Settlement, settleOnly } from "../engine/step-com
 import { serviceDone, serviceFailed } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { parseTagged } from "../kernel/json-text.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
 import type { MachineRuntime } from "./machine-runtime.ts";
 import type { Plan } from "./plan.ts";
@@ -145,7 +146,7 @@ function deadPlan(
       eventType: `${effect.kind}.${effect.src}`,
       ...(work.causeEnvelope === undefined
         ? {}
-        : { envelope: { text: work.causeEnvelope, wire: JSON.parse(work.causeEnvelope) } }),
+        : { envelope: { text: work.causeEnvelope, wire: parseTagged(work.causeEnvelope) } }),
       envelopeId: effect.causeEventId,
       correlationId: instance?.correlationId ?? effect.causeEventId,
       effectId: effect.id,

@@ -1,5 +1,5 @@
+import { roundedDataOf } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
-import type { MachineEvent } from "../instances/machine-events.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import { causationDepthOf } from "./causation-depth.ts";
 import type { DeliveryWork } from "./delivery-work.ts";
@@ -14,14 +14,13 @@ export function refuseEvent(
   env: PlanEnvironment,
   { delivery, instance }: DeliveryWork,
   envelope: Envelope,
-  event: MachineEvent,
 ): Refusal | undefined {
   if (instance !== undefined && instance.status !== "active") {
     const error = new Error(`instance '${delivery.subject}' is ${instance.status}`);
     return { reason: "instance_done", error };
   }
   const check = env.dataCheck(delivery.sink, delivery.topic, envelope.type);
-  const mismatch = check?.(event.payload ?? {});
+  const mismatch = check?.(roundedDataOf(envelope) ?? {});
   if (mismatch !== undefined) {
     const error = new DataMismatchError(envelope.type, mismatch.field, mismatch.problem);
     return { reason: "corrupt", error };

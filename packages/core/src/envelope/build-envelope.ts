@@ -22,6 +22,18 @@ export type EnvelopeParts = Readonly<Record<string, unknown>>;
  * of them would grow with all that are made between two full collections.
  */
 const BUILT = Symbol("built");
+const ORIGIN = Symbol("origin");
+
+/** Marks an envelope that was received, whose extension names follow the lenient rule. */
+interface Origin {
+  /** The JSON text of the data. Lazy, because handling an event does not need it. */
+  readonly dataText?: () => string | undefined;
+}
+
+/** How an envelope was received; undefined for one that was built from values or decoded strictly. */
+export function originOf(envelope: Envelope): Origin | undefined {
+  return Reflect.get(envelope, ORIGIN);
+}
 
 /**
  * Check every part and make the frozen envelope.
@@ -33,6 +45,7 @@ export function buildEnvelope(
   parts: EnvelopeParts,
   checks: EnvelopeChecks = {},
   checkedData?: JsonValue,
+  origin?: Origin,
 ): Envelope {
   if (parts.specversion !== SPECVERSION) {
     throw new EnvelopeCorruptError("specversion", `must be the string "${SPECVERSION}"`);
@@ -46,7 +59,8 @@ export function buildEnvelope(
   attributes.datacontenttype ??= DEFAULT_CONTENT_TYPE;
   const data = parts.data === checkedData ? checkedData : checkData(parts.data);
   if (data !== undefined) attributes.data = data;
-  attributes.extensions = checkExtensions(parts.extensions);
+  attributes.extensions = checkExtensions(parts.extensions, origin !== undefined);
+  if (origin !== undefined) Object.defineProperty(attributes, ORIGIN, { value: origin });
 
   Object.defineProperty(attributes, BUILT, { value: attributes });
   return Object.freeze(attributes) as unknown as Envelope;

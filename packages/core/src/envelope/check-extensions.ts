@@ -4,6 +4,8 @@ import { ATTEMPT_EXTENSION, isEnvelopeAttribute } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 
 const NAME = /^[a-z0-9]{1,20}$/;
+/** CloudEvents only recommends 20 characters, and some producers use capitals. */
+const RECEIVED_NAME = /^[A-Za-z0-9]{1,200}$/;
 const TRACEPARENT_EXTENSION = "traceparent";
 /** W3C Trace Context: version (not ff), trace id and span id (not all zero), flags. */
 const TRACEPARENT = /^(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}$/;
@@ -33,7 +35,10 @@ export function safeExtensions<T>(headers: Readonly<Record<string, T>>): Record<
  *
  * @throws {EnvelopeCorruptError} naming the first extension with a name or value that may not travel
  */
-export function checkExtensions(extensions: unknown): Readonly<Record<string, ExtensionValue>> {
+export function checkExtensions(
+  extensions: unknown,
+  isReceived = false,
+): Readonly<Record<string, ExtensionValue>> {
   if (extensions === undefined) return NONE;
   if (typeof extensions !== "object" || extensions === null) {
     throw new EnvelopeCorruptError("extensions", "must be an object");
@@ -42,13 +47,14 @@ export function checkExtensions(extensions: unknown): Readonly<Record<string, Ex
   for (const name of Object.keys(extensions)) {
     const value = (extensions as Record<string, unknown>)[name];
     // `__proto__` is no name of an extension, and is refused before it is assigned.
-    if (value !== undefined) checked[name] = checkExtension(name, value);
+    if (value === undefined) continue;
+    checkName(name, isReceived);
+    checked[name] = checkExtension(name, value);
   }
   return Object.freeze(checked);
 }
 
 function checkExtension(name: string, value: unknown): ExtensionValue {
-  checkName(name);
   if (name === ATTEMPT_EXTENSION) return checkAttempt(value);
   if (name === TRACEPARENT_EXTENSION) return checkTraceparent(value);
   if (typeof value === "string") checkCharacters(name, value);
@@ -62,12 +68,15 @@ function checkExtension(name: string, value: unknown): ExtensionValue {
 const sound = new Set<string>();
 const SOUND_MAX = 1_000;
 
-function checkName(name: string): void {
+function checkName(name: string, isReceived: boolean): void {
   if (sound.has(name)) return;
   if (isEnvelopeAttribute(name)) {
     throw new EnvelopeCorruptError(name, "is an envelope attribute, not an extension");
   }
-  if (!NAME.test(name)) {
+  if (isReceived && !RECEIVED_NAME.test(name)) {
+    throw new EnvelopeCorruptError(name, "must have a name of 1 to 200 ASCII letters and digits");
+  }
+  if (!isReceived && !NAME.test(name)) {
     throw new EnvelopeCorruptError(name, "must be named in 1 to 20 of a-z and 0-9");
   }
   if (isCredentialBearing(name)) {
@@ -76,7 +85,7 @@ function checkName(name: string): void {
       "looks credential-bearing, secrets never travel in extensions",
     );
   }
-  if (sound.size < SOUND_MAX) sound.add(name);
+  if (sound.size < SOUND_MAX && NAME.test(name)) sound.add(name);
 }
 
 function checkAttempt(value: unknown): number {

@@ -1,6 +1,7 @@
 import { CloudEvent, HTTP } from "cloudevents";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { receivedJson } from "../testing/json-samples.ts";
 import { fromSdkEvent, toSdkCloudEvent, toSdkEvent } from "./cloudevents-sdk.ts";
 import { createEnvelope } from "./create-envelope.ts";
 import { encodeEnvelope } from "./encode-envelope.ts";
@@ -113,7 +114,7 @@ describe("the cloudevents package", () => {
     // Without "%": the package leaves the percent-encoding of headers to its caller, and we decode what we are sent.
     const subjects = text.map((any) => any.replaceAll("%", "x"));
     fc.assert(
-      fc.property(subjects, fc.dictionary(text, fc.jsonValue({ maxDepth: 3 })), (subject, data) => {
+      fc.property(subjects, fc.dictionary(text, receivedJson(3)), (subject, data) => {
         const sent = createEnvelope({ type: "t", subject, data });
         const event = new CloudEvent(toSdkEvent(sent));
 

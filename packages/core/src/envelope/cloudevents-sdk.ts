@@ -4,7 +4,7 @@ import { DATA_BASE64 } from "./data-bytes.ts";
 import { envelopeToJson } from "./encode-envelope.ts";
 import type { Envelope } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
-import { parseEnvelope } from "./parse-envelope.ts";
+import { readEventObject } from "./read-envelope.ts";
 
 const SDK_PACKAGE: string = "cloudevents";
 
@@ -38,7 +38,7 @@ export function fromSdkEvent(event: unknown, checks: EnvelopeChecks = {}): Envel
   );
   if (properties[DATA_BASE64]) properties.data = undefined;
   else delete properties[DATA_BASE64];
-  return parseEnvelope(properties, checks);
+  return readEventObject(properties, checks);
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Clock } from "../kernel/clock.ts";
 import { systemClock } from "../kernel/clock.ts";
 import type { MintId } from "../kernel/ids.ts";
 import { newId } from "../kernel/ids.ts";
-import { buildEnvelope, ensureEnvelope } from "./build-envelope.ts";
+import { buildEnvelope, ensureEnvelope, originOf } from "./build-envelope.ts";
 import type { Envelope, ExtensionValue } from "./envelope.ts";
 import { ATTEMPT_EXTENSION, DEFAULT_SOURCE, SPECVERSION } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
@@ -72,7 +72,13 @@ export function replaceEnvelope(envelope: Envelope, changes: EnvelopeChanges): E
   const checked = ensureEnvelope(envelope);
   const parts: Record<string, unknown> = { ...checked, ...changes };
   if (changes.time !== undefined) parts.time = timeText(changes.time);
-  return buildEnvelope(parts, {}, checked.data);
+  const origin = originOf(checked);
+  return buildEnvelope(
+    parts,
+    {},
+    checked.data,
+    parts.data === checked.data ? origin : origin && {},
+  );
 }
 
 /**

@@ -3,6 +3,7 @@ import type { JsonValue } from "../kernel/json.ts";
 import { isJsonObject } from "../kernel/json.ts";
 import { decodeUtf8, parseJson } from "../kernel/parse-json.ts";
 import { charsetOf, isJsonType, isTextType } from "./content-type.ts";
+import { dataTextOf } from "./data-text.ts";
 import type { Envelope } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 
@@ -38,10 +39,15 @@ export function dataFromBytes(bytes: Uint8Array, contentType: string): JsonValue
  * @throws {EnvelopeCorruptError} if it is not base64 text
  */
 export function dataFromBase64(value: unknown, contentType: string): JsonValue | undefined {
+  return dataFromBytes(bytesOfBase64(value), contentType);
+}
+
+/** @throws {EnvelopeCorruptError} if the value is not base64 text */
+export function bytesOfBase64(value: unknown): Uint8Array {
   if (typeof value !== "string" || !BASE64.test(value)) {
     throw new EnvelopeCorruptError(DATA_BASE64, "must be base64 text");
   }
-  return dataFromBytes(Buffer.from(value, "base64"), contentType);
+  return Buffer.from(value, "base64");
 }
 
 /** The base64 text of an envelope whose data is bytes, `undefined` for every other envelope. */
@@ -61,7 +67,8 @@ export function base64Of({ data, datacontenttype }: Envelope): string | undefine
 export function dataToBytes(envelope: Envelope): Uint8Array {
   const { data, datacontenttype } = envelope;
   if (data === undefined) return new Uint8Array();
-  if (isJsonType(datacontenttype)) return Buffer.from(JSON.stringify(data), "utf8");
+  if (isJsonType(datacontenttype))
+    return Buffer.from(dataTextOf(envelope) ?? JSON.stringify(data), "utf8");
   if (typeof data === "string") return Buffer.from(data, "utf8");
   const base64 = base64Of(envelope);
   if (base64 !== undefined) return Buffer.from(base64, "base64");

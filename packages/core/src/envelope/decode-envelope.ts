@@ -16,7 +16,7 @@ export interface DecodeOptions extends EnvelopeChecks {
 /**
  * Read an envelope from untrusted text: size first, then JSON, then shape.
  *
- * A number in `data` beyond 2^53 is read as the nearest double; whoever replays keeps the original bytes.
+ * A number in `data` beyond 2^53 is read as the nearest double; `readEnvelope` keeps its digits.
  *
  * @throws {EnvelopeTooLargeError} if the text is larger than `maxBytes`, before it is parsed
  * @throws {EnvelopeCorruptError} if it is neither text nor UTF-8 bytes, not JSON, too deep, or not an envelope

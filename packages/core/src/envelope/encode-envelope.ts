@@ -2,6 +2,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { checkByteLimit, utf8Bytes } from "../kernel/parse-json.ts";
 import { ensureEnvelope } from "./build-envelope.ts";
 import { base64Of } from "./data-bytes.ts";
+import { dataTextOf } from "./data-text.ts";
 import type { Envelope } from "./envelope.ts";
 import { DEFAULT_MAX_BYTES } from "./envelope.ts";
 import { EnvelopeTooLargeError } from "./errors.ts";
@@ -13,7 +14,7 @@ export interface EncodeOptions {
 }
 
 /**
- * Write an envelope as compact JSON. Decoding the text gives an equal envelope.
+ * Write an envelope as compact JSON. Received data is written exactly as it was sent.
  *
  * @throws {EnvelopeCorruptError} if the envelope was made by hand and does not hold
  * @throws {EnvelopeTooLargeError} if the text is larger than `maxBytes`
@@ -21,7 +22,7 @@ export interface EncodeOptions {
 export function encodeEnvelope(envelope: Envelope, options: EncodeOptions = {}): string {
   const { maxBytes = DEFAULT_MAX_BYTES } = options;
   checkByteLimit("maxBytes", maxBytes);
-  const text = JSON.stringify(membersOf(ensureEnvelope(envelope)));
+  const text = textOf(ensureEnvelope(envelope));
   const bytes = utf8Bytes(text);
   if (bytes > maxBytes) throw new EnvelopeTooLargeError(bytes, maxBytes);
   return text;
@@ -37,6 +38,14 @@ export function envelopeToJson(envelope: Envelope): JsonObject {
   return Object.fromEntries(
     members.filter((entry): entry is [string, JsonValue] => entry[1] !== undefined),
   );
+}
+
+function textOf(envelope: Envelope): string {
+  const members = membersOf(envelope);
+  const dataText = members.data === undefined ? undefined : dataTextOf(envelope);
+  if (dataText === undefined) return JSON.stringify(members);
+  // All other members are scalars, and quotes inside them are escaped, so the placeholder occurs once.
+  return JSON.stringify({ ...members, data: 0 }).replace(',"data":0', () => `,"data":${dataText}`);
 }
 
 /** In the order of the wire; what is absent is undefined, which no JSON text shows. */

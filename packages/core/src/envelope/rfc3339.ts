@@ -12,6 +12,11 @@ export function isRfc3339(text: string): boolean {
   return clockHolds && offsetHour <= 23 && offsetMinute <= 59 && isDay(year, month, day);
 }
 
+/** Whether a text has the form of an RFC 3339 timestamp but names no real time, such as 30 February. */
+export function isImpossibleTime(text: string): boolean {
+  return RFC3339.test(text) && !isRfc3339(text);
+}
+
 function isDay(year: number, month: number, day: number): boolean {
   const date = new Date(Date.UTC(2000, month - 1, day));
   date.setUTCFullYear(year, month - 1, day);

@@ -2,11 +2,11 @@ import { buildLetter } from "../dead-letters/build-letter.ts";
 import { type LetterCapture, toErrorRecord } from "../dead-letters/capture.ts";
 import { envelopeWorkKey } from "../dead-letters/envelope-work-key.ts";
 import type { ErrorRecord, NewDeadLetter } from "../dead-letters/letter.ts";
-import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { EnvelopeCorruptError } from "../envelope/errors.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import type { Clock } from "../kernel/clock.ts";
-import type { JsonValue } from "../kernel/json.ts";
+import { parseTagged } from "../kernel/json-text.ts";
 import type { FeedRecord } from "../projects/feed.ts";
 
 /** What letters of a feed are made with. */
@@ -51,7 +51,7 @@ export function buildFeedLetter(
       topic: record.topic,
       eventType: record.type,
       envelopeId: record.id,
-      envelope: { ...(decoded ? { decoded } : {}), wire: JSON.parse(text) as JsonValue, text },
+      envelope: { ...(decoded ? { decoded } : {}), wire: parseTagged(text), text },
       attempts: failure.attempts,
       errors: [feedErrorRecord(context, failure.error, failure.attempts)],
     },
@@ -63,7 +63,7 @@ export function buildFeedLetter(
 /** The column is JSON; whether it is an envelope too is another matter. */
 function decodedOf(text: string): Envelope | undefined {
   try {
-    return decodeEnvelope(text);
+    return readEnvelope(text);
   } catch {
     return undefined;
   }

@@ -1,9 +1,11 @@
 import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
 import type { CommandRecord, LetterRecord } from "../engine/records.ts";
+import { roundedDataOf } from "../envelope/data-text.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
-import { parseEnvelope } from "../envelope/parse-envelope.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { parseTagged, parseVerbatim, stringifyTagged } from "../kernel/json-text.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { applyEdit, changesOf, type EditChange, parseLetterEdit } from "./letter-edit.ts";
 import type { ReplayTarget } from "./plan-replay.ts";
@@ -38,14 +40,15 @@ export function editedOriginal(
     };
   }
   try {
-    const before = JSON.parse(original.text) as JsonObject;
+    const before = parseVerbatim(original.text) as JsonObject;
     const steps = parseLetterEdit(command.parameters.edit);
     const after = { ...applyEdit(before, steps), id: command.id, ...linkOf(before) };
-    const envelope = parseEnvelope(after);
+    const envelope = readEnvelope(stringifyTagged(after));
     const problem =
       target.kind === "machine" ? schemaProblem(env, target.machine, envelope) : undefined;
     if (problem !== undefined) return { kind: "refused", why: problem };
-    const show = (value: JsonObject) => env.capture.redact(value, letter.machineId).value;
+    const show = (value: JsonObject) =>
+      env.capture.redact(parseTagged(stringifyTagged(value)), letter.machineId).value;
     const changes = changesOf(steps, show(before), show(after));
     return { kind: "edited", text: encodeEnvelope(envelope), edit: { envelope, changes } };
   } catch (error) {
@@ -56,15 +59,16 @@ export function editedOriginal(
 /** Both belong to one conversation, and the old one is the cause of the new. */
 function linkOf({ id, correlationid }: JsonObject): JsonObject {
   const own = id ?? null;
-  return { causationid: own, correlationid: correlationid ?? own };
+  return { causationid: own, correlationid: correlationid || own };
 }
 
 function schemaProblem(
   env: PlanEnvironment,
   machine: string,
-  { type, data }: Envelope,
+  envelope: Envelope,
 ): string | undefined {
-  const mismatch = env.declaredCheck(machine, type)?.(data ?? {});
+  const { type } = envelope;
+  const mismatch = env.declaredCheck(machine, type)?.(roundedDataOf(envelope) ?? {});
   if (mismatch === undefined) return undefined;
   return `the edited data does not fit the schema of '${type}': ${mismatch.field} ${mismatch.problem}`;
 }

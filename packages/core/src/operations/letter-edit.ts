@@ -1,5 +1,6 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { pointerNames, valueAt } from "../kernel/json-pointer.ts";
+import { hasNumberTag } from "../kernel/json-text.ts";
 import { ReplayRefusedError } from "./errors.ts";
 
 const STEPS_MAX = 100;
@@ -68,7 +69,7 @@ function applyStep(envelope: Record<string, JsonValue>, step: EditStep, place: s
   const name = names.at(-1) ?? "";
   const holder = names.length === 1 ? envelope : valueAt(envelope, parentOf(step.path));
   const nowhere = () => refused(`${place}.path '${step.path}' leads nowhere`);
-  if (typeof holder !== "object" || holder === null) throw nowhere();
+  if (typeof holder !== "object" || holder === null || hasNumberTag(holder)) throw nowhere();
   if (Array.isArray(holder)) {
     applyToList(holder, name, step, nowhere);
     return;

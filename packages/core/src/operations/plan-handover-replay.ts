@@ -4,6 +4,7 @@ import { decodeForPlan } from "../dispatcher/delivery-work.ts";
 import type { CommandRecord, LetterRecord } from "../engine/records.ts";
 import { type Settlement, type StepCommit, settleOnly } from "../engine/step-commit.ts";
 import { SagascopeError } from "../kernel/errors.ts";
+import { parseTagged } from "../kernel/json-text.ts";
 import type { FarSide } from "./far-side.ts";
 import { type Finding, finding, sumUp } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
@@ -119,7 +120,7 @@ function handoverFailed({ env, command, letter, far, base }: Failed, thrown: unk
       ...(letter.envelopeId === undefined ? {} : { envelopeId: letter.envelopeId }),
       envelope: {
         ...(decoded.kind === "decoded" ? { decoded: decoded.envelope } : {}),
-        ...{ wire: JSON.parse(far.text), text: far.text },
+        ...{ wire: parseTagged(far.text), text: far.text },
       },
       attempts: 1,
       errors: [record],

@@ -3,9 +3,11 @@ import { decodeForPlan } from "../dispatcher/delivery-work.ts";
 import type { CommandRecord, LetterRecord } from "../engine/records.ts";
 import { settleOnly } from "../engine/step-commit.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
-import { parseEnvelope } from "../envelope/parse-envelope.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
+import { stringifyTagged } from "../kernel/json-text.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import { instanceKeyOf } from "../projects/instance-key.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { editedOriginal } from "./edited-original.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
@@ -117,6 +119,11 @@ async function planReplay(
   if (edited?.kind === "refused") return refuse(deps, command, letter, edited.why);
   const original =
     edited === undefined || kept.kind === "none" ? kept : { ...kept, text: edited.text };
+  if (selectsOtherInstance(deps, letter, target, original)) {
+    const why =
+      "the route's 'keyFrom' does not select this dead letter's instance: publish the event again instead";
+    return refuse(deps, command, letter, why);
+  }
   const edit = edited?.edit;
   const key = {
     machineId: target.kind === "machine" ? target.machine : letter.consumer,
@@ -132,6 +139,21 @@ async function planReplay(
   const receipt = dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined;
   const replay = { command, letter, original, target, instance, receipt, dedup };
   return planEnvelopeReplay(deps.env, edit === undefined ? replay : { ...replay, edit });
+}
+
+/** A replay runs in the lane of its dead letter, so it cannot move to another instance. */
+function selectsOtherInstance(
+  { routes }: OperationDependencies,
+  letter: LetterRecord,
+  target: ReplayTarget,
+  original: ReplayOriginal,
+): boolean {
+  if (target.kind === "none" || original.kind === "none") return false;
+  const keyFrom = routes.find(
+    ({ topic, type, machine }) =>
+      topic === letter.topic && type === letter.eventType && machine === target.machine,
+  )?.keyFrom;
+  return keyFrom !== undefined && instanceKeyOf(original.text, keyFrom) !== letter.subject;
 }
 
 /** The bytes a replay sends: the sealed original, or what is left of it. */
@@ -154,7 +176,7 @@ export function openOriginal(letter: LetterRecord, keys: SealKeyRing | undefined
 
 function redactedForm(letter: LetterRecord, why: string): ReplayOriginal {
   try {
-    const text = encodeEnvelope(parseEnvelope(letter.redactedEnvelope));
+    const text = encodeEnvelope(readEnvelope(stringifyTagged(letter.redactedEnvelope)));
     return { kind: "redacted", text, why };
   } catch {
     return { kind: "none", why };

@@ -5,6 +5,7 @@ import { requireDirectSinks } from "./direct-sink.ts";
 import { requireDocumentSettings } from "./document-settings.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { feedSettingsOf } from "./feed-settings.ts";
+import { requireKeySources } from "./instance-key.ts";
 import { letterTopic } from "./letter-topic.ts";
 import { requireObservers } from "./observers.ts";
 import type {
@@ -20,10 +21,12 @@ import { requireName } from "./require-name.ts";
 
 const DEFAULT_TOPIC = "events";
 
+type Topic = TopicDefinition & Required<Pick<TopicDefinition, "onUnknown">>;
+
 /** A project whose names are checked and whose defaults are filled in. */
 export interface Project extends ProjectDefinition {
   /** Those that observers name are among them. */
-  readonly topics: readonly Required<TopicDefinition>[];
+  readonly topics: readonly Topic[];
   readonly observers: readonly ObserverDefinition[];
   /** As JSON Schema. */
   readonly schemas: Readonly<Record<string, JsonObject>>;
@@ -45,6 +48,7 @@ export function defineProject(definition: ProjectDefinition): Project {
     "topics",
     topics.map((topic) => topic.name),
   );
+  requireKeySources(definition);
   requireTries(definition);
   requireRedaction(definition);
   requireCount("letterRetention.resolvedMs", definition.letterRetention?.resolvedMs);
@@ -81,13 +85,18 @@ export function machineIdOf(machine: MachineDefinition, index = 0): string {
 }
 
 /** The topics that are declared, and those that only observers name. */
-function topicsOf(definition: ProjectDefinition): readonly Required<TopicDefinition>[] {
+function topicsOf(definition: ProjectDefinition): readonly Topic[] {
   const observed = new Set((definition.observers ?? []).map(({ topic }) => topic));
   const handedOn = handedOnWhole(definition);
   const topics = definition.topics.map((topic) => {
-    const { name, onUnknown } = typeof topic === "string" ? { name: topic } : topic;
+    const { name, onUnknown, keyFrom }: TopicDefinition =
+      typeof topic === "string" ? { name: topic } : topic;
     const isTaken = observed.has(name) || handedOn.has(name);
-    return { name, onUnknown: onUnknown ?? (isTaken ? "ignore" : "dead_letter") };
+    return {
+      name,
+      onUnknown: onUnknown ?? (isTaken ? "ignore" : "dead_letter"),
+      ...(keyFrom === undefined ? {} : { keyFrom }),
+    };
   });
   for (const { name } of topics) observed.delete(name);
   return [...topics, ...[...observed].map((name) => ({ name, onUnknown: "ignore" as const }))];

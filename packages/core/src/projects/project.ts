@@ -83,6 +83,11 @@ export interface TopicDefinition {
    * whole and no route any of.
    */
   readonly onUnknown?: "dead_letter" | "ignore";
+  /**
+   * Where events get the key that orders them and names their instance: a JSON Pointer such as `/data/orderId`, or an attribute
+   * such as `partitionkey`. An event without that field uses its subject.
+   */
+  readonly keyFrom?: string;
 }
 
 /** Hands envelopes of one type on one topic to a machine. The subject names the instance. */
@@ -96,6 +101,8 @@ export interface Route {
   readonly event?: string;
   /** Hold the data to the schema declared for the type: what does not fit is a dead letter that names the field. */
   readonly validate?: boolean;
+  /** Like a topic's `keyFrom`, for this route only. The field is required: there is no fallback to the subject. */
+  readonly keyFrom?: string;
 }
 
 /** A chart, the code behind its names, and how its work is run. */

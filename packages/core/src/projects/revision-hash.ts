@@ -12,7 +12,7 @@ import { subscriptionsOf } from "./subscriptions.ts";
 export function revisionHashOf(project: Project): string {
   const lists: readonly (readonly unknown[])[] = [
     project.machines.map((one) => [chartVersionOf(one.chart).contentHash, outboundTopicOf(one)]),
-    project.topics.map(({ name }) => name),
+    project.topics.map(({ name, keyFrom }) => (keyFrom === undefined ? name : [name, keyFrom])),
     subscriptionsOf(project),
     (project.feeds ?? []).map((one) => [one.name, one.topic, one.partitions, typeFilterOf(one)]),
     project.observers.map(({ name, topic, source, types }) => [name, topic, source, types]),

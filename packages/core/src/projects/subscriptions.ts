@@ -13,6 +13,8 @@ export interface Subscription {
   readonly kind: "queue" | "relay";
   /** The chart's event; null means the type's default name. */
   readonly event: string | null;
+  /** The route's own source of the instance key. */
+  readonly keyFrom?: string;
 }
 
 /** Who gets what: the routes, the relays, and the project itself for types that no route takes. */
@@ -23,6 +25,7 @@ export function subscriptionsOf(project: Project): readonly Subscription[] {
     sink: route.machine,
     kind: "queue" as const,
     event: route.event ?? null,
+    ...(route.keyFrom === undefined ? {} : { keyFrom: route.keyFrom }),
   }));
   const unknown = project.topics
     .filter((topic) => topic.onUnknown === "dead_letter")

@@ -7,9 +7,9 @@ import {
   memoryDriver,
 } from "../brokers/memory/memory-broker.ts";
 import { stampAttempt } from "../brokers/read-arrival.ts";
-import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { DEFAULT_MAX_BYTES, type Envelope } from "../envelope/envelope.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import { InvalidConfigError, SagascopeError } from "../kernel/errors.ts";
 
 const DRAIN_LIMIT = 100_000;
@@ -85,7 +85,7 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
   const ours = new Map<BrokerDelivery, MemoryMessage>();
 
   const put = (topic: string, text: string): Envelope => {
-    const envelope = decodeEnvelope(text, { maxBytes });
+    const envelope = readEnvelope(text, { maxBytes });
     server.put(topic, envelope.subject ?? "", Buffer.from(text));
     return envelope;
   };
@@ -94,7 +94,7 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
     const attempt = message.deliveries;
     const delivery: BrokerDelivery = {
       ...{ topic, body: message.body, attempt },
-      envelope: stampAttempt(decodeEnvelope(message.body, { maxBytes }), attempt),
+      envelope: stampAttempt(readEnvelope(message.body, { maxBytes }), attempt),
       ack: () => settle(delivery, undefined),
       nack: (how = {}) => settle(delivery, how),
     };
@@ -142,7 +142,7 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
       server
         .topic(topic)
         .waiting()
-        .map(({ body }) => decodeEnvelope(body)),
+        .map(({ body }) => readEnvelope(body)),
     topics: server.topics,
     inFlight: () => ours.size + broker.health().inFlight,
     health: () => {
@@ -193,7 +193,7 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
 function textOf(envelope: Envelope | string): string {
   const maxBytes = Number.MAX_SAFE_INTEGER;
   if (typeof envelope !== "string") return encodeEnvelope(envelope, { maxBytes });
-  decodeEnvelope(envelope, { maxBytes });
+  readEnvelope(envelope, { maxBytes });
   return envelope;
 }
 

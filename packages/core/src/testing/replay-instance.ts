@@ -3,7 +3,7 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { takeStep } from "../dispatcher/take-step.ts";
 import type { EffectState } from "../engine/engine-inspection.ts";
 import type { HistoryWrite } from "../engine/step-commit.ts";
-import { decodeEnvelope } from "../envelope/decode-envelope.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import { toEvent } from "../envelope/to-event.ts";
 import { type ContextChange, diffContext } from "../instances/context-diff.ts";
 import {
@@ -101,7 +101,7 @@ function eventOf(
   if (causeKind === "timer") return timerFired({ event: timerEventOf(machine, causeId, event) });
   if (causeKind === "event") {
     const found = database.events.rows().find(({ id }) => id === causeId);
-    return found === undefined ? undefined : toEvent(decodeEnvelope(found.envelope), event);
+    return found === undefined ? undefined : toEvent(readEnvelope(found.envelope), event);
   }
   const effect = effects.find(({ id }) => id === causeId);
   if (causeKind !== "effect" || effect === undefined) return undefined;

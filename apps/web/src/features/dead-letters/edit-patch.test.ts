@@ -1,4 +1,6 @@
+import { parseTagged, stringifyTagged } from "@sagascope/core/json-text";
 import { describe, expect, it } from "vitest";
+import { jsonLines } from "@/ui/json-lines.ts";
 import { parseData, patchOf } from "./edit-patch.ts";
 
 describe("patchOf", () => {
@@ -44,4 +46,16 @@ describe("parseData", () => {
     expect(parseData('{"a": 1}')).toEqual({ kind: "data", value: { a: 1 } });
     expect(parseData("{")).toMatchObject({ kind: "problem" });
   });
+});
+
+it("shows and edits a long number as one exact value", () => {
+  const before = parseTagged('{"a":1234567890123456789,"b":1234567890123456789}');
+  expect(jsonLines(before, 1)[1]?.tokens).toContainEqual({
+    kind: "literal",
+    text: "1234567890123456789",
+  });
+  const typed = parseData(stringifyTagged(before, 2).replace("6789,", "6788,"));
+  expect(stringifyTagged(typed.kind === "data" && patchOf(before, typed.value))).toBe(
+    '[{"op":"replace","path":"/data/a","value":1234567890123456788}]',
+  );
 });

@@ -1,3 +1,4 @@
+import { parseTagged, stringifyTagged, taggedDigits } from "@sagascope/core/json-text";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
 /** One change of an edit, as JSON Patch (RFC 6902) has it. */
@@ -18,7 +19,7 @@ export type EditedData =
 /** Read what was typed into the editor. */
 export function parseData(text: string): EditedData {
   try {
-    return { kind: "data", value: JSON.parse(text) as unknown };
+    return { kind: "data", value: parseTagged(text) };
   } catch (error) {
     return { kind: "problem", problem: error instanceof Error ? error.message : "no JSON" };
   }
@@ -70,11 +71,16 @@ function listPatch(
 }
 
 function isObject(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
+  return (
+    typeof value === "object" &&
+    value !== null &&
+    !Array.isArray(value) &&
+    taggedDigits(value) === undefined
+  );
 }
 
 function isSame(one: unknown, other: unknown): boolean {
-  return Object.is(one, other);
+  return stringifyTagged(one) === stringifyTagged(other);
 }
 
 /** RFC 6901: `~` and `/` mean something in a pointer. */

@@ -54,7 +54,8 @@ export async function admitToken(
 }
 
 function accessOf(path: string): HttpAccess | undefined {
-  return HTTP_ROUTES.find((route) => route.path === path)?.may;
+  return HTTP_ROUTES.find((route) => route.path === path && !route.methods.includes("OPTIONS"))
+    ?.may;
 }
 
 function refused(status: 401 | 403, message: string): Refusal {

@@ -93,8 +93,9 @@ describe("paths of HTTP", () => {
     const folders = readdirSync(APP, { recursive: true, encoding: "utf8" })
       .filter((file) => file.endsWith("route.ts"))
       .map((file) => `/${path.dirname(file)}`);
-    expect(folders.sort()).toEqual(HTTP_ROUTES.map(({ path: at }) => at).sort());
-    for (const { path: at, methods } of HTTP_ROUTES) {
+    expect(folders.sort()).toEqual([...new Set(HTTP_ROUTES.map(({ path: at }) => at))].sort());
+    for (const at of folders) {
+      const methods = HTTP_ROUTES.flatMap((route) => (route.path === at ? route.methods : []));
       const exported = Object.keys(await handlersOf(at)).filter((name) => /^[A-Z]+$/.test(name));
       expect(exported.sort(), at).toEqual([...methods].sort());
     }
@@ -111,7 +112,8 @@ describe("paths of HTTP", () => {
           ask(handlers[method] as Handler, probe.url, method, who, probe.params, probe.body),
         );
         const names = [...everybody.keys()];
-        const told = names.map((name) => [name, answerTo(name, may) ?? probe.through]);
+        const through = method === "OPTIONS" ? 200 : probe.through;
+        const told = names.map((name) => [name, answerTo(name, may) ?? through]);
         expect(found, method).toEqual(Object.fromEntries(told));
       }
     },

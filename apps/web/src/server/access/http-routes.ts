@@ -16,7 +16,7 @@ export type HttpAccess =
 export interface HttpRoute {
   /** As in `app/`, with the folder's own words for what varies. */
   readonly path: string;
-  readonly methods: readonly ("GET" | "POST")[];
+  readonly methods: readonly ("GET" | "POST" | "OPTIONS")[];
   readonly may: HttpAccess;
   /** What the table says besides. */
   readonly note?: string;
@@ -31,6 +31,12 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
     note: "anybody, from a page of ours: signing in and out; what changes an account needs its session",
   },
   { path: "/api/events/[topic]", methods: ["POST"], may: { kind: "token", scope: "ingest" } },
+  {
+    path: "/api/events/[topic]",
+    methods: ["OPTIONS"],
+    may: { kind: "anybody" },
+    note: "the CloudEvents webhook handshake",
+  },
   {
     path: "/api/export/instances",
     methods: ["GET"],

@@ -1,9 +1,12 @@
 import {
+  checkPublishable,
   defaultEventName,
   type Envelope,
+  EnvelopeCorruptError,
   EnvelopeTooLargeError,
   encodeEnvelope,
   isReservedEventName,
+  type TopicRouting,
 } from "@sagascope/core";
 import { IngestRefusedError } from "./errors.ts";
 
@@ -13,26 +16,27 @@ export const EVENT_BYTES_MAX = 1_048_576;
 /**
  * Check what every event from outside must have besides its shape.
  *
- * @throws {IngestRefusedError} naming the event's place in the batch, if it has no subject, is too large, or would reach
+ * @throws {IngestRefusedError} naming the event's place in the batch, if it lacks a required key, is too large, or would reach
  *   a chart as one of the engine's own events
  */
-export function checkEnvelopes(envelopes: readonly Envelope[]): void {
+export function checkEnvelopes(envelopes: readonly Envelope[], routing: TopicRouting): void {
   for (const [index, envelope] of envelopes.entries()) {
     const place = envelopes.length > 1 ? { index } : {};
-    checkSubject(envelope, place);
     checkType(envelope, place);
     checkSize(envelope, place);
+    checkAttributes(envelope, routing, place);
   }
 }
 
 type Place = { readonly index?: number };
 
-function checkSubject({ subject }: Envelope, place: Place): void {
-  if (subject !== undefined && subject.trim() !== "") return;
-  throw new IngestRefusedError(400, "subject is required: it names the instance", {
-    ...place,
-    field: "subject",
-  });
+function checkAttributes(envelope: Envelope, routing: TopicRouting, place: Place): void {
+  try {
+    checkPublishable(envelope, routing);
+  } catch (error) {
+    if (!(error instanceof EnvelopeCorruptError)) throw error;
+    throw new IngestRefusedError(400, error.message, { ...place, field: error.attribute });
+  }
 }
 
 function checkType({ type }: Envelope, place: Place): void {

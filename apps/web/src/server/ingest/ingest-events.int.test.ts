@@ -1,4 +1,5 @@
 import { defineProject } from "@sagascope/core";
+import { stringifyTagged } from "@sagascope/core/json-text";
 import {
   createApiToken,
   fromPg,
@@ -6,10 +7,13 @@ import {
   registerProject,
   type TokenScope,
 } from "@sagascope/core/postgres";
+import { tillProject } from "@sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { getEnvelope } from "../reads/envelopes/get-envelope.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { ingestEvents } from "./ingest-events.ts";
 import { refusalOf } from "./serve-events.ts";
+import { serveHandshake } from "./serve-handshake.ts";
 
 const EVENT = {
   specversion: "1.0",
@@ -248,5 +252,77 @@ describe("ingestEvents", () => {
     const response = refusalOf(refused);
     expect(response.status).toBe(503);
     expect(response.headers.get("retry-after")).not.toBeNull();
+  });
+});
+
+describe("events of real producers", () => {
+  it("stores and shows a 64-bit id exactly", async () => {
+    const data = '{"batchId":1234567890123456789}';
+    await send(JSON.stringify({ ...EVENT, data: "D" }).replace('"D"', data));
+    expect(stringifyTagged((await getEnvelope(database.prisma, "e1")).data.value)).toBe(data);
+  });
+
+  it("starts a conversation for each empty correlation id", async () => {
+    await send(
+      ["a", "b"].map((id) => ({ ...EVENT, id, correlationid: "" })),
+      { type: BATCH },
+    );
+    const rows = await database.prisma.event.findMany({ orderBy: { seq: "asc" } });
+    expect(rows.map((row) => row.correlationId)).toEqual(["a", "b"]);
+  });
+
+  it("accepts a subject up to the byte limit, and names what it refuses", async () => {
+    const wide = (length: number) =>
+      String.fromCodePoint(...Array.from({ length }, (_, at) => 0x4e00 + ((at * 7919) % 20_000)));
+    expect(await send({ ...EVENT, subject: wide(682) })).toMatchObject({ status: 202 });
+    for (const field of ["subject", "id", "correlationid", "causationid"]) {
+      expect(await send({ ...EVENT, [field]: wide(1_000) })).toMatchObject({ status: 400, field });
+    }
+    expect(await send({ ...EVENT, time: "2027-02-30T10:00:00Z" })).toMatchObject({
+      status: 400,
+      field: "time",
+    });
+  });
+
+  it("requires a key only where a machine needs one, and names the setting", async () => {
+    const till = tillProject({ isBroken: false });
+    await registerProject(
+      fromPgPool(database.pool),
+      defineProject({
+        ...till,
+        name: "keys",
+        topics: ["events", "relayed", "plain", { name: "keyed", keyFrom: "partitionkey" }],
+        observers: [{ name: "watcher", topic: "watched" }],
+        relays: [{ name: "out", topic: "relayed", publish: async () => {} }],
+        routes: ["plain", "keyed"].map((topic) => ({
+          topic,
+          type: EVENT.type,
+          machine: "till",
+          event: "PAY",
+        })),
+      }),
+    );
+    const event = { ...EVENT, subject: undefined };
+    for (const topic of ["watched", "relayed"])
+      expect(await send(event, { topic })).toMatchObject({ status: 202 });
+    for (const topic of ["plain", "keyed"])
+      expect(await send(event, { topic })).toMatchObject({
+        status: 400,
+        error: expect.stringContaining("keyFrom"),
+      });
+    expect(await send({ ...event, partitionkey: "p" }, { topic: "keyed" })).toMatchObject({
+      status: 202,
+    });
+    expect(await stored()).toBe(3);
+  });
+
+  it("answers the webhook handshake", () => {
+    const headers = { "WebHook-Request-Origin": "emitter.example.com" };
+    const answer = serveHandshake(new Request("http://x/", { method: "OPTIONS", headers }), 120);
+    expect(Object.fromEntries(answer.headers)).toEqual({
+      allow: "OPTIONS, POST",
+      "webhook-allowed-origin": "emitter.example.com",
+      "webhook-allowed-rate": "120",
+    });
   });
 });

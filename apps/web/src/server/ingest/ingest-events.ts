@@ -1,5 +1,10 @@
 import { decodeHttpEvents, type Envelope } from "@sagascope/core";
-import { findTopic, publishEvents, type Sql, scheduleEvents } from "@sagascope/core/postgres";
+import {
+  findTopicRouting,
+  publishEvents,
+  type Sql,
+  scheduleEvents,
+} from "@sagascope/core/postgres";
 import { BodyTooLargeError, BodyTooSlowError, readBody } from "../http/read-body.ts";
 import { checkEnvelopes, EVENT_BYTES_MAX } from "./check-envelopes.ts";
 import { IngestRefusedError } from "./errors.ts";
@@ -28,7 +33,8 @@ export async function ingestEvents(
 ): Promise<readonly Envelope[]> {
   await takePermit((await requireToken(sql, request.headers)).id);
   requirePlain(request.headers);
-  if ((await findTopic(sql, topic)) === undefined) {
+  const routing = await findTopicRouting(sql, topic);
+  if (routing === undefined) {
     throw new IngestRefusedError(404, `topic '${topic}' is not declared`);
   }
   const schedule = readSchedule(new URL(request.url).searchParams);
@@ -40,7 +46,7 @@ export async function ingestEvents(
     maxBytes,
     maxBatch: BATCH_EVENTS_MAX,
   });
-  checkEnvelopes(envelopes);
+  checkEnvelopes(envelopes, routing);
   if (schedule === undefined) {
     await publishEvents(sql, { topic, envelopes, direction: "received" });
     return envelopes;

@@ -52,7 +52,7 @@ const acceptingStore: Sql = {
   async query<Row extends object>(operation: string): Promise<Row[]> {
     const rows: Readonly<Record<string, object>> = {
       "check api token": { id: "till", name: "till", scopes: ["ingest"], stale: false },
-      "find topic": { name: "commands", project: hostileProject.name, kind: "topic" },
+      "find topic routing": { keyFrom: null, subscriptions: [{ type: "*", kind: "queue" }] },
       "publish events": { events: 1, deliveries: 1 },
     };
     const row = rows[operation];

@@ -71,11 +71,11 @@ export async function readEnvelope(envelope: Envelope, seq: number): Promise<Env
     machineVersion: machineversion ?? null,
     direction: "received",
     recordedAt: NOW,
-    envelope: JSON.parse(encodeEnvelope(envelope)),
   };
   // The cause of an envelope is looked for by its own id: there is none.
   const findFirst = async ({ orderBy }: { readonly orderBy?: unknown }) => (orderBy ? row : null);
   const prisma = {
+    $queryRaw: async () => [{ seq: row.seq, text: encodeEnvelope(envelope) }],
     event: { findFirst, findMany: nothing, count: zero },
     redactionRule: { findMany: nothing },
     history: { findMany: nothing },

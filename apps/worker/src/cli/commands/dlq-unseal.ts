@@ -1,3 +1,4 @@
+import { stringifyTagged } from "@sagascope/core/json-text";
 import type { UnsealedField } from "@sagascope/core/postgres";
 import { argumentsOf, textOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
@@ -36,5 +37,7 @@ export const dlqUnseal: Command = {
 
 function fieldsText(fields: readonly UnsealedField[]): string {
   if (fields.length === 0) return "nothing of it was masked";
-  return fields.map(({ path, value }) => `${path}  ${JSON.stringify(value) ?? "-"}`).join("\n");
+  return fields
+    .map(({ path, value }) => `${path}  ${value === undefined ? "-" : stringifyTagged(value)}`)
+    .join("\n");
 }

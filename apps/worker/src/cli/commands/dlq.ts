@@ -1,3 +1,4 @@
+import { parseTagged, stringifyTagged } from "@sagascope/core/json-text";
 import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
 import { argumentsOf, limitOf, textOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
@@ -114,7 +115,7 @@ function editOf(options: Invocation["options"]): Pick<LetterAct, "edit"> {
   const text = textOf(options, "edit");
   if (text === undefined) return {};
   try {
-    return { edit: JSON.parse(text) as NonNullable<LetterAct["edit"]> };
+    return { edit: parseTagged(text) as unknown as NonNullable<LetterAct["edit"]> };
   } catch (cause) {
     throw new UsageError("--edit must be JSON", { cause });
   }
@@ -155,10 +156,7 @@ function letterText(letter: LetterView): string {
   const errors = letter.errors.map(
     ({ attempt, name, message }) => `  ${attempt}. ${name}: ${message}`,
   );
-  return [
-    fields,
-    "errors",
-    ...errors,
-    `envelope ${JSON.stringify(letter.envelope, undefined, 2)}`,
-  ].join("\n");
+  return [fields, "errors", ...errors, `envelope ${stringifyTagged(letter.envelope, 2)}`].join(
+    "\n",
+  );
 }

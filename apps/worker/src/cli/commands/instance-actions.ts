@@ -1,4 +1,5 @@
 import type { InstanceAction } from "@sagascope/core";
+import { parseExact } from "@sagascope/core/json-text";
 import { argumentsOf, textOf, wholeNumberOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
 import type { Command, Invocation } from "../command.ts";
@@ -151,7 +152,7 @@ async function readPayload({ options, cwd }: Invocation) {
 function jsonOf(option: string, text: string | undefined) {
   if (text === undefined) return undefined;
   try {
-    return JSON.parse(text);
+    return parseExact(text);
   } catch (cause) {
     throw new UsageError(`${option} is not JSON: ${(cause as Error).message}`, { cause });
   }

@@ -19,7 +19,7 @@ export const publish: Command = {
     key: "name of the one event that is published later: what waits under it is replaced",
   },
   run: async (invocation) => {
-    const { findTopic } = await import("@sagascope/core/postgres");
+    const { findTopicRouting } = await import("@sagascope/core/postgres");
     const { readEnvelopes } = await import("../../services/publish/read-envelopes.ts");
     const { scheduleTimeOf } = await import("../../services/publish/schedule-time.ts");
     const { withDatabase } = await import("../open-database.ts");
@@ -29,7 +29,8 @@ export const publish: Command = {
     const time = scheduleTimeOf(invocation.options);
     const key = textOf(invocation.options, "key");
     const text = await readText(file, cwd, FILE_BYTES_MAX);
-    const { envelopes, refused } = readEnvelopes(text);
+    const routing = await withDatabase(invocation, (sql) => findTopicRouting(sql, topic));
+    const { envelopes, refused } = readEnvelopes(text, routing);
     const total = envelopes.length + refused.length;
     for (const refusal of refused) output.note(refusalText(refusal));
     if (refused.length > 0) {
@@ -40,10 +41,8 @@ export const publish: Command = {
       throw new UsageError(`file '${file}' has ${total} events, the limit is ${EVENTS_MAX}`);
     }
     checkKey(key, time, total);
+    if (routing === undefined) throw new UsageError(`topic '${topic}' is not declared`);
     const done = await withDatabase(invocation, async (sql) => {
-      if ((await findTopic(sql, topic)) === undefined) {
-        throw new UsageError(`topic '${topic}' is not declared`);
-      }
       return time === undefined
         ? publishNow(sql, topic, envelopes)
         : publishLater(sql, topic, envelopes, { ...time, ...(key === undefined ? {} : { key }) });

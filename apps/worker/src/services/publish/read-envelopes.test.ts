@@ -1,3 +1,4 @@
+import { encodeEnvelope } from "@sagascope/core";
 import { describe, expect, it } from "vitest";
 import { readEnvelopes } from "./read-envelopes.ts";
 
@@ -12,6 +13,20 @@ const event = (id: string, change: object = {}) => ({
 const idsIn = (text: string) => readEnvelopes(text).envelopes.map(({ id }) => id);
 
 describe("readEnvelopes", () => {
+  it("keeps long numbers and ignores unset attributes in every file layout", () => {
+    const one = JSON.stringify(event("a", { correlationid: "", subject: null, data: "N" })).replace(
+      '"N"',
+      "[1234567890123456789]",
+    );
+    for (const text of [one, `[${one}, ${one}]`, `${one}\n${one}`]) {
+      const last = readEnvelopes(text)
+        .envelopes.map((envelope) => encodeEnvelope(envelope))
+        .at(-1);
+      expect(last).toContain('"data":[1234567890123456789]');
+      expect(last).not.toContain("correlationid");
+    }
+  });
+
   it.each([
     ["one event", JSON.stringify(event("a")), ["a"]],
     ["one event on several lines", JSON.stringify(event("a"), undefined, 2), ["a"]],

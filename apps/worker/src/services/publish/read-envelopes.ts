@@ -1,12 +1,14 @@
 import {
-  decodeEnvelope,
+  checkPublishable,
   defaultEventName,
   type Envelope,
   EnvelopeCorruptError,
   encodeEnvelope,
   isReservedEventName,
-  parseEnvelope,
+  readEnvelope,
+  type TopicRouting,
 } from "@sagascope/core";
+import { memberTexts } from "@sagascope/core/json-text";
 
 /** One envelope that is refused, and why. */
 export interface RefusedEnvelope {
@@ -26,26 +28,23 @@ export interface ReadEnvelopes {
  * Read the CloudEvents of a file: one as a JSON object, several as a JSON array, or one a line. Every one is checked, so
  * that all that is wrong is said at once.
  */
-export function readEnvelopes(text: string): ReadEnvelopes {
-  const results = partsOf(text).map((part, index) => readOne(part, index));
+export function readEnvelopes(text: string, routing?: TopicRouting): ReadEnvelopes {
+  const results = partsOf(text).map((part, index) => readOne(part, index, routing));
   return {
     envelopes: results.flatMap(({ envelope }) => (envelope === undefined ? [] : [envelope])),
     refused: results.flatMap(({ refused }) => (refused === undefined ? [] : [refused])),
   };
 }
 
-/** Text that is still to be decoded, or a value that came out of an array. */
-type Part = { readonly text: string } | { readonly value: unknown };
-
 /** A file whose first line is a whole JSON value is read line by line, unless the whole of it is one. */
-function partsOf(text: string): readonly Part[] {
+function partsOf(text: string): readonly string[] {
   const whole = parsed(text);
   if (whole !== undefined) {
-    return Array.isArray(whole.value) ? whole.value.map((value) => ({ value })) : [{ text }];
+    return Array.isArray(whole.value) ? [...memberTexts(text).values()] : [text];
   }
   const lines = text.split("\n").filter((line) => line.trim() !== "");
   const isLines = lines.length > 1 && parsed(lines[0] ?? "") !== undefined;
-  return isLines ? lines.map((line) => ({ text: line })) : [{ text }];
+  return isLines ? lines : [text];
 }
 
 function parsed(text: string): { readonly value: unknown } | undefined {
@@ -57,12 +56,14 @@ function parsed(text: string): { readonly value: unknown } | undefined {
 }
 
 function readOne(
-  part: Part,
+  text: string,
   index: number,
+  routing: TopicRouting | undefined,
 ): { readonly envelope?: Envelope; readonly refused?: RefusedEnvelope } {
   try {
-    const envelope = "text" in part ? decodeEnvelope(part.text) : parseEnvelope(part.value);
-    encodeEnvelope(envelope); // checks its size, which an array's member was not
+    const envelope = readEnvelope(text);
+    encodeEnvelope(envelope); // checks its size as stored
+    checkPublishable(envelope, routing);
     const refused = refusalOf(envelope, index);
     return refused === undefined ? { envelope } : { refused };
   } catch (error) {
@@ -72,10 +73,7 @@ function readOne(
 }
 
 /** What an envelope from outside needs besides its shape. */
-function refusalOf({ subject, type }: Envelope, index: number): RefusedEnvelope | undefined {
-  if (subject === undefined || subject.trim() === "") {
-    return { index, field: "subject", problem: "subject is required: it names the instance" };
-  }
+function refusalOf({ type }: Envelope, index: number): RefusedEnvelope | undefined {
   if (isReservedEventName(type) || isReservedEventName(defaultEventName(type))) {
     return { index, field: "type", problem: `type '${type}' is reserved for the engine` };
   }

@@ -1,10 +1,9 @@
 import type { EnvelopeChecks } from "../build-envelope.ts";
-import { buildEnvelope } from "../build-envelope.ts";
 import { isCredentialBearing } from "../check-extensions.ts";
-import { dataFromBytes } from "../data-bytes.ts";
 import type { Envelope } from "../envelope.ts";
-import { ATTEMPT_EXTENSION, isEnvelopeAttribute } from "../envelope.ts";
+import { ATTEMPT_EXTENSION, DEFAULT_CONTENT_TYPE } from "../envelope.ts";
 import { EnvelopeCorruptError } from "../errors.ts";
+import { readData, receivedEnvelope } from "../read-envelope.ts";
 import { decodeHeaderText } from "./header-text.ts";
 
 /** Attributes that binary mode carries elsewhere: in `content-type` and as the body. */
@@ -28,26 +27,12 @@ export function decodeBinaryEvent(
   decodeText: (value: string) => string | undefined = decodeHeaderText,
 ): Envelope {
   const attributes: [string, unknown][] = [];
-  const extensions: [string, unknown][] = [];
   for (const [name, value] of headers) {
     if (isCredentialBearing(name)) continue;
     const text = readValue(name, value, decodeText);
-    if (isEnvelopeAttribute(name)) attributes.push([name, text]);
-    else
-      extensions.push([
-        name,
-        name === ATTEMPT_EXTENSION && DIGITS.test(text) ? Number(text) : text,
-      ]);
+    attributes.push([name, name === ATTEMPT_EXTENSION && DIGITS.test(text) ? Number(text) : text]);
   }
-  return buildEnvelope(
-    {
-      ...Object.fromEntries(attributes),
-      datacontenttype: contentType,
-      data: dataFromBytes(body, contentType ?? ""),
-      extensions: Object.fromEntries(extensions),
-    },
-    { time: checks.time },
-  );
+  return receivedEnvelope(attributes, readData(body, contentType || DEFAULT_CONTENT_TYPE), checks);
 }
 
 function readValue(

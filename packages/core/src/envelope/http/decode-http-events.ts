@@ -1,11 +1,12 @@
-import { checkByteLimit } from "../../kernel/parse-json.ts";
+import { memberTexts } from "../../kernel/json-text.ts";
+import { checkByteLimit, decodeUtf8 } from "../../kernel/parse-json.ts";
 import type { EnvelopeChecks } from "../build-envelope.ts";
 import { charsetOf, mediaTypeOf } from "../content-type.ts";
-import { decodeEnvelope, decodeJson } from "../decode-envelope.ts";
+import { decodeJson } from "../decode-envelope.ts";
 import type { Envelope } from "../envelope.ts";
 import { DEFAULT_MAX_BYTES } from "../envelope.ts";
 import { EnvelopeCorruptError, EnvelopeTooLargeError } from "../errors.ts";
-import { parseEnvelope } from "../parse-envelope.ts";
+import { readEnvelope, readParsedEnvelope } from "../read-envelope.ts";
 import { decodeBinaryEvent } from "./decode-binary-event.ts";
 import { HttpEventRefusedError } from "./errors.ts";
 import type { HttpHeaders } from "./http-headers.ts";
@@ -51,7 +52,7 @@ export function decodeHttpEvents(request: HttpEventRequest): Envelope[] {
     throw new HttpEventRefusedError(413, problem, { field: "body" });
   }
   if (media === STRUCTURED_TYPE) {
-    return [orRefuse(() => decodeEnvelope(body, { maxBytes, time: request.time }))];
+    return [orRefuse(() => readEnvelope(body, { maxBytes, time: request.time }))];
   }
   if (media === BATCH_TYPE) return decodeBatch(request, maxBytes);
   return [orRefuse(() => decodeBinary(request, headers), binaryField)];
@@ -76,8 +77,12 @@ function decodeBatch(request: HttpEventRequest, maxBytes: number): Envelope[] {
     const problem = `the batch has ${items.length} events, the limit is ${maxBatch}`;
     throw new HttpEventRefusedError(413, problem, { field: "body" });
   }
-  return items.map((item, index) =>
-    orRefuse(() => parseEnvelope(item, { time: request.time }), undefined, index),
+  return [...memberTexts(decodeUtf8(body)).values()].map((text, index) =>
+    orRefuse(
+      () => readParsedEnvelope(text, items[index], { time: request.time }),
+      undefined,
+      index,
+    ),
   );
 }
 

@@ -1,3 +1,4 @@
+import { binaryAttributesOf } from "../binary-attributes.ts";
 import { ensureEnvelope } from "../build-envelope.ts";
 import { dataToBytes } from "../data-bytes.ts";
 import type { EncodeOptions } from "../encode-envelope.ts";
@@ -19,12 +20,11 @@ export interface HttpEventMessage {
  */
 export function encodeHttpBinary(envelope: Envelope): HttpEventMessage {
   const checked = ensureEnvelope(envelope);
-  const { data, datacontenttype, extensions, ...attributes } = checked;
-  const headers = Object.entries({ ...attributes, ...extensions }).map(
-    ([name, value]) => [`ce-${name}`, encodeHeaderText(String(value))] as const,
+  const headers = binaryAttributesOf(checked).map(
+    ([name, value]) => [`ce-${name}`, encodeHeaderText(value)] as const,
   );
   return {
-    headers: { "content-type": datacontenttype, ...Object.fromEntries(headers) },
+    headers: { "content-type": checked.datacontenttype, ...Object.fromEntries(headers) },
     body: dataToBytes(checked),
   };
 }

@@ -1,3 +1,5 @@
+import { isUtf8 } from "node:buffer";
+
 const QUOTED = /^"([^"\\]*(?:\\.[^"\\]*)*)"$/s;
 const ESCAPES = /(?:%[0-9a-f]{2})+/gi;
 const TO_ESCAPE = /[^!-~]|["%]/gu;
@@ -17,8 +19,15 @@ export function decodeHeaderText(value: string): string | undefined {
   const quoted = QUOTED.exec(value)?.[1];
   const text = quoted === undefined ? value : quoted.replace(/\\(.)/gs, "$1");
   try {
-    return text.replace(ESCAPES, (escapes) => decodeURIComponent(escapes));
+    return fromRawUtf8(text).replace(ESCAPES, (escapes) => decodeURIComponent(escapes));
   } catch {
     return undefined;
   }
+}
+
+/** Many clients send UTF-8 without percent-encoding it, and Node reads header bytes as Latin-1. */
+function fromRawUtf8(text: string): string {
+  if (!/[\u0080-\u00ff]/.test(text) || /[\u0100-\uffff]/.test(text)) return text;
+  const bytes = Buffer.from(text, "latin1");
+  return isUtf8(bytes) ? bytes.toString("utf8") : text;
 }

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { receivedJson } from "../../testing/json-samples.ts";
 import { createEnvelope } from "../create-envelope.ts";
 import type { Envelope } from "../envelope.ts";
 import { EnvelopeCorruptError } from "../errors.ts";
@@ -243,7 +244,7 @@ describe("encoding for HTTP", () => {
       .filter((value) => !/[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/u.test(value));
 
     fc.assert(
-      fc.property(text, fc.jsonValue({ maxDepth: 4 }), (subject, data) => {
+      fc.property(text, receivedJson(4), (subject, data) => {
         const sent = createEnvelope({ type: "t", subject, data, extensions: { x: subject } });
 
         expect(decodeHttpEvents(encodeHttpBinary(sent))).toStrictEqual([sent]);

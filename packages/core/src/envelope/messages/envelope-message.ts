@@ -1,6 +1,8 @@
+import { binaryAttributesOf } from "../binary-attributes.ts";
 import { dataToBytes } from "../data-bytes.ts";
-import { type DecodeOptions, decodeEnvelope } from "../decode-envelope.ts";
+import type { DecodeOptions } from "../decode-envelope.ts";
 import type { Envelope } from "../envelope.ts";
+import { readEnvelope } from "../read-envelope.ts";
 import { isRfc3339 } from "../rfc3339.ts";
 import { CONTENT_TYPE_HEADER, createMessage, type Message } from "./message.ts";
 import { readMessage } from "./read-message.ts";
@@ -13,6 +15,8 @@ interface HandedOut {
   readonly topic: string;
   /** As it was sent. */
   readonly envelope: string;
+  /** The ordering key, which differs from the `subject` attribute on a topic with `keyFrom`. */
+  readonly subject?: string;
   readonly attempt: number;
 }
 
@@ -22,14 +26,15 @@ interface HandedOut {
  *
  * @throws {EnvelopeCorruptError} if the text is no envelope, or its data is neither JSON, text nor bytes of its content type
  */
-export function messageOf({ topic, envelope: text, attempt }: HandedOut): Message {
-  const envelope = decodeEnvelope(text);
-  const { id, subject, time, datacontenttype, correlationid } = envelope;
+export function messageOf({ topic, envelope: text, subject, attempt }: HandedOut): Message {
+  const envelope = readEnvelope(text);
+  const { id, time, datacontenttype, correlationid } = envelope;
+  const key = subject || envelope.subject;
   return createMessage({
     id,
     topic,
     body: dataToBytes(envelope),
-    ...(subject === undefined ? {} : { key: subject }),
+    ...(key === undefined ? {} : { key }),
     headers: { [CONTENT_TYPE_HEADER]: datacontenttype, ...attributeHeaders(envelope) },
     correlationId: correlationid ?? id,
     attempts: attempt,
@@ -59,9 +64,7 @@ function createdAtOf(time: string | undefined): Pick<Message, "createdAt"> {
 }
 
 function attributeHeaders(envelope: Envelope): Record<string, string> {
-  const { data, datacontenttype, extensions, ...attributes } = envelope;
-  const entries = Object.entries({ ...attributes, ...extensions });
   return Object.fromEntries(
-    entries.map(([name, value]) => [`${ATTRIBUTE_PREFIX}${name}`, String(value)]),
+    binaryAttributesOf(envelope).map(([name, value]) => [`${ATTRIBUTE_PREFIX}${name}`, value]),
   );
 }

@@ -1,6 +1,7 @@
 import type { MintId } from "../../kernel/ids.ts";
 import { newId } from "../../kernel/ids.ts";
 import type { JsonValue } from "../../kernel/json.ts";
+import { parseExact } from "../../kernel/json-text.ts";
 import { decodeUtf8, parseJson } from "../../kernel/parse-json.ts";
 import { EnvelopeCorruptError } from "../errors.ts";
 import { encodeBody } from "./encode-body.ts";
@@ -29,7 +30,7 @@ export interface Message {
    */
   text(): string;
   /**
-   * The payload as JSON.
+   * The payload as JSON. A number beyond ±(2^53 − 1) is a string of its exact digits.
    *
    * @throws {InvalidJsonError} if it is not JSON, or nested too deeply
    */
@@ -75,7 +76,11 @@ export function createMessage(fields: NewMessage, mintId: MintId = newId): Messa
     attempts,
     ...(createdAt === undefined ? {} : { createdAt }),
     text: () => decodeUtf8(payload),
-    json: () => parseJson(payload, { maxBytes: Math.max(payload.byteLength, 1) }),
+    json: () =>
+      parseExact(
+        decodeUtf8(payload),
+        parseJson(payload, { maxBytes: Math.max(payload.byteLength, 1) }),
+      ),
   };
 }
 

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { InvalidJsonError } from "../../kernel/errors.ts";
 import { readGolden } from "../../testing/golden.ts";
+import { receivedJson } from "../../testing/json-samples.ts";
 import { createEnvelope } from "../create-envelope.ts";
 import { encodeEnvelope } from "../encode-envelope.ts";
 import { EnvelopeCorruptError, EnvelopeTooLargeError } from "../errors.ts";
@@ -157,7 +158,7 @@ describe("messageOf", () => {
     const word = fc.string({ unit: "grapheme", minLength: 1, maxLength: 30 });
     const clean = word.filter((value) => !/[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/u.test(value));
     fc.assert(
-      fc.property(clean, fc.jsonValue({ maxDepth: 4 }), (subject, data) => {
+      fc.property(clean, receivedJson(4), (subject, data) => {
         const sent = createEnvelope({ type: "t", subject, data, extensions: { x: subject } });
 
         expect(envelopeOfMessage(messageOf(handedOut(sent)))).toStrictEqual(sent);

@@ -1,11 +1,12 @@
 import { checkByteLimit } from "../../kernel/parse-json.ts";
 import { mediaTypeOf } from "../content-type.ts";
-import { type DecodeOptions, decodeEnvelope } from "../decode-envelope.ts";
+import type { DecodeOptions } from "../decode-envelope.ts";
 import { DEFAULT_MAX_BYTES, type Envelope } from "../envelope.ts";
 import { EnvelopeTooLargeError } from "../errors.ts";
 import { decodeBinaryEvent } from "../http/decode-binary-event.ts";
 import { STRUCTURED_TYPE } from "../http/decode-http-events.ts";
 import { decodeHeaderText } from "../http/header-text.ts";
+import { readEnvelope } from "../read-envelope.ts";
 import { CONTENT_TYPE_HEADER, type Message } from "./message.ts";
 
 /** Attribute prefixes of the CloudEvents bindings, in lower case: Kafka, AMQP (two spellings), NATS. */
@@ -39,7 +40,7 @@ export function readMessage(
   const contentType = lowered.get(CONTENT_TYPE_HEADER);
   const attributes = attributesOf(lowered);
   if (mediaTypeOf(contentType ?? "") === STRUCTURED_TYPE || attributes.size === 0) {
-    return { envelope: decodeEnvelope(payload, options), isStructured: true };
+    return { envelope: readEnvelope(payload, options), isStructured: true };
   }
   if (!IDENTITY.every((name) => attributes.has(name))) {
     const envelope = findAgreeingEvent(payload, attributes, options);
@@ -72,7 +73,7 @@ function findAgreeingEvent(
   options: DecodeOptions,
 ): Envelope | undefined {
   try {
-    const envelope = decodeEnvelope(payload, options);
+    const envelope = readEnvelope(payload, options);
     return IDENTITY.every(
       (name) => !attributes.has(name) || attributes.get(name) === envelope[name],
     )

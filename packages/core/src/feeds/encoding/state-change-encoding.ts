@@ -1,6 +1,6 @@
 import { dataToBytes } from "../../envelope/data-bytes.ts";
-import { decodeEnvelope } from "../../envelope/decode-envelope.ts";
 import { DEFAULT_CONTENT_TYPE, type Envelope } from "../../envelope/envelope.ts";
+import { readEnvelope } from "../../envelope/read-envelope.ts";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import type { FeedRecord } from "../../projects/feed.ts";
 import type { FeedEncoding } from "./feed-encoding.ts";
@@ -56,7 +56,7 @@ export function stateChangeEncoding(options: StateChangeOptions = {}): FeedEncod
 
 /** @throws {EnvelopeCorruptError} if what is stored is no envelope */
 export function stateChangeOf(record: FeedRecord, options: StateChangeOptions): StateChange {
-  const envelope = decodeEnvelope(record.envelope);
+  const envelope = readEnvelope(record.envelope);
   const { machineid, subject = "", correlationid, causationid } = envelope;
   const payload = payloadOf(envelope, record, options);
   const fingerprint = textOf(envelope, FINGERPRINT_EXTENSION) ?? options.fingerprint;

@@ -1,4 +1,5 @@
 import type { JsonObject, JsonValue } from "../json.ts";
+import { taggedDigits } from "../json-text.ts";
 import { UnredactableError } from "./errors.ts";
 import { MASK } from "./mask.ts";
 import { errorProperties, mapEntries, ownProperties, read, resultOf } from "./read-parts.ts";
@@ -115,6 +116,7 @@ function redactObject(part: object, walk: Walk): JsonValue | undefined {
 }
 
 function redactContents(part: object, walk: Walk): JsonValue | undefined {
+  if (taggedDigits(part) !== undefined) return { ...part };
   if (part instanceof Date) return Number.isNaN(part.getTime()) ? null : part.toISOString();
   if (part instanceof Uint8Array) {
     notePath(walk);

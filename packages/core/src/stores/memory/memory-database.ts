@@ -30,7 +30,11 @@ import { createTable, type Journal, type Table } from "./table.ts";
 
 /** Everything the stores of one process share. */
 export interface MemoryTables {
-  readonly topics: Table<{ readonly name: string; readonly project: string }>;
+  readonly topics: Table<{
+    readonly name: string;
+    readonly project: string;
+    readonly keyFrom?: string;
+  }>;
   readonly subscriptions: Table<SubscriptionRow>;
   readonly charts: Table<ChartRow>;
   readonly machines: Table<MachineRow>;

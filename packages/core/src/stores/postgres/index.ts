@@ -160,6 +160,7 @@ export { recordPipes } from "./pipes/record-pipes.ts";
 export { type PipeKind, type PipeSample, samplesOf } from "./pipes/samples-of.ts";
 export { type PostgresEngineSettings, postgresEngineStores } from "./postgres-engine-stores.ts";
 export { findTopic } from "./projects/find-topic.ts";
+export { findTopicRouting } from "./projects/find-topic-routing.ts";
 export {
   keepRegistered,
   type Registration,

@@ -1,3 +1,4 @@
+import { stringifyTagged } from "@sagascope/core/json-text";
 import { Card } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
@@ -116,7 +117,7 @@ function Example(props: {
           <Chip glyph="lock">{seen.example.masked} redacted</Chip>
         )}
         <span className="ml-auto">
-          <CopyButton iconOnly label="Copy the example" text={JSON.stringify(value, null, 2)} />
+          <CopyButton iconOnly label="Copy the example" text={stringifyTagged(value, 2)} />
         </span>
       </div>
       <JsonView value={value} widthMax={64} />

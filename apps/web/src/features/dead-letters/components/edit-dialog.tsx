@@ -1,3 +1,4 @@
+import { stringifyTagged } from "@sagascope/core/json-text";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { NotDone } from "@/trpc/not-done.tsx";
@@ -24,7 +25,7 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
   const trpc = useTRPC();
   const schema = useQuery(trpc.deadLetters.schema.queryOptions({ id: letter.id }));
   const before = (letter.envelope as { readonly data?: unknown } | null)?.data ?? {};
-  const [text, setText] = useState(() => JSON.stringify(before, null, 2));
+  const [text, setText] = useState(() => stringifyTagged(before, 2));
   const [reason, setReason] = useState("");
   const dry = useEditedRun(letter.id, true);
   const real = useEditedRun(letter.id, false);

@@ -1,3 +1,4 @@
+import { stringifyTagged } from "@sagascope/core/json-text";
 import { useState } from "react";
 import { formatBytes } from "@/lib/format-number.ts";
 import { COPY_WORDS, useCopy } from "@/lib/use-copy.ts";
@@ -29,7 +30,7 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
             Unseal…
           </Button>
         )}
-        {envelope !== null && <CopyButton text={JSON.stringify(envelope, null, 2)} />}
+        {envelope !== null && <CopyButton text={stringifyTagged(envelope, 2)} />}
       </CardHeader>
       {isUnsealing && (
         <UnsealDialog

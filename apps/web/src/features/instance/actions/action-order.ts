@@ -1,3 +1,4 @@
+import { parseExact } from "@sagascope/core/json-text";
 import type { RouterInputs } from "@/trpc/react.tsx";
 import type { ActionKind } from "./action-kinds.ts";
 
@@ -117,7 +118,7 @@ export function readJson(
   | { readonly kind: "malformed"; readonly why: string } {
   if (text.trim() === "") return { kind: "json", value: undefined };
   try {
-    return { kind: "json", value: JSON.parse(text) as unknown };
+    return { kind: "json", value: parseExact(text) };
   } catch (error) {
     const what = error instanceof Error ? error.message : String(error);
     return { kind: "malformed", why: `This is not JSON: ${what}.` };

@@ -2,6 +2,7 @@ import type { DocumentKind, Passage } from "@sagascope/core";
 import { findDocument, fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
+import { readExactEnvelopes } from "../envelopes/read-exact-envelopes.ts";
 import { readRedaction, type Shown, shown } from "../redacted.ts";
 
 /** How often one type went in or out. */
@@ -154,10 +155,7 @@ async function readExamples(
   if (seqs.length === 0) return new Map();
   const [redaction, events] = await Promise.all([
     readRedaction(prisma),
-    prisma.event.findMany({
-      where: { seq: { in: seqs } },
-      select: { seq: true, envelope: true },
-    }),
+    readExactEnvelopes(prisma, seqs),
   ]);
-  return new Map(events.map(({ seq, envelope }) => [seq, shown(envelope, redaction.shared)]));
+  return new Map([...events].map(([seq, envelope]) => [seq, shown(envelope, redaction.shared)]));
 }

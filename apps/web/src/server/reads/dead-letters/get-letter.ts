@@ -1,4 +1,5 @@
 import { defaultEventName, type JsonObject, type JsonValue, maskLetter } from "@sagascope/core";
+import { stringifyTagged } from "@sagascope/core/json-text";
 import { countOpenLetters, fromPg } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import type pg from "pg";
@@ -120,7 +121,7 @@ export async function getLetter(
   return {
     ...shown,
     errors: letterErrors(row.errors, redactor),
-    envelopeBytes: row.envelope === null ? 0 : Buffer.byteLength(JSON.stringify(row.envelope)),
+    envelopeBytes: row.envelope === null ? 0 : Buffer.byteLength(stringifyTagged(row.envelope)),
     redacted: redactedPaths.length,
     snapshot: shownSnapshot(snapshot),
     event: row.source === "envelope" ? (route?.event ?? defaultEventName(eventType)) : undefined,

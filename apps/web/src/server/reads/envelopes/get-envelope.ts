@@ -1,8 +1,10 @@
+import { stringifyTagged } from "@sagascope/core/json-text";
 import type { PrismaClient } from "@sagascope/database";
 import { type ConsumptionView, listConsumptions } from "../conversations/list-consumptions.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";
 import { nameObserved } from "../observers/name-observed.ts";
 import { readRedaction, type Shown, shown } from "../redacted.ts";
+import { readExactEnvelopes } from "./read-exact-envelopes.ts";
 
 /** An envelope with its data masked, and what became of it. */
 export interface EnvelopeView {
@@ -49,35 +51,51 @@ const EFFECTS_MAX = 20;
 
 /** @throws {EnvelopeNotFoundError} */
 export async function getEnvelope(prisma: PrismaClient, id: string): Promise<EnvelopeView> {
-  const row = await prisma.event.findFirst({ where: { id }, orderBy: { seq: "asc" } });
+  const row = await prisma.event.findFirst({
+    where: { id },
+    omit: { envelope: true },
+    orderBy: { seq: "asc" },
+  });
   if (!row) throw new EnvelopeNotFoundError("id", id);
-  const [redaction, nameOf, consumptions, waiting, letters, effects, effectCount, cause] =
-    await Promise.all([
-      readRedaction(prisma),
-      nameObserved(prisma, [row.topic]),
-      listConsumptions(prisma, [id]),
-      prisma.delivery.findMany({
-        where: { eventSeq: row.seq },
-        select: { sink: true, attempts: true, dueAt: true },
-        take: ROWS_MAX,
-      }),
-      prisma.deadLetter.findMany({
-        where: { envelopeId: id },
-        select: { id: true, consumer: true, causeTitle: true, resolvedAt: true },
-        take: ROWS_MAX,
-      }),
-      prisma.event.findMany({
-        where: { causationId: id },
-        select: { id: true, type: true },
-        orderBy: { seq: "asc" },
-        take: EFFECTS_MAX,
-      }),
-      prisma.event.count({ where: { causationId: id } }),
-      row.causationId
-        ? prisma.event.findFirst({ where: { id: row.causationId }, select: { type: true } })
-        : null,
-    ]);
-  const { envelope, seq, ...columns } = row;
+  const [
+    envelopes,
+    redaction,
+    nameOf,
+    consumptions,
+    waiting,
+    letters,
+    effects,
+    effectCount,
+    cause,
+  ] = await Promise.all([
+    readExactEnvelopes(prisma, [row.seq]),
+    readRedaction(prisma),
+    nameObserved(prisma, [row.topic]),
+    listConsumptions(prisma, [id]),
+    prisma.delivery.findMany({
+      where: { eventSeq: row.seq },
+      select: { sink: true, attempts: true, dueAt: true },
+      take: ROWS_MAX,
+    }),
+    prisma.deadLetter.findMany({
+      where: { envelopeId: id },
+      select: { id: true, consumer: true, causeTitle: true, resolvedAt: true },
+      take: ROWS_MAX,
+    }),
+    prisma.event.findMany({
+      where: { causationId: id },
+      select: { id: true, type: true },
+      orderBy: { seq: "asc" },
+      take: EFFECTS_MAX,
+    }),
+    prisma.event.count({ where: { causationId: id } }),
+    row.causationId
+      ? prisma.event.findFirst({ where: { id: row.causationId }, select: { type: true } })
+      : null,
+  ]);
+  const { seq, ...columns } = row;
+  const envelope = envelopes.get(seq);
+  if (envelope === undefined) throw new EnvelopeNotFoundError("id", id);
   const { data, time } = envelope as { readonly data?: unknown; readonly time?: string };
   return {
     ...columns,
@@ -86,7 +104,7 @@ export async function getEnvelope(prisma: PrismaClient, id: string): Promise<Env
     causationType: cause?.type,
     time,
     data: shown(data ?? null, redaction.shared),
-    dataBytes: data === undefined ? 0 : Buffer.byteLength(JSON.stringify(data)),
+    dataBytes: data === undefined ? 0 : Buffer.byteLength(stringifyTagged(data)),
     consumptions,
     waiting,
     letters,

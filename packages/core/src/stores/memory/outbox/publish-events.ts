@@ -1,5 +1,6 @@
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
+import { instanceKeyOf } from "../../../projects/instance-key.ts";
 import { ANY_TYPE } from "../../../projects/subscriptions.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EventRow, SubscriptionRow } from "../rows.ts";
@@ -50,7 +51,7 @@ export function insertStepEvents(
 
 function insertEvent(
   db: MemoryDatabase,
-  { topic, envelope, text, revision }: OutgoingEvent,
+  { topic, envelope, text = encodeEnvelope(envelope), revision }: OutgoingEvent,
   direction: EventRow["direction"],
 ): readonly SubscriptionRow[] {
   const { id, type } = envelope;
@@ -60,11 +61,11 @@ function insertEvent(
     atMs: db.nowMs(),
     id,
     type,
-    subject: envelope.subject ?? "",
+    subject: instanceKeyOf(text, db.topics.get(topic)?.keyFrom) ?? envelope.subject ?? "",
     topic,
     direction,
     revision,
-    envelope: text ?? encodeEnvelope(envelope),
+    envelope: text,
   };
   db.events.put(keyOf(row.seq), row);
   if (db.eventsById.get(id) === undefined) db.eventsById.put(id, row);
@@ -126,10 +127,11 @@ function takersOf(
 function insertDelivery(
   db: MemoryDatabase,
   event: EventRow,
-  taker: Pick<SubscriptionRow, "project" | "sink" | "kind">,
+  taker: Pick<SubscriptionRow, "project" | "sink" | "kind" | "keyFrom">,
 ): string {
-  const { subject, topic, type, envelope } = event;
-  const { project, sink, kind } = taker;
+  const { topic, type, envelope } = event;
+  const { project, sink, kind, keyFrom } = taker;
+  const subject = keyFrom === undefined ? event.subject : (instanceKeyOf(envelope, keyFrom) ?? "");
   const id = db.next("delivery");
   db.deliveries.put(keyOf(id), {
     id,

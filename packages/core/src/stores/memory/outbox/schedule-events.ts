@@ -3,8 +3,8 @@ import {
   type ScheduledEvent,
   type ScheduleStore,
 } from "../../../engine/schedule-store.ts";
-import { decodeEnvelope } from "../../../envelope/decode-envelope.ts";
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
+import { readEnvelope } from "../../../envelope/read-envelope.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EventRow, ScheduledEventRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
@@ -65,7 +65,7 @@ export function memoryScheduleStore(db: MemoryDatabase): ScheduleStore {
 
 function publish(db: MemoryDatabase, { topic, key, envelope, direction }: ScheduledEventRow): void {
   db.scheduled.remove(keyOf(topic, key));
-  insertEvents(db, [{ topic, envelope: decodeEnvelope(envelope) }], direction);
+  insertEvents(db, [{ topic, envelope: readEnvelope(envelope) }], direction);
 }
 
 function byTime(first: ScheduledEventRow, second: ScheduledEventRow): number {

@@ -2,6 +2,7 @@ import type { ChartRecord } from "../../../engine/records.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
 import type { Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
+import { foreignKeySourceError } from "../../../projects/instance-key.ts";
 import { subscriptionsOf } from "../../../projects/subscriptions.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -61,8 +62,13 @@ function registerMachine(
 }
 
 function registerSubscriptions(db: MemoryDatabase, project: Project): void {
-  for (const { name } of project.topics) {
-    if (db.topics.get(name) === undefined) db.topics.put(name, { name, project: project.name });
+  for (const { name, keyFrom } of project.topics) {
+    const stored = db.topics.get(name);
+    if (stored === undefined || stored.project === project.name) {
+      db.topics.put(name, { name, project: project.name, keyFrom });
+    } else if (keyFrom !== undefined && keyFrom !== stored.keyFrom) {
+      throw foreignKeySourceError(name, stored.project);
+    }
   }
   for (const row of db.subscriptions.rows()) {
     if (row.project === project.name) db.subscriptions.remove(keyOf(row.topic, row.type, row.sink));

@@ -1,5 +1,6 @@
 import type { JsonObject, JsonValue } from "../../../kernel/json.ts";
 import { isPointer, valueAt } from "../../../kernel/json-pointer.ts";
+import { parseTagged } from "../../../kernel/json-text.ts";
 import { unseal } from "../../../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import { OperationRefusedError } from "../../../operations/errors.ts";
@@ -93,7 +94,7 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
 /** An original that is no JSON is shown as the text it is, under the empty pointer. */
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text);
+    return parseTagged(text);
   } catch {
     return text;
   }

@@ -13,6 +13,13 @@ export interface OutgoingEvent {
   readonly revision?: number;
 }
 
+/** The key of the event `a`: what its topic's `keyFrom` selects, or else its subject. */
+export const EVENT_KEY = `coalesce(
+  (SELECT sagascope.event_key(a.envelope, t.key_from) FROM sagascope.topic t WHERE t.name = a.topic), a.subject)`;
+
+const DELIVERY_KEY =
+  "CASE WHEN s.key_from IS NULL THEN e.subject ELSE coalesce(sagascope.event_key(e.envelope, s.key_from), '') END";
+
 /**
  * Table expressions that store envelopes (`arrived`), what subscribers have to do with them (`waiting`), and what is to be
  * numbered for feeds on their topics (`fed`), of which there may be none. A type that some route of a project takes goes to that
@@ -24,13 +31,13 @@ export function arrivalOf(source: string): string {
   return `arrived AS (
     INSERT INTO sagascope.event
       (id, source, type, subject, topic, correlation_id, causation_id, machine_id, machine_version, revision, direction, envelope)
-    SELECT a.id, a.source, a.type, a.subject, a.topic, a.correlation_id, a.causation_id, a.machine_id,
+    SELECT a.id, a.source, a.type, ${EVENT_KEY}, a.topic, a.correlation_id, a.causation_id, a.machine_id,
            a.machine_version, a.revision, a.direction, a.envelope
     FROM ${source}
-    RETURNING seq, recorded_at, type, subject, topic
+    RETURNING seq, recorded_at, type, subject, topic, envelope
   ), waiting AS (
     INSERT INTO sagascope.delivery (project, shard, sink, kind, subject, topic, event_seq, event_at)
-    SELECT s.project, sagascope.shard_of(e.subject), s.sink, s.kind, e.subject, e.topic, e.seq, e.recorded_at
+    SELECT s.project, sagascope.shard_of(${DELIVERY_KEY}), s.sink, s.kind, ${DELIVERY_KEY}, e.topic, e.seq, e.recorded_at
     FROM arrived e
     JOIN sagascope.subscription s ON s.topic = e.topic AND (
       s.type = e.type
@@ -85,8 +92,8 @@ export function eventRows(events: readonly OutgoingEvent[], direction: Direction
     envelope.type,
     envelope.subject ?? "",
     topic,
-    envelope.correlationid ?? envelope.id,
-    envelope.causationid ?? null,
+    envelope.correlationid || envelope.id,
+    envelope.causationid || null,
     envelope.machineid ?? null,
     envelope.machineversion ?? null,
     revision ?? null,

@@ -8,7 +8,7 @@ const HINT_BYTES_MAX = 7_000;
 /** What arrived from outside shows in its conversation at once; what a step publishes is hinted at by its commit. */
 export function hintOf(events: readonly OutgoingEvent[], direction: Direction): string | null {
   if (direction !== "received") return null;
-  return hintAt(events.map(({ envelope }) => envelope.correlationid ?? envelope.id));
+  return hintAt(events.map(({ envelope }) => envelope.correlationid || envelope.id));
 }
 
 /** What tells screens that conversations have grown. */

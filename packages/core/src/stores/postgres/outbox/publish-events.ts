@@ -1,3 +1,4 @@
+import { checkIndexable } from "../../../envelope/check-indexable.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
 import type { Sql } from "../sql.ts";
 import type { Direction } from "./direction.ts";
@@ -36,6 +37,7 @@ export async function insertEvents(
   direction: Direction,
 ): Promise<PublishedCounts> {
   if (events.length === 0) return { events: 0, deliveries: 0 };
+  for (const { envelope } of events) checkIndexable(envelope);
   const rows = eventRows(events, direction); // of an envelope that is too large only its publisher is told
   const publication = { sql, direction, events, rows };
   return sql.notifier === undefined

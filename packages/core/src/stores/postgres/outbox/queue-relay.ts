@@ -1,4 +1,4 @@
-import { decodeEnvelope } from "../../../envelope/decode-envelope.ts";
+import { readEnvelope } from "../../../envelope/read-envelope.ts";
 import type { RelayPublish } from "../../../projects/project.ts";
 import type { Sql } from "../sql.ts";
 import { publishEvents } from "./publish-events.ts";
@@ -15,7 +15,7 @@ import { publishEvents } from "./publish-events.ts";
  */
 export function toPostgresQueue(sql: Sql, topic?: string): RelayPublish {
   return async (delivery) => {
-    const envelopes = [decodeEnvelope(delivery.envelope)];
+    const envelopes = [readEnvelope(delivery.envelope)];
     await publishEvents(sql, { topic: topic ?? delivery.topic, envelopes, direction: "received" });
   };
 }

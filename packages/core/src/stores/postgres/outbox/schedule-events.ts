@@ -1,7 +1,9 @@
 import { planSchedule, type ScheduledEvent } from "../../../engine/schedule-store.ts";
+import { checkIndexable } from "../../../envelope/check-indexable.ts";
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { Sql } from "../sql.ts";
 import { toJsonColumn } from "../statement.ts";
+import { EVENT_KEY } from "./event-rows.ts";
 
 /**
  * $1..$9 and $13 are columns of envelopes, $10 keys, $11 delays in ms, $12 times. Numbered in the order given, written in the
@@ -12,7 +14,7 @@ const SCHEDULE = `
     INSERT INTO sagascope.scheduled_event AS s
       (topic, key, seq, due_at, id, source, type, subject, correlation_id, causation_id, machine_id, machine_version,
        direction, envelope)
-    SELECT a.topic, a.key, a.seq, a.due_at, a.id, a.source, a.type, a.subject, a.correlation_id, a.causation_id,
+    SELECT a.topic, a.key, a.seq, a.due_at, a.id, a.source, a.type, ${EVENT_KEY}, a.correlation_id, a.causation_id,
            a.machine_id, a.machine_version, $14, a.envelope
     FROM (
       SELECT r.*, nextval('sagascope.scheduled_event_seq') AS seq,
@@ -61,6 +63,7 @@ export async function scheduleEvents(
   const planned = planSchedule(events);
   if (planned.length === 0) return { keys: [], replaced: 0 };
   const envelopes = planned.map(({ envelope }) => envelope);
+  for (const envelope of envelopes) checkIndexable(envelope);
   const keys = planned.map(({ key }) => key);
   const [row] = await sql.query<{ replaced: number }>("schedule events", SCHEDULE, [
     envelopes.map((envelope) => envelope.id),
@@ -68,8 +71,8 @@ export async function scheduleEvents(
     envelopes.map((envelope) => envelope.type),
     envelopes.map((envelope) => envelope.subject ?? ""),
     planned.map(({ topic }) => topic),
-    envelopes.map((envelope) => envelope.correlationid ?? envelope.id),
-    envelopes.map((envelope) => envelope.causationid ?? null),
+    envelopes.map((envelope) => envelope.correlationid || envelope.id),
+    envelopes.map((envelope) => envelope.causationid || null),
     envelopes.map((envelope) => envelope.machineid ?? null),
     envelopes.map((envelope) => envelope.machineversion ?? null),
     keys,

@@ -1,7 +1,14 @@
 import { decodeSegment } from "@/lib/paths.ts";
+import { env } from "@/server/env.ts";
 import { serveEvents } from "@/server/ingest/serve-events.ts";
+import { serveHandshake } from "@/server/ingest/serve-handshake.ts";
 
 export const dynamic = "force-dynamic";
+
+/** Answers the CloudEvents webhook handshake. */
+export function OPTIONS(request: Request): Response {
+  return serveHandshake(request, env().SAGASCOPE_INGEST_PER_MINUTE);
+}
 
 /** Takes CloudEvents, one or a batch. */
 export async function POST(

@@ -1,0 +1,17 @@
+import { createHash } from "node:crypto";
+
+const HEADER_SAFE = /^[ -~]*$/;
+
+/**
+ * The idempotency key of a new service call. Services send it as an HTTP header, so a key that is not printable ASCII is hashed.
+ * A hashed key has no slash and cannot collide with a readable one. The key is stored with the call and never recomputed.
+ */
+export function idempotencyKeyOf(
+  machineId: string,
+  subject: string,
+  ref: string,
+  revision: number,
+): string {
+  const key = `${machineId}/${subject}/${ref}/${revision}`;
+  return HEADER_SAFE.test(key) ? key : `sha256-${createHash("sha256").update(key).digest("hex")}`;
+}

@@ -1,0 +1,23 @@
+import { type JsonValue, MAX_JSON_DEPTH, someJson } from "../kernel/json.ts";
+import { hasLongNumber, textDepth } from "../kernel/json-text.ts";
+import { originOf } from "./build-envelope.ts";
+import type { Envelope } from "./envelope.ts";
+
+/** The JSON text of an envelope's data as it was received; undefined if it was built from values. */
+export function dataTextOf(envelope: Envelope): string | undefined {
+  if (envelope.data === undefined) return undefined;
+  const text = originOf(envelope)?.dataText?.();
+  if (text === undefined || text.length <= MAX_JSON_DEPTH) return text;
+  // A duplicate key can hide nesting from the depth check that PostgreSQL's parser would overflow on.
+  return textDepth(text) > MAX_JSON_DEPTH ? undefined : text;
+}
+
+/** The data with every JSON number as a double, so that a schema sees the types that were sent. */
+export function roundedDataOf(envelope: Envelope): JsonValue | undefined {
+  const mayDiffer = someJson(
+    envelope.data,
+    (part) => typeof part === "string" && hasLongNumber(part),
+  );
+  const text = mayDiffer ? dataTextOf(envelope) : undefined;
+  return text === undefined ? envelope.data : JSON.parse(text);
+}

@@ -1,0 +1,14 @@
+import type { TopicRouting } from "../../../projects/check-publishable.ts";
+import type { Sql } from "../sql.ts";
+
+const FIND_ROUTING = `
+  SELECT t.key_from AS "keyFrom", coalesce((
+    SELECT json_strip_nulls(json_agg(json_build_object('type', s.type, 'kind', s.kind, 'keyFrom', s.key_from)))
+    FROM sagascope.subscription s WHERE s.topic = t.name), '[]') AS subscriptions
+  FROM sagascope.topic t WHERE t.name = $1`;
+
+/** The key source and subscriptions of a topic; undefined if no project declares it. */
+export async function findTopicRouting(sql: Sql, name: string): Promise<TopicRouting | undefined> {
+  const [row] = await sql.query<TopicRouting>("find topic routing", FIND_ROUTING, [name]);
+  return row;
+}
