@@ -128,7 +128,7 @@ describe("sagascope dlq", () => {
     [["--older-than", "30d", "--yes"], "--reason is required"],
     [["--yes", "--reason", "r"], "exactly one of --id or --older-than"],
     [["--id", "x", "--older-than", "1d", "--yes", "--reason", "r"], "exactly one of"],
-    [["--older-than", "5w", "--yes", "--reason", "r"], "invalid age '5w'"],
+    [["--older-than", "5x", "--yes", "--reason", "r"], "invalid age '5x'"],
   ])("purges nothing with %j: exit code 2, one line [CLI-05][CLI-06]", async (argv, problem) => {
     const run = await cli("dlq", "purge", ...argv);
     expect(run).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(problem) });

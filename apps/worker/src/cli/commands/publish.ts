@@ -79,6 +79,7 @@ function checkKey(key: string | undefined, time: ScheduleTime | undefined, total
   if (total > 1) throw new UsageError(`--key names one event, the file has ${total}`);
 }
 
-function refusalText({ index, field, problem }: RefusedEnvelope): string {
-  return `event ${index}${field === undefined ? "" : `, field '${field}'`}: ${problem}`;
+function refusalText({ index, line, field, problem }: RefusedEnvelope): string {
+  const place = line === undefined ? `event ${index}` : `line ${line}`;
+  return `${place}${field === undefined ? "" : `, field '${field}'`}: ${problem}`;
 }

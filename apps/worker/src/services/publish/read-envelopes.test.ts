@@ -64,6 +64,12 @@ describe("readEnvelopes", () => {
     expect(refused).toMatchObject([{ index: 1, problem: expect.stringContaining("is not JSON") }]);
   });
 
+  it.each(["\n", "\r\n"])("numbers lines from 1, blank ones included, with line end %j", (end) => {
+    const good = JSON.stringify(event("a"));
+    expect(readEnvelopes([good, "", "{,}"].join(end)).refused).toMatchObject([{ line: 3 }]);
+    expect(readEnvelopes(["{,}", good].join(end)).refused).toMatchObject([{ line: 1 }]);
+  });
+
   it("refuses a member of an array that is too large by itself", () => {
     const { refused } = readEnvelopes(
       JSON.stringify([event("a", { data: "x".repeat(1_048_576) })]),

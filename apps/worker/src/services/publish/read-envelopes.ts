@@ -14,6 +14,8 @@ import { memberTexts } from "@sagascope/core/json-text";
 export interface RefusedEnvelope {
   /** Its place in the file, from 0. */
   readonly index: number;
+  /** In a JSON Lines file: its line, from 1. */
+  readonly line?: number;
   /** The attribute at fault; absent when the envelope as a whole is. */
   readonly field?: string;
   readonly problem: string;
@@ -29,22 +31,30 @@ export interface ReadEnvelopes {
  * that all that is wrong is said at once.
  */
 export function readEnvelopes(text: string, routing?: TopicRouting): ReadEnvelopes {
-  const results = partsOf(text).map((part, index) => readOne(part, index, routing));
+  const results = partsOf(text).map(({ text: part, line }, index) => ({
+    line,
+    ...readOne(part, index, routing),
+  }));
   return {
     envelopes: results.flatMap(({ envelope }) => (envelope === undefined ? [] : [envelope])),
-    refused: results.flatMap(({ refused }) => (refused === undefined ? [] : [refused])),
+    refused: results.flatMap(({ refused, line }) =>
+      refused === undefined ? [] : [{ ...refused, line }],
+    ),
   };
 }
 
-/** A file whose first line is a whole JSON value is read line by line, unless the whole of it is one. */
-function partsOf(text: string): readonly string[] {
+/** A file that is not one JSON value is JSON Lines if its first or last line is one. */
+function partsOf(text: string): readonly { readonly text: string; readonly line?: number }[] {
   const whole = parsed(text);
   if (whole !== undefined) {
-    return Array.isArray(whole.value) ? [...memberTexts(text).values()] : [text];
+    const members = Array.isArray(whole.value) ? [...memberTexts(text).values()] : [text];
+    return members.map((member) => ({ text: member }));
   }
-  const lines = text.split("\n").filter((line) => line.trim() !== "");
-  const isLines = lines.length > 1 && parsed(lines[0] ?? "") !== undefined;
-  return isLines ? lines : [text];
+  const lines = text
+    .split(/\r\n?|\n/)
+    .flatMap((line, at) => (line.trim() === "" ? [] : [{ text: line, line: at + 1 }]));
+  const isLines = [lines[0], lines.at(-1)].some((line) => line && parsed(line.text));
+  return isLines ? lines : [{ text }];
 }
 
 function parsed(text: string): { readonly value: unknown } | undefined {
