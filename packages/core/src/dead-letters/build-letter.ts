@@ -46,7 +46,9 @@ export function buildLetter(facts: LetterFacts, id: string, capture: LetterCaptu
   const shown =
     envelope?.wire === undefined ? undefined : shownOf(envelope.wire, machineId, capture);
   const snapshot =
-    facts.snapshot === undefined ? undefined : capture.redact(facts.snapshot, machineId).value;
+    facts.snapshot === undefined || capture.omitsSnapshot?.(machineId)
+      ? undefined
+      : capture.redact(facts.snapshot, machineId).value;
   const sealed = envelope === undefined ? undefined : capture.seal(Buffer.from(envelope.text), id);
   const lastError = facts.errors.at(-1);
   const cause = capture.cause({ ...facts, ...(lastError ? { error: lastError } : {}) });

@@ -19,6 +19,8 @@ export interface LetterCapture {
    * known of the work.
    */
   scrub(text: string, machineId?: string, known?: unknown): string;
+  /** Whether a machine leaves its snapshot out of dead letters. */
+  omitsSnapshot?(machineId: string | undefined): boolean;
   /** The group a letter belongs to. */
   cause(facts: CauseFacts): Cause;
   /** Undefined when there is no key: such a letter cannot be replayed with what was masked. */

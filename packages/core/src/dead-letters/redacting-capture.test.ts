@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition, ProjectDefinition } from "../projects/project.ts";
+import { buildLetter } from "./build-letter.ts";
 import { createLetterCapture } from "./redacting-capture.ts";
 
 const machine = (id: string, settings: Partial<MachineDefinition> = {}): MachineDefinition => ({
@@ -63,4 +64,30 @@ describe("createLetterCapture", () => {
       expect.objectContaining({ code: "INVALID_PROJECT", field }),
     );
   });
+});
+
+it("leaves the snapshot out for a machine that asks for it [DLQ-06]", () => {
+  const capture = captureOf({}, machine("private", { includeSnapshot: false }), machine("plain"));
+  const snapshotOf = (machineId: string) =>
+    buildLetter(
+      {
+        ...{
+          project: "p",
+          consumer: machineId,
+          workKey: "w",
+          subject: "s",
+          eventType: "t",
+          attempts: 1,
+          errors: [],
+        },
+        source: "state",
+        reason: "dead_letter_state",
+        machine: { machineId, chartId: 1, version: "1", structureHash: "h" },
+        snapshot: { context: { lot: 1 } },
+      },
+      "l-1",
+      capture,
+    ).snapshot;
+  expect(snapshotOf("private")).toBeUndefined();
+  expect(snapshotOf("plain")).toEqual({ context: { lot: 1 } });
 });

@@ -3,6 +3,7 @@ import { unrecordedMarker } from "../kernel/redaction/errors.ts";
 import { redactorOf } from "../kernel/redaction/redaction-settings.ts";
 import { seal, sealedKeyId } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import { machineIdOf } from "../projects/define-project.ts";
 import type { ProjectDefinition } from "../projects/project.ts";
 import { redactionRulesOf } from "../projects/redaction-rules.ts";
 import type { LetterCapture } from "./capture.ts";
@@ -33,6 +34,10 @@ export function createLetterCapture(
       }
     },
     scrub: (text, machineId, known) => redactorFor(machineId).redactErrorText(text, known),
+    omitsSnapshot: (machineId) =>
+      project.machines.some(
+        (machine) => machine.includeSnapshot === false && machineIdOf(machine) === machineId,
+      ),
     cause: (facts) => causeOf(facts, project.cause),
     seal(original, letterId) {
       if (keys === undefined) return undefined;

@@ -2,9 +2,9 @@
 const NAME_LENGTH_MAX = 64;
 const NAMES_MAX = 2_000;
 
-/** A pure test of names that keeps its answers, within bounds. */
-export function remember(test: (name: string) => boolean): (name: string) => boolean {
-  const answers = new Map<string, boolean>();
+/** A pure function of names that keeps its answers, within bounds. */
+export function remember<Answer>(test: (name: string) => Answer): (name: string) => Answer {
+  const answers = new Map<string, Answer>();
   return (name) => {
     if (name.length > NAME_LENGTH_MAX) return test(name);
     const known = answers.get(name);

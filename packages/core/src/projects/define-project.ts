@@ -148,6 +148,10 @@ function requireOnePolicy(field: string, { retry, attemptsMax, backoffMs }: Serv
 }
 
 function requireRedaction({ redaction, machines }: ProjectDefinition): void {
+  for (const [index, { includeSnapshot = true }] of machines.entries()) {
+    if (typeof includeSnapshot === "boolean") continue;
+    throw new InvalidProjectError(`machines[${index}].includeSnapshot`, "must be true or false");
+  }
   const all = [{ redaction }, ...machines];
   for (const [index, settings] of all.map((each) => each.redaction).entries()) {
     const wrong = settings === undefined ? undefined : problemOfRedaction(settings);

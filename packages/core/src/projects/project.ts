@@ -124,6 +124,8 @@ export interface MachineDefinition {
   readonly redactKeys?: readonly string[];
   /** What is masked in this machine's dead letters, reports and announcements; default the project's. */
   readonly redaction?: RedactionSettings;
+  /** Whether dead letters and their announcements include the instance's snapshot; default true. */
+  readonly includeSnapshot?: boolean;
   readonly document?: MachineDocumentSettings;
 }
 

@@ -1,9 +1,11 @@
+import { isIdentifierName } from "./harmless-values.ts";
 import { MASK } from "./mask.ts";
 
 /** Groups of digits with single spaces or dashes between them; UUIDs come first, so that they are passed over. */
 const DIGITS_OR_UUID =
   /[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}|(?<![A-Za-z\d]|\d\.)\d{2,}(?:[ -]\d{2,})*(?![A-Za-z\d])/gi;
 const UUID_LENGTH_DIGITS = 32;
+const LABEL_LENGTH_MAX = 24;
 const CARD_DIGITS_MIN = 13;
 const CARD_DIGITS_MAX = 19;
 
@@ -16,11 +18,17 @@ export function isCardNumber(digits: string): boolean {
   return ISSUED.test(digits) && passesLuhn(digits);
 }
 
-/** Mask the card numbers in a text, also where they are written in groups. */
-export function maskCardNumbers(text: string): string {
-  return text.replace(DIGITS_OR_UUID, (match) =>
-    /[a-z]/i.test(match) || isAllDigitUuid(match) ? match : maskInRun(match),
-  );
+/** Mask the card numbers in a text, also in groups. Unbroken digits stay if their field or the preceding word labels an id. */
+export function maskCardNumbers(text: string, field = ""): string {
+  let isIdField: boolean | undefined;
+  return text.replace(DIGITS_OR_UUID, (match, at: number) => {
+    if (match.length < CARD_DIGITS_MIN || /[a-z]/i.test(match) || isAllDigitUuid(match))
+      return match;
+    // The subject of an email is a sentence, not an id.
+    isIdField ??= isIdentifierName(field) && !/\s/.test(text);
+    const isId = isIdField || isIdentifierName(text.slice(Math.max(0, at - LABEL_LENGTH_MAX), at));
+    return isId && /^\d+$/.test(match) ? match : maskInRun(match);
+  });
 }
 
 function isAllDigitUuid(match: string): boolean {

@@ -1,4 +1,5 @@
 import { MASK } from "./mask.ts";
+import { namesOfProperty } from "./named-values.ts";
 
 /** Shorter values would also hit ordinary words and numbers. */
 const SECRET_LENGTH_MIN = 4;
@@ -10,7 +11,7 @@ const PARTS_MAX = 10_000;
  */
 export function collectSecrets(
   context: unknown,
-  isSecretKey: (key: string) => boolean,
+  isSecretKey: (key: string, value?: unknown) => boolean,
 ): ReadonlySet<string> {
   const secrets = new Set<string>();
   const seen = new Set<object>();
@@ -22,8 +23,13 @@ export function collectSecrets(
     if (typeof part === "object" && part !== null) {
       if (seen.has(part)) continue;
       seen.add(part);
-      for (const [key, child] of entriesOf(part)) {
-        open.push({ part: child, secret: secret === true || isSecretKey(key) });
+      const entries = entriesOf(part);
+      for (const [key, child] of entries) {
+        const names = [key, ...namesOfProperty(key, entries)];
+        open.push({
+          part: child,
+          secret: secret === true || names.some((name) => isSecretKey(name, child)),
+        });
       }
     } else if (secret && (typeof part === "string" || typeof part === "number")) {
       if (String(part).length >= SECRET_LENGTH_MIN) secrets.add(String(part));

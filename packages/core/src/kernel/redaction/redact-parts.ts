@@ -2,6 +2,7 @@ import type { JsonObject, JsonValue } from "../json.ts";
 import { taggedDigits } from "../json-text.ts";
 import { UnredactableError } from "./errors.ts";
 import { MASK } from "./mask.ts";
+import { nameOfItem, namesOfProperty } from "./named-values.ts";
 import { errorProperties, mapEntries, ownProperties, read, resultOf } from "./read-parts.ts";
 
 /** Deepest level that is walked; a snapshot nests far less. */
@@ -21,11 +22,13 @@ export interface Redacted {
 
 /** What {@link redactParts} masks. */
 export interface PartRules {
-  readonly isSecretKey: (key: string) => boolean;
-  readonly maskText: (text: string) => string;
+  readonly isSecretKey: (key: string, value?: unknown) => boolean;
+  /** Whether a name next to a value counts as its key, as in header lists. */
+  readonly readsNamedValues?: boolean;
+  readonly maskText: (text: string, field?: string) => string;
   /** Like `maskText`, for the texts of errors. */
   readonly maskMessage: (text: string) => string;
-  readonly isSecretNumber: (number: number) => boolean;
+  readonly isSecretNumber: (number: number, field?: string) => boolean;
 }
 
 interface Walk {
@@ -76,7 +79,7 @@ function redactPart(part: unknown, walk: Walk): JsonValue | undefined {
 }
 
 function redactString(text: string, walk: Walk): string {
-  const masked = redactEmbeddedJson(text, walk) ?? walk.rules.maskText(text);
+  const masked = redactEmbeddedJson(text, walk) ?? walk.rules.maskText(text, fieldOf(walk));
   if (masked !== text) notePath(walk);
   return masked;
 }
@@ -98,7 +101,7 @@ function redactEmbeddedJson(text: string, walk: Walk): string | undefined {
 /** JSON has no NaN or Infinity, so they are named. */
 function redactNumber(number: number, walk: Walk): JsonValue {
   if (!Number.isFinite(number)) return String(number);
-  if (!walk.rules.isSecretNumber(number)) return number;
+  if (!walk.rules.isSecretNumber(number, fieldOf(walk))) return number;
   notePath(walk);
   return MASK;
 }
@@ -136,18 +139,30 @@ function redactContents(part: object, walk: Walk): JsonValue | undefined {
 }
 
 function redactItems(items: readonly unknown[], walk: Walk): JsonValue {
-  return Array.from(
-    items,
-    (item, index) => at(walk, String(index), () => redactPart(item, walk)) ?? null,
-  );
+  return Array.from(items, (item, index) => {
+    const name = walk.rules.readsNamedValues && nameOfItem(items, index, walk.keys.at(-1));
+    const isSecret = name && walk.rules.isSecretKey(name, item);
+    return (
+      at(walk, String(index), () => (isSecret ? maskPart(item, walk) : redactPart(item, walk))) ??
+      null
+    );
+  });
 }
 
-function redactProperties(entries: Iterable<readonly [string, unknown]>, walk: Walk): JsonObject {
+function redactProperties(
+  entries: readonly (readonly [string, unknown])[],
+  walk: Walk,
+): JsonObject {
   const copy = new Map<string, JsonValue>();
   const nameFor = freeNames(copy);
   for (const [key, part] of entries) {
     const name = nameFor(walk.rules.maskText(key));
-    const value = at(walk, name, () => redactProperty(key, name, part, walk));
+    const isNamedSecret =
+      walk.rules.readsNamedValues &&
+      namesOfProperty(key, entries).some((label) => walk.rules.isSecretKey(label, part));
+    const value = at(walk, name, () =>
+      isNamedSecret ? maskPart(part, walk) : redactProperty(key, name, part, walk),
+    );
     if (value !== undefined) copy.set(name, value);
   }
   return Object.fromEntries(copy);
@@ -160,10 +175,7 @@ function redactProperty(
   walk: Walk,
 ): JsonValue | undefined {
   if (part === undefined || typeof part === "function") return undefined;
-  if (walk.rules.isSecretKey(key)) {
-    if (part !== MASK) notePath(walk);
-    return MASK;
-  }
+  if (walk.rules.isSecretKey(key, part)) return maskPart(part, walk);
   if (name !== key) notePath(walk);
   return redactPart(part, walk);
 }
@@ -206,4 +218,14 @@ function at<T>(walk: Walk, key: string, step: () => T): T {
 function notePath(walk: Walk): void {
   const pointer = walk.keys.map((key) => `/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`);
   walk.paths.push(pointer.join(""));
+}
+
+function maskPart(part: unknown, walk: Walk): string {
+  if (part !== MASK) notePath(walk);
+  return MASK;
+}
+
+/** The nearest key that is not an array index. */
+function fieldOf(walk: Walk): string | undefined {
+  return walk.keys.findLast((key) => !/^\d+$/.test(key));
 }

@@ -33,8 +33,9 @@ describe("redact by key", () => {
     "oauth",
     "auth",
     "OAuthState",
-  ])("masks whatever stands under %s [RED-04]", (key) => {
-    for (const value of ["v", 7, null, true, { a: 1 }, [1]]) {
+  ])("masks everything but a boolean under %s [RED-04]", (key) => {
+    expect(redact({ [key]: true }).paths).toEqual([]);
+    for (const value of ["v", 7, null, { a: 1 }, [1]]) {
       expect(redact({ [key]: value })).toEqual({ value: { [key]: "***" }, paths: [`/${key}`] });
     }
   });
@@ -74,10 +75,10 @@ describe("redact by key", () => {
   it("takes names of the user's own, in any spelling, and leaves allowed keys alone", () => {
     const redactor = createRedactor({ extraKeys: ["vat id"], allowedKeys: ["token_count"] });
 
-    expect(redactor.redact({ vatId: 1, VAT_ID: 2, tokenCount: 3, token: 4 }).value).toEqual({
+    expect(redactor.redact({ vatId: 1, VAT_ID: 2, tokenCount: "3", token: 4 }).value).toEqual({
       vatId: "***",
       VAT_ID: "***",
-      tokenCount: 3,
+      tokenCount: "3",
       token: "***",
     });
   });

@@ -1,4 +1,5 @@
 import { isCardNumber } from "./card-numbers.ts";
+import { isFlagOrCount, isIdentifierName } from "./harmless-values.ts";
 import { collectSecrets, maskKnownSecrets } from "./known-secrets.ts";
 import type { Redacted } from "./redact-parts.ts";
 import { redactParts } from "./redact-parts.ts";
@@ -37,17 +38,23 @@ export interface Redactor {
 /** Make a redactor. Without rules it masks credentials, payment data and personal identifiers. */
 export function createRedactor(rules: RedactionRules = {}): Redactor {
   const { values = true, emails = false } = rules;
-  const isSecretKey = createKeyTest(rules);
-  const mask = (text: string, pairs: SecretTextRules["pairs"]) =>
-    values ? maskSecretText(text, { emails, isSecretKey, pairs }) : text;
+  const isSecretName = createKeyTest(rules);
+  // Under a name that the project chose, even a boolean may be sensitive.
+  const isOwnName = createKeyTest({ ...rules, keys: rules.keys ?? [] });
+  const isSecretKey = (key: string, value?: unknown) =>
+    isSecretName(key) && (isOwnName(key) || !isFlagOrCount(key, value));
+  const mask = (text: string, pairs: SecretTextRules["pairs"], field?: string) =>
+    values ? maskSecretText(text, { emails, isSecretKey, pairs, field }) : text;
 
   return {
     redact: (value) =>
       redactParts(value, {
         isSecretKey,
-        maskText: (text) => mask(text, "value"),
+        readsNamedValues: true,
+        maskText: (text, field) => mask(text, "value", field),
         maskMessage: (text) => mask(text, "message"),
-        isSecretNumber: (number) => values && isCardNumber(String(number)),
+        isSecretNumber: (number, field = "") =>
+          values && isCardNumber(String(number)) && !isIdentifierName(field),
       }),
     redactText: (text) => mask(text, "message"),
     redactErrorText: (message, context) =>

@@ -4,7 +4,7 @@ import { remember } from "../remember.ts";
 const CREDENTIALS =
   "password passwd pwd passphrase passcode secret token apikey accesskey secretkey privatekey encryptionkey " +
   "signingkey masterkey authorization authorisation auth oauth bearer credential cred cookie session signature jwt " +
-  "otp totp mnemonic seedphrase recoveryphrase seed connectionstring dsn";
+  "otp totp mnemonic seedphrase recoveryphrase seed connectionstring dsn accountkey sharedkey subscriptionkey sessionid jsessionid phpsessid";
 const PAYMENT =
   "pin pincode puk card cardnumber creditcard pan cvv cvc csc iban bic swift accountnumber accountno bankaccount " +
   "sortcode routingnumber routingno aba";
@@ -19,6 +19,10 @@ export const DEFAULT_SECRET_KEYS: readonly string[] = `${CREDENTIALS} ${PAYMENT}
 
 /** Secret as the whole key only: `routingKey` and `passCount` are not. */
 const WHOLE_KEYS = ["pass", "routing"];
+
+/** Abbreviations that are secret at the end of a key: `DB_PASS`, but not `boardingPass`. */
+const SHORT_PASSWORD =
+  /(?<!\b(?:boarding|season|day|first|second|render|tests?)) pass$|\b(?:pw|(?:db|pg|ssh|store|key|require)pass)$/;
 
 /** Endings that are secret glued to another word as well: `accesstoken`, `userpassword`. No innocent word ends so. */
 const GLUED_ENDINGS =
@@ -64,7 +68,7 @@ export function createKeyTest(rules: SecretKeyRules = {}): (key: string) => bool
     const words = wordsOf(key);
     const whole = words.join("");
     if (allowed.has(whole)) return false;
-    if (wholeKeys.has(whole)) return true;
+    if (wholeKeys.has(whole) || (glued && SHORT_PASSWORD.test(words.join(" ")))) return true;
     return words.some(
       (_word, at) => startsName(words.slice(at), names) || (glued && isGlued(words[at] ?? "")),
     );

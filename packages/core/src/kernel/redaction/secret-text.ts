@@ -1,6 +1,8 @@
 import { maskCardNumbers } from "./card-numbers.ts";
 import { maskIbans } from "./ibans.ts";
 import { MASK } from "./mask.ts";
+import { maskPairs } from "./secret-pairs.ts";
+import { VENDOR_TOKEN } from "./vendor-tokens.ts";
 
 // Every pattern starts at a boundary and is bounded, or stops at the first character it does not know: an attacker
 // chooses the text, so none may take longer than in proportion to its length.
@@ -8,16 +10,21 @@ const PRIVATE_KEY =
   /-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY(?: BLOCK)?-----[\s\S]*?(?:-----END [A-Z0-9 ]{0,40}PRIVATE KEY(?: BLOCK)?-----|$)/g;
 const JWT = /(?<![A-Za-z0-9_-])eyJ[A-Za-z0-9_-]{5,}\.[A-Za-z0-9_-]{5,}(?:\.[A-Za-z0-9_-]*){0,3}/g;
 const AUTH_SCHEME = /(?<![\w-])(bearer|basic)(\s{1,8})([A-Za-z0-9._~+/-]{8,}={0,2})/gi;
+/** The user name may be an email address. The password may contain a slash, unless it starts like a port and a path. */
 const URL_PASSWORD =
-  /(?<![a-z0-9+.-])([a-z][a-z0-9+.-]{0,20}:\/\/[^\s/:@]{0,256}:)[^\s/]{1,256}@/gi;
-const VENDOR_KEY =
-  /(?<![A-Za-z0-9])(?:[srp]k_(?:live|test)_[A-Za-z0-9]{8,}|whsec_[A-Za-z0-9]{8,}|gh[pousr]_[A-Za-z0-9]{20,}|xox[abprs]-[A-Za-z0-9-]{10,}|(?:AKIA|ASIA)[A-Z0-9]{16}|AIza[A-Za-z0-9_-]{30,})/g;
+  /(:(?:\\?\/){2}[^\s/:[]{0,256}:)(?:[^\s/]{1,2048}|(?!\d{1,5}[/,])[^\s@"]{1,256})@/g;
+const URL_TOKEN =
+  /(nats:\/\/(?=[^\s/:@]{1,256}@[^\s@]{1,256}(?:\s|$))|https?:\/\/(?=\w{20}))[^\s/:@]{1,256}@/g;
+/** Credentials known by their position: Go's MySQL DSN, Oracle's JDBC URL, curl, the mysql client and SQL. */
+const POSITIONAL = [
+  /(\w:)[^\s:]{1,128}(?=@(?:tcp|unix)\()/g,
+  /(jdbc:oracle:\w{1,8}:\w{1,64}\/)[^\s@]{1,128}(?=@)/g,
+  /(\bcurl (?:[^\r\n]{0,256}? )?(?:-u ?|--user[ =])["']?[^\s:]{0,64}:)[^\s"']+/g,
+  /(\bmysql\w{0,8} (?:[^\r\n]{0,256}? )?-p)\S+/g,
+  /(\b(?:password|identified by) ')[^']{1,256}(?=')/gi,
+];
 const EMAIL =
   /(?<![A-Za-z0-9._%+-])[A-Za-z0-9._%+-]{1,64}@(?:[A-Za-z0-9-]{1,63}\.){1,8}[A-Za-z]{2,24}(?![A-Za-z0-9-])/g;
-const COOKIE_HEADER = /(?<![\w-])((?:set-)?cookie\s{0,8}:\s{0,8})[^\r\n]+/gi;
-const PAIR_KEY = /(?<![\w-])(["']?)([A-Za-z][\w-]{0,63})\1\s{0,8}([=:])\s{0,8}/g;
-const PAIR_VALUE =
-  /"[^"\\]*(?:\\.[^"\\]*)*"|'[^']*'|(?:bearer|basic|digest|token)\s{1,8}[^\s"',;]+|[^\s"',;&{}()[\]][^\s"',;&]*/iy;
 
 /** "bearer authentication" is prose; a credential has a digit, a sign, a capital inside, or is long. */
 const LOOKS_RANDOM = /\d|[_+=]|[a-z][A-Z]|^.{24,}$/;
@@ -30,7 +37,9 @@ export interface SecretTextRules {
   /** Mask e-mail addresses too. */
   readonly emails: boolean;
   /** Tells the keys whose value in `key=value` is masked. */
-  readonly isSecretKey: (key: string) => boolean;
+  readonly isSecretKey: (key: string, value?: unknown) => boolean;
+  /** The field that holds the text, if any. */
+  readonly field?: string | undefined;
   /** `value`: only `key=value` and `"key": …` count as pairs. `message`: `key: value` does too, as in error texts. */
   readonly pairs: "value" | "message";
 }
@@ -43,43 +52,14 @@ export function maskSecretText(text: string, rules: SecretTextRules): string {
     .replace(JWT, MASK)
     .replace(AUTH_SCHEME, maskAuthScheme)
     .replace(URL_PASSWORD, `$1${MASK}@`)
-    .replace(VENDOR_KEY, MASK);
-  const paired = maskPairs(shaped, rules);
-  const numbered = maskCardNumbers(maskIbans(paired));
+    .replace(URL_TOKEN, `$1${MASK}@`)
+    .replace(VENDOR_TOKEN, MASK);
+  const placed = POSITIONAL.reduce((left, pattern) => left.replace(pattern, `$1${MASK}`), shaped);
+  const paired = maskPairs(placed, rules);
+  const numbered = maskCardNumbers(maskIbans(paired), rules.field);
   return rules.emails ? numbered.replace(EMAIL, MASK) : numbered;
 }
 
 function maskAuthScheme(match: string, scheme: string, space: string, value: string): string {
   return LOOKS_RANDOM.test(value) ? `${scheme}${space}${MASK}` : match;
-}
-
-function maskPairs(text: string, rules: SecretTextRules): string {
-  const source = rules.pairs === "message" ? text.replace(COOKIE_HEADER, `$1${MASK}`) : text;
-  let out = "";
-  let copied = 0;
-  for (const match of source.matchAll(PAIR_KEY)) {
-    const valueAt = match.index + match[0].length;
-    if (match.index < copied || !isSecretPair(match, rules)) continue;
-    const value = pairValueAt(source, valueAt);
-    if (value === undefined) continue;
-    out += source.slice(copied, valueAt) + maskOf(value);
-    copied = valueAt + value.length;
-  }
-  return out + source.slice(copied);
-}
-
-function isSecretPair(match: RegExpMatchArray, { pairs, isSecretKey }: SecretTextRules): boolean {
-  const [, quote, key = "", sign] = match;
-  return (pairs === "message" || quote !== "" || sign === "=") && isSecretKey(key);
-}
-
-function pairValueAt(text: string, start: number): string | undefined {
-  PAIR_VALUE.lastIndex = start;
-  return PAIR_VALUE.exec(text)?.[0];
-}
-
-/** Quotes stay, so that the text around the value still reads. */
-function maskOf(value: string): string {
-  const quote = value.startsWith('"') || value.startsWith("'") ? (value[0] ?? "") : "";
-  return quote + MASK + quote;
 }

@@ -1,0 +1,65 @@
+import { isDeepStrictEqual } from "node:util";
+import { expect, it } from "vitest";
+import {
+  HARMLESS_SAMPLES,
+  KNOWN_FALSE_POSITIVES,
+  KNOWN_MISSES,
+  SECRET,
+  SECRET_SAMPLES,
+} from "../../testing/redaction-corpus.ts";
+import { createRedactor, redact, redactErrorText } from "./redactor.ts";
+
+const shown = (sample: unknown) =>
+  typeof sample === "string" ? redactErrorText(sample) : redact(sample).value;
+
+it(`misses ${KNOWN_MISSES.length} of ${SECRET_SAMPLES.length} secrets`, () => {
+  expect(SECRET_SAMPLES.filter((sample) => JSON.stringify(shown(sample)).includes(SECRET))).toEqual(
+    KNOWN_MISSES,
+  );
+});
+
+it(`masks ${KNOWN_FALSE_POSITIVES.length} of ${HARMLESS_SAMPLES.length} harmless samples`, () => {
+  expect(HARMLESS_SAMPLES.filter((sample) => !isDeepStrictEqual(shown(sample), sample))).toEqual(
+    KNOWN_FALSE_POSITIVES,
+  );
+});
+
+it("changes nothing on a second pass", () => {
+  const once = SECRET_SAMPLES.map(shown);
+  expect(once.map(shown)).toEqual(once);
+});
+
+it("keeps the text around a secret", () => {
+  expect(shown("smtp://a@b.example:x1@mail:25; --password=x1 <pin>1</pin> end")).toBe(
+    "smtp://a@b.example:***@mail:25; --password=*** <pin>***</pin> end",
+  );
+});
+
+it("still masks numeric secrets, cards in a sentence, and booleans under a project's own names", () => {
+  const card = "4111111111111111";
+  const data = { pin: 1234, cardId: card, subject: `my number ${card}`, diabetic: true };
+  expect(createRedactor({ extraKeys: ["diabetic"] }).redact(data).value).toEqual({
+    pin: "***",
+    cardId: "***",
+    subject: "my number ***",
+    diabetic: "***",
+  });
+});
+
+it.each([
+  "a.",
+  "a://b:",
+  "<pin> ",
+  "pin='\\",
+  "--pin ",
+  "curl ",
+  "name=pin ",
+  "authorization:a=",
+  "SG.",
+  ";pwd=a ",
+  "pin:[",
+])("finds a secret after 200 kB of %s", (piece) => {
+  expect(
+    shown(`${piece.repeat(200_000 / piece.length)}\n. redis://:${SECRET}@cache`),
+  ).not.toContain(SECRET);
+});

@@ -1,0 +1,31 @@
+const NAME_KEY = /^(?:name|key|header|headerName|parameterKey)$/i;
+const VALUE_KEY = /^(?:values?|headerValue|parameterValue)$/i;
+const RAW_HEADERS = /headers$/i;
+const FLAG = /^--[\w-]+$/;
+const NAME = /^[A-Za-z][\w.-]{0,63}$/;
+
+/** In `{ name: "X-Api-Key", value: … }`, the names that the property `key` is the value of. */
+export function namesOfProperty(
+  key: string,
+  entries: readonly (readonly [string, unknown])[],
+): string[] {
+  if (!VALUE_KEY.test(key)) return [];
+  return entries.flatMap(([other, name]) =>
+    typeof name === "string" && NAME_KEY.test(other) ? [name] : [],
+  );
+}
+
+/** The name that precedes an item in a list of pairs, a flat header list or command-line arguments. */
+export function nameOfItem(
+  items: readonly unknown[],
+  index: number,
+  listKey = "",
+): string | undefined {
+  const name = items[index - 1];
+  if (typeof name !== "string") return undefined;
+  if (FLAG.test(name)) return name;
+  const isPair = items.length === 2 && /^\d+$/.test(listKey);
+  return index % 2 === 1 && (isPair || RAW_HEADERS.test(listKey)) && NAME.test(name)
+    ? name
+    : undefined;
+}

@@ -1,0 +1,150 @@
+import { isCauseWord } from "./harmless-values.ts";
+import { MASK } from "./mask.ts";
+import type { SecretTextRules } from "./secret-text.ts";
+
+// The patterns for names are bounded and a value is consumed once, so the time is linear in the text's length.
+const ASSIGNMENT =
+  /(?:(?<![\w%])|(?<=%[0-9A-F]{2}))(?<key>[A-Za-z_][\w.-]{0,63})(?<quote>\\{0,15}["']|&quot;|%22)?(?:\]|%5D)?\s{0,8}(?<sign>=>|:=|->|[=:]|%3[AD])\s{0,8}/g;
+const FLAG = /(?<![\w-])--(?<key>[A-Za-z][\w-]{0,63}) {1,8}(?![ -])/g;
+const NAME_THEN_VALUE =
+  /\b(?:name|key)[\\"' ]{0,9}(?:=>|[=:>])[\\"' ]{0,9}(?<key>[\w.-]{1,64})(?:<\/\w{3,4}>)?[\\"',\s<]{1,40}value[\\"' ]{0,9}(?<sign>=>|[=:>]) {0,8}/gi;
+const ELEMENT = /<(?:[\w.-]{1,32}:)?(?<key>[\w.-]{1,64})(?:\s[^<>]{0,256})?(?<!\/)(?<sign>>)/g;
+const FORM_PART = /\bname="(?<key>[^"\r\n]{1,64})"\r?\n\r?(?<sign>\n)/g;
+
+/** Headers whose value has spaces and commas of its own. */
+const WHOLE_HEADER = /(?:authorization|^cookie|^set-cookie)$/i;
+const HEADER_NAME = /^(?:x-[\w-]+|api-key)$|password$/i;
+/** A value of these always has a digit or an `@`, so a plain word after one is prose. */
+const NEVER_A_WORD = /^(?:card|e?mail|phone|iban|cv[vc]|ssn)$/i;
+
+const OPENING_QUOTE = /(?:[bu]|Some\()?(\\{0,15}["'`]|&quot;|%22)/y;
+const BARE = /(?:(?:bearer|basic|digest|token)\s{1,8})?[^\s"',;&{}()[\]][^\s"',;&]*/iy;
+const CREDENTIALS =
+  /(?:[\w-]{1,40} {1,8})?(?:(?:[\w-]{1,40}=(?:\\?"[^"\r\n]{0,4096}"|[^\s"',]*)(?:, ?(?=[\w-]{1,40}=))?){1,32}|[^\s"',;&]+)/y;
+const TO_SEMICOLON = /[^;=\r\n"']{1,128}(?=;)/y;
+const LINE = /[^\r\n]+/y;
+const CLOSING: Readonly<Record<string, string>> = { "{": "}", "[": "]", "(": ")" };
+
+type Span = readonly [start: number, end: number];
+
+interface Pair {
+  readonly key: string;
+  readonly sign: string;
+  /** `key: value` without quotes, which is also how sentences are written. */
+  readonly isProse: boolean;
+  readonly followsSemicolon: boolean;
+  readonly valueAt: number;
+}
+
+/** Mask values that follow a secret name: assignments, hashes, headers, flags, XML and form bodies. */
+export function maskPairs(text: string, rules: SecretTextRules): string {
+  if (!/[=:>%]|--/.test(text)) return text;
+  return [FORM_PART, NAME_THEN_VALUE, ELEMENT, ASSIGNMENT, FLAG].reduce(
+    (masked, pattern) => maskAfter(pattern, masked, rules),
+    text,
+  );
+}
+
+function maskAfter(pattern: RegExp, text: string, rules: SecretTextRules): string {
+  let out = "";
+  let copied = 0;
+  for (const match of text.matchAll(pattern)) {
+    if (match.index < copied) continue;
+    const { key = "", sign = "", quote } = match.groups ?? {};
+    const isProse = pattern === ASSIGNMENT && quote === undefined && [":", "->"].includes(sign);
+    const pair: Pair = {
+      key: isProse ? key.slice(key.lastIndexOf(".") + 1) : key, // not "auth.example.com:443"
+      sign,
+      isProse,
+      followsSemicolon: text.slice(Math.max(0, match.index - 2), match.index).includes(";"),
+      valueAt: match.index + match[0].length,
+    };
+    const span = isSecretName(pair, text[match.index - 1], rules) && secretSpan(text, pair, rules);
+    if (!span) continue;
+    out += text.slice(copied, span[0]) + MASK;
+    copied = span[1];
+  }
+  return out + text.slice(copied);
+}
+
+/** `key` and `sig` are credentials in a query string only. */
+function isSecretName({ key }: Pair, before: string | undefined, rules: SecretTextRules): boolean {
+  const isQueryKey = (before === "?" || before === "&") && (key === "key" || key === "sig");
+  return rules.isSecretKey(isQueryKey ? "apikey" : key);
+}
+
+function secretSpan(text: string, pair: Pair, rules: SecretTextRules): Span | undefined {
+  const { key, sign, isProse, valueAt } = pair;
+  if (isHarmless(text.slice(valueAt, valueAt + 40), pair, rules)) return undefined;
+  if (sign === ">") return elementSpan(text, pair);
+  if (sign === "\n") return spanOf(LINE, text, valueAt);
+  const quoted = quotedSpan(text, valueAt);
+  if (quoted) return quoted;
+  const isHeader = WHOLE_HEADER.test(key) || HEADER_NAME.test(key);
+  if (isProse && (sign === "->" || (rules.pairs === "value" && !isHeader))) return undefined;
+  return bracketSpan(text, valueAt) ?? unquotedSpan(text, pair);
+}
+
+function unquotedSpan(
+  text: string,
+  { key, sign, valueAt, followsSemicolon }: Pair,
+): Span | undefined {
+  if (/cookie$/i.test(key) && sign === ":") return spanOf(LINE, text, valueAt);
+  if (WHOLE_HEADER.test(key)) return spanOf(CREDENTIALS, text, valueAt);
+  const setting = followsSemicolon && sign === "=" && spanOf(TO_SEMICOLON, text, valueAt);
+  return setting || spanOf(BARE, text, valueAt);
+}
+
+function isHarmless(head: string, { key, sign, isProse }: Pair, rules: SecretTextRules): boolean {
+  const [word = ""] = head.split(/[\s,;&<})\]]/, 1);
+  if (/^(?:true|false)$/i.test(word)) return !rules.isSecretKey(key, true);
+  if (/^\d{1,12}$/.test(word) && rules.isSecretKey(key))
+    return !rules.isSecretKey(key, Number(word));
+  if (!isProse && sign !== "") return false;
+  if (word.startsWith(`${MASK}@`)) return true; // the host of a URL
+  // A name that the project added hides even a boolean, and so hides these words too.
+  if (rules.isSecretKey(key, true)) return false;
+  return isCauseWord(word) || (NEVER_A_WORD.test(key) && /^[A-Za-z_]+[.:]?$/.test(word));
+}
+
+function spanOf(pattern: RegExp, text: string, start: number): Span | undefined {
+  pattern.lastIndex = start;
+  return pattern.test(text) ? [start, pattern.lastIndex] : undefined;
+}
+
+/** The inside of a string at any level of escaping. A truncated string runs to the end of the text. */
+function quotedSpan(text: string, at: number): Span | undefined {
+  OPENING_QUOTE.lastIndex = at;
+  const quote = OPENING_QUOTE.exec(text)?.[1];
+  if (quote === undefined) return undefined;
+  const start = OPENING_QUOTE.lastIndex;
+  for (let end = text.indexOf(quote, start); end >= 0; end = text.indexOf(quote, end + 1)) {
+    let backslashes = 0;
+    while (text[end - backslashes - 1] === "\\") backslashes += 1;
+    if (backslashes % (2 * quote.length) === 0) return [start, end];
+  }
+  return [start, text.length];
+}
+
+function bracketSpan(text: string, at: number): Span | undefined {
+  const closing = CLOSING[text[at] ?? ""];
+  if (closing === undefined) return undefined;
+  let depth = 0;
+  for (let end = at; end < text.length; end += 1) {
+    if (text[end] === '"') end = quotedSpan(text, end)?.[1] ?? end;
+    else if (text[end] === "\\") end += 1;
+    else if (text[end] === text[at]) depth += 1;
+    else if (text[end] === closing && --depth === 0) return [at + 1, end];
+  }
+  return [at + 1, text.length];
+}
+
+/** The content of an element, child elements included. A placeholder such as "<token> is missing" has none. */
+function elementSpan(text: string, { valueAt }: Pair): Span | undefined {
+  const tag = text.slice(text.lastIndexOf("<", valueAt - 1) + 1, valueAt).split(/[\s>]/, 1)[0];
+  const closing = `</${tag}>`;
+  const isPlaceholder = /^[ '",.)]?$/.test(text[valueAt] ?? "");
+  if (isPlaceholder && !text.slice(valueAt, valueAt + 1_024).includes(closing)) return undefined;
+  const end = text.indexOf(closing, valueAt);
+  return [valueAt, end < 0 ? text.length : end];
+}
