@@ -36,14 +36,9 @@ export function asyncapiDocument(
       directions.map((at) => [at.channel, channelObject(at, [...at.messages.keys()], bindings)]),
     ),
     operations: Object.fromEntries(
-      directions.map(({ operation, action, channel, messages }) => [
+      directions.map(({ operation, action, address, channel, messages }) => [
         operation,
-        operationObject(
-          action,
-          channel,
-          [...messages.keys()],
-          bindings.operation(action, chart.id),
-        ),
+        operationObject(action, channel, [...messages.keys()], bindings.operation(action, address)),
       ]),
     ),
     components: componentsObject(

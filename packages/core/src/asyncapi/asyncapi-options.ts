@@ -1,3 +1,4 @@
+import type { TopicLayout } from "../brokers/topic-layout.ts";
 import type { JsonObject } from "../kernel/json.ts";
 
 /** Versions of the AsyncAPI specification that documents may follow. */
@@ -20,6 +21,14 @@ export interface InboundRoute {
   readonly event: string;
 }
 
+/** Where an intake receives a topic from a broker, or a relay sends it. */
+export type BrokerEndpoint = TopicLayout & {
+  readonly topic: string;
+  readonly action: "receive" | "send";
+  /** The only event types that a relay sends; default all. */
+  readonly types?: readonly string[];
+};
+
 /** What documents of any kind may say beyond charts. */
 export interface DocumentOptions {
   /** Default: {@link ASYNCAPI_VERSION}. */
@@ -28,6 +37,8 @@ export interface DocumentOptions {
   readonly servers?: Readonly<Record<string, AsyncapiServer>>;
   /** Whether channels, operations and messages say how they stand on the servers' protocols. Default: no. */
   readonly withBindings?: boolean;
+  /** The source of the names in bindings. A topic without an endpoint is not on a broker. */
+  readonly endpoints?: readonly BrokerEndpoint[];
   /** JSON Schemas of the data by envelope type; they go before those of a chart's own `meta.schemas`. */
   readonly schemas?: Readonly<Record<string, JsonObject>>;
   /** What is said of the whole. */

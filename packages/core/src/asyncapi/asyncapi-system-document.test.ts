@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { brokerOfUrl } from "../brokers/broker-of-url.ts";
+import { sqsBroker } from "../brokers/sqs/sqs-broker.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { ProjectDefinition } from "../projects/project.ts";
@@ -117,25 +119,30 @@ describe("asyncapiSystemDocument", () => {
     );
   });
 
+  const intakes = [
+    ...["kafka", "amqp", "nats", "redis"].map((scheme) => brokerOfUrl(`${scheme}://127.0.0.1:1`)),
+    sqsBroker(),
+  ].map((broker) => ({ broker, from: "in", topic: "events" }));
+
   it.each([
-    ["kafka", { topic: "events", bindingVersion: "0.5.0" }],
-    ["amqp", { is: "routingKey", exchange: { name: "events" } }],
-    ["sqs", { queue: { name: "events.fifo", fifoQueue: true } }],
-    ["redis", {}],
-  ])("says how a topic stands on %s", (protocol, binding) => {
-    expect(
-      at(systemDocumentOf(on(protocol)), `channels/events/bindings/${protocol}`),
-    ).toMatchObject(binding);
+    ["kafka", { topic: "in", bindingVersion: "0.5.0" }],
+    ["amqp", { is: "queue", queue: { durable: true, vhost: "/" } }],
+    ["sqs", { queue: { name: "sagascope-in.fifo", fifoQueue: true } }],
+    ["redis", { "x-endpoints": [{ group: "sagascope" }] }],
+    ["nats", { "x-endpoints": [{ stream: "sagascope_in" }] }],
+  ])("binds only the topics that are on %s", (protocol, binding) => {
+    const document = systemDocumentOf({ ...on(protocol), intakes });
+    expect(at(document, `channels/events/bindings/${protocol}`)).toMatchObject(binding);
+    expect(at(document, "channels/commands")).not.toHaveProperty("bindings");
   });
 
-  it("says who shares the work on Kafka and NATS", () => {
-    const operation = "operations/payment_receive_events/bindings";
-    expect(at(systemDocumentOf(on("kafka-secure")), operation)).toMatchObject({
-      kafka: { groupId: { enum: ["payment"] } },
-    });
-    expect(at(systemDocumentOf(on("nats")), operation)).toMatchObject({
-      nats: { queue: "payment" },
-    });
+  it("names the intake's consumer group on Kafka", () => {
+    expect(
+      at(
+        systemDocumentOf({ ...on("kafka-secure"), intakes }),
+        "operations/payment_receive_events/bindings",
+      ),
+    ).toMatchObject({ kafka: { groupId: { enum: ["sagascope.in"] } } });
   });
 
   it.each(["3.0.0", "3.1.0"] as const)(
@@ -147,7 +154,7 @@ describe("asyncapiSystemDocument", () => {
           { host: "broker:1", protocol },
         ]),
       );
-      const project = defineProject({ ...SHOP, documents: { version, servers } });
+      const project = defineProject({ ...SHOP, intakes, documents: { version, servers } });
       const machines = project.machines.map((machine) => machineDocumentOf(project, machine));
       for (const document of [systemDocumentOf(project), ...machines]) {
         expect(document.asyncapi).toBe(version);

@@ -71,7 +71,7 @@ export function asyncapiSystemDocument(system: AsyncapiSystem): JsonObject {
       action,
       topicKeys.get(`${address}`) ?? "",
       keysOf(typesOf(passage)),
-      { ...operationWords(machine), ...bindings.operation(action, machine.chart.id) },
+      { ...operationWords(machine), ...bindings.operation(action, address) },
     );
     return [`${machine.chart.id} ${action} ${address}`, operation] as const;
   });

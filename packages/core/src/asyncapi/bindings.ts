@@ -1,27 +1,30 @@
 import type { JsonObject } from "../kernel/json.ts";
-import type { AsyncapiServer, DocumentOptions } from "./asyncapi-options.ts";
+import type { AsyncapiServer, BrokerEndpoint, DocumentOptions } from "./asyncapi-options.ts";
+
+type Action = BrokerEndpoint["action"];
 
 /** How a channel, operation or message stands on a broker, under its protocol's name. */
 interface ProtocolBindings {
   readonly protocols: readonly string[];
   readonly name: string;
-  channel?(address: string): JsonObject;
-  operation?(action: "receive" | "send", machine: string): JsonObject;
+  channel?(endpoint: BrokerEndpoint): JsonObject;
+  operation?(endpoint: BrokerEndpoint): JsonObject;
   message?(): JsonObject;
 }
 
 /** Where two envelopes of one subject are kept in order: the same on every broker that has a word for it. */
 const KEY = { type: "string", description: "The envelope's subject, which keeps its order." };
-const FIFO = ".fifo";
+const SHARDING =
+  "addresses[FNV-1a (32 bits) of the subject in UTF-8, modulo the number of addresses]";
 
 /** Versions are the newest that the specification's own schemas know. */
 const PROTOCOLS: readonly ProtocolBindings[] = [
   {
     protocols: ["kafka", "kafka-secure"],
     name: "kafka",
-    channel: (topic) => ({ topic, bindingVersion: "0.5.0" }),
-    operation: (action, machine) => ({
-      ...(action === "receive" ? { groupId: { type: "string", enum: [machine] } } : {}),
+    channel: ({ addresses: [topic = ""] }) => ({ topic, bindingVersion: "0.5.0" }),
+    operation: ({ action, group }) => ({
+      ...(action === "receive" && group ? { groupId: { type: "string", enum: [group] } } : {}),
       bindingVersion: "0.5.0",
     }),
     message: () => ({ key: KEY, bindingVersion: "0.5.0" }),
@@ -29,38 +32,38 @@ const PROTOCOLS: readonly ProtocolBindings[] = [
   {
     protocols: ["amqp", "amqps"],
     name: "amqp",
-    channel: (name) => ({
-      is: "routingKey",
-      exchange: { name, type: "topic", durable: true },
+    // Messages go through the default exchange. The standard binding has room for only one queue name.
+    channel: ({ addresses: [name = "", ...others], vhost = "/" }) => ({
+      is: "queue",
+      queue: {
+        ...(others.length === 0 ? { name } : {}),
+        durable: true,
+        exclusive: false,
+        autoDelete: false,
+        vhost,
+      },
       bindingVersion: "0.3.0",
     }),
-    operation: (action) => ({
+    operation: ({ action }) => ({
       ...(action === "receive" ? { ack: true } : { deliveryMode: 2 }),
       bindingVersion: "0.3.0",
     }),
     message: () => ({ contentEncoding: "utf-8", bindingVersion: "0.3.0" }),
   },
-  {
-    protocols: ["nats", "nats-secure"],
-    name: "nats",
-    operation: (action, machine) => ({
-      ...(action === "receive" ? { queue: machine } : {}),
-      bindingVersion: "0.1.0",
-    }),
-  },
-  // The specification keeps the name and has nothing to say under it yet.
-  { protocols: ["redis", "rediss"], name: "redis", channel: () => ({}) },
+  // The standard bindings have no fields for JetStream or Redis Streams.
+  { protocols: ["nats", "nats-secure"], name: "nats" },
+  { protocols: ["redis", "rediss"], name: "redis" },
   {
     protocols: ["sqs"],
     name: "sqs",
-    channel: (address) => ({ queue: sqsQueue(address), bindingVersion: "0.2.0" }),
+    channel: ({ addresses: [name = ""] }) => ({ queue: sqsQueue(name), bindingVersion: "0.2.0" }),
   },
 ];
 
 /** The bindings of the protocols that the servers speak; nothing where none are asked for. */
 export interface Bindings {
-  channel(address: string | null): JsonObject;
-  operation(action: "receive" | "send", machine: string): JsonObject;
+  channel(address: string | null, action?: Action): JsonObject;
+  operation(action: Action, address: string | null): JsonObject;
   message(): JsonObject;
 }
 
@@ -79,17 +82,44 @@ export function bindingsFor(options: DocumentOptions): Bindings {
     });
     return bindings.length === 0 ? {} : { bindings: Object.fromEntries(bindings) };
   };
+  const endpointsOf = ({ name }: ProtocolBindings, topic: string | null, action?: Action) =>
+    (options.endpoints ?? []).filter(
+      (each) =>
+        each.protocol === name && each.topic === topic && each.action === (action ?? each.action),
+    );
   return {
-    channel: (address) =>
-      address === null ? {} : named((protocol) => protocol.channel?.(address)),
-    operation: (action, machine) => named((protocol) => protocol.operation?.(action, machine)),
+    channel: (address, action) =>
+      named((protocol) => {
+        // Without a project, only Kafka's name is known: its adapter uses the topic's own by default.
+        if (options.endpoints === undefined && protocol.name === "kafka" && address !== null)
+          return { topic: address, bindingVersion: "0.5.0" };
+        const all = endpointsOf(protocol, address, action);
+        return all[0] && { ...protocol.channel?.(all[0]), "x-endpoints": all.map(endpointObject) };
+      }),
+    operation: (action, address) =>
+      named((protocol) => {
+        const [endpoint] = endpointsOf(protocol, address, action);
+        return endpoint && protocol.operation?.(endpoint);
+      }),
     message: () => named((protocol) => protocol.message?.()),
   };
 }
 
-/** Order per subject needs a queue of the FIFO kind, whose name has to say so. */
-function sqsQueue(address: string): JsonObject {
-  const name = address.endsWith(FIFO) ? address : `${address}${FIFO}`;
+/** A relay's consumers choose their own group. */
+function endpointObject({
+  protocol: _protocol,
+  topic: _topic,
+  group,
+  ...names
+}: BrokerEndpoint): JsonObject {
+  return {
+    ...names,
+    ...(names.action === "receive" && group !== undefined ? { group } : {}),
+    ...(names.addresses.length > 1 ? { sharding: SHARDING } : {}),
+  };
+}
+
+function sqsQueue(name: string): JsonObject {
   return {
     name,
     fifoQueue: true,

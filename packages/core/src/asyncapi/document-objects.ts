@@ -25,7 +25,11 @@ export function documentHead(
 
 /** A channel and the messages that pass through it, by their keys. */
 export function channelObject(
-  channel: { readonly address: string | null; readonly description: string },
+  channel: {
+    readonly address: string | null;
+    readonly description: string;
+    readonly action?: "receive" | "send";
+  },
   keys: readonly string[],
   bindings: Bindings,
 ): JsonObject {
@@ -35,7 +39,7 @@ export function channelObject(
     address,
     description,
     messages: Object.fromEntries(messages),
-    ...bindings.channel(address),
+    ...bindings.channel(address, channel.action),
   };
 }
 

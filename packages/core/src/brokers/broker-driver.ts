@@ -1,5 +1,6 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { BrokerCapabilities } from "./broker.ts";
+import type { TopicLayout } from "./topic-layout.ts";
 
 /**
  * What one kind of broker has to say for itself; `createBroker` makes a `Broker` of it. A driver moves bytes, and knows neither
@@ -19,6 +20,8 @@ export interface BrokerDriver {
   createTopics(topics: readonly string[]): Promise<void>;
   /** Ask the server something that makes and takes nothing. Absent where there is no server to ask. */
   ping?(): Promise<void>;
+  /** The names used for a topic on the server, for AsyncAPI bindings. Does not connect. */
+  readonly layoutOf?: (topic: string) => TopicLayout;
   close(): Promise<void>;
 }
 

@@ -1,6 +1,7 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { TopicLayout } from "./topic-layout.ts";
 
 /**
  * Where envelopes come from and go to outside the database. Every implementation passes `brokerContract`.
@@ -45,6 +46,8 @@ export interface Broker {
    * @throws {BrokerDeniedError} if it does not let us in
    */
   ping?(): Promise<void>;
+  /** The names used for a topic on the server, for AsyncAPI bindings. Does not connect. */
+  readonly layoutOf?: (topic: string) => TopicLayout;
   /** Envelopes that were received and wait here to be handed out. */
   held(topic: string): number;
   /**

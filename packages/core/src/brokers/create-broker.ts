@@ -108,6 +108,7 @@ export function createBroker(
     },
     createTopics: (topics) => driver.createTopics(topics),
     ...(askDriver === undefined ? {} : { ping: () => ping(askDriver) }),
+    ...(driver.layoutOf === undefined ? {} : { layoutOf: driver.layoutOf }),
     health: () => ({
       ...watch.health(),
       inFlight: all().reduce((sum, subscription) => sum + subscription.inFlight(), 0),

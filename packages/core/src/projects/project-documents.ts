@@ -1,11 +1,12 @@
 import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
-import type { AsyncapiServer, InboundRoute } from "../asyncapi/asyncapi-options.ts";
+import type { AsyncapiServer, BrokerEndpoint, InboundRoute } from "../asyncapi/asyncapi-options.ts";
 import { asyncapiSystemDocument } from "../asyncapi/asyncapi-system-document.ts";
 import type { Chart } from "../charts/chart.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { defaultEventName } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { machineIdOf, outboundTopicOf, type Project } from "./define-project.ts";
+import { isBrokerPublish } from "./intake.ts";
 import type { MachineDefinition } from "./project.ts";
 
 /** The broker of a project that names none: the tables of the database, which carry everything themselves. */
@@ -65,9 +66,28 @@ function inboundRoutesOf({ routes }: Project, machineId: string): InboundRoute[]
     .sort((one, other) => compare(one.topic, other.topic) || compare(one.type, other.type));
 }
 
-function sharedOptions({ documents = {}, schemas }: Project) {
+function sharedOptions(project: Project) {
+  const { documents = {}, schemas } = project;
   const { version, servers = { queue: OWN_QUEUE } } = documents;
-  return { ...(version === undefined ? {} : { version }), servers, schemas, withBindings: true };
+  return {
+    ...(version === undefined ? {} : { version }),
+    servers,
+    schemas,
+    withBindings: true,
+    endpoints: endpointsOf(project),
+  };
+}
+
+function endpointsOf({ intakes = [], relays = [] }: Project): BrokerEndpoint[] {
+  const received = intakes.flatMap(({ broker, from, topic = from }): BrokerEndpoint[] => {
+    const layout = broker.layoutOf?.(from);
+    return layout ? [{ action: "receive", topic, ...layout }] : [];
+  });
+  const sent = relays.flatMap(({ publish, topic, types }): BrokerEndpoint[] => {
+    const layout = isBrokerPublish(publish) && publish.broker.layoutOf?.(publish.to ?? topic);
+    return layout ? [{ action: "send", topic, ...layout, ...(types && { types }) }] : [];
+  });
+  return [...received, ...sent];
 }
 
 /** By code units, the same on every machine. */

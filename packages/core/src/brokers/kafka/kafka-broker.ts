@@ -118,6 +118,7 @@ function kafkaDriver(options: Settings): BrokerDriver {
   };
   const nameOf = (topic: string) =>
     options.prefix === undefined ? topic : `${options.prefix}.${topic}`;
+  const groupOf = (topic: string) => `${group}.${nameOf(topic)}`;
   const topics = createMadeTopics(async (topic) => {
     if (options.createsTopics === false) return;
     const { partitions: num_partitions, replicas: replication_factor = -1 } = options;
@@ -154,13 +155,14 @@ function kafkaDriver(options: Settings): BrokerDriver {
         onMissing: () => topics.forget(topic),
         open: async (events) => {
           const settings = consumerSettings(client, {
-            group: `${group}.${nameOf(topic)}`,
+            group: groupOf(topic),
             leaseMs: options.leaseMs,
             protocol: options.groupProtocol ?? "classic",
           });
           return openConsumer(await load(), { topic: nameOf(topic), settings, timeoutMs }, events);
         },
       }),
+    layoutOf: (topic) => ({ protocol: "kafka", addresses: [nameOf(topic)], group: groupOf(topic) }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },

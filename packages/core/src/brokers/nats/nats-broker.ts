@@ -10,6 +10,7 @@ import { isOutage } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
+import { perShard } from "../topic-layout.ts";
 import { blame, isDenied, isStreamMissing, NAME } from "./nats-errors.ts";
 import { createNatsSource } from "./nats-source.ts";
 import { checkNatsTopic, makeNatsTopic } from "./nats-topic.ts";
@@ -138,6 +139,12 @@ function natsDriver(options: Settings): BrokerDriver {
         ensure: () => topics.ensure(topic),
         onMissing: () => topics.forget(topic),
       }),
+    layoutOf: (topic) => ({
+      protocol: "nats",
+      addresses: perShard(shards, (shard) => subjectOf(topic, shard)),
+      stream: streamOf(topic),
+      consumers: perShard(shards, (shard) => `shard-${shard}`),
+    }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },

@@ -1,3 +1,4 @@
+import querystring from "node:querystring";
 import { newId } from "../../kernel/ids.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { Broker } from "../broker.ts";
@@ -8,6 +9,7 @@ import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
+import { perShard } from "../topic-layout.ts";
 import { blame, isRefusal, NAME } from "./rabbitmq-errors.ts";
 import { openSession, type RabbitSession } from "./rabbitmq-session.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";
@@ -94,6 +96,11 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
         onMissing: () => topics.forget(topic),
         openChannel: () => consuming.use(({ openChannel }) => openChannel()),
       }),
+    layoutOf: (topic) => ({
+      protocol: "amqp",
+      addresses: perShard(shards, (shard) => queueOf(topic, shard)),
+      vhost: querystring.unescape(new URL(options.url).pathname.slice(1)) || "/",
+    }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },

@@ -13,6 +13,7 @@ import {
 import { createMadeTopics } from "../made-topics.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
+import { perShard } from "../topic-layout.ts";
 import { borrowRedis, connectRedis, type RedisClient } from "./redis-connection.ts";
 import type { SendRedis } from "./redis-shard.ts";
 import { createRedisSource, type RedisSettings } from "./redis-source.ts";
@@ -86,6 +87,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
     }
   };
   const settings: RedisSettings = { keyPrefix, group, shards, leaseMs };
+  const keyOf = (topic: string, shard: number) => `${keyPrefix}:${topic}:${shard}`;
   const topics = createMadeTopics((topic) => makeTopic(send, settings, topic));
 
   return {
@@ -97,7 +99,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
     },
     async publish({ topic, subject, body, contentType }) {
       await topics.ensure(topic);
-      const key = `${keyPrefix}:${topic}:${shardOfSubject(subject, shards)}`;
+      const key = keyOf(topic, shardOfSubject(subject, shards));
       await send(["XADD", key, "*", "contentType", contentType, "event", Buffer.from(body)]);
     },
     open: (topic, inflow) =>
@@ -108,6 +110,12 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
           if (error instanceof Error && GONE.test(error.message)) topics.forget(topic);
         },
       }),
+    layoutOf: (topic) => ({
+      protocol: "redis",
+      addresses: perShard(shards, (shard) => keyOf(topic, shard)),
+      group,
+      field: "event",
+    }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },

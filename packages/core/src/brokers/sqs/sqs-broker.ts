@@ -95,6 +95,7 @@ function sqsDriver(options: Settings): BrokerDriver {
     },
     open: (topic, inflow) =>
       createSqsSource(inflow, { use, leaseMs, timeoutMs, url: () => urlOf(topic) }),
+    layoutOf: (topic) => ({ protocol: "sqs", addresses: [queueName(prefix, topic)] }),
     createTopics: async (topics) => {
       for (const topic of topics) await urlOf(topic);
     },
