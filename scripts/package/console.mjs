@@ -11,6 +11,11 @@ const UNUSED =
 const UNTRACED = [
   "apps/web/.next/static",
   "apps/web/serve",
+  ...[
+    "package.json",
+    "lib",
+    ...["package.json", "index.js", "lib"].map((file) => `node_modules/js-yaml/${file}`),
+  ].map((file) => `node_modules/@asyncapi/converter/${file}`),
   "node_modules/@asyncapi/react-component/browser/standalone/without-parser.js",
   "node_modules/@asyncapi/react-component/styles/default.min.css",
 ];

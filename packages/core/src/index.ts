@@ -38,8 +38,17 @@ export {
   documentText,
   parseDocumentText,
 } from "./asyncapi/document-text.ts";
+export {
+  type ParsedAsyncapi,
+  parseAsyncapiInThread,
+  toYamlInThread,
+} from "./asyncapi/document-thread.ts";
 export { InvalidDocumentError } from "./asyncapi/errors.ts";
-export { type ForeignDocument, readForeignDocument } from "./asyncapi/foreign-document.ts";
+export {
+  type ForeignDocument,
+  readComparableDocument,
+  readForeignDocument,
+} from "./asyncapi/foreign-document.ts";
 export { type DataField, type MessageData, messageData } from "./asyncapi/message-data.ts";
 export {
   type Outline,

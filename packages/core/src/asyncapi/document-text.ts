@@ -1,6 +1,7 @@
-import { parseDocument, stringify } from "yaml";
+import { parse, stringify } from "yaml";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
+import { inThread } from "./document-thread.ts";
 import { InvalidDocumentError } from "./errors.ts";
 
 /** How a document is written down. */
@@ -8,10 +9,16 @@ export type DocumentFormat = "json" | "yaml";
 
 /** The largest text that is read: many times the largest document seen in the wild. */
 export const DOCUMENT_BYTES_MAX = 2 * 1_048_576;
-const DEPTH_MAX = 100;
-const PARTS_MAX = 200_000;
-/** YAML may point at one part many times, which a reader would unfold: some are honest, thousands are an attack. */
-const ALIASES_MAX = 100;
+export const DEPTH_MAX = 100;
+export const PARTS_MAX = 200_000;
+/** Aliases and references can repeat one long string many times. */
+const EXPANDED_CHARACTERS_MAX = 8 * DOCUMENT_BYTES_MAX;
+const YAML_OPTIONS = {
+  schema: "core",
+  merge: true,
+  logLevel: "error",
+  maxAliasCount: 10_000,
+} as const;
 
 /** A document as text, ended by a line break. The same document always gives the same text. */
 export function documentText(document: JsonObject, format: DocumentFormat): string {
@@ -26,13 +33,29 @@ export function documentText(document: JsonObject, format: DocumentFormat): stri
  * @throws {InvalidDocumentError} naming the field where one is to blame
  */
 export function parseDocumentText(text: string): JsonObject {
+  requireSize(text);
+  return toDocument(parseJson(text) ?? parseYaml(text));
+}
+
+/** Like {@link parseDocumentText}, but YAML, which can take seconds, is parsed on a worker thread. */
+export async function parseDocumentTextInThread(text: string): Promise<JsonObject> {
+  requireSize(text);
+  return toDocument(
+    parseJson(text) ??
+      (await inThread("yaml", { text, options: YAML_OPTIONS }).catch(refuseSyntax)),
+  );
+}
+
+function requireSize(text: string): void {
   if (
     text.length > DOCUMENT_BYTES_MAX ||
     new TextEncoder().encode(text).byteLength > DOCUMENT_BYTES_MAX
   ) {
     throw new InvalidDocumentError("", `is larger than ${DOCUMENT_BYTES_MAX} bytes`);
   }
-  const value = parseText(text);
+}
+
+function toDocument(value: unknown): JsonObject {
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
     throw new InvalidDocumentError("", "must be an object");
   }
@@ -40,27 +63,30 @@ export function parseDocumentText(text: string): JsonObject {
   return toJson(value);
 }
 
-function parseText(text: string): unknown {
-  if (text.trimStart().startsWith("{")) {
-    try {
-      return JSON.parse(text);
-    } catch {
-      // YAML has braces too
-    }
-  }
+function parseJson(text: string): unknown {
   try {
-    const parsed = parseDocument(text, { schema: "core", merge: false, logLevel: "silent" });
-    const [error] = parsed.errors;
-    if (error) throw error;
-    return parsed.toJS({ maxAliasCount: ALIASES_MAX });
-  } catch (cause) {
-    const problem = cause instanceof Error ? cause.message.split("\n")[0] : String(cause);
-    throw new InvalidDocumentError("", `is neither JSON nor YAML: ${problem}`, { cause });
+    return JSON.parse(text);
+  } catch {
+    return undefined;
   }
 }
 
+function parseYaml(text: string): unknown {
+  try {
+    return parse(text, YAML_OPTIONS);
+  } catch (cause) {
+    return refuseSyntax(cause);
+  }
+}
+
+function refuseSyntax(cause: unknown): never {
+  if (cause instanceof InvalidDocumentError) throw cause;
+  const problem = cause instanceof Error ? cause.message.split(/:?\n/)[0] : String(cause);
+  throw new InvalidDocumentError("", `is neither JSON nor YAML: ${problem}`, { cause });
+}
+
 /** Breadth first, so that a deep document cannot overflow the stack before it is found to be one. */
-function requireShape(root: object): void {
+export function requireShape(root: object): void {
   let level: readonly (readonly [path: string, value: object])[] = [["", root]];
   let parts = 0;
   for (let depth = 0; level.length > 0; depth += 1) {
@@ -80,6 +106,20 @@ function requireShape(root: object): void {
     }
     level = next;
   }
+  if (charactersIn(root) > EXPANDED_CHARACTERS_MAX) {
+    throw new InvalidDocumentError(
+      "",
+      `expands to more than ${EXPANDED_CHARACTERS_MAX} characters`,
+    );
+  }
+}
+
+function charactersIn(value: unknown): number {
+  if (typeof value === "string") return value.length;
+  return Object.entries(value ?? {}).reduce(
+    (sum, [key, inner]) => sum + key.length + charactersIn(inner),
+    0,
+  );
 }
 
 function toJson(value: object): JsonObject {

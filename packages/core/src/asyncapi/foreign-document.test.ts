@@ -33,8 +33,11 @@ describe("readForeignDocument", () => {
   });
 
   it.each([
-    ["asyncapi must be 3.0.0 or 3.1.0, got '2.6.0'", SIMPLE.replace("3.0.0", "2.6.0")],
-    ["asyncapi must be 3.0.0 or 3.1.0, got nothing", "openapi: 3.0.0"],
+    [
+      "asyncapi must be 2.0.0 to 2.6.0, 3.0.0 or 3.1.0, got '1.2.0'",
+      SIMPLE.replace("3.0.0", "1.2.0"),
+    ],
+    ["asyncapi must be 2.0.0 to 2.6.0, 3.0.0 or 3.1.0, got nothing", "openapi: 3.0.0"],
     ["is neither JSON nor YAML", "a: [b"],
     ["is neither JSON nor YAML", aliasBomb()],
     ["must be an object", "- a"],

@@ -1,72 +1,97 @@
+import { SagascopeError } from "../kernel/errors.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { referencesOf } from "../schemas/data-schema.ts";
 import { ASYNCAPI_VERSIONS } from "./asyncapi-options.ts";
-import { parseDocumentText } from "./document-text.ts";
+import { type Bundle, bundleDocument } from "./bundle-document.ts";
+import { convertDocument, isVersionTwo, keepBindingAsExtension } from "./convert-document.ts";
+import { inThread } from "./document-thread.ts";
 import { InvalidDocumentError } from "./errors.ts";
-import { type AsyncapiProblem, validateAsyncapi } from "./validate-asyncapi.ts";
+import { locateProblem, writtenPath } from "./locate-problem.ts";
+import { selfContained } from "./self-contained.ts";
+import type { AsyncapiProblem } from "./validate-asyncapi.ts";
 
 /** A document of somebody else, fit to be kept and shown. */
 export interface ForeignDocument {
   readonly document: JsonObject;
   /** What it points at and nobody fetched, by path. */
   readonly notFetched: readonly { readonly path: string; readonly ref: string }[];
+  /** The other local files that were included. */
+  readonly files?: readonly string[];
 }
-
-/** Formats of schemas that pages can show. */
-const SCHEMA_FORMATS = /^application\/(vnd\.aai\.asyncapi|schema)(\+json|\+yaml)?(;|$)/;
 
 /** Checks a document; given by tests. */
 type Validate = (document: JsonObject) => Promise<readonly AsyncapiProblem[]>;
 
+const validateInThread: Validate = (document) => inThread("validate", JSON.stringify(document));
+
 /**
- * Read the AsyncAPI document of an outside service. Nothing is ever fetched: what it refers to elsewhere is replaced by a note
- * of where that is, and schemas in formats that cannot be read here likewise.
+ * Read and validate the AsyncAPI document of an external service; 2.x is converted to 3.0.0. Nothing is fetched from the network:
+ * unresolved references and unsupported schema formats are replaced with a note.
  *
- * @throws {InvalidDocumentError} naming the field
- * @throws {MissingExtraError} if the package `@asyncapi/parser` is not installed
+ * @param file - where the text came from; with it, references to local files are followed
+ * @throws {InvalidDocumentError} naming the field and its line
+ * @throws {MissingExtraError} if `@asyncapi/parser`, or for 2.x `@asyncapi/converter`, is not installed
  */
 export async function readForeignDocument(
   text: string,
-  validate: Validate = validateAsyncapi,
+  validate: Validate = validateInThread,
+  file?: string,
 ): Promise<ForeignDocument> {
-  const source = parseDocumentText(text);
+  const bundle = await bundleDocument(text, file);
+  const source = bundle.document;
   const versions: readonly unknown[] = ASYNCAPI_VERSIONS;
-  if (!versions.includes(source.asyncapi)) {
+  if (!versions.includes(source.asyncapi) && !isVersionTwo(source)) {
     const found =
       source.asyncapi === undefined ? "nothing" : `'${String(source.asyncapi).slice(0, 20)}'`;
-    throw new InvalidDocumentError("asyncapi", `must be ${versions.join(" or ")}, got ${found}`);
+    throw await bundle.errorAt(
+      ["asyncapi"],
+      `must be 2.0.0 to 2.6.0, ${versions.join(" or ")}, got ${found}`,
+    );
   }
-  const notFetched = [...referencesOf(source)].filter(({ ref }) => !ref.startsWith("#"));
-  const document = selfContained(source) as JsonObject;
-  // Without examples: the validator would match them against patterns, and a hostile pattern takes hours.
-  const [problem, ...others] = await validate(withoutExamples(document) as JsonObject);
-  if (problem === undefined) return { document, notFetched };
-  const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
-  throw new InvalidDocumentError(problem.field, `${problem.problem}${more}`);
+  const document = selfContained(await toVersionThree(selfContained(source), bundle, validate));
+  const found = await findProblem(document, validate, isVersionTwo(source));
+  if (found === undefined) return resultOf(document, bundle);
+  if (!isVersionTwo(source)) throw await bundle.errorAt(found.path, found.problem);
+  throw await conversionError(`${found.path.join(".")} ${found.problem}`, bundle, validate);
 }
 
-function selfContained(value: JsonValue): JsonValue {
-  if (Array.isArray(value)) return value.map(selfContained);
-  if (typeof value !== "object" || value === null) return value;
-  const object = value as JsonObject;
-  const { $ref, schemaFormat } = object;
-  if (typeof $ref === "string" && !$ref.startsWith("#")) {
-    return { description: `Defined elsewhere: ${$ref}`, "x-not-fetched": $ref };
+/** Read a document for comparison: like {@link readForeignDocument}, but it is not validated and nothing is replaced. */
+export async function readComparableDocument(
+  text: string,
+  file?: string,
+): Promise<ForeignDocument> {
+  const bundle = await bundleDocument(text, file);
+  return resultOf(await toVersionThree(bundle.document, bundle, validateInThread), bundle);
+}
+
+function resultOf(document: JsonObject, { document: source, files }: Bundle): ForeignDocument {
+  const notFetched = [...referencesOf(source)].filter(({ ref }) => !ref.startsWith("#"));
+  return { document, notFetched, files };
+}
+
+async function toVersionThree(source: JsonObject, bundle: Bundle, validate: Validate) {
+  try {
+    return isVersionTwo(source) ? await convertDocument(source) : source;
+  } catch (error) {
+    if (error instanceof SagascopeError) throw error;
+    throw await conversionError((error as Error).message, bundle, validate);
   }
-  if (
-    typeof schemaFormat === "string" &&
-    "schema" in object &&
-    !SCHEMA_FORMATS.test(schemaFormat)
-  ) {
-    return {
-      description: `Described as ${schemaFormat}.`,
-      "x-schema-format": schemaFormat,
-      "x-schema": object.schema === undefined ? null : selfContained(object.schema),
-    };
-  }
-  return Object.fromEntries(
-    Object.entries(object).map(([key, inner]) => [key, selfContained(inner)]),
-  );
+}
+
+/** Paths in a converted document mean nothing to its author, so look for the mistake in the original. */
+async function conversionError(reason: string, bundle: Bundle, validate: Validate) {
+  const found = await findProblem(selfContained(bundle.document), validate);
+  if (found) return bundle.errorAt(found.path, found.problem);
+  return new InvalidDocumentError("", `cannot be converted to AsyncAPI 3: ${reason}`);
+}
+
+async function findProblem(document: JsonObject, validate: Validate, isConverted = false) {
+  // Without examples: the validator would match them against patterns, and a hostile pattern takes hours.
+  const problems = await validate(withoutExamples(document) as JsonObject);
+  const paths = isConverted ? problems.map(({ field }) => writtenPath(document, field)) : [];
+  const renamed = paths.filter((path) => keepBindingAsExtension(document, path));
+  if (renamed.length > 0) return findProblem(document, validate, true);
+  return problems.length === 0 ? undefined : locateProblem(document, problems);
 }
 
 function withoutExamples(value: JsonValue): JsonValue {

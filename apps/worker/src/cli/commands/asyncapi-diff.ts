@@ -42,7 +42,7 @@ export const asyncapiDiff: Command = {
 };
 
 async function documentsOf(invocation: Invocation): Promise<readonly [JsonObject, JsonObject]> {
-  const { options, positionals, cwd } = invocation;
+  const { options, positionals } = invocation;
   const [named, another] = NAMED.filter((name) => textOf(options, name) !== undefined);
   if (another !== undefined) throw new UsageError("name one: --machine, --system or --service");
   if (named !== undefined) {
@@ -50,7 +50,10 @@ async function documentsOf(invocation: Invocation): Promise<readonly [JsonObject
     return ofRegistered(invocation, named);
   }
   const { BEFORE: before, AFTER: after } = argumentsOf(positionals, ["BEFORE", "AFTER"]);
-  return [await readDocument(before, cwd), await readDocument(after, cwd)];
+  const { readComparableDocument } = await import("@sagascope/core");
+  const { readDocument } = await import("../read-document.ts");
+  const read = (file: string) => readDocument(file, invocation, readComparableDocument);
+  return [await read(before), await read(after)];
 }
 
 async function ofRegistered(
@@ -67,20 +70,6 @@ async function ofRegistered(
     const to = await findKept(sql, kind, name, textOf(options, "to"));
     return [from.document, to.document];
   });
-}
-
-async function readDocument(file: string, cwd: string): Promise<JsonObject> {
-  const { DOCUMENT_BYTES_MAX, InvalidDocumentError, parseDocumentText } = await import(
-    "@sagascope/core"
-  );
-  const { readText } = await import("../read-text.ts");
-  const text = await readText(file, cwd, DOCUMENT_BYTES_MAX);
-  try {
-    return parseDocumentText(text);
-  } catch (error) {
-    if (!(error instanceof InvalidDocumentError)) throw error;
-    throw new UsageError(`${file}: ${error.message}`, { cause: error });
-  }
 }
 
 const MARKS: Readonly<Record<ChangeClass, string>> = {

@@ -45,20 +45,16 @@ export const asyncapiImport: Command = {
   options: { name: { type: "string" } },
   help: { name: "what the service is called (the document's title)" },
   run: async (invocation) => {
-    const { DOCUMENT_BYTES_MAX, InvalidDocumentError, readForeignDocument } = await import(
-      "@sagascope/core"
-    );
+    const { InvalidDocumentError, readForeignDocument } = await import("@sagascope/core");
     const { importDocument } = await import("@sagascope/core/postgres");
     const { withDatabase } = await import("../open-database.ts");
-    const { readText } = await import("../read-text.ts");
+    const { readDocument } = await import("../read-document.ts");
     const { FILE: file } = argumentsOf(invocation.positionals, ["FILE"]);
-    const text = await readText(file, invocation.cwd, DOCUMENT_BYTES_MAX);
+    const document = await readDocument(file, invocation, (text, location) =>
+      readForeignDocument(text, undefined, location),
+    );
     const name = textOf(invocation.options, "name");
     try {
-      const { document, notFetched } = await readForeignDocument(text);
-      for (const { path, ref } of notFetched) {
-        invocation.output.note(`${path}: ${ref} is elsewhere and was not fetched`);
-      }
       const kept = await withDatabase(invocation, (sql) =>
         importDocument(sql, {
           document,

@@ -40,7 +40,7 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
     <form onSubmit={submit} className="flex min-h-0 flex-col">
       <DialogHeader
         title="Import a document"
-        sub="AsyncAPI 3 of a service outside. Nothing it refers to is fetched."
+        sub="AsyncAPI 2.x or 3.x. External references are not fetched."
         onClose={onClose}
       />
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto px-4 py-3">

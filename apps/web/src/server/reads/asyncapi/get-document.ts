@@ -3,6 +3,7 @@ import {
   documentText,
   type Outline,
   outlineOf,
+  toYamlInThread,
   withTraffic,
 } from "@sagascope/core";
 import {
@@ -16,6 +17,7 @@ import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { readRedaction, shown } from "../redacted.ts";
 import { DocumentNotFoundError } from "./errors.ts";
+import { INLINE_CHARACTERS_MAX } from "./run-parser.ts";
 import { type MessageView, viewMessages } from "./view-messages.ts";
 
 /** Names a document: what of, and which version; the present one where none is said. */
@@ -91,6 +93,7 @@ export async function getDocument(
     orderBy: { sink: "asc" },
     take: CONSUMERS_MAX,
   });
+  const json = documentText(document, "json");
   const toView = (version: DocumentVersion) => viewVersion(version, versions[0]?.id);
   return {
     kind,
@@ -107,8 +110,11 @@ export async function getDocument(
     moreVersions: versions.length > VERSIONS_MAX,
     messages: await viewMessages(prisma, stored, document, messages),
     consumers,
-    json: documentText(document, "json"),
-    yaml: documentText(document, "yaml"),
+    json,
+    yaml:
+      json.length > INLINE_CHARACTERS_MAX
+        ? await toYamlInThread(json)
+        : documentText(document, "yaml"),
   };
 }
 

@@ -1,5 +1,6 @@
 import { InvalidDocumentError } from "@sagascope/core";
 import { keptByText } from "./kept-by-text.ts";
+import { runParser } from "./run-parser.ts";
 
 const KEPT_MAX = 20; // a result is larger than its document
 
@@ -12,10 +13,10 @@ const KEPT_MAX = 20; // a result is larger than its document
 export const parsedDocument = keptByText(KEPT_MAX, parse);
 
 async function parse(text: string): Promise<string> {
-  const { Parser, stringify } = await import("@asyncapi/parser");
-  const { document, diagnostics } = await new Parser().parse(text);
-  const parsed = document && stringify(document);
+  const { parsed, problems } = await runParser(text);
   if (parsed !== undefined) return parsed;
-  const [first] = diagnostics.filter(({ severity }) => severity === 0);
-  throw new InvalidDocumentError(first?.path.join(".") ?? "", first?.message ?? "cannot be read");
+  throw new InvalidDocumentError(
+    problems[0]?.field ?? "",
+    problems[0]?.problem ?? "cannot be read",
+  );
 }

@@ -1,4 +1,5 @@
 import { keptByText } from "./kept-by-text.ts";
+import { runParser } from "./run-parser.ts";
 
 /** Whether a document is AsyncAPI, and if not, what is wrong with which field. */
 export type Validity =
@@ -12,7 +13,6 @@ export interface DocumentProblem {
   readonly message: string;
 }
 
-const ERROR_SEVERITY = 0;
 const PROBLEMS_MAX = 20;
 const KEPT_MAX = 500;
 
@@ -20,11 +20,8 @@ const KEPT_MAX = 500;
 export const validateDocument = keptByText(KEPT_MAX, validate);
 
 async function validate(text: string): Promise<Validity> {
-  const { Parser } = await import("@asyncapi/parser");
-  const diagnostics = await new Parser().validate(text);
-  const problems = diagnostics
-    .filter(({ severity }) => severity === ERROR_SEVERITY)
+  const problems = (await runParser(text)).problems
     .slice(0, PROBLEMS_MAX)
-    .map(({ path, message }) => ({ field: path.join("."), message }));
+    .map(({ field, problem }) => ({ field, message: problem }));
   return problems.length === 0 ? { isValid: true } : { isValid: false, problems };
 }

@@ -1,0 +1,17 @@
+import { type ParsedAsyncapi, parseAsyncapiInThread } from "@sagascope/core";
+
+const ERROR_SEVERITY = 0;
+/** Longer documents are processed on a worker thread. */
+export const INLINE_CHARACTERS_MAX = 64 * 1_024;
+
+/** Run the official parser. A large document goes to a worker thread, because this process also ingests events. */
+export async function runParser(text: string): Promise<ParsedAsyncapi> {
+  if (text.length > INLINE_CHARACTERS_MAX) return parseAsyncapiInThread(text);
+  // This import also makes the standalone build include the parser, which the thread needs.
+  const { Parser, stringify } = await import("@asyncapi/parser");
+  const { document, diagnostics } = await new Parser().parse(text);
+  const problems = diagnostics
+    .filter(({ severity }) => severity === ERROR_SEVERITY)
+    .map(({ path, message }) => ({ field: path.join("."), problem: message }));
+  return { parsed: document && stringify(document), problems };
+}

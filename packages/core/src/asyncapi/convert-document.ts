@@ -1,0 +1,87 @@
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { followPointer, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
+import { type Path, pointerOf } from "./document-path.ts";
+import { inThread } from "./document-thread.ts";
+
+type Draft = Record<string, JsonValue | undefined>;
+
+/** Whether a document is in a version that {@link convertDocument} reads. */
+export function isVersionTwo({ asyncapi }: JsonObject): boolean {
+  return typeof asyncapi === "string" && /^2\.[0-6]\.\d+$/.test(asyncapi);
+}
+
+/** Convert AsyncAPI 2.x to 3.0.0 with the official converter, after rewriting the forms that it converts wrongly. */
+export async function convertDocument(source: JsonObject): Promise<JsonObject> {
+  const document = structuredClone(source);
+  const components = draft(document.components);
+  const channels = draft(document.channels);
+  draft(document).asyncapi = String(source.asyncapi).replace(/\d+$/, "0");
+  // Otherwise every unnamed message would be called "subscribe.message".
+  for (const [key, message] of Object.entries(draft(components.messages))) {
+    draft(message).messageId ??= key;
+  }
+  // A referenced channel would get the component's name as its address.
+  for (const [address, channel] of Object.entries(channels)) {
+    channels[address] = structuredClone(resolved(document, channel) ?? channel);
+  }
+  delete components.channels;
+  for (const channel of children(document.channels)) {
+    for (const parameter of children(channel.parameters)) prepareParameter(parameter, document);
+    for (const operation of [channel.publish, channel.subscribe])
+      prepareOperation(draft(operation), document);
+  }
+  for (const trait of children(components.operationTraits)) delete trait.operationId;
+  for (const trait of children(components.messageTraits)) delete trait.messageId;
+  for (const parameter of children(components.parameters)) prepareParameter(parameter, document);
+  for (const [key, message] of Object.entries(draft(components.messages))) {
+    if ("oneOf" in draft(message)) delete draft(components.messages)[key];
+  }
+  return JSON.parse(await inThread("convert", JSON.stringify(document)));
+}
+
+/**
+ * AsyncAPI 2 does not validate bindings, and 3 rejects their older forms. Rename the binding that `path` leads into to
+ * `x-<protocol>`, in place, which keeps its content. Returns whether there was one.
+ */
+export function keepBindingAsExtension(document: JsonObject, path: Path): boolean {
+  const isComponent = path[0] === "components" && path[1]?.endsWith("Bindings");
+  const depth = isComponent ? 3 : path.indexOf("bindings", 2) + 1;
+  const protocol = path[depth];
+  if (
+    depth === 0 ||
+    protocol === undefined ||
+    protocol.startsWith("x-") ||
+    path[depth - 2] === "properties"
+  )
+    return false;
+  const bindings = draft(followPointer(document, pointerOf(path.slice(0, depth))));
+  if (!Object.hasOwn(bindings, protocol)) return false;
+  bindings[`x-${protocol}`] = bindings[protocol];
+  delete bindings[protocol];
+  return true;
+}
+
+/** The converter recognises a choice of messages only where it is written inline. */
+function prepareOperation(operation: Draft, document: JsonObject): void {
+  const { oneOf } = partOf(resolved(document, operation.message));
+  if (oneOf !== undefined) operation.message = { oneOf };
+}
+
+/** Parameters are strings in AsyncAPI 3, and the converter turns their extensions into invalid keys. */
+function prepareParameter(parameter: Draft, document: JsonObject): void {
+  for (const key of Object.keys(parameter)) if (key.startsWith("x-")) delete parameter[key];
+  if (parameter.schema === undefined) return;
+  const schema = { ...partOf(resolved(document, parameter.schema)) };
+  for (const key of ["enum", "examples"])
+    if (key in schema) schema[key] = listOf(schema[key]).map(String);
+  for (const key of ["const", "default"]) if (key in schema) schema[key] = String(schema[key]);
+  parameter.schema = schema;
+}
+
+function draft(value: JsonValue | undefined): Draft {
+  return partOf(value);
+}
+
+function children(value: JsonValue | undefined): Draft[] {
+  return Object.values(partOf(value)).map(draft);
+}

@@ -1,0 +1,23 @@
+import { decoded } from "../schemas/resolve-schema.ts";
+
+/** The keys that lead to a part of a document. */
+export type Path = readonly string[];
+
+/** A path as a `$ref` within the document. */
+export function pointerOf(path: Path): string {
+  return ["#", ...path.map((key) => key.replaceAll("~", "~0").replaceAll("/", "~1"))].join("/");
+}
+
+/** The path in the fragment of a `$ref`. */
+export function pathOf(ref: string): Path {
+  const [, fragment = ""] = ref.split("#");
+  return fragment
+    .split("/")
+    .slice(1)
+    .map((key) => decoded(key).replaceAll("~1", "/").replaceAll("~0", "~"));
+}
+
+/** Whether `path` is `prefix` or leads through it. */
+export function startsWith(path: Path, prefix: Path): boolean {
+  return prefix.every((key, index) => path[index] === key);
+}

@@ -1,0 +1,128 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { flattened } from "../schemas/resolve-schema.ts";
+import { compareDocuments, countChanges } from "./compare-documents.ts";
+import { documentText, parseDocumentText } from "./document-text.ts";
+import { parseAsyncapiInThread, toYamlInThread } from "./document-thread.ts";
+import { readComparableDocument, readForeignDocument } from "./foreign-document.ts";
+import { outlineOf } from "./outline.ts";
+
+const head = (version = "3.0.0") => `asyncapi: ${version}\ninfo: {title: Mail, version: '1'}\n`;
+
+const merged = (type: string) => `${head()}x-base: &base
+  type: object
+  properties:
+    size: {type: ${type}}
+channels:
+  mail.out: {address: mail, messages: {sent: {payload: {<<: *base, description: d}}}}
+operations:
+  send: {action: send, channel: {$ref: '#/channels/mail.out'}}`;
+
+const versionTwo = (type: string) => `${head("2.4.0")}channels:
+  mail/{box}: {$ref: '#/components/channels/mail'}
+components:
+  messages:
+    sent: {payload: {type: object, properties: {size: {type: ${type}}}}}
+  channels:
+    mail:
+      parameters: {box: {x-owner: a, schema: {type: integer, enum: [1, 2]}}}
+      subscribe:
+        bindings: {http: {type: request}}
+        message: {$ref: '#/components/messages/sent'}`;
+
+const SPLIT = `${head()}servers: {main: {$ref: 'parts.yaml#/server'}}
+operations:
+  send: {action: send, channel: {$ref: '#/channels/mail'}, messages: [{$ref: 'parts.yaml#/channel/messages/sent'}]}
+channels: {mail: {$ref: 'parts.yaml#/channel'}}`;
+
+const PARTS = `server: {host: mq, protocol: amqp}
+channel: {address: mail, messages: {sent: {payload: {$ref: '#/mail'}}}}
+mail: {type: object, properties: {parent: {$ref: '#/mail'}, size: {type: integer}}}`;
+
+function readSplit(parts?: string) {
+  const folder = mkdtempSync(path.join(tmpdir(), "sagascope-asyncapi-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  if (parts !== undefined) writeFileSync(path.join(folder, "parts.yaml"), parts);
+  return readForeignDocument(SPLIT, undefined, path.join(folder, "main.yaml"));
+}
+
+describe("importing AsyncAPI", { timeout: 120_000 }, () => {
+  it("converts 2.x, keeping addresses, message names and older bindings", async () => {
+    const { document } = await readForeignDocument(versionTwo("integer"));
+    expect(outlineOf(document).messages).toMatchObject([
+      { topic: "mail/{box}", type: "sent", direction: "sends" },
+    ]);
+    expect(await toYamlInThread(JSON.stringify(document))).toBe(documentText(document, "yaml"));
+    expect(JSON.stringify(document)).toContain('"x-http":{"type":"request"}');
+    expect((await parseAsyncapiInThread(JSON.stringify(document))).parsed).toContain("mail/{box}");
+  });
+
+  it.each([
+    ["behind a merge key", merged],
+    ["in 2.x", versionTwo],
+  ])("finds a breaking change %s", async (_name, text) => {
+    const read = async (type: string) => (await readComparableDocument(text(type))).document;
+    expect(
+      countChanges(compareDocuments(await read("integer"), await read("string"))).breaking,
+    ).toBe(1);
+  });
+
+  it.each([
+    [
+      /channels.mail.out.messages.sent.payload.properties.size.type must be one of .*\(line 6\)/,
+      merged("int"),
+    ],
+    [
+      /components.messages.sent.payload.properties.size.type must be one of .*\(line 7\)/,
+      versionTwo("int"),
+    ],
+    [
+      /servers.main .*url.*\(line 4\)/,
+      `${head("2.6.0")}channels: {}\nservers: {main: {protocol: amqp}}`,
+    ],
+    [
+      /info.title .*\(line 4\)/,
+      JSON.stringify({ asyncapi: "3.0.0", info: { title: 1, version: "1" } }, null, 2),
+    ],
+  ])("names the field and line: %s", async (message, text) => {
+    await expect(readForeignDocument(text)).rejects.toThrow(message);
+  });
+
+  it("includes local files, with recursive schemas", async () => {
+    const { document, notFetched } = await readSplit(PARTS);
+    const { servers, messages } = outlineOf(document);
+    expect(notFetched).toEqual([]);
+    expect(servers).toMatchObject([{ host: "mq" }]);
+    expect(flattened(document, messages[0]?.payload).properties).toEqual({
+      parent: { $ref: "#/channels/mail/messages/sent/payload" },
+      size: { type: "integer" },
+    });
+  });
+
+  it("reports a mistake in an included file", async () => {
+    await expect(readSplit(PARTS.replace("integer", "int"))).rejects.toThrow(
+      /size.type .*line 3 of .*parts.yaml/,
+    );
+    await expect(readSplit("server: {$ref: '#/server'}")).rejects.toThrow("refers to itself");
+    await expect(readSplit("a: 1")).rejects.toThrow("'parts.yaml#/server', which does not exist");
+  });
+
+  it("notes the parts of a missing file", async () => {
+    expect((await readSplit()).notFetched).toHaveLength(3);
+  });
+
+  it("reads no files for a text without a location", async () => {
+    expect(await readForeignDocument(`${head()}x-a: {$ref: package.json}`)).toMatchObject({
+      files: [],
+      notFetched: [{ ref: "package.json" }],
+    });
+  });
+
+  it("accepts an anchor that is used often, but limits the expanded size", () => {
+    const repeated = (value: string) => `a: &a {b: ${value}}\nc:\n${"- <<: *a\n".repeat(200)}`;
+    expect(parseDocumentText(repeated("1")).c).toEqual(Array(200).fill({ b: 1 }));
+    expect(() => parseDocumentText(repeated("x".repeat(100_000)))).toThrow("expands to more than");
+  });
+});

@@ -1,0 +1,67 @@
+import { Ajv } from "ajv";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { referencesOf } from "../schemas/data-schema.ts";
+import { followPointer, partOf } from "../schemas/resolve-schema.ts";
+import { type Path, pathOf, pointerOf } from "./document-path.ts";
+import type { AsyncapiProblem } from "./validate-asyncapi.ts";
+
+interface Located {
+  readonly path: Path;
+  readonly problem: string;
+}
+
+const PROBLEMS_MAX = 20;
+const STEPS_MAX = 200;
+const SCHEMA =
+  /^#\/components\/schemas\/[^/]+|^.*?\/messages?\/(?:.*?\/)??(?:payload|headers)(?=\/|$)/;
+
+/**
+ * The most specific of the validator's problems, at the place where the author wrote it. The validator reports paths that lead
+ * through references, and often stops at the root of a schema.
+ */
+export function locateProblem(document: JsonObject, problems: readonly AsyncapiProblem[]): Located {
+  const ajv = new Ajv({ strict: false, logger: false });
+  return problems
+    .slice(0, PROBLEMS_MAX)
+    .map(({ field, problem }) => {
+      const path = writtenPath(document, field);
+      const schema = SCHEMA.exec(pointerOf(path))?.[0];
+      return (schema && schemaProblem(document, schema, ajv)) || { path, problem };
+    })
+    .reduce((best, each) => (each.path.length > best.path.length ? each : best));
+}
+
+/** Keys may contain dots, so the field is matched against the keys that exist. */
+export function writtenPath(document: JsonObject, field: string): Path {
+  let path: Path = [];
+  let rest = `${field}.`;
+  for (let step = 0; step < STEPS_MAX; step += 1) {
+    const value: JsonValue = followPointer(document, pointerOf(path)) ?? {};
+    const { $ref } = partOf(value);
+    const [key] = Object.keys(value)
+      .filter((each) => rest.startsWith(`${each}.`))
+      .sort((a, b) => b.length - a.length);
+    if (key !== undefined) {
+      path = [...path, key];
+      rest = rest.slice(key.length + 1);
+    } else if (typeof $ref === "string" && rest !== "") path = pathOf($ref);
+    else break;
+  }
+  return path;
+}
+
+function schemaProblem(document: JsonObject, start: string, ajv: Ajv): Located | undefined {
+  const pointers = new Set([start]);
+  for (const pointer of pointers) {
+    const { $schema: _draft, ...schema } = partOf(followPointer(document, pointer));
+    if ("schemaFormat" in schema) pointers.add(`${pointer}/schema`);
+    const [error] = ajv.validateSchema(schema) ? [] : (ajv.errors ?? []);
+    if (error) {
+      const allowed: string[] | undefined = error.params.allowedValues;
+      const problem = allowed ? `must be one of ${allowed.join(", ")}` : String(error.message);
+      return { path: pathOf(pointer + error.instancePath), problem };
+    }
+    for (const { ref } of referencesOf(schema)) pointers.add(ref);
+  }
+  return undefined;
+}
