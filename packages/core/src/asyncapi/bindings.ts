@@ -89,7 +89,7 @@ export function bindingsFor(options: DocumentOptions): Bindings {
     );
   return {
     channel: (address, action) =>
-      named((protocol) => {
+      named((protocol): JsonObject | undefined => {
         // Without a project, only Kafka's name is known: its adapter uses the topic's own by default.
         if (options.endpoints === undefined && protocol.name === "kafka" && address !== null)
           return { topic: address, bindingVersion: "0.5.0" };
