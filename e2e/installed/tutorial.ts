@@ -89,6 +89,14 @@ export async function followTutorial(
     await asyncapi.openViewer("machine", "booking");
     await expect(asyncapi.viewer).toContainText("booking.requested");
   });
+  await test.step("import an AsyncAPI 2 document, which needs the packed converter", async () => {
+    const channels = "channels: { keys: { subscribe: { message: { name: key.issued } } } }";
+    await asyncapi.import(
+      `asyncapi: 2.6.0\ninfo: { title: Keys, version: "1" }\n${channels}\n`,
+      "keys",
+    );
+    await expect(asyncapi.title).toHaveText("Keys");
+  });
 
   await page.close();
   expect(blocks).toEqual([]);

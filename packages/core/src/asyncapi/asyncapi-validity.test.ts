@@ -11,7 +11,7 @@ import type { AsyncapiOptions } from "./asyncapi-options.ts";
 import { ASYNCAPI_VERSIONS } from "./asyncapi-options.ts";
 import { loadAsyncapiSchema, validateAsyncapi } from "./validate-asyncapi.ts";
 
-const CHARTS = sized(30, 120);
+const CHARTS = sized(70, 120);
 /** The parser takes most of a second for each, so it sees some of them; the schemas it goes by see all. */
 const EACH_FOR_PARSER = 12;
 

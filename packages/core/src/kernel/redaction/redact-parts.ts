@@ -119,7 +119,8 @@ function redactObject(part: object, walk: Walk): JsonValue | undefined {
 }
 
 function redactContents(part: object, walk: Walk): JsonValue | undefined {
-  if (taggedDigits(part) !== undefined) return { ...part };
+  const digits = taggedDigits(part);
+  if (digits !== undefined) return redactString(digits, walk) === digits ? { ...part } : MASK;
   if (part instanceof Date) return Number.isNaN(part.getTime()) ? null : part.toISOString();
   if (part instanceof Uint8Array) {
     notePath(walk);

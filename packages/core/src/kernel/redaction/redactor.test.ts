@@ -138,6 +138,11 @@ describe("redact by form", () => {
     });
   });
 
+  it("masks a card number that is too long for a double, unless it is an id", () => {
+    const long = { "$sagascope.number": "4111111111111111110" };
+    expect(redact({ n: long, orderId: long }).value).toEqual({ n: "***", orderId: long });
+  });
+
   it("masks a card held as a number, and one used as a key", () => {
     expect(redact({ n: Number(CARD), [CARD]: 1, "4012888888881881": 2 })).toEqual({
       value: { n: "***", "***": 1, "***#2": 2 },
