@@ -13,6 +13,7 @@ import type { SubjectStory } from "../testing/subject-story.ts";
 /** Two hundred runs in all, each of some hundred statements: minutes only where a machine is very busy. */
 const STORY_TIMEOUT_MS = 600_000;
 
+const WRITES = writesOfEngineStores();
 const failedWrites = new Set<string>();
 const pointsOf = faultPointChooser();
 /** A quick run fails each statement in the first story that sends it; a soak run in every kind of transaction that has it. */
@@ -42,11 +43,17 @@ describe.each(Object.entries(FAULT_STORIES))("the story of %s", (name, story) =>
       const hero = name.replaceAll(/[^a-z]+/g, "-");
       const undisturbed = await scene.tell(hero, story);
       expect(undisturbed.stored.deliveries).toEqual([]);
-      const points = pointsOf(undisturbed.sent).filter(
-        (point, at, all) => isNew(point) || IS_SOAK || at === all.length - 1,
-      );
+      const points = pointsOf(undisturbed.sent);
       expect(points).not.toEqual([]);
-      for (const { n, fault, text } of points) {
+      const sample = new Set([...points.filter(isNew), ...points.slice(-1)]);
+      // The n-th statement is not the same in every run, so the sample can miss a write.
+      const isCovered = () =>
+        undisturbed.sent.every(
+          ({ operation }) => failedWrites.has(operation) || !WRITES.includes(operation),
+        );
+      for (const point of new Set([...sample, ...points])) {
+        if (!IS_SOAK && !sample.has(point) && isCovered()) break;
+        const { n, fault, text } = point;
         const what = `${fault}: ${n}. ${text}`;
         const told = await scene.tell(`${hero}.${fault.slice(0, 1)}.${n}`, story, { n, fault });
         expect(told.failed, what).toBeDefined();
@@ -64,6 +71,6 @@ describe.each(Object.entries(FAULT_STORIES))("the story of %s", (name, story) =>
 });
 
 it("leaves no write that the stores of an engine can send unfailed, but for those of which it is said why [DSP-09][OBX-13]", () => {
-  const unfailed = writesOfEngineStores().filter((name) => !failedWrites.has(name));
+  const unfailed = WRITES.filter((name) => !failedWrites.has(name));
   expect(unfailed).toEqual(Object.keys(NEVER_FAILED).sort());
 });

@@ -67,9 +67,12 @@ describe("an engine with feeds", () => {
     await eventually("both orders to arrive", async () => seen.length === 2);
 
     expect([...seen].sort()).toEqual(["o-1", "o-2"]);
-    expect(await listFeeds(fromPgPool(database.pool))).toMatchObject([
-      { name: "elsewhere", position: "2", behind: "0", leader: expect.stringMatching(/^test:/) },
-    ]);
+    // The cursor moves after the sink has returned.
+    await expect
+      .poll(() => listFeeds(fromPgPool(database.pool)), { timeout: 15_000 })
+      .toMatchObject([
+        { name: "elsewhere", position: "2", behind: "0", leader: expect.stringMatching(/^test:/) },
+      ]);
   });
 
   it("gives its feeds to the next worker when it stops", async () => {

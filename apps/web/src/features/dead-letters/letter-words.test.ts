@@ -23,7 +23,7 @@ describe("machineWords", () => {
     expect(machineWords({ ...letter, reason: "corrupt", consumer: "shop", subject: "" })).toBe(
       "none",
     );
-    expect(machineWords({ ...letter, reason: "corrupt", consumer: "shop" })).toBe("none");
+    expect(machineWords({ ...letter, reason: "corrupt", consumer: "shop" })).toBe("shop");
     expect(machineWords({ ...letter, reason: "corrupt", consumer: "payment" })).toBe("payment");
   });
 });

@@ -49,6 +49,7 @@ const ownSources: Plugin = {
       loader: "ts",
       contents: readFileSync(file, "utf8")
         .replaceAll("import.meta.url", JSON.stringify(pathToFileURL(file).href))
+        .replaceAll("import.meta.filename", JSON.stringify(file))
         .replaceAll("import.meta.dirname", JSON.stringify(path.dirname(file))),
     }));
   },

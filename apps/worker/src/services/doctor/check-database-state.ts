@@ -110,7 +110,11 @@ async function checkPeople(pool: pg.Pool): Promise<readonly Finding[]> {
         ),
     admins > 0
       ? ok("admins", String(admins))
-      : warning("admins", "nobody yet", "open the one-time link that 'sagascope up' prints"),
+      : warning(
+          "admins",
+          "nobody yet",
+          "open the one-time link that the console prints when it starts",
+        ),
     endless === 0
       ? ok("tokens", "none that may administer for ever")
       : warning(

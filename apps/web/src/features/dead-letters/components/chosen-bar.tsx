@@ -55,7 +55,7 @@ export function ChosenBar(props: {
             <span role="status" className={isAny ? "font-strong text-ink" : ""}>
               {chosenWords(chosen, count)}
             </span>
-            {(!chosen.isEverything || chosen.ids.size > 0) && count !== undefined && count > 0 && (
+            {!chosen.isEverything && count !== undefined && count > 0 && (
               <button type="button" className="link" onClick={chosen.chooseEverything}>
                 Select all {formatCount(count)} matching
               </button>
