@@ -29,7 +29,12 @@ const VERSION_DEPENDENT = [
 ];
 
 const SUITES = {
-  unit: (report) => runVitest(report, ["--project=unit", "--project=web", `--maxWorkers=${os.availableParallelism()}`]),
+  unit: (report) =>
+    runVitest(report, [
+      "--project=unit",
+      "--project=web",
+      `--maxWorkers=${os.availableParallelism()}`,
+    ]),
   int: (report) => runVitest(report, ["--project=int"]),
   e2e: runPlaywright,
   // Two files at a time stay within a default server's 100 connections.
