@@ -6,14 +6,13 @@ import { silentLogger } from "../kernel/logger.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { type EnginePools, openEnginePools } from "../stores/postgres/engine-pools.ts";
-import { postgresFeedStores } from "../stores/postgres/feeds/postgres-feed-stores.ts";
 import { publishEvents } from "../stores/postgres/outbox/publish-events.ts";
 import { postgresEngineStores } from "../stores/postgres/postgres-engine-stores.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
 import { type CountingPool, type Exchange, makeCountingPool } from "../testing/counting-pool.ts";
 import { type CountingSql, countingSql } from "../testing/counting-sql.ts";
-import { eventually } from "../testing/eventually.ts";
+import { promptFeedStores } from "../testing/prompt-feed-stores.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
 import { createOnceRunner, type OnceRunner } from "./run-once.ts";
 
@@ -83,7 +82,7 @@ beforeAll(async () => {
   feedSql = countingSql(fromPgPool(pools.feeds, { prepared: true }));
   feeds = createFeedRunner({
     ...{ project, keys: undefined, logger: silentLogger },
-    stores: postgresFeedStores(feedSql.sql, {
+    stores: promptFeedStores(feedSql.sql, {
       ...{ project: project.name, workerId: "feeder", workerLeaseMs: 60_000 },
     }),
   });
@@ -202,27 +201,14 @@ describe("all that is asked of the server, reads and claims included", () => {
   });
 
   it("is the same for a feed, whether one event waits for it or a hundred", async () => {
-    const runFeed = async () => {
+    const cycle = async (events: number) => {
+      await exchangesOf("add", "gate-feed", events);
       feedSql.take();
-      const [run] = await feeds.runOnce();
-      const delivered = run?.kind === "ran" ? run.result.delivered : 0;
-      return { run, delivered, asked: tally(feedSql.take()) };
+      expect(await feeds.runOnce()).toMatchObject([{ result: { delivered: events, batches: 1 } }]);
+      const { "number events: a transaction": numbered, ...others } = tally(feedSql.take());
+      expect(numbered).toBeGreaterThan(0);
+      return others;
     };
-    /** An older transaction anywhere on the server that stands open keeps events back: then once more, with others. */
-    const cycle = (events: number) =>
-      eventually("a run that brings all of them", async () => {
-        await exchangesOf("add", "gate-feed", events);
-        for (let left = events; left > 0; ) {
-          const { run, delivered, asked } = await runFeed();
-          left -= delivered;
-          if (delivered !== events) continue;
-          expect(run).toMatchObject({ result: { batches: 1 } });
-          const { "number events: a transaction": numbered, ...others } = asked;
-          expect(numbered).toBeGreaterThan(0);
-          return others;
-        }
-        return undefined;
-      });
     await exchangesOf("add", "gate-feed", 1);
     await feeds.runOnce(); // what was published before, and the feed's place
     const asked = {

@@ -1,11 +1,11 @@
 import { moveFeedCursor } from "../stores/postgres/feeds/move-feed-cursor.ts";
-import { postgresFeedStores } from "../stores/postgres/feeds/postgres-feed-stores.ts";
 import { publishEvents } from "../stores/postgres/outbox/publish-events.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
 import { postgresWorkerStore } from "../stores/postgres/workers/postgres-worker-store.ts";
 import type { FeedContractOptions } from "./feed-contract-stores.ts";
 import { postgresInspection } from "./postgres-inspection.ts";
+import { promptFeedStores } from "./prompt-feed-stores.ts";
 import { createTestDatabase } from "./test-database.ts";
 
 const LEASE_MS = 10_000;
@@ -31,10 +31,7 @@ export async function openPostgresFeedContract(): Promise<
       const inspect = postgresInspection(pool);
       return {
         storesOf: (workerId) =>
-          postgresFeedStores(sql, {
-            ...{ ...settings(workerId), workerLeaseMs: LEASE_MS },
-            patienceMs: 0, // whatever goes on in other databases of the server
-          }),
+          promptFeedStores(sql, { ...settings(workerId), workerLeaseMs: LEASE_MS }),
         register: async (project) => void (await registerProject(sql, project)),
         publish: async (topic, ...envelopes) => {
           for (const envelope of envelopes) {

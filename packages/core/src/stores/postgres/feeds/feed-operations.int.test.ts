@@ -9,6 +9,7 @@ import {
   partitionOf,
   partsOf,
 } from "../../../testing/feed-contract-stores.ts";
+import { promptFeedStores } from "../../../testing/prompt-feed-stores.ts";
 import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
 import { listAudit } from "../audit/list-audit.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
@@ -19,7 +20,6 @@ import { forgetFeed } from "./forget-feed.ts";
 import { listFeeds } from "./list-feeds.ts";
 import { forgetFeedPositions, lowestFeedCursor } from "./lowest-feed-cursor.ts";
 import { moveFeedCursor } from "./move-feed-cursor.ts";
-import { postgresFeedStores } from "./postgres-feed-stores.ts";
 
 const LEASE_MS = 30_000;
 
@@ -37,9 +37,7 @@ beforeEach(async () => {
 
 const sql = () => fromPgPool(database.pool);
 const stores = (): FeedStores =>
-  postgresFeedStores(sql(), {
-    ...{ project: "contract", workerId: "worker-1", workerLeaseMs: LEASE_MS, patienceMs: 0 },
-  });
+  promptFeedStores(sql(), { project: "contract", workerId: "worker-1", workerLeaseMs: LEASE_MS });
 const parts = () => partsOf(stores());
 const register = (...feeds: (Partial<FeedDefinition> & { readonly name: string })[]) =>
   registerProject(sql(), feedProject(...feeds));

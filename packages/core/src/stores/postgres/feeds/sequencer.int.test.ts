@@ -2,6 +2,7 @@ import type pg from "pg";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { FeedRecord } from "../../../projects/feed.ts";
 import { feedProject, numbered, partitionOf } from "../../../testing/feed-contract-stores.ts";
+import { unblocked } from "../../../testing/prompt-feed-stores.ts";
 import { judgeRace, raceProducers } from "../../../testing/slow-producers.ts";
 import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
 import { eventually } from "../../../testing/test-engine.ts";
@@ -131,7 +132,7 @@ describe("a cursor over the serial number, as everybody writes it first", () => 
 describe("the sequencer", () => {
   /** A reader that numbers and reads, as a feed's leader does; several may run at once. */
   const reader = () => {
-    const source = postgresFeedSource(sql(), PATIENT);
+    const source = unblocked(postgresFeedSource(sql(), PATIENT));
     let after = 0n;
     return async (): Promise<readonly Seen[]> => {
       await source.advance("events");
@@ -220,7 +221,7 @@ describe("the sequencer", () => {
 
     it("holds back what was published since, and says who is to blame", async () => {
       await register("all");
-      const source = postgresFeedSource(sql(), PATIENT);
+      const source = unblocked(postgresFeedSource(sql(), PATIENT));
       await source.advance("events");
       const client = await producing.connect();
       try {
@@ -249,7 +250,7 @@ describe("the sequencer", () => {
 
     it("keeps the order of a subject whose writers did not wait for each other", async () => {
       await register("all");
-      const source = postgresFeedSource(sql(), PATIENT);
+      const source = unblocked(postgresFeedSource(sql(), PATIENT));
       await source.advance("events");
       const [one, two] = [await producing.connect(), await producing.connect()];
       try {
@@ -269,7 +270,7 @@ describe("the sequencer", () => {
 
     it("waits no longer than its patience, and still loses nothing: what commits late comes late", async () => {
       await register("all");
-      const source = postgresFeedSource(sql(), { patienceMs: 0 });
+      const source = unblocked(postgresFeedSource(sql(), { patienceMs: 0 }));
       await source.advance("events");
       const client = await producing.connect();
       try {
@@ -291,7 +292,7 @@ describe("the sequencer", () => {
 
     it("without patience keeps every subject's order all the same, where writers wait for each other", async () => {
       await register("all");
-      const source = postgresFeedSource(sql(), { patienceMs: 0 });
+      const source = unblocked(postgresFeedSource(sql(), { patienceMs: 0 }));
       const producers = raceProducers({ ...RACE, pool: producing, topic: "events" });
       let after = 0n;
       const seen = await readWhile(producers, async () => {
@@ -317,7 +318,7 @@ describe("the sequencer", () => {
       [many],
     );
     await register("all");
-    const source = postgresFeedSource(sql());
+    const source = unblocked(postgresFeedSource(sql()));
     const states = [await source.advance("events"), await source.advance("events")];
     expect(states.map(({ state }) => state)).toEqual(["opening", "open"]);
     const page = { ...partitionOf("all"), after: BigInt(many - 1), limit: 9, types: undefined };
