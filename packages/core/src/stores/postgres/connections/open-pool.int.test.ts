@@ -21,14 +21,15 @@ const DEFAULTS = {
   array_nulls: "off",
   transform_null_equals: "on",
   quote_all_identifiers: "on",
+  gin_fuzzy_search_limit: "10",
   default_transaction_isolation: "serializable",
   synchronous_commit: "off",
 };
 const SENSITIVE = `
   SELECT concat_ws('|', '2026-01-02T03:04:05Z'::timestamptz, interval '1 day', 1234567.891::float8, 'a'::bytea,
-    ('{NULL}'::text[])[1] IS NULL, (1 = NULL) IS NULL, quote_ident('a'),
+    ('{NULL}'::text[])[1] IS NULL, (1 = NULL) IS NULL, quote_ident('a'), current_setting('gin_fuzzy_search_limit'),
     current_setting('transaction_isolation'), current_setting('synchronous_commit')) AS text`;
-const text = "2026-01-02 03:04:05+00|1 day|1234567.891|\\x61|t|t|a|read committed|on";
+const text = "2026-01-02 03:04:05+00|1 day|1234567.891|\\x61|t|t|a|0|read committed|on";
 
 let database: TestDatabase;
 beforeAll(async () => {

@@ -3,7 +3,7 @@ import pg from "pg";
 /** PostgreSQL run-time parameters by name. */
 export type SessionSettings = Readonly<Record<string, string>>;
 
-/** Everything that changes how a statement is parsed, how a value is printed, or when a transaction is ended. */
+/** Everything that changes how a statement is parsed, which rows it finds, how a value is printed, or when a transaction is ended. */
 const BASE_SETTINGS: SessionSettings = {
   TimeZone: "UTC",
   DateStyle: "ISO, MDY",
@@ -14,6 +14,7 @@ const BASE_SETTINGS: SessionSettings = {
   array_nulls: "on",
   transform_null_equals: "off",
   quote_all_identifiers: "off",
+  gin_fuzzy_search_limit: "0", // any other value makes a GIN index return a random subset of its matches
   default_transaction_isolation: "read committed",
   statement_timeout: "10min",
   lock_timeout: "60s",
