@@ -19,8 +19,7 @@ login failed for ada with §
 Kennwort=§
 GET /reset/§ returned 410
 INSERT INTO users (name, password) VALUES ('ada', '§')
-password: two §
-redis-cli -a § ping`),
+password: two §`),
   { key: SECRET },
 ];
 
@@ -76,6 +75,10 @@ Array ( [password] => § )
 {'password': b'§'}
 Login{User:ada Password:§}
 map[X-Api-Key:[§]]
+headers [('Accept', 'text/plain'), ('X-Api-Key', '§')]
+[(b'authorization', b'Token §')]
+sent [["X-Auth-Token","§"]]
+redis-cli -h cache -a § ping
 Login { password: Some("§") }
 Login(user=ada, password=§)
 Map("password" -> "§")

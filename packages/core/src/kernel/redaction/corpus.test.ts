@@ -35,6 +35,12 @@ it("keeps the text around a secret", () => {
   );
 });
 
+it("tells a header tuple from a list of field names", () => {
+  expect(shown("[('Cookie', 'a=b'), ('Accept', 'c')] lacks ['password', 'email']")).toBe(
+    "[('Cookie', '***'), ('Accept', 'c')] lacks ['password', 'email']",
+  );
+});
+
 it("still masks numeric secrets, cards in a sentence, and booleans under a project's own names", () => {
   const card = "4111111111111111";
   const data = { pin: 1234, cardId: card, subject: `my number ${card}`, diabetic: true };
@@ -58,6 +64,8 @@ it.each([
   "SG.",
   ";pwd=a ",
   "pin:[",
+  "('x-pin',",
+  "redis-cli ",
 ])("finds a secret after 200 kB of %s", (piece) => {
   expect(
     shown(`${piece.repeat(200_000 / piece.length)}\n. redis://:${SECRET}@cache`),

@@ -8,6 +8,9 @@ const ASSIGNMENT =
 const FLAG = /(?<![\w-])--(?<key>[A-Za-z][\w-]{0,63}) {1,8}(?![ -])/g;
 const NAME_THEN_VALUE =
   /\b(?:name|key)[\\"' ]{0,9}(?:=>|[=:>])[\\"' ]{0,9}(?<key>[\w.-]{1,64})(?:<\/\w{3,4}>)?[\\"',\s<]{1,40}value[\\"' ]{0,9}(?<sign>=>|[=:>]) {0,8}/gi;
+/** A header as a tuple, `(b'X-Api-Key', b'…')`. Only header names count, because `["password", "email"]` is a list of fields. */
+const HEADER_TUPLE =
+  /(?<=[([,{] {0,8}b?\\{0,15}["'])(?<key>[A-Za-z]{1,32}(?:-\w{1,32}){1,6}|authorization|cookie)\\{0,15}["'](?<sign>,) {0,8}(?=b?\\{0,15}["'])/gi;
 const ELEMENT = /<(?:[\w.-]{1,32}:)?(?<key>[\w.-]{1,64})(?:\s[^<>]{0,256})?(?<!\/)(?<sign>>)/g;
 const FORM_PART = /\bname="(?<key>[^"\r\n]{1,64})"\r?\n\r?(?<sign>\n)/g;
 
@@ -38,8 +41,8 @@ interface Pair {
 
 /** Mask values that follow a secret name: assignments, hashes, headers, flags, XML and form bodies. */
 export function maskPairs(text: string, rules: SecretTextRules): string {
-  if (!/[=:>%]|--/.test(text)) return text;
-  return [FORM_PART, NAME_THEN_VALUE, ELEMENT, ASSIGNMENT, FLAG].reduce(
+  if (!/[=:>%]|--|["'],/.test(text)) return text;
+  return [FORM_PART, NAME_THEN_VALUE, HEADER_TUPLE, ELEMENT, ASSIGNMENT, FLAG].reduce(
     (masked, pattern) => maskAfter(pattern, masked, rules),
     text,
   );

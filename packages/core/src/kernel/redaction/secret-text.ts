@@ -15,12 +15,13 @@ const URL_PASSWORD =
   /(:(?:\\?\/){2}[^\s/:[]{0,256}:)(?:[^\s/]{1,2048}|(?!\d{1,5}[/,])[^\s@"]{1,256})@/g;
 const URL_TOKEN =
   /(nats:\/\/(?=[^\s/:@]{1,256}@[^\s@]{1,256}(?:\s|$))|https?:\/\/(?=\w{20}))[^\s/:@]{1,256}@/g;
-/** Credentials known by their position: Go's MySQL DSN, Oracle's JDBC URL, curl, the mysql client and SQL. */
+/** Credentials known by their position: Go's MySQL DSN, Oracle's JDBC URL, curl, the mysql and Redis clients, and SQL. */
 const POSITIONAL = [
   /(\w:)[^\s:]{1,128}(?=@(?:tcp|unix)\()/g,
   /(jdbc:oracle:\w{1,8}:\w{1,64}\/)[^\s@]{1,128}(?=@)/g,
   /(\bcurl (?:[^\r\n]{0,256}? )?(?:-u ?|--user[ =])["']?[^\s:]{0,64}:)[^\s"']+/g,
   /(\bmysql\w{0,8} (?:[^\r\n]{0,256}? )?-p)\S+/g,
+  /(\bredis-cli (?:[^\r\n]{0,256}? )?-a )\S+/g,
   /(\b(?:password|identified by) ')[^']{1,256}(?=')/gi,
 ];
 const EMAIL =
