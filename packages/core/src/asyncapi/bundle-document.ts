@@ -9,6 +9,7 @@ import {
   PARTS_MAX,
   parseDocumentTextInThread,
   requireShape,
+  withLineFeeds,
 } from "./document-text.ts";
 import { inThread } from "./document-thread.ts";
 import { InvalidDocumentError } from "./errors.ts";
@@ -82,7 +83,7 @@ async function errorAt(at: Path, problem: string, { root, copies }: Bundling) {
     to = [],
   } = copies.findLast((each) => startsWith(at, each.to)) ?? {};
   const line = await inThread("line", {
-    text: source.text,
+    text: withLineFeeds(source.text),
     path: [...path, ...at.slice(to.length)],
   });
   const file = source === root ? "" : ` of ${source.file}`;

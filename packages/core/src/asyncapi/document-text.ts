@@ -42,8 +42,15 @@ export async function parseDocumentTextInThread(text: string): Promise<JsonObjec
   requireSize(text);
   return toDocument(
     parseJson(text) ??
-      (await inThread("yaml", { text, options: YAML_OPTIONS }).catch(refuseSyntax)),
+      (await inThread("yaml", { text: withLineFeeds(text), options: YAML_OPTIONS }).catch(
+        refuseSyntax,
+      )),
   );
+}
+
+/** YAML allows a lone carriage return as a line break, but the parser does not recognise it. */
+export function withLineFeeds(text: string): string {
+  return text.replace(/\r(?!\n)/g, "\n");
 }
 
 function requireSize(text: string): void {
@@ -73,7 +80,7 @@ function parseJson(text: string): unknown {
 
 function parseYaml(text: string): unknown {
   try {
-    return parse(text, YAML_OPTIONS);
+    return parse(withLineFeeds(text), YAML_OPTIONS);
   } catch (cause) {
     return refuseSyntax(cause);
   }

@@ -74,6 +74,7 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
       /channels.mail.out.messages.sent.payload.properties.size.type must be one of .*\(line 6\)/,
       merged("int"),
     ],
+    [/size.type must be one of .*\(line 6\)/, merged("int").replaceAll("\n", "\r")],
     [
       /components.messages.sent.payload.properties.size.type must be one of .*\(line 7\)/,
       versionTwo("int"),
