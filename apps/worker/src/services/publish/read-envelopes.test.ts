@@ -32,6 +32,7 @@ describe("readEnvelopes", () => {
     ["one event on several lines", JSON.stringify(event("a"), undefined, 2), ["a"]],
     ["an array", JSON.stringify([event("a"), event("b")]), ["a", "b"]],
     ["an empty array", "[]", []],
+    ["an empty file", "\n", []],
     [
       "one event a line",
       `${JSON.stringify(event("a"))}\n\n${JSON.stringify(event("b"))}\n`,
@@ -68,6 +69,11 @@ describe("readEnvelopes", () => {
     const good = JSON.stringify(event("a"));
     expect(readEnvelopes([good, "", "{,}"].join(end)).refused).toMatchObject([{ line: 3 }]);
     expect(readEnvelopes(["{,}", good].join(end)).refused).toMatchObject([{ line: 1 }]);
+  });
+
+  it("names the line of a syntax error in an indented file", () => {
+    const text = JSON.stringify([event("a")], undefined, 2).replace('"a",', '"a"');
+    expect(readEnvelopes(text).refused).toMatchObject([{ line: 5 }]);
   });
 
   it("refuses a member of an array that is too large by itself", () => {

@@ -10,11 +10,13 @@ import {
 } from "@sagascope/core";
 import { memberTexts } from "@sagascope/core/json-text";
 
+const LINE_BREAK = /\r\n?|\n/;
+
 /** One envelope that is refused, and why. */
 export interface RefusedEnvelope {
   /** Its place in the file, from 0. */
   readonly index: number;
-  /** In a JSON Lines file: its line, from 1. */
+  /** Its line in a JSON Lines file, or the line of a syntax error, from 1. */
   readonly line?: number;
   /** The attribute at fault; absent when the envelope as a whole is. */
   readonly field?: string;
@@ -51,10 +53,23 @@ function partsOf(text: string): readonly { readonly text: string; readonly line?
     return members.map((member) => ({ text: member }));
   }
   const lines = text
-    .split(/\r\n?|\n/)
+    .split(LINE_BREAK)
     .flatMap((line, at) => (line.trim() === "" ? [] : [{ text: line, line: at + 1 }]));
   const isLines = [lines[0], lines.at(-1)].some((line) => line && parsed(line.text));
-  return isLines ? lines : [{ text }];
+  return isLines || lines.length === 0 ? lines : [{ text, line: syntaxErrorLine(text) }];
+}
+
+/** The line at which a text stops being JSON, if the parser reports a position. */
+function syntaxErrorLine(text: string): number | undefined {
+  try {
+    JSON.parse(text);
+    return undefined;
+  } catch (error) {
+    const position = /at position (\d+)(?: \(line .*\))?$/.exec(String(error))?.[1];
+    return position === undefined
+      ? undefined
+      : text.slice(0, Number(position)).split(LINE_BREAK).length;
+  }
 }
 
 function parsed(text: string): { readonly value: unknown } | undefined {
