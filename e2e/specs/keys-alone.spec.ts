@@ -117,6 +117,8 @@ test.describe("by keyboard alone", () => {
     await instances.open();
     await keys.write(instances.subjectBox, "order-5820");
     await expect(page).toHaveURL(/q=order-5820/);
+    // Only machines with a matching instance are offered, and a worker creates it asynchronously.
+    await expect(instances.filter("Machine")).toContainText("order (1)");
     await keys.choose(instances.filter("Machine"), "order");
     await expect(page).toHaveURL(/machine=order/);
     await keys.press(instances.menu("Columns"));
@@ -134,6 +136,34 @@ test.describe("by keyboard alone", () => {
     const file = page.waitForEvent("download");
     await keys.press(instances.export("CSV"));
     expect((await file).suggestedFilename()).toMatch(/\.csv$/);
+  });
+
+  test("narrows a list while its scripts and its counts are slow to load", async ({
+    page,
+    keys,
+    instances,
+    till,
+  }) => {
+    await till.placeOrder("order-5830", "order-5830");
+    let loadScripts = () => {};
+    const scripts = new Promise<void>((resolve) => {
+      loadScripts = resolve;
+    });
+    await page.route("**/*.js", (route) => scripts.then(() => route.continue()));
+    await page.goto("/instances", { waitUntil: "commit" });
+    await keys.to(instances.subjectBox);
+    await expect(instances.subjectBox).not.toBeEditable();
+    const written = keys.write(instances.subjectBox, "order-583");
+    loadScripts();
+    await written;
+    await expect(page).toHaveURL(/q=order-583/);
+    await expect(instances.filter("Machine")).toContainText("order (1)");
+
+    await page.route(/instances\.facets/, () => undefined); // never answered
+    await keys.write(instances.subjectBox, "order-5830");
+    await expect(instances.filter("Machine")).not.toContainText("(1)");
+    await keys.choose(instances.filter("Machine"), "order");
+    await expect(page).toHaveURL(/q=order-5830&machine=order/);
   });
 
   test("makes a channel and a rule, an invitation and a token, and takes them away", async ({

@@ -1,6 +1,6 @@
 import { cleanup, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { drawWithAnswers, SILENCE } from "@/trpc/testing/draw-with-answers.tsx";
 import { InstancesPage } from "./instances-page.tsx";
 
 const address = vi.hoisted(() => ({ search: "" }));
@@ -28,6 +28,21 @@ describe("InstancesPage", () => {
     address.search = "";
     drawWithAnswers(<InstancesPage views={null} />, answers);
     expect(await screen.findByText("No instances yet.")).toBeDefined();
+  });
+
+  it("keeps a filter's choices, without their old counts, while they are recounted", async () => {
+    const machines = [{ value: "order", count: 3, atLeast: false }];
+    const none = { versions: [], states: [], statuses: [], phases: [], attention: [] };
+    address.search = "";
+    const { draw } = drawWithAnswers(<InstancesPage views={null} />, {
+      ...answers,
+      "instances.facets": ({ filter }: { filter: { q?: string } }) =>
+        filter.q ? SILENCE : { ...none, machines },
+    });
+    const option = await screen.findByRole("option", { name: "order (3)" });
+    address.search = "q=order-42";
+    draw(<InstancesPage views={null} />);
+    expect(screen.getByRole("option", { name: "order" })).toBe(option);
   });
 
   it("leads back to the first page from an empty one further on", async () => {

@@ -79,7 +79,13 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
         }
       />
       <Card label="Instances" className="flex min-h-0 flex-1 flex-col overflow-clip">
-        <FilterBar filter={filter} facets={answerOf(facets)} url={url} onClear={clear} />
+        <FilterBar
+          filter={filter}
+          facets={answerOf(facets)}
+          choices={facets.data}
+          url={url}
+          onClear={clear}
+        />
         <QueryView
           query={query}
           what="instances"

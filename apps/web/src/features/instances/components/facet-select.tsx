@@ -12,14 +12,16 @@ export function FacetSelect(props: {
   readonly value: string | undefined;
   /** Unknown until they are counted. */
   readonly facets: readonly Facet[] | undefined;
+  /** What to offer: the last facets that were counted, perhaps for the previous filter. */
+  readonly choices: readonly Facet[] | undefined;
   /** Words for values, and values that are always offered. */
   readonly words?: readonly { readonly value: string; readonly label: string }[];
   readonly onChange: (value: string | undefined) => void;
 }) {
-  const { label, any, value, facets, words = [], onChange } = props;
+  const { label, any, value, facets, choices = [], words = [], onChange } = props;
   const values = new Set([
     ...words.map((word) => word.value),
-    ...(facets ?? []).map((facet) => facet.value),
+    ...choices.map((facet) => facet.value),
     ...(value === undefined ? [] : [value]),
   ]);
   return (

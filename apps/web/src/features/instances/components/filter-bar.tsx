@@ -21,10 +21,12 @@ type Facets = RouterOutputs["instances"]["facets"];
 export function FilterBar(props: {
   readonly filter: InstanceFilter;
   readonly facets: Facets | undefined;
+  /** The last facets that were counted. They stay on offer during a recount, so that a selection in progress is not lost. */
+  readonly choices: Facets | undefined;
   readonly url: UrlParams;
   readonly onClear: () => void;
 }) {
-  const { filter, facets, url, onClear } = props;
+  const { filter, facets, choices, url, onClear } = props;
   const change = (to: Readonly<Record<string, string | undefined>>) =>
     url.set({ ...to, after: undefined }, "push");
   return (
@@ -41,6 +43,7 @@ export function FilterBar(props: {
         any="Any machine"
         value={filter.machine}
         facets={facets?.machines}
+        choices={choices?.machines}
         onChange={(machine) => change({ machine, version: undefined, state: undefined })}
       />
       {filter.machine && (
@@ -50,6 +53,7 @@ export function FilterBar(props: {
             any="Any version"
             value={filter.version}
             facets={facets?.versions}
+            choices={choices?.versions}
             onChange={(version) => change({ version })}
           />
           <FacetSelect
@@ -57,6 +61,7 @@ export function FilterBar(props: {
             any="Any state"
             value={filter.state}
             facets={facets?.states}
+            choices={choices?.states}
             onChange={(state) => change({ state })}
           />
         </>
@@ -66,6 +71,7 @@ export function FilterBar(props: {
         any="Any status"
         value={filter.status}
         facets={facets?.statuses}
+        choices={choices?.statuses}
         words={STATUSES}
         onChange={(status) => change({ status })}
       />
@@ -74,6 +80,7 @@ export function FilterBar(props: {
         any="Any phase"
         value={filter.phase}
         facets={facets?.phases}
+        choices={choices?.phases}
         words={PHASES}
         onChange={(phase) => change({ phase })}
       />
