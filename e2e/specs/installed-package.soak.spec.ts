@@ -52,8 +52,9 @@ test.describe("other ways to install the product", () => {
     const folder = await folderWithTarball();
     folder.write("package.json", '{ "type": "module" }');
     const dev = await followTutorial(folder, browser, (script) =>
-      script.replace("npm install", `${pnpm} add`).replaceAll("npx", `${pnpm} exec`),
+      script.replace("npm install", `${pnpm} add @types/node`).replaceAll("npx", `${pnpm} exec`),
     );
+    await checkEntryPoints(folder, ["sagascope", "sagascope/testing"]);
     await checkBrokenEdits(folder, dev);
     await checkProjectEnvironment(folder, dev);
   });
