@@ -68,6 +68,22 @@ describe("checkBroker", () => {
     expect(close).toHaveBeenCalled();
   });
 
+  it.each([
+    ["times out", () => new Promise<void>(() => undefined)],
+    ["loses its connection", () => Promise.reject(new BrokerUnavailableError("fake", "reset"))],
+  ])("passes a broker whose first ping %s while its client loads", async (_how, first) => {
+    const { use } = brokerThat(
+      vi.fn(async (): Promise<void> => undefined).mockImplementationOnce(first),
+    );
+    expect(await checkBroker(use, NO_TIME)).toMatchObject({ state: "ok" });
+  });
+
+  it("does not repeat a refused sign-in", async () => {
+    const ping = vi.fn(() => Promise.reject(new BrokerDeniedError("fake", "no")));
+    expect(await checkBroker(brokerThat(ping).use, LIMITS)).toMatchObject({ state: "problem" });
+    expect(ping).toHaveBeenCalledOnce();
+  });
+
   it("fails for nothing that closing throws", async () => {
     const { use, close } = brokerThat(async () => undefined);
     close.mockRejectedValue(new Error("gone"));

@@ -58,7 +58,7 @@ export async function checkBroker(
   const what = `broker ${broker.name} (${usesText(by)})`;
   try {
     if (broker.ping === undefined) return judgeUnasked(what, broker.health());
-    const answer = await within(broker.ping(), answerMs);
+    const answer = await pingWithRetry(broker.ping.bind(broker), answerMs);
     return answer === LATE
       ? problem(what, `does not answer within ${answerMs / 1_000} s`, MEND_REACH)
       : ok(what, "answers, and lets the project in");
@@ -67,6 +67,16 @@ export async function checkBroker(
   } finally {
     await within(broker.close({ drainMs: 0 }), answerMs).catch(() => undefined);
   }
+}
+
+/** The first ping also loads the broker's client package. With little CPU, that alone can outlast the limit or a handshake. */
+async function pingWithRetry(ping: () => Promise<void>, answerMs: number): Promise<unknown> {
+  try {
+    if ((await within(ping(), answerMs)) !== LATE) return undefined;
+  } catch (error) {
+    if (codeOf(error) !== "BROKER_UNAVAILABLE") throw error;
+  }
+  return within(ping(), answerMs);
 }
 
 const MEND_REACH =
