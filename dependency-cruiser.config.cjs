@@ -15,6 +15,7 @@ const SLICES = [
   "choreography",
   "dead-letters",
   "engine",
+  "client",
   "outbox",
   "feeds",
   "intake",

@@ -127,6 +127,21 @@ export { type PublicationSpec, publicationsOf } from "./charts/publications.ts";
 export { structureHashOf } from "./charts/structure-hash.ts";
 export type { Choreography, ChoreographyCycle } from "./choreography/choreography.ts";
 export { choreographyOfProject } from "./choreography/choreography-of-project.ts";
+export type {
+  Client,
+  InstanceState,
+  ResultOptions,
+  SendOptions,
+  WriteOptions,
+} from "./client/client.ts";
+export {
+  ClientRequestError,
+  NoResultError,
+  type NoResultReason,
+  UnknownMachineError,
+} from "./client/errors.ts";
+export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
+export { type ClientOptions, createClient } from "./create-client.ts";
 export type { ErrorRecord, NewDeadLetter } from "./dead-letters/letter.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export { letterEnvelope } from "./dead-letters/letter-envelope.ts";
@@ -216,6 +231,7 @@ export {
 export { toWebhook, type WebhookOptions } from "./feeds/sinks/webhook/to-webhook.ts";
 export type { FeedCycleResult } from "./feeds/tally.ts";
 export type { DedupKey } from "./inbox/dedup-key.ts";
+export { type DurableCall, durableCall } from "./instances/actors/actor-services.ts";
 export { type ContextChange, diffContext } from "./instances/context-diff.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
 export { startInstance, stepInstance } from "./instances/step.ts";
@@ -226,9 +242,11 @@ export { type Fault, SagascopeError, StoreUnavailableError } from "./kernel/erro
 export { newId } from "./kernel/ids.ts";
 export type { JsonObject, JsonValue } from "./kernel/json.ts";
 export { jsonLogger, type LogFields, type Logger, silentLogger } from "./kernel/logger.ts";
+export { NonRetryableError } from "./kernel/non-retryable.ts";
 export type { RedactionSettings } from "./kernel/redaction/redaction-settings.ts";
 export { createRedactor, type Redactor, redact } from "./kernel/redaction/redactor.ts";
 export { generateSealKey, parseSealKeys, type SealKeyRing } from "./kernel/seal/seal-key-ring.ts";
+export { NotDurableError } from "./kernel/stored-value.ts";
 export { findBrokenRow } from "./operations/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";
 export { OperationRefusedError, ReplayRefusedError } from "./operations/errors.ts";
@@ -319,6 +337,7 @@ export type { OutboxPoisonPolicy } from "./outbox/work/decide-failure.ts";
 export type { LeasePhase } from "./outbox/work/lease-watch.ts";
 export type { CauseFacts, CauseRule, RuledCause } from "./projects/cause-rule.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
+export { defineMachine } from "./projects/define-machine.ts";
 export { defineProject, type Project } from "./projects/define-project.ts";
 export type { DirectEvent, DirectSinkDefinition } from "./projects/direct-sink.ts";
 export { InvalidProjectError } from "./projects/errors.ts";
@@ -334,6 +353,7 @@ export type {
   FeedStart,
   OpenFeedSink,
 } from "./projects/feed.ts";
+export { fromXState, type XStateOptions } from "./projects/from-xstate.ts";
 export {
   type BrokerUse,
   brokersOf,
@@ -342,6 +362,7 @@ export {
   toBroker,
 } from "./projects/intake.ts";
 export { letterTopic } from "./projects/letter-topic.ts";
+export type { MachineRef, TypedMachine } from "./projects/machine-types.ts";
 export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
 export type {
   DocumentSettings,
@@ -356,6 +377,7 @@ export type {
   ServicePolicy,
   TopicDefinition,
 } from "./projects/project.ts";
+export type { ProjectOptions } from "./projects/project-defaults.ts";
 export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
 export {
   createDisplayRedaction,
@@ -386,6 +408,8 @@ export {
 } from "./runtime/run-once.ts";
 export type { EnvelopeOutcome, HandleOutcome, RunResult } from "./runtime/run-result.ts";
 export { type Jitter, RetryPolicy, type RetryPolicyOptions } from "./sagas/retry-policy.ts";
+export type { SagaMachine } from "./sagas/saga-builder.ts";
 export { type SagaBuilder, sagaBuilder } from "./sagas/saga-builder.ts";
 export type { SagaStep, SagaStepOptions } from "./sagas/saga-step.ts";
+export type { SagaCall, SagaContext } from "./sagas/saga-types.ts";
 export type { DataSchema } from "./schemas/data-schema.ts";

@@ -1,6 +1,7 @@
 import type { Chart } from "../charts/chart.ts";
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { publicationsOf } from "../charts/publications.ts";
+import { START_EVENT } from "../envelope/event-names.ts";
 import type { AsyncapiOptions, InboundRoute } from "./asyncapi-options.ts";
 import { type DeclaredSchemas, declaredSchemas } from "./declared-schemas.ts";
 import {
@@ -59,7 +60,7 @@ function routedInbound(
   schemas: DeclaredSchemas,
 ): Direction[] {
   const events = consumedEventsOf(chart);
-  const taken = routes.filter(({ event }) => events.includes(event));
+  const taken = routes.filter(({ event }) => events.includes(event) || event === START_EVENT);
   const lone = events
     .filter((event) => !taken.some((route) => route.event === event))
     .map((event) => commandMessage(chart, event, schemas))

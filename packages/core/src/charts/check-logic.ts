@@ -11,6 +11,10 @@ import { transitionGroupsOf } from "./state-transitions.ts";
  */
 export function checkLogic(index: StateIndex, logic: MachineLogic, problems: ChartProblems): void {
   checkValues(logic, problems);
+  const code = index.root.state.meta?.contextCode;
+  if (code !== undefined && logic.context === undefined) {
+    problems.add("context", `is the editor's code ${shown(code)}; give its value in logic.context`);
+  }
   for (const state of index.all) checkStateNames(state, logic, problems);
 }
 
@@ -40,7 +44,11 @@ function problemOfValue(
 }
 
 function checkStateNames(state: IndexedState, logic: MachineLogic, problems: ChartProblems): void {
-  const need = (kind: keyof MachineLogic, name: string, place: string) => {
+  const need = (
+    kind: "actions" | "guards" | "delays" | "services",
+    name: string,
+    place: string,
+  ) => {
     if (!Object.hasOwn(logic[kind] ?? {}, name)) {
       problems.add(place, `${shown(name)} is not in logic.${kind}`);
     }

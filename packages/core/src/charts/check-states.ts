@@ -1,5 +1,6 @@
 import type { Chart } from "./chart.ts";
 import { type ChartProblems, joinPath, shown } from "./chart-problems.ts";
+import { checkDeferral } from "./deferrals.ts";
 import {
   ancestorsOf,
   findTarget,
@@ -26,6 +27,7 @@ export function checkStates(chart: Chart, problems: ChartProblems): void {
     checkTargets(index, state, problems);
     checkHistory(index, state, problems);
     checkInitial(state, problems);
+    checkDeferral(state, problems);
   }
   checkInvokeIds(index, problems);
 }

@@ -5,25 +5,26 @@ import type { Chart } from "./chart.ts";
 import { collectProblems } from "./chart-problems.ts";
 import { checkLogic } from "./check-logic.ts";
 import { consumedEventsOf } from "./consumed-events.ts";
+import { type Deferrals, deferralsOf } from "./deferrals.ts";
 import type { Guard, MachineLogic } from "./logic.ts";
 import { parseChart } from "./parse-chart.ts";
 import { type PublicationSpec, publicationsOf } from "./publications.ts";
 import { indexStates, type StateIndex } from "./state-index.ts";
-import { transitionGroupsOf } from "./state-transitions.ts";
+import { type TimerDeclaration, transitionGroupsOf } from "./state-transitions.ts";
 import { structureHashOf } from "./structure-hash.ts";
 import { type WitnessStand, witnessed, witnessedAction } from "./witness.ts";
+import { bindVersion } from "./xstate/bind-version.ts";
+import { derivedFactsOf } from "./xstate/derived-facts.ts";
+import type { LoadedMachine } from "./xstate/loaded-machine.ts";
 import { initialContext, xstateConfig } from "./xstate-config.ts";
-
-/** The timer behind one `after` of a chart. */
-export interface TimerDeclaration {
-  /** `after.5000`, `after.retryDelay`. */
-  readonly label: string;
-  readonly state: string;
-}
 
 /** What only `instances/` needs of a compiled machine. */
 export interface MachineInternals {
   readonly interpreter: AnyStateMachine;
+  /** For a chart that `fromXState` derived: the machine object that makes its steps. */
+  readonly tree: LoadedMachine | undefined;
+  /** The events that each state defers; empty for most charts. */
+  readonly deferrals: Deferrals;
   /** Stands for the instance towards XState. Never started, shared by all steps, holds no state. */
   readonly self: AnyActorRef;
   /** By XState event type. */
@@ -66,7 +67,10 @@ export function compileChart(
   const parsed = parseChart(chart);
   const index = indexStates(parsed);
   const problems = collectProblems();
-  checkLogic(index, logic, problems);
+  const tree = logic.xstate === undefined ? undefined : bindVersion(parsed, logic.xstate);
+  if (tree === undefined && derivedFactsOf(parsed) !== undefined) {
+    problems.add("", "was derived from an XState machine, and runs only with fromXState()");
+  } else if (tree === undefined) checkLogic(index, logic, problems);
   problems.throwIfAny(parsed.id);
   const witness: WitnessStand = {};
   return {
@@ -77,10 +81,12 @@ export function compileChart(
     consumedEvents: consumedEventsOf(parsed),
     logic,
     internals: {
-      interpreter: createInterpreter(parsed, index, logic, witness),
+      interpreter: tree?.machine ?? createInterpreter(parsed, index, logic, witness),
+      tree,
+      deferrals: deferralsOf(index),
       self: createActor(INERT_ACTOR, { id: parsed.id }),
-      timers: timersOf(index),
-      initialContext: (input) => initialContext(parsed, input),
+      timers: tree?.timers ?? timersOf(index),
+      initialContext: (input) => initialContext(parsed, logic, input),
       witness,
       redact: options.redact ?? ((value) => value),
     },
@@ -117,7 +123,7 @@ function createInterpreter(
     ),
     actors: Object.fromEntries(services.map((src) => [src, INERT_ACTOR])),
   };
-  return createMachine(xstateConfig(chart, index) as never, implementations as never);
+  return createMachine(xstateConfig(chart, index, logic) as never, implementations as never);
 }
 
 function pick<T, R>(record: Readonly<Record<string, T>> = {}, map: (value: T) => R | undefined) {

@@ -8,6 +8,7 @@ export type {
   ChartState,
   ChartTransition,
 } from "./chart.ts";
+export { chartWarningsOf } from "./chart-warnings.ts";
 export { consumedEventsOf } from "./consumed-events.ts";
 export { DEAD_LETTER_TAG } from "./dead-letter-tag.ts";
 export { type ChartProblem, InvalidChartError } from "./errors.ts";
@@ -30,3 +31,4 @@ export {
 } from "./reachability.ts";
 export type { StateKind } from "./state-index.ts";
 export type { TransitionKind } from "./state-transitions.ts";
+export { type DerivedFacts, derivedFactsOf } from "./xstate/derived-facts.ts";

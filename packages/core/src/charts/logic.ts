@@ -1,4 +1,6 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { Revival } from "../kernel/stored-value.ts";
+import type { LoadedMachine } from "./xstate/loaded-machine.ts";
 
 /** What a service is called with. */
 export interface ServiceCall {
@@ -24,6 +26,27 @@ export interface ServiceCall {
 /** Code with effects. Runs outside any transaction, at least once; what it returns becomes `event.output`. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a service that returns nothing is written without a return.
 export type Service = (call: ServiceCall) => Promise<JsonValue | void>;
+
+/** What a call of an XState machine stores besides its arguments. */
+export interface ActorCall {
+  /** A `message` is an event for the `receive` listeners of a callback. */
+  readonly kind: "promise" | "callback" | "action" | "message";
+  /** Serial number and id of the actor; for an action, of the machine that ran it. */
+  readonly serial: number;
+  readonly id: string;
+  readonly parent?: number;
+  /** Serial numbers by `systemId`. */
+  readonly system?: Readonly<Record<string, number>>;
+  /** Paths start at `input`, `params`, `context` or `event`. */
+  readonly revive?: readonly Revival[];
+  readonly hasNoInput?: true;
+  /** A machine above it has a transition for its failure. */
+  readonly isErrorHandled?: true;
+  /** XState's own type of the event that led to an action. */
+  readonly eventType?: string;
+  /** Hash of an inline action's source. */
+  readonly hash?: string;
+}
 
 /**
  * What pure logic sees. `event` is `{type, payload}` from outside, XState's own with `output` or `error` otherwise.
@@ -84,4 +107,10 @@ export interface MachineLogic {
   readonly timeouts?: Readonly<Record<string, number>>;
   /** By name of a delay: the bound of one that separates tries. Without it nobody can tell when an instance is late. */
   readonly waits?: Readonly<Record<string, RepeatedWait>>;
+  /** The context of a new instance, in place of the chart's. Needed for an editor export whose context is `"{{code}}"`. */
+  readonly context?: JsonObject | (() => JsonObject);
+  /** The event that `client.start` sends, with the input as its payload. Default: the input goes to `context.input`. */
+  readonly startEvent?: string;
+  /** Set by `fromXState`: the machine object that makes the steps. */
+  readonly xstate?: LoadedMachine;
 }

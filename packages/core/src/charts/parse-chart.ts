@@ -12,9 +12,15 @@ import {
   parseText,
   refuseUnknownKeys,
 } from "./parse-values.ts";
+import { derivedFactsOf } from "./xstate/derived-facts.ts";
 
 /** Switches of XState v4 and of editors that change nothing here; read past, not kept. */
-const IGNORED_KEYS = ["$schema", "predictableActionArguments", "preserveActionOrder", "strict"];
+const IGNORED_KEYS =
+  "$schema predictableActionArguments preserveActionOrder strict types tsTypes schema schemas".split(
+    " ",
+  );
+/** How the Stately editor exports code in place of a value. */
+const EDITOR_CODE = /^\s*\{\{.*\}\}\s*$/s;
 const ROOT_KEYS = new Set([...STATE_KEYS, "version", "context", ...IGNORED_KEYS]);
 
 /**
@@ -37,11 +43,21 @@ export function parseChart(json: unknown): Chart {
 }
 
 function parseRoot(json: Record<string, unknown>, problems: ChartProblems): Chart {
-  const place: Place = { path: "", problems };
+  const isDerived = derivedFactsOf(json as Partial<Chart>) !== undefined;
+  const place: Place = { path: "", problems, isDerived };
   refuseUnknownKeys(json, ROOT_KEYS, place);
   const id = parseName(json.id, { path: "id", problems }) ?? "";
   const version = parseText(json.version, { path: "version", problems });
-  const context = parseObject(json.context, { path: "context", problems }) ?? {};
+  const contextCode = contextCodeOf(json);
+  const context = contextCode
+    ? {}
+    : (parseObject(json.context, { path: "context", problems }) ?? {});
   const body = parseStateBody({ ...json, id: undefined }, id, place);
-  return compact({ id, version, context, ...body });
+  const meta = contextCode ? { meta: { ...body.meta, contextCode } } : {};
+  return compact({ id, version, context, ...body, ...meta });
+}
+
+/** A chart cannot run code, so it is kept in `meta.contextCode` and the logic has to supply the context. */
+function contextCodeOf({ context }: Record<string, unknown>): string | undefined {
+  return typeof context === "string" && EDITOR_CODE.test(context) ? context : undefined;
 }

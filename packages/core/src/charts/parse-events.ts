@@ -15,6 +15,8 @@ export interface ParsedEvents {
 /** `done.invoke.x` and `error.platform.x` are XState v4's names for what v5 calls `xstate.done.actor.x` and so on. */
 const INVOKE_KEY =
   /^(?:(done\.invoke|xstate\.done\.actor)|error\.platform|xstate\.error\.actor)\.(.+)$/s;
+/** The result of a service that `spawnChild` started, which has no `invoke` to hold its transitions. */
+const SPAWNED_KEY = /^xstate\.(done|error)\.actor\../s;
 const STATE_DONE_KEY = /^(?:xstate\.)?done\.state\.(.+)$/s;
 
 /** Parse `on` of the state with the XState id `stateId`, whose own services are `invokes`. */
@@ -36,9 +38,13 @@ export function parseEvents(
     return parsed;
   }
   for (const [key, transitions] of Object.entries(value)) {
-    if (transitions === undefined) continue;
-    const candidates = parseTransitions(transitions, placeOf(place, key));
-    if (key === "") parsed.always.push(...candidates);
+    // `undefined` is XState's forbidden transition: it takes the event, so that no parent state does.
+    const candidates = parseTransitions(
+      transitions === undefined ? {} : transitions,
+      placeOf(place, key),
+    );
+    if (place.isDerived) parsed.on[key] = candidates;
+    else if (key === "") parsed.always.push(...candidates);
     else if (STATE_DONE_KEY.exec(key)?.[1] === stateId) parsed.onDone.push(...candidates);
     else if (!addToInvoke(parsed.invoke, key, candidates)) {
       checkEventKey(key, placeOf(place, key));
@@ -68,7 +74,7 @@ function checkEventKey(key: string, place: Place): void {
   if (key === "*") return;
   if (sample.includes("*")) {
     place.problems.add(place.path, "a wildcard must be '*' or end in '.*'");
-  } else if (isReservedEventName(sample)) {
+  } else if (isReservedEventName(sample) && !SPAWNED_KEY.test(key)) {
     place.problems.add(
       place.path,
       INVOKE_KEY.test(key)

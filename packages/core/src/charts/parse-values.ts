@@ -5,14 +5,16 @@ import { type ChartProblems, joinPath, shown } from "./chart-problems.ts";
 export interface Place {
   readonly path: string;
   readonly problems: ChartProblems;
+  /** In a chart that `fromXState` derived, event keys mean what they mean to XState 5, and nothing else. */
+  readonly isDerived?: boolean;
 }
 
 export function placeOf(place: Place, key: string): Place {
-  return { path: joinPath(place.path, key), problems: place.problems };
+  return { ...place, path: joinPath(place.path, key) };
 }
 
 export function placeAt(place: Place, index: number): Place {
-  return { path: `${place.path}[${index}]`, problems: place.problems };
+  return { ...place, path: `${place.path}[${index}]` };
 }
 
 /** A JSON object that is not an array. */
@@ -66,11 +68,14 @@ export function copyJson(value: unknown): JsonValue {
   return JSON.parse(JSON.stringify(value)) as JsonValue;
 }
 
+/** Keys whose value is the user's data, in which an empty list is a value like any other. */
+const DATA_KEYS = new Set(["input", "output"]);
+
 /** Leave absent and empty parts out, so that equal charts have equal JSON. */
 export function compact<T extends object>(value: T): T {
-  const entries = Object.entries(value).filter(([, part]) => {
+  const entries = Object.entries(value).filter(([key, part]) => {
     if (part === undefined) return false;
-    if (Array.isArray(part)) return part.length > 0;
+    if (Array.isArray(part)) return part.length > 0 || DATA_KEYS.has(key);
     return true;
   });
   return Object.fromEntries(entries) as T;

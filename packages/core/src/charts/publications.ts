@@ -2,6 +2,7 @@ import type { Chart } from "./chart.ts";
 import { graphTransitionsOf, transitionEventType } from "./graph.ts";
 import { PUBLISH_TAG } from "./publish-declaration.ts";
 import { type IndexedState, indexStates } from "./state-index.ts";
+import { derivedFactsOf } from "./xstate/derived-facts.ts";
 
 /** One envelope that a chart declares it may publish. */
 export interface PublicationSpec {
@@ -18,7 +19,7 @@ export interface PublicationSpec {
 /** Everything a chart declares it publishes, in document order; one declaration a line, repeats of a type included. */
 export function publicationsOf(chart: Chart): PublicationSpec[] {
   const index = indexStates(chart);
-  return index.all.flatMap((state) => [
+  const declared = index.all.flatMap((state) => [
     ...graphTransitionsOf(chart, index, state).flatMap(({ publishes, event }) =>
       publishes === undefined
         ? []
@@ -26,6 +27,11 @@ export function publicationsOf(chart: Chart): PublicationSpec[] {
     ),
     ...statePublication(chart, state),
   ]);
+  const emitted = (derivedFactsOf(chart)?.emits ?? []).map(({ type, state, event }) => ({
+    ...{ type, source: "transition" as const, event, fields: null },
+    from: state === "" ? chart.id : `${chart.id}.${state}`,
+  }));
+  return [...declared, ...emitted];
 }
 
 function statePublication(chart: Chart, state: IndexedState): PublicationSpec[] {

@@ -5,6 +5,13 @@ import type { IndexedState } from "./state-index.ts";
 /** What makes a transition be considered. */
 export type TransitionKind = "event" | "always" | "stateDone" | "after" | "done" | "error";
 
+/** The timer behind one `after` of a chart. */
+export interface TimerDeclaration {
+  /** `after.5000`, `after.retryDelay`. */
+  readonly label: string;
+  readonly state: string;
+}
+
 /** The candidate transitions of one trigger in one state. */
 export interface TransitionGroup {
   readonly kind: TransitionKind;

@@ -2,6 +2,7 @@ import { and } from "xstate";
 import { cloneJson } from "../kernel/to-json-value.ts";
 import type { Chart, ChartGuard, ChartTransition } from "./chart.ts";
 import { graphTransition, transitionEventType } from "./graph.ts";
+import type { MachineLogic } from "./logic.ts";
 import { createMarker, type MarkedState, takenTransition } from "./markers.ts";
 import { PUBLISH_TAG } from "./publish-declaration.ts";
 import { findTarget, type IndexedState, type StateIndex } from "./state-index.ts";
@@ -11,21 +12,31 @@ import { type TransitionGroup, transitionGroupsOf } from "./state-transitions.ts
 const ITERATIONS_MAX = 1_000;
 /** Prefix of every event that XState makes for itself. */
 const ENGINE_EVENT = "xstate.";
+const ACTOR_DONE = "xstate.done.actor.";
 
 /** Write a chart as the config object XState compiles, with a marker on each state and transition. */
-export function xstateConfig(chart: Chart, index: StateIndex): Record<string, unknown> {
+export function xstateConfig(
+  chart: Chart,
+  index: StateIndex,
+  logic: MachineLogic = {},
+): Record<string, unknown> {
   return {
     ...stateConfig(chart, index, index.root),
     id: chart.id,
     version: chart.version,
-    context: ({ input }: { input: unknown }) => initialContext(chart, input),
+    context: ({ input }: { input: unknown }) => initialContext(chart, logic, input),
     options: { maxIterations: ITERATIONS_MAX },
   };
 }
 
 /** A fresh copy for each instance. Input lands in `context.input` when the chart has such a field. */
-export function initialContext(chart: Chart, input: unknown): Record<string, unknown> {
-  const context = cloneJson(chart.context);
+export function initialContext(
+  chart: Chart,
+  logic: MachineLogic,
+  input: unknown,
+): Record<string, unknown> {
+  const { context: given = chart.context } = logic;
+  const context = cloneJson(typeof given === "function" ? given() : given);
   if (input === undefined || !Object.hasOwn(context, "input")) return context;
   return { ...context, input };
 }
@@ -123,7 +134,7 @@ function transitionConfig(
   });
   return {
     target: targetsOf(chart, index, source, transition.target),
-    guard: group.event === "*" ? outsideOnly(transition.guard) : transition.guard,
+    guard: group.event === "*" ? outsideOnly(index, transition.guard) : transition.guard,
     reenter: transition.reenter,
     actions: [marker, ...(transition.actions ?? [])],
   };
@@ -131,11 +142,14 @@ function transitionConfig(
 
 /**
  * `*` is for events from outside. XState also matches it against its own, so that a late result of a service, or its
- * failure, would count as any event at all.
+ * failure, would count as any event at all. Only the result of a `spawnChild` is let through, since it has no `onDone`.
  */
-function outsideOnly(guard: ChartGuard | undefined) {
-  const isOutside = ({ event }: { event: { type: string } }) =>
-    !event.type.startsWith(ENGINE_EVENT);
+function outsideOnly(index: StateIndex, guard: ChartGuard | undefined) {
+  const invoked = new Set(
+    index.all.flatMap(({ state }) => state.invoke ?? []).map(({ id }) => ACTOR_DONE + id),
+  );
+  const isOutside = ({ event: { type } }: { event: { type: string } }) =>
+    !type.startsWith(ENGINE_EVENT) || (type.startsWith(ACTOR_DONE) && !invoked.has(type));
   if (guard === undefined) return isOutside;
   return and([isOutside, guard as never]);
 }

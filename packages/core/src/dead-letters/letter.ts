@@ -6,6 +6,7 @@ export type DeadLetterReason =
   | "unknown_event"
   | "corrupt"
   | "instance_done"
+  | "no_instance"
   | "idempotency_mismatch"
   | "dead_letter_state"
   | "causation_depth"

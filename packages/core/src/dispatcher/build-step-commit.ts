@@ -67,7 +67,7 @@ export function buildStepCommit(
     },
     events: eventsOf(env, runtime, subject, revision, step, cause),
     effects: step.effects.map((effect) =>
-      effectWrite(runtime.machineId, subject, revision, step, effect, cause),
+      effectWrite(runtime, subject, revision, step, effect, cause),
     ),
     cancelledEffects: step.stoppedEffects,
     timers: step.timers.map((timer) => ({
@@ -103,7 +103,7 @@ function instanceWrite(
 }
 
 function effectWrite(
-  machineId: string,
+  { machineId, definition }: MachineRuntime,
   subject: string,
   revision: number,
   step: StepResult,
@@ -119,9 +119,11 @@ function effectWrite(
       input: effect.input,
       ...(effect.params === undefined ? {} : { params: effect.params }),
       event: effect.event,
-      context: step.context,
+      context: effect.context ?? step.context,
+      ...(effect.actor === undefined ? {} : { actor: effect.actor }),
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },
+    ...(definition.services?.[effect.src]?.concurrency === undefined ? {} : { isQueued: true }),
     idempotencyKey: idempotencyKeyOf(machineId, subject, effect.ref, revision),
     causeEventId: cause.causeEventId,
     causeDepth: cause.causeDepth,

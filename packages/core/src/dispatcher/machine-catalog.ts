@@ -1,6 +1,8 @@
 import type { ChartStore } from "../engine/engine-store.ts";
 import type { ChartRecord } from "../engine/records.ts";
+import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { chartVersionOf } from "../projects/chart-version.ts";
 import { machineIdOf } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { buildMachineRuntime, type MachineCatalog, type MachineLookup } from "./machine-runtime.ts";
@@ -21,6 +23,7 @@ export function createMachineCatalog(
   current: readonly ChartRecord[],
   charts: ChartStore,
   redactFor: (machineId: string) => (value: JsonValue) => JsonValue,
+  onMissing?: (chartId: number, why: string) => void,
 ): LearningCatalog {
   const byMachine = new Map(definitions.map((definition) => [machineIdOf(definition), definition]));
   const known = new Map<number, MachineLookup>();
@@ -43,33 +46,49 @@ export function createMachineCatalog(
     async prepare(chartIds) {
       for (const id of chartIds.filter((chartId) => !known.has(chartId))) {
         const record = await charts.findChart(id);
-        if (record !== undefined) known.set(id, compileOlder(record, byMachine, redactFor));
+        if (record === undefined) continue;
+        const { machineId } = record;
+        const lookup = compileVersion(record, byMachine.get(machineId), redactFor(machineId));
+        if (lookup.kind === "missing" && !known.has(id)) onMissing?.(id, lookup.why);
+        known.set(id, lookup);
       }
     },
   };
 }
 
-function compileOlder(
+/** A stored version with the code that may run it, or why this project has none. */
+export function compileVersion(
   record: ChartRecord,
-  definitions: ReadonlyMap<string, MachineDefinition>,
-  redactFor: (machineId: string) => (value: JsonValue) => JsonValue,
+  definition: MachineDefinition | undefined,
+  redact: (value: JsonValue) => JsonValue = (value) => value,
 ): MachineLookup {
-  const definition = definitions.get(record.machineId);
   const name = `machine '${record.machineId}' version ${record.version}`;
   if (definition === undefined) return { kind: "missing", why: absent(name) };
-  try {
-    const runtime = buildMachineRuntime(record, definition, redactFor(record.machineId));
-    return { kind: "found", runtime };
-  } catch (error) {
-    const problem = error instanceof Error ? error.message : String(error);
-    const why = `${name} does not run with the code of this worker (${problem}): ${REMEDY}`;
-    return { kind: "missing", why };
+  let problem = "";
+  for (const code of codeFor(record, definition)) {
+    try {
+      return { kind: "found", runtime: buildMachineRuntime(record, code, redact) };
+    } catch (error) {
+      problem ||= error instanceof Error ? error.message : String(error);
+    }
   }
+  const why = `${name} does not run with the code of this worker (${problem}): ${REMEDY}`;
+  return { kind: "missing", why };
+}
+
+/** The previous version with this very chart comes first, then the current code, then the other previous versions of XState machines. */
+function codeFor({ chart }: ChartRecord, definition: MachineDefinition): MachineDefinition[] {
+  const previous = (definition.previous ?? []).map((version) => ({ ...definition, ...version }));
+  const stored = canonicalJson(chart);
+  const isSame = (code: MachineDefinition) =>
+    canonicalJson(chartVersionOf(code.chart).chart) === stored;
+  const machineObjects = previous.filter(({ logic }) => logic.xstate !== undefined);
+  return [...previous.filter(isSame), definition, ...machineObjects];
 }
 
 /** What an operator can do about a version whose code is gone. */
 const REMEDY =
-  "start a worker with the code of that version, or move the instance with 'sagascope instances migrate'";
+  "start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'";
 
 function absent(name: string): string {
   return `${name} is not in this worker: start a worker of the project that defines it`;

@@ -3,7 +3,7 @@ import { DEAD_LETTER_TAG } from "../charts/dead-letter-tag.ts";
 import { type ChartGraph, chartGraph } from "../charts/graph.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
 import { parseChart } from "../charts/parse-chart.ts";
-import type { ChartRecord } from "../engine/records.ts";
+import type { ChartRecord, EffectRecord } from "../engine/records.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 
@@ -73,6 +73,17 @@ export function buildMachineRuntime(
 /** Whether a machine has a transition on an event, in whatever state. */
 export function takesEvent({ eventKeys }: Pick<MachineRuntime, "eventKeys">, event: string) {
   return eventKeys.some((key) => matchesEvent(event, key));
+}
+
+/** Whether the chart has a transition for the failure of a call. */
+export function handlesError(
+  runtime: Pick<MachineRuntime, "handledErrors" | "eventKeys">,
+  { kind, ref, call }: Pick<EffectRecord, "kind" | "ref" | "call">,
+): boolean {
+  if (kind === "action") return false;
+  if (call.actor !== undefined) return call.actor.isErrorHandled === true;
+  const isSpawned = (key: string) => key !== "*" && matchesEvent(`xstate.error.actor.${ref}`, key);
+  return runtime.handledErrors.has(ref) || runtime.eventKeys.some(isSpawned);
 }
 
 function eventKeysOf({ transitions }: ChartGraph): readonly string[] {

@@ -1,6 +1,7 @@
 import { settleOnly } from "../engine/step-commit.ts";
 import { roundedDataOf } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
+import { START_EVENT } from "../envelope/event-names.ts";
 import { fingerprintOf } from "../inbox/fingerprint.ts";
 import { DEFAULT_RECEIPT_TTL_MS, matchReceipt, type Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
@@ -19,7 +20,7 @@ import {
 import type { MachineRuntime } from "./machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
-import { refuseEvent } from "./refuse-event.ts";
+import { refuseEvent, refuseStart } from "./refuse-event.ts";
 import { takeStep } from "./take-step.ts";
 import { toMachineEvent } from "./to-machine-event.ts";
 
@@ -48,6 +49,7 @@ export function planDelivery(
     return refusedPlan({ ...handling, envelope }, { reason: "corrupt", error });
   }
   if (delivery.sink === env.project) {
+    if (isOwnPublication(env, envelope)) return settledPlan("ignored", work, settlements);
     const error = new Error(`no route takes type '${envelope.type}' on topic '${delivery.topic}'`);
     return refusedPlan({ ...handling, envelope }, { reason: "unknown_event", error });
   }
@@ -64,21 +66,29 @@ export function planDelivery(
 function planUnderstood(handling: Understood): Plan {
   const { env, work, settlements, runtime, envelope } = handling;
   const { delivery, dedup } = work;
-  const mapped = toMachineEvent(envelope, delivery.event, runtime);
+  const mapped = toMachineEvent(envelope, delivery.event, runtime, delivery.topic);
   if (mapped.kind !== "event") {
     return refusedPlan(handling, { reason: mapped.kind, error: mapped.error });
+  }
+  const { type, address } = mapped.event;
+  if (type === START_EVENT && work.instance !== undefined) {
+    return settledPlan("duplicate", work, settlements);
+  }
+  // XState ignores what an actor sends after it was stopped.
+  if (address !== undefined && work.instance?.status !== "active") {
+    return settledPlan("ignored", work, settlements);
   }
   if (dedup.kind === "failed") return failedPlan(handling, dedup.error);
   const fingerprint = fingerprintOf(mapped.event);
   const match = matchReceipt(work.receipt, fingerprint);
   if (match === "duplicate" || (match === "mismatch" && matchesRounded(handling, mapped.event))) {
-    return { outcome: "duplicate", commit: settleOnly(laneOfDelivery(work), settlements.done) };
+    return settledPlan("duplicate", work, settlements);
   }
   if (match === "mismatch") {
     const error = new Error(`id '${envelope.id}' was handled before with other content`);
     return refusedPlan(handling, { reason: "idempotency_mismatch", error });
   }
-  const refusal = refuseEvent(env, work, envelope);
+  const refusal = refuseStart(env, work, envelope, runtime) ?? refuseEvent(env, work, envelope);
   if (refusal !== undefined) return refusedPlan(handling, refusal);
   if (delivery.attempts >= attemptsMaxOf(handling)) return spentPlan(handling);
   try {
@@ -86,6 +96,23 @@ function planUnderstood(handling: Understood): Plan {
   } catch (error) {
     return failedPlan(handling, error);
   }
+}
+
+function settledPlan(
+  outcome: Plan["outcome"],
+  work: DeliveryWork,
+  { done }: DeliverySettlements,
+): Plan {
+  return { outcome, commit: settleOnly(laneOfDelivery(work), done) };
+}
+
+/** A machine need not have a consumer for everything that it publishes. */
+function isOwnPublication({ machines }: PlanEnvironment, { source, machineid }: Envelope): boolean {
+  return (
+    machineid !== undefined &&
+    source === `xsm/${machineid}` &&
+    machines.current(machineid).kind === "found"
+  );
 }
 
 /** Earlier versions rounded long numbers, both in fingerprints and in the events that they stored. */
@@ -113,7 +140,8 @@ function processedPlan(handling: Understood, event: MachineEvent, fingerprint: s
       event: event.type,
       causeEventId: envelope.id,
       causeDepth: causationDepthOf(envelope),
-      correlationId: envelope.correlationid ?? envelope.id,
+      correlationId:
+        envelope.correlationid ?? (event.address && instance?.correlationId) ?? envelope.id,
       ...(typeof traceparent === "string" ? { traceparent } : {}),
     },
     settlements.done,

@@ -7,8 +7,10 @@ import { serviceDone, serviceFailed } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { parseTagged } from "../kernel/json-text.ts";
+import { isNonRetryable } from "../kernel/non-retryable.ts";
+import { NotDurableError } from "../kernel/stored-value.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
-import type { MachineRuntime } from "./machine-runtime.ts";
+import { handlesError, type MachineRuntime } from "./machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
@@ -76,16 +78,19 @@ function failedPlan(
   error: unknown,
 ): Plan {
   const { effect } = work;
-  if (work.mustGiveUp || !runtime.handledErrors.has(effect.ref))
+  // A result that cannot be stored is not a failure of the call, so the chart must not compensate for it.
+  if (work.mustGiveUp || error instanceof NotDurableError || !handlesError(runtime, effect))
     return deadPlan(env, work, runtime, instance, error);
   const errors = [...effect.errors, effectError(env, effect, error)];
   const { name, message } = errors[errors.length - 1] as ErrorRecord;
+  const failed = serviceFailed(effect.ref, {
+    name,
+    message,
+    ...(isNonRetryable(error) ? { nonRetryable: true } : {}),
+  });
   try {
-    const step = stepInstance(
-      runtime.compiled,
-      instance.snapshot,
-      serviceFailed(effect.ref, { name, message }),
-    );
+    const event = effect.call.actor === undefined ? failed : { ...failed, thrown: error };
+    const step = stepInstance(runtime.compiled, instance.snapshot, event);
     const cause = { ...causeOf(effect, instance, `error.platform.${effect.ref}`), errors };
     const commit = buildStepCommit(env, runtime, effect.subject, instance, step, cause, [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },

@@ -1,6 +1,7 @@
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { Clock } from "../kernel/clock.ts";
 import type { DataCheckOf, DeclaredCheckOf } from "../projects/data-schemas.ts";
+import type { MayStart } from "../projects/instance-starts.ts";
 import type { MachineCatalog } from "./machine-runtime.ts";
 import type { MarkNewerRoutes } from "./newer-routes.ts";
 
@@ -15,6 +16,8 @@ export interface PlanEnvironment {
   readonly newId: () => string;
   /** What routes hold data to. */
   readonly dataCheck: DataCheckOf;
+  /** Absent: every route may start an instance. */
+  readonly mayStart?: MayStart;
   /** For data that a person changed. */
   readonly declaredCheck: DeclaredCheckOf;
   /** Chains of envelopes longer than this are given up. */

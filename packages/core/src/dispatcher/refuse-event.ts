@@ -1,9 +1,12 @@
 import { roundedDataOf } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
+import { START_EVENT } from "../envelope/event-names.ts";
+import { machineOfTopic } from "../projects/direct-topic.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import { causationDepthOf } from "./causation-depth.ts";
 import type { DeliveryWork } from "./delivery-work.ts";
 import type { Refusal } from "./give-up-delivery.ts";
+import type { MachineRuntime } from "./machine-runtime.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
 /**
@@ -31,4 +34,24 @@ export function refuseEvent(
     `the chain of envelopes is ${depth} long, at most ${env.causationDepthMax} are followed`,
   );
   return { reason: "causation_depth", error };
+}
+
+/** Why an event may not create the instance that it is for. Undefined if it may, or the instance exists. */
+export function refuseStart(
+  { mayStart }: PlanEnvironment,
+  { delivery, instance }: DeliveryWork,
+  { type }: Envelope,
+  { definition }: MachineRuntime,
+): Refusal | undefined {
+  if (instance !== undefined) return undefined;
+  const { sink, topic } = delivery;
+  const starts =
+    machineOfTopic(topic) === undefined
+      ? (mayStart?.(sink, topic, type) ?? true)
+      : type === START_EVENT || type === definition.logic.startEvent;
+  if (starts) return undefined;
+  const error = new Error(
+    `machine '${sink}' has no instance for this subject, and '${type}' does not start one; start it, then replay`,
+  );
+  return { reason: "no_instance", error };
 }

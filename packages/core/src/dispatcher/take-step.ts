@@ -1,8 +1,12 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { InstanceRecord } from "../engine/records.ts";
+import { START_EVENT } from "../envelope/event-names.ts";
+import { StepFailedError } from "../instances/errors.ts";
+import { joinSteps } from "../instances/join-steps.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 import { startInstance, stepInstance } from "../instances/step.ts";
-import type { PlannedEffect, StepResult } from "../instances/step-result.ts";
+import type { StepResult } from "../instances/step-result.ts";
+import type { JsonValue } from "../kernel/json.ts";
 
 /**
  * Step an instance, starting it first if there is none. Starting and the first event make one step: what the start
@@ -16,36 +20,21 @@ export function takeStep(
   event: MachineEvent,
 ): StepResult {
   if (instance !== undefined) return stepInstance(machine, instance.snapshot, event);
+  if (event.type === START_EVENT) return startWith(machine, event.payload);
   const start = startInstance(machine);
   return start.status === "done"
     ? start
     : joinSteps(start, stepInstance(machine, start.snapshot, event));
 }
 
-/** Two steps in a row as one; side effects are numbered through, so that each keeps a ref of its own. */
-export function joinSteps(first: StepResult, second: StepResult): StepResult {
-  const actions = first.effects.filter(({ kind }) => kind === "action").length;
-  return {
-    ...second,
-    transitions: [...first.transitions, ...second.transitions],
-    entered: [...first.entered, ...second.entered],
-    exited: [...first.exited, ...second.exited],
-    publications: [...first.publications, ...second.publications],
-    effects: [
-      ...first.effects.filter(
-        (effect) => effect.kind === "action" || !second.stoppedEffects.includes(effect.ref),
-      ),
-      ...second.effects.map((effect) => renumbered(effect, actions)),
-    ],
-    timers: [
-      ...first.timers.filter((timer) => !second.stoppedTimers.includes(timer.ref)),
-      ...second.timers,
-    ],
-  };
-}
-
-function renumbered(effect: PlannedEffect, by: number): PlannedEffect {
-  if (effect.kind === "invoke") return effect;
-  const at = effect.ref.lastIndexOf("#");
-  return { ...effect, ref: `${effect.ref.slice(0, at)}#${Number(effect.ref.slice(at + 1)) + by}` };
+/** What `client.start` does. A JSON chart that has no place for the input refuses it instead of losing it. */
+function startWith(machine: CompiledMachine, input: JsonValue | undefined): StepResult {
+  const { logic, internals, id } = machine;
+  if (logic.startEvent !== undefined) {
+    return takeStep(machine, undefined, { type: logic.startEvent, payload: input ?? {} });
+  }
+  const hasPlace = internals.tree !== undefined || "input" in internals.initialContext(undefined);
+  if (input === undefined || hasPlace) return startInstance(machine, input);
+  const error = new TypeError("the chart has no place for the input; add 'input' to its context");
+  throw new StepFailedError(id, START_EVENT, "threw", error);
 }

@@ -5,6 +5,7 @@ import type { Timers } from "../kernel/clock.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import type { CallControl } from "./call-control.ts";
+import type { OpenHost } from "./create-call-host.ts";
 import { CallTimeoutError, WorkerStoppingError } from "./errors.ts";
 import { findService } from "./find-service.ts";
 
@@ -12,6 +13,8 @@ export interface CallDependencies {
   readonly machines: PlanEnvironment["machines"];
   /** Limits the call in time. */
   readonly timers: Timers;
+  /** Only for calls of XState machines. */
+  readonly host?: OpenHost | undefined;
   /** Told of an answer that came after the time limit. */
   readonly onLate: (outcome: EffectOutcome) => void;
 }
@@ -47,13 +50,19 @@ export function callService(
 }
 
 async function ask(
-  { machines }: CallDependencies,
+  { machines, host }: CallDependencies,
   effect: EffectRecord,
   control: CallControl,
 ): Promise<EffectOutcome> {
   await undefined; // no code of the user's runs before the runner has noted the call
   try {
-    const output = await findService(machines, effect)(toCall(effect, control));
+    const service = findService(machines, effect);
+    const output = await service(
+      toCall(effect, control) as never,
+      effect.call.params,
+      host as OpenHost,
+    );
+    if (host !== undefined) await host.flush();
     return { kind: "answered", output: output === undefined ? null : toJsonValue(output) };
   } catch (error) {
     return { kind: "failed", error };

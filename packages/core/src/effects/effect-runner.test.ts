@@ -30,6 +30,8 @@ function bench(concurrency = 10) {
   };
   const store: EffectStore = {
     claimEffects: async () => [],
+    claimLimited: async () => [],
+    findOutside: async () => [],
     reclaimEffects: async () => [],
     markAlone: async () => true,
     renewEffects: async (ids) => ids.filter((id) => held.has(id)),
@@ -41,6 +43,7 @@ function bench(concurrency = 10) {
   const results: string[] = [];
   const runner = createEffectRunner({
     env: testPlanEnvironment([machine]),
+    intake: { receive: async () => ({ events: 0, deliveries: 0 }) },
     prepareCharts: async () => undefined,
     store,
     logger: silentLogger,

@@ -1,6 +1,6 @@
-import type { Service } from "../charts/logic.ts";
-import type { MachineCatalog } from "../dispatcher/machine-runtime.ts";
+import type { MachineCatalog, MachineLookup } from "../dispatcher/machine-runtime.ts";
 import type { EffectRecord } from "../engine/records.ts";
+import type { ActorService } from "../instances/actors/call-host.ts";
 import { UnknownServiceError } from "./errors.ts";
 
 /**
@@ -10,12 +10,21 @@ import { UnknownServiceError } from "./errors.ts";
  */
 export function findService(
   machines: MachineCatalog,
-  effect: Pick<EffectRecord, "machineId" | "kind" | "src">,
-): Service {
-  const lookup = machines.current(effect.machineId);
+  effect: Pick<EffectRecord, "machineId" | "kind" | "src" | "chartId">,
+): ActorService {
+  const lookup = versionOf(machines, effect);
   const logic = lookup.kind === "found" ? lookup.runtime.definition.logic : undefined;
   const found =
     effect.kind === "invoke" ? logic?.services?.[effect.src] : logic?.actions?.[effect.src];
   if (typeof found !== "function") throw new UnknownServiceError(effect.machineId, effect.src);
-  return found as Service;
+  return found as ActorService;
+}
+
+/** The version that a call's instance runs on, or else the current one. */
+export function versionOf(
+  machines: MachineCatalog,
+  { machineId, chartId }: Pick<EffectRecord, "machineId" | "chartId">,
+): MachineLookup {
+  const own = chartId === undefined ? undefined : machines.version(machineId, chartId);
+  return own?.kind === "found" ? own : machines.current(machineId);
 }

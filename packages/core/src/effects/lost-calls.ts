@@ -83,9 +83,16 @@ export function createLostCalls<Stores extends WatchedStores>(
     }
   };
 
-  const claimEffects: EffectStore["claimEffects"] = async (shards, limit) => {
+  const claimEffects: EffectStore["claimEffects"] = (...args) =>
+    claim(effects.claimEffects(...args));
+  const claimLimited: EffectStore["claimLimited"] = (...args) =>
+    claim(effects.claimLimited(...args));
+
+  const claim = async (
+    claimed: Promise<readonly EffectRecord[]>,
+  ): Promise<readonly EffectRecord[]> => {
     try {
-      return noteArrival(await effects.claimEffects(shards, limit));
+      return noteArrival(await claimed);
     } catch (error) {
       if (error instanceof StoreUnavailableError) {
         isAnyDoubtful = true;
@@ -114,7 +121,11 @@ export function createLostCalls<Stores extends WatchedStores>(
   };
 
   return {
-    stores: { ...stores, lanes: { ...lanes, commit }, effects: { ...effects, claimEffects } },
+    stores: {
+      ...stores,
+      lanes: { ...lanes, commit },
+      effects: { ...effects, claimEffects, claimLimited },
+    },
     startThrough: (runner) => ({
       ...runner,
       start(started) {

@@ -32,6 +32,8 @@ function bench(attemptsMax = 5) {
   };
   const store: EffectStore = {
     claimEffects: async () => [],
+    claimLimited: async () => [],
+    findOutside: async () => [],
     reclaimEffects: async () => [],
     renewEffects: async (ids) => ids,
     markAlone: async (id, alone) => {
@@ -45,6 +47,7 @@ function bench(attemptsMax = 5) {
   };
   const runner = createEffectRunner({
     env: testPlanEnvironment([machine]),
+    intake: { receive: async () => ({ events: 0, deliveries: 0 }) },
     prepareCharts: async () => undefined,
     store,
     logger: silentLogger,

@@ -1,5 +1,6 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
 import type {
   ChartRecord,
@@ -126,7 +127,18 @@ export interface EffectStore {
    * Lease due calls nobody holds, in this worker's shards, counting the try that is about to begin. One whose lease ran out had a
    * try that never ended: that is a death, and a try only if the call was tried alone.
    */
-  claimEffects(shards: readonly number[], limit: number): Promise<readonly EffectRecord[]>;
+  claimEffects(
+    shards: readonly number[],
+    limit: number,
+    except?: readonly ServiceLimit[],
+  ): Promise<readonly EffectRecord[]>;
+  /**
+   * The same for one service with a concurrency limit, atomically across workers. It takes the oldest calls of any shard, so that
+   * no worker's backlog starves another's.
+   */
+  claimLimited(service: ServiceLimit, limit: number): Promise<readonly EffectRecord[]>;
+  /** Those of these calls whose subjects are in none of these shards. */
+  findOutside(ids: readonly string[], shards: readonly number[]): Promise<readonly string[]>;
   /**
    * Lease again what this worker holds already, but for the calls it knows of. The try that was counted when they were leased
    * has not begun: none is counted.
@@ -157,8 +169,8 @@ export interface EffectStore {
    * way, and its answer is the one that counts. The first one is kept as it is, others under its `more`.
    */
   recordLateAnswer(effectId: string, answer: JsonObject): Promise<void>;
-  /** Give back every call this worker holds and has not begun to bring home. */
-  releaseEffects(ids: readonly string[]): Promise<void>;
+  /** Give back every call this worker holds and has not begun to bring home; it is due again after `delayMs`. */
+  releaseEffects(ids: readonly string[], delayMs?: number): Promise<void>;
 }
 
 /** Operators' requests. */
@@ -212,6 +224,8 @@ export interface WorkerRegistration {
   readonly version: string;
   readonly machines: readonly { readonly machineId: string; readonly version: string }[];
   readonly backendPid?: number;
+  /** Why it cannot run the versions that it was asked to and has no code for, by chart id. */
+  readonly missingVersions?: Readonly<Record<number, string>>;
 }
 
 /** Chart versions. */

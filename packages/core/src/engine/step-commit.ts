@@ -1,3 +1,4 @@
+import type { ActorCall } from "../charts/logic.ts";
 import type { TakenTransition } from "../charts/markers.ts";
 import type { ErrorRecord, NewDeadLetter } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
@@ -119,6 +120,8 @@ export interface EffectWrite {
   readonly kind: "invoke" | "action";
   readonly src: string;
   readonly call: EffectCall;
+  /** Its service has a concurrency limit: it is written without a lease, and runs when a claim admits it. */
+  readonly isQueued?: true;
   readonly idempotencyKey: string;
   /** The envelope that led here: the cause of what follows, and what a dead letter of this call shows. */
   readonly causeEventId: string;
@@ -132,6 +135,8 @@ export interface EffectCall {
   readonly params?: JsonValue;
   readonly event: MachineEvent;
   readonly context: JsonObject;
+  /** Only for XState machines. */
+  readonly actor?: ActorCall;
   /** The trace of the envelope that led here, as W3C `traceparent`; what the result leads to is part of it. */
   readonly traceparent?: string;
 }

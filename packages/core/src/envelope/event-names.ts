@@ -14,3 +14,6 @@ export function isReservedEventName(name: string): boolean {
 export function defaultEventName(type: string): string {
   return MACHINE_TYPE.exec(type)?.[1] ?? type;
 }
+
+/** The event that starts an instance with its data as the input, and does nothing if the instance exists. */
+export const START_EVENT = "sagascope.start";

@@ -6,12 +6,23 @@ import { ReservedEventError } from "./errors.ts";
 export interface MachineEvent {
   readonly type: string;
   readonly payload?: JsonValue;
+  /** Only for XState machines: the event goes to an actor of the tree instead of the root. */
+  readonly address?: ActorAddress;
+}
+
+/** Actors by serial number. */
+export interface ActorAddress {
+  readonly to: number;
+  /** The callback that sent the event, which counts only while the callback runs. */
+  readonly from?: number;
 }
 
 /** An error as JSON can keep it; an `Error` itself would be stored as `{}`. */
 export interface ErrorFacts {
   readonly name: string;
   readonly message: string;
+  /** The service said that retrying cannot help. */
+  readonly nonRetryable?: true;
 }
 
 /** An event that only the engine makes: the end of a service, or a timer. Has the exact shape XState expects. */
@@ -19,6 +30,8 @@ export interface EngineEvent extends MachineEvent {
   readonly actorId?: string;
   readonly output?: JsonValue;
   readonly error?: ErrorFacts;
+  /** What the service threw, which an XState machine receives as it is. */
+  readonly thrown?: unknown;
 }
 
 /** The service behind the invoke `ref` has returned. */
@@ -28,8 +41,9 @@ export function serviceDone(ref: string, output: JsonValue | undefined): EngineE
 
 /** The service behind the invoke `ref` has failed for good. */
 export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
-  const { name, message } = error;
-  return { type: `xstate.error.actor.${ref}`, error: { name, message }, actorId: ref };
+  const { name, message, nonRetryable } = error;
+  const facts = { name, message, ...(nonRetryable ? { nonRetryable } : {}) };
+  return { type: `xstate.error.actor.${ref}`, error: facts, actorId: ref };
 }
 
 /** A planned timer is due. */

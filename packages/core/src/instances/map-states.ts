@@ -50,6 +50,7 @@ export function moveSnapshot(
       context: snapshot.context ?? {},
       children: {},
       historyValue: keptHistory(index, snapshot.historyValue),
+      ...(snapshot.deferred === undefined ? {} : { deferred: snapshot.deferred }),
     },
   };
 }

@@ -1,4 +1,5 @@
-import type { CompiledMachine, TimerDeclaration } from "../charts/compile-chart.ts";
+import type { CompiledMachine } from "../charts/compile-chart.ts";
+import type { TimerDeclaration } from "../charts/state-transitions.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import type { MachineEvent } from "./machine-events.ts";
 import type { PlannedEffect, PlannedTimer } from "./step-result.ts";

@@ -3,6 +3,8 @@ import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { indexStates, type StateIndex } from "../charts/state-index.ts";
 import { transitionGroupsOf } from "../charts/state-transitions.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { standingCalls, standingTimers } from "./actors/standing-tree.ts";
+import type { TreeSnapshot } from "./actors/tree-snapshot.ts";
 import { StepFailedError } from "./errors.ts";
 import { leafPaths, type StateNodeFacts } from "./leaf-paths.ts";
 import { planTimer } from "./plan-actions.ts";
@@ -49,14 +51,25 @@ export function standingWorkOf(machine: CompiledMachine, snapshot: JsonValue): S
     const nodes = resolved._nodes as readonly StateNodeFacts[];
     const isDone = stored.status === "done" || resolved.status === "done";
     const active = activeStates(indexStates(machine.chart), nodes);
-    return {
-      status: isDone ? "done" : "active",
+    const position = {
+      status: isDone ? ("done" as const) : ("active" as const),
       states: leafPaths(nodes),
       tags: [...resolved.tags].sort(),
       context: stored.context as JsonObject,
-      calls: isDone ? [] : callsOf(stored.children),
-      declared: isDone ? [] : active.flatMap(({ state }) => state.invoke ?? []),
-      timers: isDone ? [] : active.flatMap((state) => timersOf(machine, state, context)),
+    };
+    if (isDone) return { ...position, calls: [], declared: [], timers: [] };
+    const { tree } = machine.internals;
+    if (tree !== undefined) {
+      const actors = snapshot as unknown as TreeSnapshot;
+      const timers = standingTimers(tree, actors, resolved._nodes, NO_EVENT);
+      // The chart does not know the input of an actor: only an earlier call can be made again.
+      return { ...position, calls: standingCalls(tree, actors), declared: [], timers };
+    }
+    return {
+      ...position,
+      calls: callsOf(stored.children),
+      declared: active.flatMap(({ state }) => state.invoke ?? []),
+      timers: active.flatMap((state) => timersOf(machine, state, context)),
     };
   } catch (error) {
     throw new StepFailedError(machine.id, "operator", "threw", error);

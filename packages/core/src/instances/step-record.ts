@@ -172,7 +172,8 @@ function recordRaise(record: StepRecord, params: RaiseParams): void {
   }
 }
 
-function stopTimer(record: StepRecord, ref: string): void {
+/** A timer that was set in this same step is simply not set. */
+export function stopTimer(record: StepRecord, ref: string): void {
   if (!record.timers.delete(ref)) record.stoppedTimers.add(ref);
 }
 

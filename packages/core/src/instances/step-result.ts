@@ -1,3 +1,4 @@
+import type { ActorCall } from "../charts/logic.ts";
 import type { TakenTransition } from "../charts/markers.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { MachineEvent } from "./machine-events.ts";
@@ -13,6 +14,10 @@ export interface PlannedEffect {
   readonly params?: JsonValue;
   /** What led to it, under the chart's own name; the output or error of a service stands in its payload. */
   readonly event: MachineEvent;
+  /** The context that an action of an XState machine saw; default the context at the end of the step. */
+  readonly context?: JsonObject;
+  /** Only for XState machines. */
+  readonly actor?: ActorCall;
 }
 
 /** A timer to be set. */

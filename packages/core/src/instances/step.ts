@@ -1,7 +1,10 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { cloneJson } from "../kernel/to-json-value.ts";
+import { stepTree } from "./actors/step-tree.ts";
+import type { TreeSnapshot } from "./actors/tree-snapshot.ts";
 import { memoryOf } from "./configuration.ts";
+import { stepDeferring } from "./deferred-events.ts";
 import { StepFailedError, type StepFailure } from "./errors.ts";
 import { interpretStep, restore } from "./interpret-step.ts";
 import { chartEventName, type EngineEvent, type MachineEvent } from "./machine-events.ts";
@@ -15,12 +18,12 @@ const PLANS_MAX = 200;
 
 /**
  * The first step of an instance: enter the initial states. `input` lands in `context.input` if the chart declares that
- * field, and is otherwise seen by no one.
+ * field, and is otherwise seen by no one. An XState machine receives it as its `input`.
  *
  * @throws {StepFailedError} as `stepInstance` does
  */
 export function startInstance(machine: CompiledMachine, input?: JsonValue): StepResult {
-  const { interpreter, initialContext } = machine.internals;
+  const { interpreter, initialContext, tree } = machine.internals;
   const memory = memoryOf(machine);
   const copy = input === undefined ? undefined : cloneJson(input);
   const event: EngineEvent & { input?: JsonValue } = {
@@ -28,6 +31,7 @@ export function startInstance(machine: CompiledMachine, input?: JsonValue): Step
     ...(copy === undefined ? {} : { input: copy }),
   };
   return naming(machine, event, () => {
+    if (tree !== undefined) return stepTree(machine, tree, undefined, event);
     if (memory.start !== undefined) {
       const context = initialContext(copy) as JsonObject;
       return replay(machine, memory.start, { context, event });
@@ -54,7 +58,16 @@ export function stepInstance(
   snapshot: JsonValue,
   event: MachineEvent,
 ): StepResult {
+  return machine.internals.deferrals.size === 0
+    ? stepOnce(machine, snapshot, event)
+    : stepDeferring(machine, snapshot, event, stepOnce);
+}
+
+function stepOnce(machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent): StepResult {
   return naming(machine, event, () => {
+    const { tree } = machine.internals;
+    if (tree !== undefined)
+      return stepTree(machine, tree, snapshot as unknown as TreeSnapshot, event);
     const memory = memoryOf(machine);
     const { context } = snapshot as { readonly context: JsonObject };
     const known = memory.find(snapshot)?.plans.get(event.type);

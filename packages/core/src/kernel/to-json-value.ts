@@ -102,7 +102,11 @@ function copyProperties(value: object, depthLeft: number): JsonObject {
 }
 
 /** A key `__proto__` stays a key: to assign it would set the prototype. */
-function setProperty(object: Record<string, JsonValue>, key: string, value: JsonValue): void {
+export function setProperty(
+  object: Record<string, JsonValue>,
+  key: string,
+  value: JsonValue,
+): void {
   if (key !== "__proto__") object[key] = value;
   else
     Object.defineProperty(object, key, {

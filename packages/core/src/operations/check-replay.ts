@@ -98,6 +98,9 @@ function checkReceipt({ receipt }: Question): Finding {
 }
 
 function checkInstance({ instance, letter }: Question): Finding {
+  if (instance === undefined && letter.reason === "no_instance") {
+    return finding("Instance", "warning", `'${letter.subject}' has not been started`);
+  }
   if (instance === undefined)
     return finding("Instance", "fine", `'${letter.subject}' would be started`);
   return instance.status === "active"

@@ -1,8 +1,11 @@
 import type { Chart } from "../charts/chart.ts";
 import { ancestorsOf, indexStates, type StateIndex } from "../charts/state-index.ts";
 import { transitionGroupsOf } from "../charts/state-transitions.ts";
+import { INLINE } from "../charts/xstate/loaded-machine.ts";
 import type { MachineLookup, MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import type { ChartRecord } from "../engine/records.ts";
+import { moveTree } from "../instances/actors/move-tree.ts";
+import { asTreeSnapshot } from "../instances/actors/tree-snapshot.ts";
 import { moveSnapshot } from "../instances/map-states.ts";
 import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts";
 import type { JsonObject } from "../kernel/json.ts";
@@ -57,11 +60,14 @@ export function planMigrate(
     const moved = moveSnapshot(runtime.compiled, stored, instance.states, action.states ?? {});
     if (moved.kind === "refused")
       return refusedPlan(command, { ...base, refusals: moved.problems });
-    const standing = standingWorkOf(runtime.compiled, moved.snapshot);
+    const actors = movedActors(situation, own.chart, runtime, moved.snapshot);
+    if (actors?.problems.length)
+      return refusedPlan(command, { ...base, refusals: actors.problems });
+    const standing = standingWorkOf(runtime.compiled, actors?.snapshot ?? moved.snapshot);
     const turnover = turnoverOf(situation, own.chart, runtime, standing);
     const restoration = {
       runtime,
-      snapshot: { ...moved.snapshot, children: childrenOf(turnover) },
+      snapshot: actors?.snapshot ?? { ...moved.snapshot, children: childrenOf(turnover) },
       standing,
       event: "operator.migrate",
       turnover,
@@ -75,6 +81,28 @@ export function planMigrate(
   } catch (error) {
     return refusedPlan(command, { ...base, error: failureOf(situation, error) }, "failed");
   }
+}
+
+/** Undefined between two JSON charts. */
+function movedActors(
+  { instance, work }: Situation,
+  chart: Chart,
+  { compiled }: MachineRuntime,
+  moved: JsonObject,
+): ReturnType<typeof moveTree> | undefined {
+  const snapshot = asTreeSnapshot(instance.snapshot);
+  const target = compiled.internals.tree;
+  if (snapshot === undefined && target === undefined) return undefined;
+  if (snapshot === undefined || target === undefined) {
+    return {
+      snapshot: moved,
+      problems: ["an instance cannot move between a JSON chart and an XState machine"],
+    };
+  }
+  const result = moveTree({ snapshot, chart, states: instance.states, target, moved });
+  const inline = work.calls.filter(({ kind, src }) => kind === "action" && src.includes(INLINE));
+  const pending = inline.map(({ src }) => `action '${src}' is inline and has not finished`);
+  return { ...result, problems: [...result.problems, ...pending] };
 }
 
 function targetFinding({ instance }: Situation, target: MachineLookup): Finding {
@@ -104,7 +132,8 @@ function turnoverOf(
   const isSpawned = (ref: string, src: string) =>
     !before.calls.has(ref) && Object.hasOwn(runtime.compiled.logic.services ?? {}, src);
   const keeps = work.calls.filter(
-    ({ kind, ref, src }) => kind === "action" || isDeclared(ref, src) || isSpawned(ref, src),
+    ({ kind, ref, src, call }) =>
+      kind === "action" || call.actor !== undefined || isDeclared(ref, src) || isSpawned(ref, src),
   );
   const isKept = (ref: string) => keeps.some((call) => call.kind === "invoke" && call.ref === ref);
   const isOpen = (ref: string) => work.calls.some((call) => call.ref === ref);

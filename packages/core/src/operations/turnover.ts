@@ -83,7 +83,12 @@ export function isRaise({ label }: { readonly label: string }): boolean {
 function startedCall(target: Return, { ref, src }: StandingCall, keepsKey: boolean): StartedCall {
   const earlier = target.earlier.find((call) => call.ref === ref && call.src === src);
   const declared = target.standing.declared.find(({ id }) => id === ref);
-  const { input = declared?.input ?? null, params, event = OPERATOR_EVENT } = earlier?.call ?? {};
+  const {
+    input = declared?.input ?? null,
+    params,
+    event = OPERATOR_EVENT,
+    actor,
+  } = earlier?.call ?? {};
   return {
     kind: "invoke",
     ref,
@@ -91,6 +96,7 @@ function startedCall(target: Return, { ref, src }: StandingCall, keepsKey: boole
     input,
     ...(params === undefined ? {} : { params }),
     event,
+    ...(actor === undefined ? {} : { actor }),
     ...(earlier === undefined ? {} : { earlier }),
     keepsKey,
   };

@@ -1,9 +1,10 @@
 import { type DeclaredSchemas, schemaFor } from "../asyncapi/declared-schemas.ts";
-import { defaultEventName } from "../envelope/event-names.ts";
+import { defaultEventName, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { compileSchema, type SchemaCheck } from "../schemas/compile-schema.ts";
 import { toJsonSchema } from "../schemas/data-schema.ts";
 import { InvalidSchemaError } from "../schemas/errors.ts";
+import { directTopicOf } from "./direct-topic.ts";
 import { InvalidProjectError } from "./errors.ts";
 import type { MachineDefinition, ProjectDefinition, Route } from "./project.ts";
 
@@ -64,11 +65,22 @@ export function dataChecksOf(project: CheckedProject): DataCheckOf {
   for (const route of project.routes.filter(({ validate }) => validate === true)) {
     const schema = routeSchema(route, project.machines, project.schemas ?? {});
     if (schema !== undefined) {
-      checks.set(keyOf(route.machine, route.topic, route.type), compileSchema(schema));
+      const check = compileSchema(schema);
+      checks.set(keyOf(route.machine, route.topic, route.type), check);
+      for (const event of directEventsOf(route, project.machines)) {
+        checks.set(keyOf(route.machine, directTopicOf(route.machine), event), check);
+      }
     }
   }
   return (machine, topic, type) =>
     checks.size === 0 ? undefined : checks.get(keyOf(machine, topic, type));
+}
+
+/** What a client calls the event of a route, so that it is validated however it is sent. */
+function directEventsOf(route: Route, machines: readonly MachineDefinition[]): readonly string[] {
+  const { machine, type, event = defaultEventName(type) } = route;
+  const definition = machines.find(({ chart }) => (chart as { id?: unknown }).id === machine);
+  return definition?.logic.startEvent === event ? [event, START_EVENT] : [event];
 }
 
 function routeSchema(

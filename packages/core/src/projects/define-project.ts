@@ -7,19 +7,21 @@ import { InvalidProjectError } from "./errors.ts";
 import { feedSettingsOf } from "./feed-settings.ts";
 import { requireKeySources } from "./instance-key.ts";
 import { letterTopic } from "./letter-topic.ts";
+import { machineIdOf, outboundTopicOf } from "./machine-names.ts";
 import { requireObservers } from "./observers.ts";
 import type {
-  MachineDefinition,
   ObserverDefinition,
   ProjectDefinition,
   ServicePolicy,
   TopicDefinition,
 } from "./project.ts";
+import { type ProjectOptions, withDefaults } from "./project-defaults.ts";
 import { requireConsumerNames } from "./require-consumer-names.ts";
 import { requireIntakes } from "./require-intakes.ts";
+import { requireMachineCode } from "./require-machine-code.ts";
 import { requireName } from "./require-name.ts";
 
-const DEFAULT_TOPIC = "events";
+export { machineIdOf, outboundTopicOf };
 
 type Topic = TopicDefinition & Required<Pick<TopicDefinition, "onUnknown">>;
 
@@ -33,11 +35,12 @@ export interface Project extends ProjectDefinition {
 }
 
 /**
- * Check a project as far as it can be without compiling its charts.
+ * Check a project as far as it can be without compiling its charts, and fill in default topics and routes.
  *
  * @throws {InvalidProjectError} naming the field, if a name is unusable, doubled, or points at nothing
  */
-export function defineProject(definition: ProjectDefinition): Project {
+export function defineProject(options: ProjectOptions): Project {
+  const definition = withDefaults(options);
   const { observers = [] } = definition;
   const topics = topicsOf(definition);
   const machineIds = definition.machines.map(machineIdOf);
@@ -50,6 +53,7 @@ export function defineProject(definition: ProjectDefinition): Project {
   );
   requireKeySources(definition);
   requireTries(definition);
+  for (const [index, machine] of definition.machines.entries()) requireMachineCode(machine, index);
   requireRedaction(definition);
   requireCount("letterRetention.resolvedMs", definition.letterRetention?.resolvedMs);
   requireCount("letterRetention.unresolvedMs", definition.letterRetention?.unresolvedMs);
@@ -67,21 +71,6 @@ export function defineProject(definition: ProjectDefinition): Project {
   const schemas = declaredDataSchemas(definition);
   requireRouteSchemas(definition, schemas);
   return { ...definition, topics, observers, schemas };
-}
-
-/** The topic a machine publishes to. */
-export function outboundTopicOf(machine: MachineDefinition): string {
-  return machine.topic ?? DEFAULT_TOPIC;
-}
-
-/** The `id` of a definition's chart, before the chart is parsed. */
-export function machineIdOf(machine: MachineDefinition, index = 0): string {
-  const id = (machine.chart as { readonly id?: unknown } | null)?.id;
-  if (typeof id !== "string") {
-    throw new InvalidProjectError(`machines[${index}].chart.id`, "must be a string");
-  }
-  requireName(`machines[${index}].chart.id`, id);
-  return id;
 }
 
 /** The topics that are declared, and those that only observers name. */
@@ -122,6 +111,7 @@ function requireTries({ machines, relays = [], topics }: ProjectDefinition): voi
     for (const [name, policy] of Object.entries(services)) {
       requireCount(`machines[${index}].services.${name}.attemptsMax`, policy.attemptsMax);
       requireCount(`machines[${index}].services.${name}.timeoutMs`, policy.timeoutMs);
+      requireCount(`machines[${index}].services.${name}.concurrency`, policy.concurrency);
       requireOnePolicy(`machines[${index}].services.${name}`, policy);
     }
   }

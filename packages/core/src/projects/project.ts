@@ -103,6 +103,8 @@ export interface Route {
   readonly validate?: boolean;
   /** Like a topic's `keyFrom`, for this route only. The field is required: there is no fallback to the subject. */
   readonly keyFrom?: string;
+  /** False: an event for a subject without an instance becomes a dead letter instead of starting one. Default true. */
+  readonly starts?: boolean;
 }
 
 /** A chart, the code behind its names, and how its work is run. */
@@ -110,6 +112,8 @@ export interface MachineDefinition {
   /** Chart JSON in XState v5 form or the older spellings. */
   readonly chart: unknown;
   readonly logic: MachineLogic;
+  /** Earlier versions that still have running instances. Each instance runs on the code that is listed with its chart. */
+  readonly previous?: readonly Pick<MachineDefinition, "chart" | "logic">[];
   /** Topic of what the chart publishes; default `events`. */
   readonly topic?: string;
   /** How services are called, by `invoke.src`. */
@@ -139,6 +143,8 @@ export interface ServicePolicy {
   readonly backoffMs?: number;
   /** Tries, waits and jitter all at once, in place of `attemptsMax` and `backoffMs`: a `RetryPolicy`. */
   readonly retry?: CallRetries;
+  /** Calls that may run at once, across all workers; the others wait, oldest first. Default no limit. */
+  readonly concurrency?: number;
 }
 
 /** Sends what is published on a topic on to a broker or function, in order per subject. */

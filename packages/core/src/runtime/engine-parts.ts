@@ -17,6 +17,7 @@ import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { OperationDependencies } from "../operations/operation-dependencies.ts";
 import { dataChecksOf, declaredChecksOf } from "../projects/data-schemas.ts";
 import type { Project } from "../projects/define-project.ts";
+import { mayStartOf } from "../projects/instance-starts.ts";
 import type { RelayDefinition } from "../projects/project.ts";
 import { createFarSides } from "./far-sides.ts";
 
@@ -38,6 +39,8 @@ export interface EnginePartsOptions {
   readonly retention?: { readonly policy: RetentionPolicy };
   readonly clock?: Clock;
   readonly newId?: () => string;
+  /** Called once for each stored version that has work and that this project has no code for. */
+  readonly onMissingVersion?: (chartId: number, why: string) => void;
   /** Chance within [0, 1), for the waits between tries. */
   readonly random?: () => number;
 }
@@ -63,6 +66,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
     options.charts,
     stores.charts,
     (machineId) => (value) => capture.redact(value, machineId).value,
+    options.onMissingVersion,
   );
   const relays = new Map((project.relays ?? []).map((relay) => [relay.name, relay]));
   const env: PlanEnvironment = {
@@ -73,6 +77,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
     clock: options.clock ?? systemClock,
     newId: options.newId ?? (() => newId()),
     dataCheck: dataChecksOf(project),
+    mayStart: mayStartOf(project.routes),
     declaredCheck: declaredChecksOf(project),
     causationDepthMax: project.causationDepthMax ?? DEFAULT_CAUSATION_DEPTH_MAX,
     receiptTtlMs: options.retention?.policy.receipts,

@@ -14,18 +14,21 @@ import { groupCommits } from "../operations/group-commits.ts";
 import { advanceJobs, hasMoved } from "../operations/jobs/advance-jobs.ts";
 import { runCommand } from "../operations/run-command.ts";
 import type { Project } from "../projects/define-project.ts";
+import { serviceLimitsOf } from "../projects/service-limits.ts";
 import { abortEnded } from "./abort-ended.ts";
 import { announceLetters } from "./announce-letters.ts";
 import { createCommandPoller } from "./command-poller.ts";
 import { createEngineFeeds } from "./engine-feeds.ts";
 import { createEngineIntakes } from "./engine-intakes.ts";
 import { createEngineParts } from "./engine-parts.ts";
+import { changesLimited, claimLimitedCalls } from "./limited-calls.ts";
 import { createProjectSinks } from "./project-sinks.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
 import { type EngineRetention, retentionOf } from "./retention-of.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
 import { watchStore } from "./store-watch.ts";
 import { doUpkeep } from "./upkeep.ts";
+import { createRegistration } from "./worker-registration.ts";
 
 /** How often the engine looks after itself. */
 export interface EngineTimings {
@@ -114,9 +117,16 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     claims.runIn(DOUBT_WAIT_MS),
   );
   const stores = announceLetters(options.project, lost.stores, options.clock);
-  const { env, prepareCharts, relays, ...parts } = createEngineParts({ ...options, stores });
+  const registration = createRegistration(stores.workers, options);
+  const { env, prepareCharts, relays, ...parts } = createEngineParts({
+    ...options,
+    stores,
+    onMissingVersion: registration.reportMissing,
+  });
   const operations = { ...parts.operations, lanes: groupCommits(stores.lanes) };
   const sinks = createProjectSinks(options.project, logger, options.onResult);
+
+  const limits = serviceLimitsOf(options.project.machines);
 
   const dispatcher = createDispatcher({
     env,
@@ -127,12 +137,16 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     limits: { ...DEFAULT_LIMITS, ...options.limits },
     runCommand: async ({ command }) =>
       abortEnded(effects, await runCommand(operations, command)).effects,
-    onResult: sinks.onResult,
+    onResult(result) {
+      if (limits.length > 0 && changesLimited(limits, result)) claims.runIn(0);
+      sinks.onResult(result);
+    },
   });
   const runner = createEffectRunner({
     env,
     prepareCharts,
     store: stores.effects,
+    intake: stores.intake,
     logger,
     concurrency: options.effectConcurrency ?? DEFAULT_EFFECT_CONCURRENCY,
     onResult: (effect, outcome) => dispatcher.onEffectResult(effect, outcome),
@@ -150,14 +164,17 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const renewEffects = async () => {
     await effects.renew(dispatcher.heldEffectIds());
     renewedAtMs = performance.now();
+    await effects.releaseCallbacksOutside(shards.held());
   };
   const claimEffects = async () => {
     // After an outage our own leases may have run out: what we hold is not to be claimed by us again.
     if (performance.now() - renewedAtMs > timings.effectLeaseMs / 2) await renewEffects();
     effects.start(await lost.find([...effects.heldIds(), ...dispatcher.heldEffectIds()]));
-    const room = effects.room();
     const held = shards.held();
-    if (room > 0 && held.length > 0) effects.start(await stores.effects.claimEffects(held, room));
+    if (held.length === 0) return;
+    await claimLimitedCalls(stores.effects, effects, limits);
+    const room = effects.room();
+    if (room > 0) effects.start(await stores.effects.claimEffects(held, room, limits));
   };
   const claims: Repeated = every(
     timings.claimMs,
@@ -212,12 +229,6 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     retentionOf(options.retention, timings.upkeepMs, logger, stopped.signal),
     claims,
   ];
-  const registration = {
-    host: options.host,
-    pid: options.pid,
-    version: options.version,
-    machines: options.charts.map(({ machineId, version }) => ({ machineId, version })),
-  };
   let listening: { close(): Promise<void> } | undefined;
   let stopping: Promise<void> | undefined;
 
@@ -246,7 +257,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   };
 
   const begin = async (): Promise<void> => {
-    await stores.workers.register(registration);
+    await registration.register();
     dispatcher.start(effects);
     listening = await stores.wakeUps.listen(
       (about) => {
@@ -259,9 +270,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
       },
       (backendPid) => {
         feeds.hint(); // whatever was announced while nobody listened
-        stores.workers.register({ ...registration, backendPid }).catch((error: unknown) => {
-          logger.warn("worker could not be registered", { error });
-        });
+        registration.reportSession(backendPid);
       },
     );
     await shards.balance();

@@ -16,9 +16,11 @@ import type { ChangeSignal } from "../kernel/change-signal.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { advanceJobs } from "../operations/jobs/advance-jobs.ts";
 import { runCommand } from "../operations/run-command.ts";
+import type { ServiceLimit } from "../projects/service-limits.ts";
 import { abortEnded } from "./abort-ended.ts";
 import type { EngineParts } from "./engine-parts.ts";
 import type { LaneStock } from "./lane-stock.ts";
+import { claimLimitedCalls } from "./limited-calls.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
 import type { Tally } from "./run-result.ts";
 import type { ShardKeeper } from "./shard-keeper.ts";
@@ -42,6 +44,7 @@ export interface RoundContext {
   readonly keeper: ShardKeeper;
   readonly claim: DeliveryClaim;
   readonly effects: EffectRunner;
+  readonly limits: readonly ServiceLimit[];
   readonly lost: Pick<LostCalls<EngineStores>, "find">;
   readonly pollCommands: () => Promise<void>;
   /** Calls are under way of which something may come without a clock being moved. */
@@ -78,6 +81,7 @@ async function takeStock(context: RoundContext, tally: Tally): Promise<readonly 
   await keeper.balance();
   const shards = keeper.held();
   await effects.renew(lanes.heldEffectIds());
+  await effects.releaseCallbacksOutside(shards);
   effects.start(await lost.find([...effects.heldIds(), ...lanes.heldEffectIds()]));
   await stock.take();
   await timers.read(shards);
@@ -90,13 +94,14 @@ async function takeStock(context: RoundContext, tally: Tally): Promise<readonly 
 
 /** @returns whether there were any */
 async function claimCalls(
-  { stores, effects }: RoundContext,
+  { stores, effects, limits }: RoundContext,
   shards: readonly number[],
 ): Promise<boolean> {
+  const admitted = await claimLimitedCalls(stores.effects, effects, limits);
   const room = effects.room();
-  const claimed = room === 0 ? [] : await stores.effects.claimEffects(shards, room);
+  const claimed = room === 0 ? [] : await stores.effects.claimEffects(shards, room, limits);
   effects.start(claimed);
-  return claimed.length > 0;
+  return admitted + claimed.length > 0;
 }
 
 /** @param room - deliveries that may still be handled; without any, only the results of calls are */

@@ -8,6 +8,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { createChangeSignal } from "../kernel/change-signal.ts";
 import { systemClock } from "../kernel/clock.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import { serviceLimitsOf } from "../projects/service-limits.ts";
 import { announceLetters } from "./announce-letters.ts";
 import { createCommandPoller } from "./command-poller.ts";
 import { createEngineParts, type EnginePartsOptions } from "./engine-parts.ts";
@@ -86,6 +87,8 @@ export interface OnceRunner {
   runUntilQuiet(options?: { readonly maxRounds?: number }): Promise<RunResult>;
   /** When work waits in the lanes until a time, that time; the stores know of more. */
   nextDueMs(): number | undefined;
+  /** Whether a `fromCallback` actor is running. It keeps running between runs. */
+  hasCallbacks(): boolean;
 }
 
 /**
@@ -134,6 +137,7 @@ export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
       }
       throw new NotQuietError(maxRounds);
     },
+    hasCallbacks: context.effects.hasCallbacks,
     nextDueMs: () => context.lanes.nextDueMs(context.nowMs()),
   };
 }
@@ -156,6 +160,7 @@ function createRoundContext(
     env: parts.env,
     prepareCharts: parts.prepareCharts,
     store: stores.effects,
+    intake: stores.intake,
     logger,
     concurrency,
     onResult: (effect, outcome) => lanes.add({ kind: "effect-result", effect, outcome }),
@@ -186,6 +191,7 @@ function createRoundContext(
     keeper,
     claim: createDeliveryClaim(stores.lanes),
     lost,
+    limits: serviceLimitsOf(options.project.machines),
     effects: lost.startThrough(effects),
     pollCommands: commands.poll,
     isAwaitingCalls: () => concurrency - effects.room() > (sleepers?.count() ?? 0),

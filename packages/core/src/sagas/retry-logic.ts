@@ -16,12 +16,15 @@ export interface RetryNames {
  * A retry policy as the logic of a chart: `<prefix>Bump` counts a failure, `<prefix>CanRetry` asks for another try,
  * `<prefix>Delay` is the wait before it, `<prefix>Reset` forgets the count and the error after a success. A policy
  * with `decorrelated` jitter also keeps its previous delay, in the context field `<counter>_delay_ms`.
+ * A non-retryable error sets
+ * `<counter>_final`, which ends the retries without a wait.
  *
  * Unless the policy has a source of chance of its own, the draw follows from the context: the step stays pure, a dry run
  * shows the delay that will really be waited, and instances still spread.
  */
 export function retryLogic(policy: RetryPolicy, { prefix, counter }: RetryNames): MachineLogic {
   const delayField = `${counter}_delay_ms`;
+  const finalField = `${counter}_final`;
   const isDecorrelated = policy.jitter === "decorrelated";
 
   function delayMs({ context }: LogicArgs, previousMs?: number): number {
@@ -31,7 +34,10 @@ export function retryLogic(policy: RetryPolicy, { prefix, counter }: RetryNames)
 
   const bump = ({ context, event }: LogicArgs) => {
     const counted = { ...context, [counter]: countOf(context[counter]) + 1 };
-    const change = { [counter]: counted[counter] };
+    const change = {
+      [counter]: counted[counter],
+      ...(event?.error?.nonRetryable ? { [finalField]: true } : {}),
+    };
     if (!isDecorrelated) return change;
     return {
       ...change,
@@ -49,11 +55,14 @@ export function retryLogic(policy: RetryPolicy, { prefix, counter }: RetryNames)
       [`${prefix}Reset`]: assign(vouchPure(reset)),
     },
     guards: {
-      [`${prefix}CanRetry`]: ({ context }) => policy.canRetry(countOf(context[counter])),
+      [`${prefix}CanRetry`]: ({ context }) =>
+        !context[finalField] && policy.canRetry(countOf(context[counter])),
     },
     delays: {
-      [`${prefix}Delay`]: (args) =>
-        isDecorrelated ? (args.context[delayField] ?? policy.baseMs) : delayMs(args),
+      [`${prefix}Delay`]: (args) => {
+        if (args.context[finalField]) return 0;
+        return isDecorrelated ? (args.context[delayField] ?? policy.baseMs) : delayMs(args);
+      },
     },
     waits: {
       [`${prefix}Delay`]: { timesMax: policy.maxAttempts, totalMs: policy.longestWaitsMs() },

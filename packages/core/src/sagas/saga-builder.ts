@@ -1,16 +1,24 @@
-import type { MachineLogic } from "../charts/logic.ts";
-import type { JsonObject } from "../kernel/json.ts";
+import type { MachineLogic, Service } from "../charts/logic.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { buildSagaChart } from "./saga-chart.ts";
 import { sagaLogic } from "./saga-logic.ts";
+import { checkStageNames, type SagaStage, type SagaWaitOptions, waitStage } from "./saga-stage.ts";
 import {
+  checkEventName,
   checkIdentifier,
-  checkStartEvent,
   checkText,
   declareStep,
   type SagaStep,
-  type SagaStepOptions,
 } from "./saga-step.ts";
+import type {
+  DataOf,
+  Merged,
+  SagaContext,
+  SagaEvent,
+  Stored,
+  TypedStepOptions,
+} from "./saga-types.ts";
 
 /** Settings of a saga as a whole. */
 export interface SagaOptions {
@@ -18,64 +26,182 @@ export interface SagaOptions {
   readonly startEvent?: string;
 }
 
+type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
+
+/** A saga as an entry of a project's `machines`. */
+export interface SagaMachine<Input, Event extends SagaEvent, Results> {
+  readonly chart: JsonObject;
+  readonly logic: MachineLogic;
+  /** Exists only for the type checker. */
+  readonly "~types"?: {
+    readonly input: Input;
+    readonly event: Event;
+    readonly context: SagaContext<Input, Partial<Results>>;
+    readonly value: JsonValue;
+    readonly output: Results;
+  };
+}
+
 /**
  * Declares a saga step by step. Each method returns the same builder; `build` and `logic` may be called as often as
  * wanted and give new objects each time.
  */
-export interface SagaBuilder {
+export interface SagaBuilder<
+  Input = unknown,
+  Event extends SagaEvent = AnyEvent,
+  Results = unknown,
+> {
   /**
    * Add a step, after those declared before.
    *
    * @throws {InvalidSagaError} if the name or an option is refused, or clashes with a step before it
    */
-  step(name: string, options: SagaStepOptions): SagaBuilder;
+  step<Name extends string, Result = unknown>(
+    name: Name,
+    options: TypedStepOptions<Input, Results, Name, Result>,
+  ): SagaBuilder<Input, Event, Merged<Results & { readonly [Key in Name]: Stored<Result> }>>;
+  /**
+   * Add steps that run at the same time. The saga waits for all of them, even after one has failed, and then compensates exactly
+   * those that succeeded.
+   *
+   * @throws {InvalidSagaError} as `step` does, or if there is no step
+   */
+  parallel<Branches extends Record<string, unknown>>(
+    name: string,
+    steps: {
+      readonly [Name in keyof Branches]: TypedStepOptions<
+        Input,
+        Results,
+        Name & string,
+        Branches[Name]
+      >;
+    },
+  ): SagaBuilder<
+    Input,
+    Event,
+    Merged<Results & { readonly [Name in keyof Branches]: Stored<Branches[Name]> }>
+  >;
+  /**
+   * Add a step that waits for an event, such as an approval.
+   *
+   * @throws {InvalidSagaError} as `step` does
+   */
+  waitFor<Name extends string, Type extends Event["type"]>(
+    name: Name,
+    options: SagaWaitOptions<Type, Event["type"]>,
+  ): SagaBuilder<Input, Event, Merged<Results & { readonly [Key in Name]: DataOf<Event, Type> }>>;
   /**
    * Side-effect actions to run once the saga has failed and all that could be undone is undone.
    *
    * @throws {InvalidSagaError} if a name is blank
    */
-  onFailure(...actions: readonly string[]): SagaBuilder;
+  onFailure(...actions: readonly string[]): SagaBuilder<Input, Event, Results>;
   /**
    * The saga as chart JSON.
    *
    * @throws {InvalidSagaError} if there is no step
    */
   build(): JsonObject;
-  /** The logic for the names that `build` puts into the chart; add services and `onFailure` actions to it. */
+  /** The logic for the names that `build` puts into the chart, without the services and actions that were given by name. */
   logic(): MachineLogic;
-  /** Frozen copies of what was declared so far. */
+  /**
+   * Chart and logic together, typed for the client.
+   *
+   * @param named - the services and `onFailure` actions that were given by name
+   */
+  machine(named?: Pick<MachineLogic, "services" | "actions">): SagaMachine<Input, Event, Results>;
+  /** Frozen copies of the steps declared so far that call a service. */
   readonly steps: readonly SagaStep[];
 }
+
+type AnyStepOptions = TypedStepOptions<unknown, unknown, string, unknown>;
 
 /**
  * Start declaring a saga: services called one after the other, and on failure undone in reverse.
  *
+ * @typeParam Input - the data that starts it
+ * @typeParam Event - the events that it waits for, with their fields beside `type`
  * @param name machine id, and first part of the event types it publishes
  * @throws {InvalidSagaError} if the name is no identifier, or the start event could not be sent from outside
  */
-export function sagaBuilder(name: string, { startEvent }: SagaOptions = {}): SagaBuilder {
+export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>(
+  name: string,
+  { startEvent }: SagaOptions = {},
+): SagaBuilder<Input, Event> {
   checkIdentifier("saga", name);
-  if (startEvent !== undefined) checkStartEvent(startEvent);
-  const steps: SagaStep[] = [];
+  if (startEvent !== undefined) checkEventName("startEvent", startEvent);
+  const stages: SagaStage[] = [];
   const onFailure: string[] = [];
-  const builder: SagaBuilder = {
-    step(stepName, options) {
-      steps.push(declareStep(stepName, options, steps));
+  const functions: Record<string, Service> = {};
+  const allSteps = (): SagaStep[] => stages.flatMap(({ steps }) => steps);
+
+  const add = (
+    kind: "step" | "parallel",
+    stageName: string,
+    given: Readonly<Record<string, AnyStepOptions>>,
+  ) => {
+    const steps: SagaStep[] = [];
+    const services: Record<string, Service> = {};
+    const nameOf = <Code>(code: Code, service: string) => {
+      if (typeof code !== "function") return code as Exclude<Code, CallableFunction>;
+      services[service] = code as Service;
+      return service;
+    };
+    for (const [step, { invoke, compensate, ...options }] of Object.entries(given)) {
+      const named = {
+        invoke: nameOf(invoke, step),
+        compensate: nameOf(compensate, `compensate_${step}`),
+      };
+      steps.push(declareStep(step, { ...options, ...named }, [...allSteps(), ...steps]));
+    }
+    if (steps.length === 0)
+      throw new InvalidSagaError(`parallel step '${stageName}' needs at least one step`);
+    push({ kind, name: stageName, steps } as SagaStage);
+    Object.assign(functions, services);
+    return builder;
+  };
+  const push = (stage: SagaStage): void => {
+    checkStageNames(stage, stages);
+    stages.push(stage);
+  };
+  const logic = (): MachineLogic => ({
+    ...sagaLogic(stages),
+    ...(startEvent === undefined ? {} : { startEvent }),
+    ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
+  });
+
+  const builder = {
+    step(stepName: string, options: AnyStepOptions) {
+      checkIdentifier("step", stepName);
+      return add("step", stepName, { [stepName]: options });
+    },
+    parallel: (stageName: string, steps: Record<string, AnyStepOptions>) =>
+      add("parallel", stageName, steps),
+    waitFor(stepName: string, options: SagaWaitOptions) {
+      push(waitStage(stepName, options));
       return builder;
     },
-    onFailure(...actions) {
+    onFailure(...actions: readonly string[]) {
       for (const action of actions) checkText("onFailure", action);
       onFailure.push(...actions);
       return builder;
     },
-    build() {
-      if (steps.length === 0) throw new InvalidSagaError("a saga needs at least one step");
-      return buildSagaChart({ name, startEvent, steps, onFailure });
+    build(): JsonObject {
+      if (stages.length === 0) throw new InvalidSagaError("a saga needs at least one step");
+      return buildSagaChart({ name, startEvent, stages, onFailure });
     },
-    logic: () => sagaLogic(steps),
-    get steps() {
-      return Object.freeze([...steps]);
+    logic,
+    machine(named: Pick<MachineLogic, "services" | "actions"> = {}) {
+      const own = logic();
+      const services = { ...own.services, ...named.services };
+      return {
+        chart: builder.build(),
+        logic: { ...own, services, actions: { ...own.actions, ...named.actions } },
+      };
     },
-  };
+    get steps(): readonly SagaStep[] {
+      return Object.freeze(allSteps());
+    },
+  } as unknown as SagaBuilder<Input, Event>;
   return builder;
 }

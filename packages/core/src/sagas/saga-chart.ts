@@ -1,11 +1,12 @@
 import type { JsonObject } from "../kernel/json.ts";
+import type { SagaStage } from "./saga-stage.ts";
 import { attemptField, retryingState, retryPrefix, type SagaStep } from "./saga-step.ts";
 
 /** All that a saga declares. */
 export interface SagaDeclaration {
   readonly name: string;
   readonly startEvent: string | undefined;
-  readonly steps: readonly SagaStep[];
+  readonly stages: readonly SagaStage[];
   readonly onFailure: readonly string[];
 }
 
@@ -14,14 +15,18 @@ type CompensableStep = SagaStep & { readonly compensate: string };
 
 /** Write a saga as a chart: plain JSON, a new one each time. */
 export function buildSagaChart(saga: SagaDeclaration): JsonObject {
-  const compensable = saga.steps.filter(isCompensable).reverse();
+  const compensable = stepsOf(saga.stages).filter(isCompensable).reverse();
+  const awaited = saga.stages.flatMap((stage) =>
+    stage.kind === "wait" ? [stage.event, stage.rejectEvent ?? []].flat() : [],
+  );
   return {
     id: saga.name,
     initial: saga.startEvent === undefined ? "steps" : "idle",
     context: initialContext(saga),
+    ...(awaited.length === 0 ? {} : { meta: { defer: [...new Set(awaited)] } }),
     states: {
       ...idleState(saga),
-      steps: { initial: saga.steps[0]?.name ?? "", states: stepStates(saga) },
+      steps: { initial: saga.stages[0]?.name ?? "", states: stepStates(saga) },
       ...(compensable.length === 0
         ? {}
         : {
@@ -45,8 +50,12 @@ function isCompensable(step: SagaStep): step is CompensableStep {
   return step.compensate !== undefined;
 }
 
-function initialContext({ steps }: SagaDeclaration): JsonObject {
-  const counters = steps
+function stepsOf(stages: readonly SagaStage[]): SagaStep[] {
+  return stages.flatMap(({ steps }) => steps);
+}
+
+function initialContext({ stages }: SagaDeclaration): JsonObject {
+  const counters = stepsOf(stages)
     .filter(({ retry }) => retry !== undefined)
     .map((step) => [attemptField(step), 0]);
   return {
@@ -63,65 +72,149 @@ function idleState({ startEvent }: SagaDeclaration): JsonObject {
   return { idle: { on: { [startEvent]: { target: "steps", actions: ["sagaStart"] } } } };
 }
 
-function stepStates(saga: SagaDeclaration): JsonObject {
-  const states: Record<string, JsonObject> = {};
-  for (const [at, step] of saga.steps.entries()) {
-    states[step.name] = stepState(saga, step, at);
-    if (step.retry !== undefined) states[retryingState(step)] = retryState(saga, step, at);
-  }
-  return states;
+/** Where a step leads, and what its states are called. */
+interface StepPlace {
+  readonly state: string;
+  readonly retryState: string;
+  /** Target of the parent of both, with a dot at its end. */
+  readonly within: string;
+  readonly succeeded: string;
+  readonly failed: string;
+  /** The action that records a failure. */
+  readonly failAction: "sagaFail" | "sagaFailBranch";
 }
 
-function stepState(saga: SagaDeclaration, step: SagaStep, at: number): JsonObject {
-  const next = saga.steps[at + 1];
-  const target = next === undefined ? "completed" : `steps.${next.name}`;
+function stepStates(saga: SagaDeclaration): JsonObject {
+  return Object.assign({}, ...saga.stages.map((stage, at) => stageStates(saga, stage, at)));
+}
+
+function stageStates(saga: SagaDeclaration, stage: SagaStage, at: number): JsonObject {
+  const next = saga.stages[at + 1];
+  const within = `#${saga.name}.steps.`;
+  const succeeded = next === undefined ? `#${saga.name}.completed` : within + next.name;
+  const failed = giveUpTarget(saga, stage.kind === "parallel" ? at + 1 : at);
+  if (stage.kind === "wait") return { [stage.name]: waitState(saga, stage, { succeeded, failed }) };
+  if (stage.kind === "parallel")
+    return { [stage.name]: parallelState(saga, stage, { succeeded, failed }) };
+  const [step] = stage.steps;
+  const names = { state: step.name, retryState: retryingState(step), within };
+  return callStates(saga, step, { ...names, succeeded, failed, failAction: "sagaFail" });
+}
+
+type Targets = Pick<StepPlace, "succeeded" | "failed">;
+
+function waitState(
+  saga: SagaDeclaration,
+  stage: Extract<SagaStage, { kind: "wait" }>,
+  { succeeded, failed }: Targets,
+): JsonObject {
+  const { name: step, event, rejectEvent, timeoutMs } = stage;
+  const fail = (reason: string) => ({
+    target: failed,
+    actions: [{ type: "sagaFail", params: { step, reason } }],
+    meta: announce(saga, stage, "failed"),
+  });
+  const received = {
+    target: succeeded,
+    actions: [{ type: "sagaReceive", params: { step } }],
+    meta: announce(saga, stage, "completed"),
+  };
+  return {
+    on: {
+      [event]: received,
+      ...(rejectEvent === undefined ? {} : { [rejectEvent]: fail("rejected") }),
+    },
+    ...(timeoutMs === undefined ? {} : { after: { [String(timeoutMs)]: fail("timeout") } }),
+  };
+}
+
+/** A failed step does not end the others: a call that is cut off may still take effect, and could then not be compensated. */
+function parallelState(
+  saga: SagaDeclaration,
+  { name, steps }: SagaStage,
+  { succeeded, failed }: Targets,
+): JsonObject {
+  const regions = steps.map((step) => {
+    const within = `#${saga.name}.steps.${name}.${step.name}.`;
+    const calling = callStates(saga, step, {
+      ...{ state: "running", retryState: "retrying", within, failAction: "sagaFailBranch" },
+      ...{ succeeded: `${within}succeeded`, failed: `${within}failed` },
+    });
+    const states = { ...calling, succeeded: { type: "final" }, failed: { type: "final" } };
+    return [step.name, { initial: "running", states }];
+  });
+  const params = { steps: steps.map((step) => step.name) };
+  return {
+    type: "parallel",
+    states: Object.fromEntries(regions),
+    onDone: [
+      {
+        guard: { type: "sagaAnyFailed", params },
+        target: failed,
+        actions: [{ type: "sagaFailJoin", params }],
+      },
+      { target: succeeded },
+    ],
+  };
+}
+
+function callStates(saga: SagaDeclaration, step: SagaStep, place: StepPlace): JsonObject {
+  return {
+    [place.state]: stepState(saga, step, place),
+    ...(step.retry === undefined ? {} : { [place.retryState]: retryState(step, place) }),
+  };
+}
+
+function stepState(saga: SagaDeclaration, step: SagaStep, place: StepPlace): JsonObject {
   return {
     invoke: {
       id: step.name,
       src: step.invoke,
       onDone: {
-        target: `#${saga.name}.${target}`,
+        target: place.succeeded,
         actions: [
           { type: "sagaRecord", params: { step: step.name } },
           ...(step.retry === undefined ? [] : [`${retryPrefix(step)}Reset`]),
         ],
         meta: announce(saga, step, "completed"),
       },
-      onError: failure(saga, step, at, "error"),
+      onError: failure(saga, step, place, "error"),
     },
     ...(step.timeoutMs === undefined
       ? {}
-      : { after: { [String(step.timeoutMs)]: failure(saga, step, at, "timeout") } }),
+      : { after: { [String(step.timeoutMs)]: failure(saga, step, place, "timeout") } }),
   };
 }
 
-function failure(saga: SagaDeclaration, step: SagaStep, at: number, reason: string): JsonObject {
+function failure(
+  saga: SagaDeclaration,
+  step: SagaStep,
+  place: StepPlace,
+  reason: string,
+): JsonObject {
   const hasRetry = step.retry !== undefined;
   return {
-    target: hasRetry ? `#${saga.name}.steps.${retryingState(step)}` : giveUpTarget(saga, at),
+    target: hasRetry ? place.within + place.retryState : place.failed,
     actions: [
       ...(hasRetry ? [`${retryPrefix(step)}Bump`] : []),
-      { type: "sagaFail", params: { step: step.name, reason } },
+      { type: place.failAction, params: { step: step.name, reason } },
     ],
     meta: announce(saga, step, "failed"),
   };
 }
 
-function retryState(saga: SagaDeclaration, step: SagaStep, at: number): JsonObject {
+function retryState(step: SagaStep, { state, failed }: StepPlace): JsonObject {
   const prefix = retryPrefix(step);
   return {
     after: {
-      [`${prefix}Delay`]: [
-        { guard: `${prefix}CanRetry`, target: step.name },
-        { target: giveUpTarget(saga, at) },
-      ],
+      [`${prefix}Delay`]: [{ guard: `${prefix}CanRetry`, target: state }, { target: failed }],
     },
   };
 }
 
-/** Compensation starts at the latest finished step that can be undone; the failed one is not undone. */
+/** Compensation starts at the latest step of the stages before `at` that can be undone; a failed step is not undone. */
 function giveUpTarget(saga: SagaDeclaration, at: number): string {
-  const latest = saga.steps.slice(0, at).findLast(isCompensable);
+  const latest = stepsOf(saga.stages.slice(0, at)).findLast(isCompensable);
   return `#${saga.name}.${latest === undefined ? "failed" : `compensating.${latest.name}`}`;
 }
 
@@ -141,12 +234,18 @@ function compensationState(
   step: CompensableStep,
   next: CompensableStep | undefined,
 ): JsonObject {
+  const target = `#${saga.name}.${next === undefined ? "failed" : `compensating.${next.name}`}`;
+  const mayHaveFailed = saga.stages.some(
+    ({ kind, steps }) => kind === "parallel" && steps.some((one) => one === step),
+  );
+  const guard = { type: "sagaAnyFailed", params: { steps: [step.name] } };
   return {
+    ...(mayHaveFailed ? { always: { guard, target } } : {}),
     invoke: {
       id: `compensate_${step.name}`,
       src: step.compensate,
       onDone: {
-        target: `#${saga.name}.${next === undefined ? "failed" : `compensating.${next.name}`}`,
+        target,
         actions: [{ type: "sagaCompensated", params: { step: step.name } }],
         meta: announce(saga, step, "compensated"),
       },
@@ -158,6 +257,10 @@ function compensationState(
   };
 }
 
-function announce({ name }: SagaDeclaration, step: SagaStep, what: string): JsonObject {
+function announce(
+  { name }: SagaDeclaration,
+  step: { readonly name: string },
+  what: string,
+): JsonObject {
   return { publish: { type: `${name}.${step.name}.${what}` } };
 }

@@ -2,7 +2,9 @@ import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { vouchPure } from "../charts/pure-logic.ts";
 import { retryLogic } from "./retry-logic.ts";
+import type { SagaStage } from "./saga-stage.ts";
 import { attemptField, retryPrefix, type SagaStep } from "./saga-step.ts";
+import type { SagaFailure } from "./saga-types.ts";
 
 /**
  * How much longer than its step a call may take: the step's own limit is to end it, as a timeout, and not the call's, as an
@@ -15,11 +17,17 @@ interface StepParams {
 }
 
 interface FailParams extends StepParams {
-  readonly reason: "error" | "timeout" | "compensation";
+  readonly reason: SagaFailure["reason"];
+}
+
+interface GroupParams {
+  readonly steps: readonly string[];
 }
 
 /** The pure logic behind the names that a saga's chart uses; services and `onFailure` actions are the user's. */
-export function sagaLogic(steps: readonly SagaStep[]): MachineLogic {
+export function sagaLogic(stages: readonly SagaStage[]): MachineLogic {
+  const steps: SagaStep[] = stages.flatMap((stage) => stage.steps);
+  const has = (kind: SagaStage["kind"]) => stages.some((stage) => stage.kind === kind);
   const retries = steps.flatMap((step) =>
     step.retry === undefined
       ? []
@@ -41,9 +49,24 @@ export function sagaLogic(steps: readonly SagaStep[]): MachineLogic {
         sagaFail: assign(vouchPure(recordFailure)),
         sagaCompensated: assign(vouchPure(recordCompensation)),
       },
+      has("wait") ? { sagaReceive: assign(vouchPure(recordEvent)) } : {},
+      has("parallel")
+        ? {
+            sagaFailBranch: assign(vouchPure(recordBranchFailure)),
+            sagaFailJoin: assign(vouchPure(joinFailures)),
+          }
+        : {},
       ...retries.map(({ actions }) => actions),
     ),
-    guards: Object.assign({}, ...retries.map(({ guards }) => guards)),
+    guards: Object.assign(
+      has("parallel")
+        ? {
+            sagaAnyFailed: (args: LogicArgs, params: GroupParams) =>
+              firstFailed(args, params) !== undefined,
+          }
+        : {},
+      ...retries.map(({ guards }) => guards),
+    ),
     delays: Object.assign({}, ...retries.map(({ delays }) => delays)),
     waits: Object.assign({}, ...retries.map(({ waits }) => waits)),
     ...(Object.keys(undoing).length === 0 ? {} : { retries: undoing }),
@@ -69,8 +92,29 @@ function recordResult({ context, event }: LogicArgs, { step }: StepParams) {
 
 function recordFailure({ event }: LogicArgs, { step, reason }: FailParams) {
   const timedOut = { name: "TimeoutError", message: `step '${step}' did not answer in time` };
-  const { name, message } = reason === "timeout" ? timedOut : event.error;
+  const rejected = { name: "Rejected", message: `step '${step}' received '${event.type}'` };
+  const { name, message } =
+    reason === "timeout" ? timedOut : reason === "rejected" ? rejected : event.error;
   return { error: { step, reason, type: name, message } };
+}
+
+function recordEvent({ context, event }: LogicArgs, params: StepParams) {
+  return recordResult({ context, event: { output: event.payload } }, params);
+}
+
+/** Parallel steps keep their failures apart, so that the retry of one does not clear the failure of another. */
+function recordBranchFailure(args: LogicArgs, params: FailParams) {
+  return {
+    failures: { ...args.context.failures, [params.step]: recordFailure(args, params).error },
+  };
+}
+
+function joinFailures(args: LogicArgs, params: GroupParams) {
+  return { error: args.context.failures?.[firstFailed(args, params) ?? ""] ?? null };
+}
+
+function firstFailed({ context }: LogicArgs, { steps }: GroupParams): string | undefined {
+  return steps.find((step) => !Object.hasOwn(context.results, step));
 }
 
 function recordCompensation({ context }: LogicArgs, { step }: StepParams) {

@@ -49,14 +49,14 @@ export function checkText(kind: string, text: unknown): void {
 }
 
 /** @throws {InvalidSagaError} if the event could not be sent from outside by exactly this name */
-export function checkStartEvent(name: unknown): void {
-  checkText("startEvent", name);
+export function checkEventName(option: string, name: unknown): void {
+  checkText(option, name);
   const text = String(name);
   if (/[*\s]/.test(text)) {
-    throw new InvalidSagaError(`startEvent ${quoted(text)} must be a plain event name`);
+    throw new InvalidSagaError(`${option} ${quoted(text)} must be a plain event name`);
   }
   if (isReservedEventName(text)) {
-    throw new InvalidSagaError(`startEvent ${quoted(text)} is an event name of the engine`);
+    throw new InvalidSagaError(`${option} ${quoted(text)} is an event name of the engine`);
   }
 }
 
@@ -74,9 +74,7 @@ export function declareStep(
   const { invoke, compensate, timeoutMs, retry, compensateRetry } = options;
   checkText("invoke", invoke);
   if (compensate !== undefined && compensate !== null) checkText("compensate", compensate);
-  if (timeoutMs !== undefined && !(Number.isInteger(timeoutMs) && timeoutMs > 0)) {
-    throw new InvalidSagaError(`timeoutMs must be a positive integer, got ${quoted(timeoutMs)}`);
-  }
+  checkTimeout(timeoutMs);
   checkPolicy("retry", retry);
   checkPolicy("compensateRetry", compensateRetry);
   if (compensateRetry !== undefined && typeof compensate !== "string") {
@@ -92,6 +90,12 @@ export function declareStep(
   });
   checkCollisions(step, before);
   return step;
+}
+
+/** @throws {InvalidSagaError} unless it is absent or a positive integer */
+export function checkTimeout(timeoutMs: number | undefined): void {
+  if (timeoutMs === undefined || (Number.isInteger(timeoutMs) && timeoutMs > 0)) return;
+  throw new InvalidSagaError(`timeoutMs must be a positive integer, got ${quoted(timeoutMs)}`);
 }
 
 function checkPolicy(option: string, policy: unknown): void {

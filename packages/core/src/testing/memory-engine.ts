@@ -1,3 +1,4 @@
+import type { Client } from "../client/client.ts";
 import type { BatchResult } from "../dispatcher/batch.ts";
 import { decodeForPlan } from "../dispatcher/delivery-work.ts";
 import type { EngineInspection, LetterState } from "../engine/engine-inspection.ts";
@@ -37,6 +38,7 @@ import {
 } from "../stores/memory/outbox/publish-events.ts";
 import { cancelScheduled, scheduleEvents } from "../stores/memory/outbox/schedule-events.ts";
 import { registerProject } from "../stores/memory/projects/register-project.ts";
+import { createMemoryClient } from "./memory-client.ts";
 import { nextDueMs } from "./next-due.ts";
 import { type SimulatedClock, simulatedClock } from "./simulated-clock.ts";
 
@@ -77,6 +79,8 @@ export interface MemoryEngine {
   readonly clock: SimulatedClock;
   readonly database: MemoryDatabase;
   readonly inspect: EngineInspection;
+  /** `start` and `send` only store the event; `result` runs the engine, and its timeout is simulated time. */
+  readonly client: Client;
   /** Put envelopes on a topic, as an application would; nothing is handled before a run. */
   publish(topic: string, ...envelopes: readonly Envelope[]): Promise<PublishedCounts>;
   /** Have envelopes published later: `advance` publishes each at its time. Set again under its key, one is replaced. */
@@ -141,7 +145,9 @@ export function createMemoryEngine(
   const own = memoryEngineStores(database, worker);
   const stores = options.wrapStores?.(own) ?? own;
   const inspect = memoryInspection(database);
+  const missingVersions = new Map<number, string>();
   const runner = createOnceRunner({
+    onMissingVersion: (chartId, why) => missingVersions.set(chartId, why),
     project,
     charts,
     stores,
@@ -165,10 +171,11 @@ export function createMemoryEngine(
   });
   void own.workers.register({ host: "memory", pid: 0, version: "0", machines: [] });
 
-  const advance = async (ms: number): Promise<RunResult> => {
+  const advance = async (ms: number, isOver?: () => Promise<boolean>): Promise<RunResult> => {
     const untilMs = clock.now().getTime() + ms;
     let total = await runner.runUntilQuiet();
     for (;;) {
+      if (await isOver?.()) return total;
       const dueMs = nextDueMs(database, clock, worker, runner.nextDueMs());
       if (dueMs === undefined || dueMs > untilMs) break;
       clock.advance(dueMs - clock.now().getTime());
@@ -203,7 +210,11 @@ export function createMemoryEngine(
     runUntilQuiet: runner.runUntilQuiet,
     runFeeds: feeds.runOnce,
     runForever: (signal) => runForever(runner, stores.wakeUps, signal),
-    advance,
+    advance: (ms) => advance(ms),
+    client: createMemoryClient({
+      ...{ database, clock, advance, lanes: own.lanes, hasCallbacks: runner.hasCallbacks },
+      heldBecause: (chartId) => missingVersions.get(chartId),
+    }),
     async findInstance(machineId, subject) {
       const key = { machineId, subject };
       const found = (await own.lanes.load([key], [])).instance(key);

@@ -5,6 +5,7 @@ const REASONS: Readonly<Record<string, string>> = {
   unknown_event: "no route takes this type",
   corrupt: "it cannot be read",
   instance_done: "its instance was done",
+  no_instance: "its instance was never started",
   idempotency_mismatch: "its id was used before, for something else",
   dead_letter_state: "the chart gave up",
   missing_machine: "its machine is not there",

@@ -12,7 +12,7 @@ export const chartCheck: Command = {
   options: {},
   run: async ({ positionals, cwd, output }) => {
     const { InvalidChartError, parseChart, structureHashOf } = await import("@sagascope/core");
-    const { chartGraph } = await import("@sagascope/core/charts");
+    const { chartGraph, chartWarningsOf } = await import("@sagascope/core/charts");
     const { readText } = await import("../read-text.ts");
     const { FILE: file } = argumentsOf(positionals, ["FILE"]);
     const source = parseFile(file, await readText(file, cwd, CHART_BYTES_MAX));
@@ -27,7 +27,10 @@ export const chartCheck: Command = {
         ["states", states.filter((path) => path !== "").join(", ")],
         ["hash", hash],
       ]);
-      output.result({ id, version, states: states.filter((path) => path !== ""), hash }, text);
+      const warnings = chartWarningsOf(chart);
+      for (const { path, problem } of warnings) output.note(`warning: ${path}: ${problem}`);
+      const facts = { id, version, states: states.filter((path) => path !== ""), hash };
+      output.result(warnings.length === 0 ? facts : { ...facts, warnings }, text);
     } catch (error) {
       if (!(error instanceof InvalidChartError)) throw error;
       for (const { path, problem } of error.problems) {

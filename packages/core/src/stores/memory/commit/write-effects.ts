@@ -13,7 +13,7 @@ export function writeEffects(
   worker: MemoryWorker,
   { machineId, subject, effects }: StepCommit,
 ): readonly EffectRecord[] {
-  return effects.map(({ call, ...effect }: EffectWrite) => {
+  return effects.flatMap(({ call, isQueued, ...effect }: EffectWrite) => {
     const row: EffectRow = {
       ...effect,
       id: db.next("effect"),
@@ -23,13 +23,13 @@ export function writeEffects(
       subject,
       call: JSON.stringify(call),
       status: "pending",
-      attempts: 1,
+      attempts: isQueued ? 0 : 1,
       deaths: 0,
       alone: false,
       token: 1,
       dueAtMs: db.nowMs(),
-      leasedBy: worker.workerId,
-      leasedUntilMs: db.nowMs() + worker.effectLeaseMs,
+      leasedBy: isQueued ? undefined : worker.workerId,
+      leasedUntilMs: isQueued ? undefined : db.nowMs() + worker.effectLeaseMs,
       errors: [],
       output: undefined,
       late: undefined,
@@ -37,6 +37,6 @@ export function writeEffects(
       replay: undefined,
     };
     putEffect(db, row);
-    return toEffectRecord(db, row);
+    return isQueued ? [] : toEffectRecord(db, row);
   });
 }

@@ -1,5 +1,7 @@
 import type { EffectStore, LaneChoice } from "../../../engine/engine-store.ts";
+import type { EffectRecord } from "../../../engine/records.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import type { ServiceLimit } from "../../../projects/service-limits.ts";
 import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
@@ -21,22 +23,44 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
     return row?.leasedBy === worker.workerId ? row : undefined;
   };
 
+  const lease = (row: EffectRow): EffectRecord => {
+    const claimed = {
+      ...begun(db, row),
+      token: row.token + 1,
+      leasedBy: worker.workerId,
+      leasedUntilMs: db.nowMs() + worker.effectLeaseMs,
+    };
+    putEffect(db, claimed);
+    return toEffectRecord(db, claimed);
+  };
+
   return {
-    claimEffects: async (shards, limit) =>
+    claimEffects: async (shards, limit, except = []) =>
       db.transaction(() =>
-        claimable(db, worker.project, new Set(shards))
+        claimable(db, worker.project)
+          .filter((row) => shards.includes(row.shard) && !except.some((one) => isOf(one, row)))
           .slice(0, limit)
-          .map((row) => {
-            const claimed = {
-              ...begun(db, row),
-              token: row.token + 1,
-              leasedBy: worker.workerId,
-              leasedUntilMs: db.nowMs() + worker.effectLeaseMs,
-            };
-            putEffect(db, claimed);
-            return toEffectRecord(db, claimed);
-          }),
+          .map(lease),
       ),
+
+    claimLimited: async (service, limit) =>
+      db.transaction(() => {
+        const running = db.openEffects
+          .rows()
+          .filter(
+            (row) =>
+              isOf(service, row) &&
+              row.status === "pending" &&
+              (row.leasedUntilMs ?? 0) > db.nowMs(),
+          );
+        return claimable(db, worker.project)
+          .filter((row) => isOf(service, row))
+          .slice(0, Math.max(0, Math.min(limit, service.concurrency - running.length)))
+          .map(lease);
+      }),
+
+    findOutside: async (ids, shards) =>
+      ids.filter((id) => !shards.includes(db.effects.get(id)?.shard ?? -1)),
 
     reclaimEffects: async ({ lanes, exceptIds }) =>
       db.transaction(() =>
@@ -88,24 +112,24 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         if (row !== undefined) putEffect(db, { ...row, late: withAnswer(row.late, answer) });
       }),
 
-    releaseEffects: async (ids) =>
+    releaseEffects: async (ids, delayMs = 0) =>
       db.transaction(() => {
         for (const id of ids) {
           const row = mine(id);
           if (row === undefined) continue;
           const attempts = Math.max(0, row.attempts - 1);
-          putEffect(db, { ...freed(row), attempts, dueAtMs: db.nowMs() });
+          putEffect(db, { ...freed(row), attempts, dueAtMs: db.nowMs() + delayMs });
         }
       }),
   };
 }
 
+function isOf({ machineId, src }: ServiceLimit, row: EffectRow): boolean {
+  return row.machineId === machineId && row.src === src;
+}
+
 /** Due calls nobody holds, soonest first. */
-function claimable(
-  db: MemoryDatabase,
-  project: string,
-  shards: ReadonlySet<number>,
-): readonly EffectRow[] {
+function claimable(db: MemoryDatabase, project: string): readonly EffectRow[] {
   const nowMs = db.nowMs();
   return db.openEffects
     .rows()
@@ -114,7 +138,6 @@ function claimable(
         row.status === "pending" &&
         row.project === project &&
         row.dueAtMs <= nowMs &&
-        shards.has(row.shard) &&
         (row.leasedUntilMs === undefined || row.leasedUntilMs <= nowMs),
     )
     .sort((first, second) => first.dueAtMs - second.dueAtMs || first.id - second.id);

@@ -1,5 +1,6 @@
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
+import { machineOfTopic } from "../../../projects/direct-topic.ts";
 import { instanceKeyOf } from "../../../projects/instance-key.ts";
 import { ANY_TYPE } from "../../../projects/subscriptions.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -55,7 +56,7 @@ function insertEvent(
   direction: EventRow["direction"],
 ): readonly SubscriptionRow[] {
   const { id, type } = envelope;
-  const takers = takersOf(db.subscriptions.rows(), topic, type);
+  const takers = directConsumer(db, topic, type) ?? takersOf(db.subscriptions.rows(), topic, type);
   const row: EventRow = {
     seq: db.next("event"),
     atMs: db.nowMs(),
@@ -121,6 +122,26 @@ function takersOf(
       subscription.type === type ||
       (subscription.type === ANY_TYPE &&
         (subscription.kind === "relay" || !isRouted(subscription.project))),
+  );
+}
+
+function directConsumer(
+  db: MemoryDatabase,
+  topic: string,
+  type: string,
+): readonly SubscriptionRow[] | undefined {
+  const machine = db.machines.get(machineOfTopic(topic) ?? "");
+  return (
+    machine && [
+      {
+        topic,
+        type,
+        project: machine.project,
+        sink: machine.machineId,
+        kind: "queue",
+        event: null,
+      },
+    ]
   );
 }
 

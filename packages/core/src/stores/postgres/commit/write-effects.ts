@@ -6,7 +6,7 @@ import type { Statement, TextRow } from "../statement.ts";
 
 export const WRITE_EFFECTS = "write service calls";
 
-/** The lease is written with the row, so that no claim stands between commit and call. */
+/** The lease is written with the row, so that no claim stands between commit and call. A queued call has no attempt yet, and no lease. */
 const insertEffects = overRows(
   WRITE_EFFECTS,
   {
@@ -20,13 +20,15 @@ const insertEffects = overRows(
     idempotency_key: "text",
     cause_event_id: "text",
     cause_depth: "int",
+    attempts: "int",
   },
   (rows) => `
   INSERT INTO sagascope.effect
-    (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth, status,
-     attempts, leased_by, token, leased_until, started_at)
-  SELECT $11, sagascope.shard_of(e.subject), e.*, 'pending', 1, $12, 1,
-         clock_timestamp() + $13::double precision * interval '1 millisecond', clock_timestamp()
+    (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth, attempts,
+     status, leased_by, token, leased_until, started_at)
+  SELECT $12, sagascope.shard_of(e.subject), e.*, 'pending', CASE WHEN e.attempts = 1 THEN $13 END, 1,
+         CASE WHEN e.attempts = 1 THEN clock_timestamp() + $14::double precision * interval '1 millisecond' END,
+         CASE WHEN e.attempts = 1 THEN clock_timestamp() END
   FROM ${rows} e
   RETURNING id`,
 );
@@ -58,6 +60,7 @@ export function writeEffects(
     effect.idempotencyKey,
     effect.causeEventId,
     effect.causeDepth,
+    effect.isQueued ? 0 : 1,
   ]);
   return [insertEffects(rows, owner.project, owner.workerId, owner.leaseMs)];
 }
@@ -68,7 +71,9 @@ export function writtenEffects(
   rows: readonly TextRow[],
 ): readonly EffectRecord[] {
   const ids = rows.map(([id]) => BigInt(id ?? 0)).sort((one, other) => (one < other ? -1 : 1));
-  return asked.map(({ commit, effect }, at) => toRecord(commit, effect, String(ids[at])));
+  return asked
+    .map(({ commit, effect }, at) => toRecord(commit, effect, String(ids[at])))
+    .filter((_, at) => !asked[at]?.effect.isQueued);
 }
 
 function toRecord(commit: StepCommit, effect: EffectWrite, id: string): EffectRecord {

@@ -8,19 +8,46 @@ import { EFFECT_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
  * The try is counted when it begins. A lease that ran out stands for a worker that died: the try that it had begun is not
  * counted unless the call was alone, so that nobody pays for what another one does.
  */
-const CLAIM_EFFECTS = `
+const LEASE = `
   UPDATE sagascope.effect e
   SET leased_by = $1, token = e.token + 1, started_at = clock_timestamp(),
       attempts = e.attempts + CASE WHEN e.leased_by IS NULL OR e.alone THEN 1 ELSE 0 END,
       deaths = e.deaths + CASE WHEN e.leased_by IS NULL THEN 0 ELSE 1 END,
       errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")} ELSE e.errors END, alone = false,
-      leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'
+      leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'`;
+
+const CLAIMABLE = `
+  project = $3 AND status = 'pending' AND due_at <= ${NOW} AND (leased_until IS NULL OR leased_until <= clock_timestamp())`;
+
+const CLAIM_EFFECTS = `${LEASE}
   WHERE e.id IN (
     SELECT id FROM sagascope.effect
-    WHERE project = $3 AND status = 'pending' AND due_at <= ${NOW} AND shard = ANY ($4::smallint[])
-      AND (leased_until IS NULL OR leased_until <= clock_timestamp())
+    WHERE ${CLAIMABLE} AND shard = ANY ($4::smallint[]) AND machine_id || ' ' || src <> ALL ($6::text[])
     ORDER BY due_at, id LIMIT $5 FOR UPDATE SKIP LOCKED)
   RETURNING ${EFFECT_COLUMNS}`;
+
+/** A statement of its own, so that the claim behind it sees what the previous holder of the lock committed. */
+const LOCK_LIMIT = `
+  INSERT INTO sagascope.service_limit AS l (machine_id, src) VALUES ($1, $2)
+  ON CONFLICT (machine_id, src) DO UPDATE SET effect_ids = l.effect_ids
+  RETURNING effect_ids::text[] AS ids`;
+
+const CLAIM_LIMITED = `
+  WITH running AS MATERIALIZED (
+    SELECT id FROM sagascope.effect
+    WHERE id = ANY ($6::bigint[]) AND finished_at IS NULL AND leased_until > clock_timestamp()
+  ), chosen AS MATERIALIZED (
+    SELECT id FROM sagascope.effect WHERE ${CLAIMABLE} AND machine_id = $4 AND src = $5
+    ORDER BY due_at, id LIMIT greatest(0, least($7::int - (SELECT count(*) FROM running), $8::int)) FOR UPDATE SKIP LOCKED
+  ), admitted AS (
+    UPDATE sagascope.service_limit SET effect_ids = ARRAY (SELECT id FROM running UNION SELECT id FROM chosen)
+    WHERE machine_id = $4 AND src = $5
+  ) ${LEASE}
+  WHERE e.id IN (SELECT id FROM chosen)
+  RETURNING ${EFFECT_COLUMNS}`;
+
+const FIND_OUTSIDE =
+  "SELECT id FROM sagascope.effect WHERE id = ANY ($1::bigint[]) AND shard <> ALL ($2::smallint[])";
 
 const RECLAIM_EFFECTS = `
   UPDATE sagascope.effect e
@@ -66,7 +93,7 @@ const RECORD_LATE_ANSWER = `
 const RELEASE_EFFECTS = `
   UPDATE sagascope.effect
   SET leased_by = NULL, leased_until = NULL, alone = false, attempts = greatest(0, attempts - 1),
-      due_at = clock_timestamp()
+      due_at = clock_timestamp() + $3::double precision * interval '1 millisecond'
   WHERE id = ANY ($1::bigint[]) AND leased_by = $2 AND status = 'pending'`;
 
 /** {@link EffectStore} of one worker over Postgres. */
@@ -75,15 +102,42 @@ export function postgresEffectStore(
   owner: { readonly project: string; readonly workerId: string; readonly effectLeaseMs: number },
 ): EffectStore {
   return {
-    claimEffects: async (shards, limit) => {
+    claimEffects: async (shards, limit, except = []) => {
       const rows = await sql.query<EffectRow>("claim service calls", CLAIM_EFFECTS, [
         owner.workerId,
         owner.effectLeaseMs,
         owner.project,
         shards,
         limit,
+        except.map(({ machineId, src }) => `${machineId} ${src}`),
       ]);
       return rows.map(toEffect);
+    },
+
+    claimLimited: ({ machineId, src, concurrency }, limit) =>
+      sql.transaction("claim limited service calls", async (transaction) => {
+        const [lock] = await transaction.query<{ ids: string[] }>(
+          "lock a service limit",
+          LOCK_LIMIT,
+          [machineId, src],
+        );
+        const rows = await transaction.query<EffectRow>(
+          "claim limited service calls",
+          CLAIM_LIMITED,
+          [
+            ...[owner.workerId, owner.effectLeaseMs, owner.project],
+            ...[machineId, src, lock?.ids ?? [], concurrency, limit],
+          ],
+        );
+        return rows.map(toEffect);
+      }),
+
+    findOutside: async (ids, shards) => {
+      const rows = await sql.query<{ id: string }>("find calls of other shards", FIND_OUTSIDE, [
+        ids,
+        shards,
+      ]);
+      return rows.map(({ id }) => id);
     },
 
     reclaimEffects: async ({ lanes: { kind, names }, exceptIds }) => {
@@ -132,8 +186,8 @@ export function postgresEffectStore(
       await sql.query("record late answer", RECORD_LATE_ANSWER, [JSON.stringify(answer), effectId]);
     },
 
-    releaseEffects: async (ids) => {
-      await sql.query("release service calls", RELEASE_EFFECTS, [ids, owner.workerId]);
+    releaseEffects: async (ids, delayMs = 0) => {
+      await sql.query("release service calls", RELEASE_EFFECTS, [ids, owner.workerId, delayMs]);
     },
   };
 }

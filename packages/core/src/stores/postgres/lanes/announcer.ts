@@ -71,8 +71,8 @@ export function createAnnouncer(relaxed: Sql): Announcer {
       for (const commit of done) changed.add(commit);
       for (const project of woken) projects.add(project);
       for (const topic of fed) topics.add(topic);
-      // Screens can wait for the steps that follow at once; workers and feeds only for the quiet to end.
-      const isAwaited = projects.size + topics.size > 0;
+      // Screens can wait for the steps that follow at once; workers, feeds and clients only for the quiet to end.
+      const isAwaited = projects.size + topics.size > 0 || done.some(endsInstance);
       if (isAwaited && performance.now() >= quietUntilMs) run();
       else if (timer === undefined && !isSilent()) runLater();
     },
@@ -81,4 +81,8 @@ export function createAnnouncer(relaxed: Sql): Announcer {
       await send();
     },
   };
+}
+
+function endsInstance({ instance }: StepCommit): boolean {
+  return instance !== undefined && instance.status !== "active";
 }

@@ -23,7 +23,8 @@ const DELIVERY_KEY =
 /**
  * Table expressions that store envelopes (`arrived`), what subscribers have to do with them (`waiting`), and what is to be
  * numbered for feeds on their topics (`fed`), of which there may be none. A type that some route of a project takes goes to that
- * route's machine; any other goes to the project's `*` subscription, if it has one. Relays on `*` get everything.
+ * route's machine; any other goes to the project's `*` subscription, if it has one. Relays on `*` get everything. A machine gets
+ * everything on its `directTopicOf`.
  *
  * @param source - where the envelopes come from and in which order, as `a`
  */
@@ -44,7 +45,11 @@ export function arrivalOf(source: string): string {
       OR (s.type = '*' AND (s.kind = 'relay' OR NOT EXISTS (
         SELECT 1 FROM sagascope.subscription r
         WHERE r.topic = e.topic AND r.type = e.type AND r.project = s.project AND r.kind = 'queue'))))
-    ORDER BY e.seq
+    UNION ALL
+    SELECT m.project, sagascope.shard_of(e.subject), m.machine_id, 'queue', e.subject, e.topic, e.seq, e.recorded_at
+    FROM arrived e JOIN sagascope.machine m ON m.machine_id = substr(e.topic, 2)
+    WHERE starts_with(e.topic, '@')
+    ORDER BY seq
     RETURNING project, event_seq
   ), numbered_later AS (
     INSERT INTO sagascope.feed_pending (stream_id, event_seq, event_at, subject_hash)

@@ -7,12 +7,12 @@ import { freeGoneWorkers } from "./free-gone-workers.ts";
 
 const REGISTER = `
   INSERT INTO sagascope.worker AS w
-    (id, project, host, pid, version, machines, backend_pid, backend_start)
-  VALUES ($1, $2, $3, $4, $5, $6::json, $7,
+    (id, project, host, pid, version, machines, missing_versions, backend_pid, backend_start)
+  VALUES ($1, $2, $3, $4, $5, $6::json, $8::json, $7,
     (SELECT backend_start FROM pg_stat_activity WHERE pid = $7))
   ON CONFLICT (id) DO UPDATE
     SET backend_pid = excluded.backend_pid, backend_start = excluded.backend_start, machines = excluded.machines,
-        heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL`;
+        missing_versions = excluded.missing_versions, heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL`;
 
 const BEAT = `
   UPDATE sagascope.worker SET heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL,
@@ -126,6 +126,7 @@ async function register(
     worker.version,
     JSON.stringify(worker.machines),
     worker.backendPid ?? null,
+    JSON.stringify(worker.missingVersions ?? {}),
   ]);
   await sql.query("tell other workers", TELL_WORKERS, [project]);
 }

@@ -1,0 +1,36 @@
+import { type ChartProblems, joinPath } from "./chart-problems.ts";
+import { matchesEvent } from "./matches-event.ts";
+import type { IndexedState, StateIndex } from "./state-index.ts";
+
+/** The event keys in `meta.defer`, by the path of the state that declares them. */
+export type Deferrals = ReadonlyMap<string, readonly string[]>;
+
+/** The deferrals of a parsed chart. */
+export function deferralsOf({ all }: StateIndex): Deferrals {
+  return new Map(
+    all.flatMap(({ path, state }) => {
+      const keys = state.meta?.defer;
+      return Array.isArray(keys) && keys.length > 0 ? [[path, keys as string[]] as const] : [];
+    }),
+  );
+}
+
+/** Whether one of the active states, or a state above one, defers an event. */
+export function isDeferred(
+  deferrals: Deferrals,
+  states: readonly string[],
+  event: string,
+): boolean {
+  return [...deferrals].some(
+    ([path, keys]) =>
+      keys.some((key) => matchesEvent(event, key)) &&
+      (path === "" || states.some((state) => `${state}.`.startsWith(`${path}.`))),
+  );
+}
+
+/** Other values of `meta.defer` than a list are the user's own metadata. */
+export function checkDeferral({ state, place }: IndexedState, problems: ChartProblems): void {
+  const keys = state.meta?.defer;
+  if (!Array.isArray(keys) || keys.every((key) => typeof key === "string" && key !== "")) return;
+  problems.add(joinPath(joinPath(place, "meta"), "defer"), "must be a list of event names");
+}

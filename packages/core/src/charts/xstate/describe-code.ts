@@ -1,0 +1,203 @@
+import { createHash } from "node:crypto";
+import type { AnyActorLogic, AnyStateMachine } from "xstate";
+import type { JsonValue } from "../../kernel/json.ts";
+import { NotDurableError, storeValue } from "../../kernel/stored-value.ts";
+import { isAsyncFunction, isBuiltinAction } from "../builtin-actions.ts";
+import type { ChartAction, ChartGuard } from "../chart.ts";
+import { type ChartProblems, shown } from "../chart-problems.ts";
+import type { DerivedEmit } from "./derived-facts.ts";
+import { INLINE, type PlainAction, qualified } from "./loaded-machine.ts";
+
+/** Collects what the code of one machine needs while its chart is derived. */
+export interface CodeCollector {
+  readonly machineName: string;
+  readonly implementations: AnyStateMachine["implementations"];
+  readonly problems: ChartProblems;
+  readonly actions: Map<string, PlainAction>;
+  /** Logic given to `spawnChild` directly, by generated name. */
+  readonly inlineActors: Map<string, AnyActorLogic>;
+  readonly emits: DerivedEmit[];
+  hasInlineCode: boolean;
+}
+
+/** Where a list of actions stands. */
+export interface ActionSite extends Omit<DerivedEmit, "type"> {
+  /** For example `states.open.on.PAY[0].actions`. */
+  readonly place: string;
+}
+
+/** Properties that XState's built-in actions expose. */
+interface Builtin {
+  readonly type: string;
+  readonly event?: unknown;
+  readonly src?: unknown;
+  readonly delay?: unknown;
+  readonly assignment?: unknown;
+  readonly collect?: unknown;
+}
+
+const ACTION_NAME = Symbol("sagascope.actionName");
+/** JavaScript names an anonymous function after the key that holds it. */
+const KEY_NAMES = new Set(["", "actions", "entry", "exit", "guard"]);
+
+/** The generated name of an inline side-effect action, if `exec` is one. */
+export function inlineNameOf(exec: unknown): string | undefined {
+  return (exec as { readonly [ACTION_NAME]?: string } | undefined)?.[ACTION_NAME];
+}
+
+/**
+ * Describe a list of actions as chart data, and give each inline function a name by its place.
+ *
+ * @returns the description, and the list to run in place of the user's
+ */
+export function describeActions(
+  code: CodeCollector,
+  actions: readonly unknown[],
+  site: ActionSite,
+): { readonly described: readonly ChartAction[]; readonly runnable: readonly unknown[] } {
+  const list = new Map(actions.filter(isPlainFunction).map((run) => [sourceHashOf(run), run]));
+  const described: ChartAction[] = [];
+  const runnable = actions.map((action, at) => {
+    const place = `${site.place}[${at}]`;
+    if (typeof action !== "function") {
+      described.push(describeNamedAction(code, action, { ...site, place }));
+      return action;
+    }
+    code.hasInlineCode = true;
+    if (!isPlainFunction(action)) {
+      described.push({ type: describeBuiltin(code, action as never, { ...site, place }) });
+      return action;
+    }
+    described.push({ type: labelOf(action) });
+    const name = qualified(code.machineName, inlineName(place));
+    code.actions.set(name, { run: action, inline: { hash: sourceHashOf(action), list } });
+    return Object.assign(() => undefined, { [ACTION_NAME]: name });
+  });
+  return { described, runnable };
+}
+
+/** Describe a guard as chart data; `and`, `or` and `not` are spelled out. */
+export function describeGuard(code: CodeCollector, guard: unknown, place: string): ChartGuard {
+  if (typeof guard === "function") {
+    code.hasInlineCode = true;
+    return { type: inlineGuardLabel(code, guard, place) };
+  }
+  const reference = referenceOf(code, guard);
+  const found: unknown = code.implementations.guards[reference.type];
+  if (found === undefined) code.problems.add(place, missing("guard", reference.type));
+  else if (typeof found === "function") inlineGuardLabel(code, found, place);
+  return reference;
+}
+
+/** A value of the machine's config as chart data; a function is code, and is left out. */
+export function describeValue(code: CodeCollector, value: unknown): JsonValue | undefined {
+  if (value === undefined) return undefined;
+  try {
+    const { json, revive } = storeValue(value, { owner: "the machine" });
+    if (revive.length > 0) code.hasInlineCode = true;
+    return json;
+  } catch (error) {
+    if (!(error instanceof NotDurableError)) throw error;
+    code.hasInlineCode = true;
+    return undefined;
+  }
+}
+
+/** XState would fire a missing delay at once. */
+export function checkDelay(code: CodeCollector, delay: unknown, place: string): void {
+  if (typeof delay !== "string" || !Number.isNaN(Number(delay))) return;
+  if (code.implementations.delays[delay] === undefined) {
+    code.problems.add(place, missing("delay", delay));
+  }
+}
+
+/** The name of inline code at a place of the chart. */
+export function inlineName(place: string): string {
+  return INLINE + place.replace(/(^|\.)states(\.|(?=\[))/g, "$1");
+}
+
+/** The problem of a name without an implementation. */
+export function missing(kind: "action" | "actor" | "delay" | "guard", name: string): string {
+  return `${kind} ${shown(name)} has no implementation; add it to setup({ ${kind}s }) or provide()`;
+}
+
+function describeNamedAction(code: CodeCollector, action: unknown, site: ActionSite): ChartAction {
+  const reference = referenceOf(code, action);
+  const found: unknown = code.implementations.actions[reference.type];
+  if (found === undefined) code.problems.add(site.place, missing("action", reference.type));
+  else if (isBuiltinAction(found)) describeBuiltin(code, found, site);
+  return reference;
+}
+
+function describeBuiltin(code: CodeCollector, action: Builtin, site: ActionSite): string {
+  const { place, state, event } = site;
+  const kind = action.type.replace(/^xstate\./, "");
+  if ([action.assignment, action.collect, action.event].some(isAsyncFunction)) {
+    code.problems.add(place, `${kind}() must be synchronous; move the work into fromPromise()`);
+  }
+  checkDelay(code, action.delay, place);
+  if (kind === "spawnChild") collectSpawn(code, action.src, place);
+  const type = (action.event as { readonly type?: unknown } | undefined)?.type;
+  if (typeof type !== "string") return kind;
+  if (kind === "emit") code.emits.push({ type, state, event });
+  return `${kind}(${type})`;
+}
+
+function collectSpawn(code: CodeCollector, src: unknown, place: string): void {
+  const { actors } = code.implementations;
+  if (typeof src === "string") {
+    if (actors[src] === undefined) code.problems.add(place, missing("actor", src));
+  } else if (![...Object.values(actors), ...code.inlineActors.values()].includes(src as never)) {
+    code.inlineActors.set(inlineName(place), src as AnyActorLogic);
+  }
+}
+
+function inlineGuardLabel(code: CodeCollector, guard: object, place: string): string {
+  const { guards, stateValue, name } = guard as {
+    readonly guards?: readonly unknown[];
+    readonly stateValue?: unknown;
+    readonly name: string;
+  };
+  if (isAsyncFunction(guard)) {
+    code.problems.add(place, "a guard must be synchronous; move the work into fromPromise()");
+  }
+  if (stateValue !== undefined) return `stateIn(${JSON.stringify(stateValue).replaceAll('"', "")})`;
+  if (guards === undefined) return labelOf({ name });
+  const parts = guards.map((part) =>
+    typeof part === "function"
+      ? inlineGuardLabel(code, part, place)
+      : describeGuard(code, part, place).type,
+  );
+  return `${combinatorOf(guard)}(${parts.join(", ")})`;
+}
+
+/** By truth table, because minifiers rename functions and the chart must not depend on the build. */
+function combinatorOf(guard: object): "and" | "or" | "not" {
+  const { check } = guard as { check(snapshot: object, args: object, params: object): boolean };
+  const passes = (...answers: readonly boolean[]) =>
+    check({}, {}, { guards: answers.map((answer) => () => answer) });
+  if (passes(false, false)) return "not";
+  return passes(false, true) ? "or" : "and";
+}
+
+function referenceOf(code: CodeCollector, reference: unknown): ChartAction {
+  if (typeof reference === "string") return { type: reference };
+  const { type, params } = (reference ?? {}) as {
+    readonly type: string;
+    readonly params?: unknown;
+  };
+  const described = describeValue(code, params);
+  return described === undefined ? { type } : { type, params: described };
+}
+
+function labelOf({ name }: { readonly name: string }): string {
+  return KEY_NAMES.has(name) ? "inline" : name;
+}
+
+function isPlainFunction(action: unknown): action is PlainAction["run"] {
+  return typeof action === "function" && !isBuiltinAction(action);
+}
+
+function sourceHashOf(run: PlainAction["run"]): string {
+  return createHash("sha256").update(String(run)).digest("base64url").slice(0, 12);
+}

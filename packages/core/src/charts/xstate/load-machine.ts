@@ -1,0 +1,201 @@
+import { type AnyActorLogic, type AnyStateMachine, createMachine } from "xstate";
+import type { JsonObject } from "../../kernel/json.ts";
+import { NotDurableError, reviveValue, storeValue } from "../../kernel/stored-value.ts";
+import { isBuiltinAction } from "../builtin-actions.ts";
+import type { Chart } from "../chart.ts";
+import { type ChartProblems, collectProblems, joinPath } from "../chart-problems.ts";
+import { DEAD_LETTER_TAG } from "../dead-letter-tag.ts";
+import { InvalidChartError } from "../errors.ts";
+import { matchesEvent } from "../matches-event.ts";
+import { parseChart } from "../parse-chart.ts";
+import { actorKindOf } from "./actor-kind.ts";
+import { type Derivation, deriveState } from "./derive-states.ts";
+import { type DerivedEmit, derivedFactsOf } from "./derived-facts.ts";
+import type { CodeCollector } from "./describe-code.ts";
+import {
+  type ActorSource,
+  INLINE,
+  type LoadedMachine,
+  machinesOf,
+  type PlainAction,
+  qualified,
+} from "./loaded-machine.ts";
+import { afterTimersOf, markMachine, nodesOf } from "./mark-machine.ts";
+
+/** A macrostep longer than this is an endless loop, unless the machine sets `options.maxIterations`. */
+const ITERATIONS_MAX = 10_000;
+
+const UNSUPPORTED = {
+  observable: "an observable cannot be resumed after a restart; subscribe inside fromCallback()",
+  custom: "custom actor logic with start() cannot be resumed; use fromPromise() or fromCallback()",
+};
+
+/** What a machine object does not say itself. */
+export interface LoadOptions {
+  readonly id: string;
+  /** Types of emitted events that cannot be read from the machine. */
+  readonly emits?: readonly string[];
+}
+
+/** The id under which a machine object is stored: its own, with `-` for characters that names cannot hold. */
+export function durableIdOf({ id }: Pick<AnyStateMachine, "id">): string {
+  return id.replace(/[^A-Za-z0-9_.-]+/g, "-").replace(/^[_.-]+|(?<!-)-$/g, "") || "machine";
+}
+
+/**
+ * Prepare a machine object and its child machines: derive the chart, and name the code that runs outside a step.
+ *
+ * @throws {InvalidChartError} with the path of everything that is missing or cannot be durable
+ */
+export function loadMachine(original: AnyStateMachine, options: LoadOptions): LoadedMachine {
+  const root = loadOne(original, "", options.id, []);
+  const all = machinesOf(root);
+  const below = all.slice(1);
+  const elsewhere = [
+    ...below.flatMap(({ chart }) => derivedFactsOf(chart)?.emits.map(({ type }) => type) ?? []),
+    ...(options.emits ?? []),
+  ];
+  const own = derivedFactsOf(root.chart);
+  const xstate = {
+    hasInlineCode: own?.hasInlineCode,
+    emits: [
+      ...(own?.emits ?? []),
+      ...elsewhere.map((type): DerivedEmit => ({ type, state: "", event: null })),
+    ],
+    children: Object.fromEntries(below.map(({ name, chart }) => [name, chart])),
+  };
+  const chart = parseChart({ ...root.chart, meta: { ...root.chart.meta, xstate } });
+  return Object.assign(root, { chart });
+}
+
+function loadOne(
+  original: AnyStateMachine,
+  name: string,
+  chartId: string,
+  above: readonly LoadedMachine[],
+): LoadedMachine {
+  const problems = collectProblems();
+  const { machine, context } = copyOf(original, problems);
+  const code: CodeCollector = {
+    ...{ machineName: name, implementations: machine.implementations, problems },
+    ...{ actions: namedActions(name, machine), inlineActors: new Map(), emits: [] },
+    // The timers of the root are named after the id, which the chart does not keep.
+    hasInlineCode: original.id !== chartId && original.config.after !== undefined,
+  };
+  const derivation: Derivation = {
+    code,
+    chartId,
+    inlineInvokes: new Map(),
+    transitions: new Map(),
+  };
+  const body = deriveState(derivation, machine.root);
+  if (name !== "") refuseDeadLetterStates(machine, problems);
+  problems.throwIfAny(name || chartId);
+  const xstate = { hasInlineCode: code.hasInlineCode, emits: code.emits };
+  const { version } = machine;
+  const chart = parseChart({
+    ...body,
+    id: chartId,
+    version,
+    context,
+    meta: { ...body.meta, xstate },
+  });
+  markMachine(name, machine, chart, derivation.transitions);
+  Object.assign(machine.implementations.actors, Object.fromEntries(code.inlineActors));
+  const actors = new Map<string, ActorSource>();
+  const loaded: LoadedMachine = {
+    ...{ name, original, machine, chart, actors, actions: code.actions },
+    ...{ timers: afterTimersOf(machine), errorKeys: errorKeysOf(machine) },
+  };
+  const sources = [
+    ...Object.entries(machine.implementations.actors).map(([key, logic]) => ({
+      key,
+      name: key,
+      logic,
+    })),
+    ...[...derivation.inlineInvokes].map(([key, inline]) => ({ key, ...inline })),
+  ];
+  for (const source of sources) actors.set(source.key, loadActor(source, [...above, loaded]));
+  return loaded;
+}
+
+/** A context that is written as a value is copied for each instance, so that none can change another's. */
+function copyOf(
+  original: AnyStateMachine,
+  problems: ChartProblems,
+): { readonly machine: AnyStateMachine; readonly context: Chart["context"] } {
+  const { config, implementations } = original;
+  const options = { maxIterations: ITERATIONS_MAX, ...config.options };
+  const stored =
+    typeof config.context === "function" ? undefined : storedContext(original, problems);
+  const context =
+    stored === undefined ? config.context : () => reviveValue(stored.json, stored.revive);
+  const machine = createMachine(
+    { ...config, options, context } as never,
+    {
+      ...implementations,
+      actors: { ...implementations.actors },
+    } as never,
+  );
+  return { machine, context: (stored?.json ?? {}) as JsonObject };
+}
+
+function storedContext({ id, config }: AnyStateMachine, problems: ChartProblems) {
+  try {
+    const { json, revive } = storeValue({ context: config.context ?? {} }, { owner: `'${id}'` });
+    return {
+      json: (json as JsonObject).context ?? {},
+      revive: revive.map(([path, ...rest]) => [path.slice(1), ...rest] as const),
+    };
+  } catch (error) {
+    if (!(error instanceof NotDurableError)) throw error;
+    problems.add("context", error.message);
+    return undefined;
+  }
+}
+
+function namedActions(name: string, machine: AnyStateMachine): Map<string, PlainAction> {
+  const plain = Object.entries(machine.implementations.actions).filter(
+    ([, action]) => typeof action === "function" && !isBuiltinAction(action),
+  );
+  return new Map(plain.map(([key, run]) => [qualified(name, key), { run } as PlainAction]));
+}
+
+function refuseDeadLetterStates(machine: AnyStateMachine, problems: ChartProblems): void {
+  for (const { path, tags } of nodesOf(machine.root)) {
+    if (!tags.includes(DEAD_LETTER_TAG)) continue;
+    problems.add(
+      joinPath(path.map((key) => `states.${key}`).join("."), "tags"),
+      `'${DEAD_LETTER_TAG}' works only in the root machine; report the failure to the parent`,
+    );
+  }
+}
+
+function errorKeysOf(machine: AnyStateMachine): readonly string[] {
+  const prefix = "xstate.error.actor.";
+  return nodesOf(machine.root)
+    .flatMap((node) => [...node.transitions.keys()])
+    .filter((key) => key.startsWith(prefix) || matchesEvent(`${prefix}x`, key));
+}
+
+/** @param line - the machine that starts it, after its ancestors */
+function loadActor(
+  given: { readonly key: string; readonly name: string; readonly logic: unknown },
+  line: readonly LoadedMachine[],
+): ActorSource {
+  const parent = line.at(-1) as LoadedMachine;
+  const logic = given.logic as AnyActorLogic;
+  const name = qualified(parent.name, given.name);
+  const source = { key: given.key, name, isInline: given.name.startsWith(INLINE), logic };
+  const kind = typeof logic?.transition === "function" ? actorKindOf(logic) : undefined;
+  if (kind === undefined || kind === "observable" || kind === "custom") {
+    const problem = kind ? UNSUPPORTED[kind] : "is not actor logic; wrap it in fromPromise()";
+    throw new InvalidChartError(parent.chart.id, [{ path: joinPath("actors", name), problem }]);
+  }
+  if (kind !== "machine") return { ...source, kind };
+  const child = logic as AnyStateMachine;
+  const loaded =
+    line.find(({ original }) => original === child) ??
+    loadOne(child, name, durableIdOf(child), line);
+  return { ...source, kind, loaded };
+}

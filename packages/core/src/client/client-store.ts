@@ -1,0 +1,54 @@
+import type { InstanceKey } from "../engine/engine-store.ts";
+import type { InstanceRecord } from "../engine/records.ts";
+import type { Envelope } from "../envelope/envelope.ts";
+
+/** An open dead letter of an instance. Its message was masked when it was captured. */
+export interface LetterSummary {
+  readonly id: string;
+  readonly eventType: string;
+  readonly message: string;
+}
+
+/** An instance, if it exists, and what blocks it. */
+export interface InstanceReading {
+  readonly instance: Pick<InstanceRecord, "status" | "phase" | "states" | "snapshot"> | undefined;
+  /**
+   * A dead letter without whose replay it cannot go on: of its start, of a service call or timer that it waits for, or of a state.
+   */
+  readonly blocker: LetterSummary | undefined;
+}
+
+/** What an unfinished instance waits for. */
+export interface PendingWork {
+  readonly events: number;
+  readonly calls: readonly { readonly src: string; readonly error?: string | null }[];
+  readonly timers: readonly string[];
+  /** Its newest open dead letter, blocking or not. */
+  readonly letter: LetterSummary | undefined;
+  readonly hasWorker: boolean;
+  /** Why the worker of its shard cannot run its version. */
+  readonly heldBecause: string | undefined;
+}
+
+/** What a client needs of a database. */
+export interface ClientStore {
+  /** @throws {UnknownMachineError} if the machine is not registered */
+  requireMachine(machineId: string): Promise<void>;
+  /** Store an envelope on the machine's direct topic. */
+  publish(machineId: string, envelope: Envelope, transaction?: object): Promise<void>;
+  /** One reading for each key, in order. */
+  read(keys: readonly InstanceKey[]): Promise<readonly InstanceReading[]>;
+  findPending(key: InstanceKey): Promise<PendingWork>;
+}
+
+/** Waits until an instance has ended or is blocked. */
+export interface Settling {
+  /** @returns the last reading, which is not settled if the time ran out */
+  wait(key: InstanceKey, timeoutMs: number, signal?: AbortSignal): Promise<InstanceReading>;
+  close(): Promise<void>;
+}
+
+/** Whether waiting longer is pointless without an operator. */
+export function isSettled({ instance, blocker }: InstanceReading): boolean {
+  return blocker !== undefined || (instance !== undefined && instance.status !== "active");
+}

@@ -1,0 +1,62 @@
+import { SagascopeError } from "../kernel/errors.ts";
+
+/** A client named a machine that is not registered. */
+export class UnknownMachineError extends SagascopeError {
+  readonly code = "UNKNOWN_MACHINE";
+  readonly fault = "caller";
+
+  constructor(machineId: string) {
+    super(
+      `machine '${machineId}' is not registered; check its id, and start a worker of its project once`,
+    );
+  }
+}
+
+/**
+ * Why an instance has no result.
+ *
+ * - `failed`: a saga failed, or a chart ended in a state tagged `dead-letter` or `compensated`.
+ * - `cancelled`: an operator cancelled it.
+ * - `stuck`: a dead letter blocks it until someone replays it.
+ * - `timeout`: it was still running, or had not started, when the wait ended.
+ */
+export type NoResultReason = "failed" | "cancelled" | "stuck" | "timeout";
+
+/** What a {@link NoResultError} says besides its message. */
+export interface NoResult {
+  readonly reason: NoResultReason;
+  /** The active states; empty if the instance does not exist. */
+  readonly states: readonly string[];
+  readonly deadLetterId?: string;
+}
+
+/** `client.result` has no output to return. The message says what the instance waits for, or why it ended. */
+export class NoResultError extends SagascopeError implements NoResult {
+  readonly code = "NO_RESULT";
+  readonly fault = "caller";
+  readonly reason: NoResultReason;
+  readonly states: readonly string[];
+  readonly deadLetterId: string | undefined;
+
+  constructor(message: string, { reason, states, deadLetterId }: NoResult) {
+    super(message);
+    this.reason = reason;
+    this.states = states;
+    this.deadLetterId = deadLetterId;
+  }
+}
+
+/** The console refused a client's request, or could not be reached. */
+export class ClientRequestError extends SagascopeError {
+  readonly code = "CLIENT_REQUEST_FAILED";
+  readonly fault: "caller" | "infrastructure";
+  /** The HTTP status; undefined if there was no response. */
+  readonly status: number | undefined;
+
+  constructor(message: string, status: number | undefined, options?: ErrorOptions) {
+    super(message, options);
+    this.status = status;
+    this.fault =
+      status !== undefined && status < 500 && status !== 429 ? "caller" : "infrastructure";
+  }
+}

@@ -1,0 +1,101 @@
+import type { InstanceKey } from "../engine/engine-store.ts";
+import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import type { InstanceState } from "./client.ts";
+import type { InstanceReading, LetterSummary, PendingWork } from "./client-store.ts";
+import { NoResultError } from "./errors.ts";
+
+type Instance = NonNullable<InstanceReading["instance"]>;
+
+/** An instance as a client reports it. */
+export function stateOf({ status, phase, snapshot }: Instance): InstanceState {
+  const stored = snapshot as unknown as StoredActor;
+  const { context = {}, output } = valuesOf(stored);
+  const isSagaResult = output === undefined && phase === "completed" && isSaga(snapshot);
+  return {
+    status,
+    value: stored.value ?? null,
+    context: context as JsonObject,
+    output: isSagaResult ? (context as JsonObject).results : output,
+  };
+}
+
+/** The error of an instance that has ended without a result, or is blocked; undefined otherwise. */
+export function failureOf(key: InstanceKey, reading: InstanceReading): NoResultError | undefined {
+  const { instance, blocker } = reading;
+  const states = instance?.states ?? [];
+  const facts = { states, ...(blocker === undefined ? {} : { deadLetterId: blocker.id }) };
+  if (instance?.status === "cancelled") {
+    return new NoResultError(`${nameOf(key)} was cancelled`, { reason: "cancelled", states });
+  }
+  if (instance?.status === "done") {
+    // The name of a final state says nothing about an XState machine, which has its output for that.
+    const isUndone =
+      instance.phase === "compensated" && asTreeSnapshot(instance.snapshot) === undefined;
+    if (instance.phase !== "failed" && !isUndone) return undefined;
+    const message = `${nameOf(key)} ended in ${quoted(states)}${sagaErrorOf(instance)}`;
+    return new NoResultError(message, { reason: "failed", ...facts });
+  }
+  if (blocker === undefined) return undefined;
+  const where = instance === undefined ? "could not start" : `is stuck in ${quoted(states)}`;
+  return new NoResultError(`${nameOf(key)} ${where}: ${letterText(blocker)}`, {
+    reason: "stuck",
+    ...facts,
+  });
+}
+
+/** The error of a wait that ran out, saying what the instance waits for. */
+export function timeoutOf(
+  key: InstanceKey,
+  { instance }: InstanceReading,
+  pending: PendingWork,
+): NoResultError {
+  const { events, calls, timers, letter, hasWorker, heldBecause } = pending;
+  const states = instance?.states ?? [];
+  const reasons = [
+    ...(hasWorker ? [] : ["no worker is running"]),
+    ...(heldBecause === undefined ? [] : [`it is held because ${heldBecause}`]),
+    ...(events === 0 ? [] : [`${events} ${events === 1 ? "event is" : "events are"} pending`]),
+    ...calls.map(
+      ({ src, error }) =>
+        `'${src}' ${error ? `is being retried after: ${error}` : "has not finished"}`,
+    ),
+    ...timers.map((label) => `timer '${label}' is pending`),
+  ];
+  if (reasons.length === 0)
+    reasons.push(instance ? "it is waiting for an event" : "no start is pending");
+  if (letter !== undefined) reasons.push(letterText(letter));
+  const where = instance === undefined ? "has not started" : `is still in ${quoted(states)}`;
+  return new NoResultError(`${nameOf(key)} ${where}: ${reasons.join("; ")}`, {
+    ...{ reason: "timeout", states },
+    ...(letter === undefined ? {} : { deadLetterId: letter.id }),
+  });
+}
+
+/** By the context that `sagaBuilder` gives every saga. */
+function isSaga(snapshot: Instance["snapshot"]): boolean {
+  const { context } = snapshot as { readonly context?: JsonObject };
+  const hasFields = ["results", "compensated", "error", "input"].every(
+    (key) => key in (context ?? {}),
+  );
+  return hasFields && asTreeSnapshot(snapshot) === undefined;
+}
+
+function sagaErrorOf({ snapshot }: Instance): string {
+  if (!isSaga(snapshot)) return "";
+  const { error } = (snapshot as { readonly context: { readonly error: JsonObject | null } })
+    .context;
+  return error === null ? "" : `: step '${error.step}' failed: ${error.message}`;
+}
+
+function letterText({ id, eventType, message }: LetterSummary): string {
+  return `'${eventType}' is dead letter ${id}${message === "" ? "" : ` (${message})`}`;
+}
+
+function nameOf({ machineId, subject }: InstanceKey): string {
+  return `${machineId} '${subject}'`;
+}
+
+function quoted(states: readonly string[]): string {
+  return states.map((state) => `'${state}'`).join(", ") || "its root state";
+}

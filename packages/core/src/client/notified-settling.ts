@@ -1,0 +1,124 @@
+import type { InstanceKey } from "../engine/engine-store.ts";
+import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import {
+  type ClientStore,
+  type InstanceReading,
+  isSettled,
+  type Settling,
+} from "./client-store.ts";
+
+/** Notifications can be lost, and do not pass a pooler in transaction mode. */
+const POLL_MS = 1_000;
+/** The longest delay of a Node timer. */
+const TIMER_MAX_MS = 2 ** 31 - 1;
+
+/** Reports changed instances as `<machine>/<subject>`, or undefined if any may have changed. */
+export type Subscribe = (
+  onChange: (names?: readonly string[]) => void,
+) => Promise<{ close(): Promise<void> }>;
+
+interface Waiter {
+  readonly key: InstanceKey;
+  readonly name: string;
+  isOverdue: boolean;
+  end(outcome: { readonly reading: InstanceReading } | { readonly error: unknown }): void;
+}
+
+/**
+ * Waits by notification. However many callers wait, they share one subscription and one read at a time. A read that fails because
+ * the database is unavailable is repeated until the caller's time is up.
+ */
+export function notifiedSettling(store: Pick<ClientStore, "read">, subscribe: Subscribe): Settling {
+  const waiters = new Map<string, Set<Waiter>>();
+  const due = new Set<Waiter>();
+  let subscription: Promise<{ close(): Promise<void> } | undefined> | undefined;
+  let poll: NodeJS.Timeout | undefined;
+  let isReading = false;
+  let isClosed = false;
+
+  const all = (): Waiter[] => [...waiters.values()].flatMap((group) => [...group]);
+
+  const readDue = async (): Promise<void> => {
+    const batch = [...due];
+    const last = new Set(batch.filter(({ isOverdue }) => isOverdue));
+    due.clear();
+    try {
+      const readings = await store.read(batch.map(({ key }) => key));
+      for (const [at, waiter] of batch.entries()) {
+        const reading = readings[at] as InstanceReading;
+        if (isSettled(reading) || last.has(waiter)) waiter.end({ reading });
+      }
+    } catch (error) {
+      for (const waiter of error instanceof StoreUnavailableError ? last : batch)
+        waiter.end({ error });
+    }
+  };
+
+  const check = (chosen: Iterable<Waiter>): void => {
+    for (const waiter of chosen) due.add(waiter);
+    if (isReading || due.size === 0) return;
+    isReading = true;
+    setImmediate(async () => {
+      while (due.size > 0) await readDue();
+      isReading = false;
+    });
+  };
+
+  const listen = (): void => {
+    subscription ??= subscribe((names) =>
+      check(names?.flatMap((name) => [...(waiters.get(name) ?? [])]) ?? all()),
+    ).catch(() => {
+      subscription = undefined; // polling carries on, and tries again
+      return undefined;
+    });
+  };
+
+  const remove = (waiter: Waiter): void => {
+    const group = waiters.get(waiter.name);
+    due.delete(waiter);
+    if (group?.delete(waiter) && group.size === 0) waiters.delete(waiter.name);
+    if (waiters.size > 0) return;
+    clearInterval(poll);
+    poll = undefined;
+  };
+
+  return {
+    wait: (key, timeoutMs, signal) =>
+      new Promise((resolve, reject) => {
+        signal?.throwIfAborted();
+        if (isClosed) throw new StoreClosedError("wait for a result");
+        const onAbort = (): void => waiter.end({ error: signal?.reason });
+        const timer = setTimeout(
+          () => {
+            waiter.isOverdue = true;
+            check([waiter]);
+          },
+          Math.min(timeoutMs, TIMER_MAX_MS),
+        );
+        const waiter: Waiter = {
+          ...{ key, name: `${key.machineId}/${key.subject}`, isOverdue: false },
+          end(outcome) {
+            clearTimeout(timer);
+            signal?.removeEventListener("abort", onAbort);
+            remove(waiter);
+            if ("error" in outcome) reject(outcome.error);
+            else resolve(outcome.reading);
+          },
+        };
+        signal?.addEventListener("abort", onAbort);
+        waiters.set(waiter.name, (waiters.get(waiter.name) ?? new Set()).add(waiter));
+        poll ??= setInterval(() => {
+          listen();
+          check(all());
+        }, POLL_MS);
+        listen();
+        check([waiter]);
+      }),
+
+    async close() {
+      isClosed = true;
+      for (const waiter of all()) waiter.end({ error: new StoreClosedError("wait for a result") });
+      await (await subscription)?.close();
+    },
+  };
+}

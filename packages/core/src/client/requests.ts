@@ -1,0 +1,68 @@
+import { durableIdOf } from "../charts/xstate/load-machine.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { NotDurableError, storeValue } from "../kernel/stored-value.ts";
+import { machineIdOf } from "../projects/machine-names.ts";
+import type { MachineRef } from "../projects/machine-types.ts";
+
+export const DEFAULT_RESULT_TIMEOUT_MS = 30_000;
+
+/** The id behind each way of naming a machine. */
+export function idOfMachine(machine: MachineRef): string {
+  if (typeof machine === "string") return machine;
+  if (typeof machine === "object" && machine !== null) {
+    if ("chart" in machine) return machineIdOf(machine);
+    if (typeof machine.id === "string") return durableIdOf(machine);
+  }
+  throw new InvalidConfigError(
+    "machine",
+    "must be an XState machine, a machine definition or an id",
+  );
+}
+
+/** @throws {InvalidConfigError} unless it is a string that is not blank */
+export function requireSubject(subject: unknown): void {
+  if (typeof subject === "string" && subject.trim() !== "") return;
+  throw new InvalidConfigError("subject", "must be a string that is not blank");
+}
+
+/** @throws {InvalidConfigError} if it is negative or not a number */
+export function requireTimeout(timeoutMs: number): void {
+  if (typeof timeoutMs === "number" && timeoutMs >= 0) return;
+  throw new InvalidConfigError("timeoutMs", `must be at least 0, got ${timeoutMs}`);
+}
+
+/**
+ * An input as the JSON that the machine will receive.
+ *
+ * @throws {InvalidConfigError} naming the part that would arrive as something else, such as a Date
+ */
+export function inputJson(input: unknown): JsonValue | undefined {
+  return jsonOf("input", input);
+}
+
+/** The same for an event, split into its type and its other fields. */
+export function eventJson(event: unknown): { readonly type: string; readonly data: JsonObject } {
+  const { type, ...data } = Object(jsonOf("event", event)) as JsonObject;
+  if (typeof type === "string" && type.trim() !== "") return { type, data };
+  throw new InvalidConfigError(
+    "event",
+    'must be an object with a type, such as { type: "APPROVE" }',
+  );
+}
+
+function jsonOf(name: string, value: unknown): JsonValue | undefined {
+  try {
+    const { json, revive } = storeValue({ [name]: value }, { owner: "the request" });
+    const [path, kind] = revive.find(([, found]) => found !== "undefined") ?? [];
+    if (path === undefined) return (json as JsonObject)[name];
+    const found = kind === "number" ? "a number that is not finite" : `of type ${kind}`;
+    throw new InvalidConfigError(
+      path.join("."),
+      `is ${found}, which is not JSON; send it as a string`,
+    );
+  } catch (error) {
+    if (!(error instanceof NotDurableError)) throw error;
+    throw new InvalidConfigError(name, `must be JSON: ${error.message}`);
+  }
+}

@@ -1,0 +1,160 @@
+import { toErrorRecord } from "../dead-letters/capture.ts";
+import { handlesError } from "../dispatcher/machine-runtime.ts";
+import type { EffectOutcome } from "../dispatcher/plan-effect-result.ts";
+import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
+import {
+  type EffectPolicy,
+  effectBackoffMs,
+  effectPolicyOf,
+  KILLS_MIN,
+} from "../engine/effect-policy.ts";
+import type { EffectStore } from "../engine/engine-store.ts";
+import type { IntakeStore } from "../engine/intake-store.ts";
+import type { EffectRecord } from "../engine/records.ts";
+import { WORKER_DIED } from "../engine/worker-died.ts";
+import { isCallback } from "../instances/actors/actor-call.ts";
+import { systemTimers, type Timers } from "../kernel/clock.ts";
+import type { Logger } from "../kernel/logger.ts";
+import { isNonRetryable } from "../kernel/non-retryable.ts";
+import { inSpan } from "../kernel/tracing.ts";
+import type { CallControl } from "./call-control.ts";
+import { callService } from "./call-service.ts";
+import { createCallHost } from "./create-call-host.ts";
+import { CallKillsWorkerError, StateLeftError, WorkerStoppingError } from "./errors.ts";
+import { versionOf } from "./find-service.ts";
+import { noteLateAnswer, recordLate } from "./record-late.ts";
+import type { RunningCallbacks } from "./running-callbacks.ts";
+import { whenAvailable } from "./when-available.ts";
+
+/** How long a call waits when this worker lacks the code of its version. */
+const HELD_MS = 5_000;
+
+/** What running service calls needs. */
+export interface EffectRunnerDependencies {
+  readonly env: PlanEnvironment;
+  /** Make chart versions known before a call's policy is read from them. */
+  readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
+  readonly store: EffectStore;
+  /** Stores the events that callbacks and other code of XState machines send. */
+  readonly intake: IntakeStore;
+  readonly logger: Logger;
+  readonly concurrency: number;
+  /** Where a final result goes: it enters the instance's lane. */
+  readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
+  /** A call was put off by this long. */
+  readonly onPutOff: (delayMs: number) => void;
+  /**
+   * A call that may have ended its workers waits for its turn, or others may begin again. Without this none is tried by itself, as
+   * in runs by hand, which have no turns.
+   */
+  readonly onSuspect?: () => void;
+  /** A call is over, whatever came of it. */
+  readonly onEnded?: () => void;
+  /** Limits calls in time; those of the process by default. */
+  readonly timers?: Timers;
+  /** Chance within [0, 1), for the waits between tries. */
+  readonly random?: () => number;
+}
+
+type CallRunDependencies = EffectRunnerDependencies & { readonly callbacks: RunningCallbacks };
+
+/** One attempt of a call, and what follows from it: its result, a retry, or a callback that keeps running. */
+export async function runCall(
+  deps: CallRunDependencies,
+  effect: EffectRecord,
+  controller: CallControl,
+): Promise<void> {
+  const version = unknownVersionOf(deps.env, effect);
+  if (version !== undefined) {
+    await whenAvailable(controller.signal, () => deps.prepareCharts([version]));
+  }
+  if (effect.call.actor !== undefined && unknownVersionOf(deps.env, effect) !== undefined) {
+    // Inline code has no name that would mean the same in another version.
+    return whenAvailable(controller.signal, () => deps.store.releaseEffects([effect.id], HELD_MS));
+  }
+  const policy = policyOf(deps.env, effect);
+  if (isDeadly(effect, policy)) {
+    const error = new CallKillsWorkerError(effect.src, effect.deaths);
+    // The try that was counted when it was claimed is not made.
+    return deps.onResult({ ...effect, attempts: effect.attempts - 1 }, { kind: "failed", error });
+  }
+  const outcome = await call(deps, effect, policy, controller);
+  const { reason } = controller;
+  if (reason instanceof WorkerStoppingError) return; // given back; another worker calls again
+  if (reason instanceof StateLeftError) {
+    return recordLate(deps, effect, outcome, controller.signal);
+  }
+  if (outcome.kind === "answered" && isCallback(effect.call)) return;
+  if (
+    outcome.kind === "answered" ||
+    effect.attempts >= policy.attemptsMax ||
+    isNonRetryable(outcome.error)
+  ) {
+    deps.onResult(effect, outcome);
+    return;
+  }
+  const delayMs = effectBackoffMs(policy, effect.attempts, deps.random);
+  const record = toErrorRecord(outcome.error, {
+    attempt: effect.attempts,
+    at: deps.env.clock.now(),
+    source: effect.src,
+    scrub: (text) => deps.env.capture.scrub(text, effect.machineId, effect.call),
+  });
+  await whenAvailable(controller.signal, () =>
+    deps.store.rescheduleEffect(effect, delayMs, [...effect.errors, record]),
+  );
+  deps.onPutOff(delayMs);
+}
+
+/** All tries were made, and the last one ended the worker that did nothing else meanwhile. */
+export function isDeadly(
+  { attempts, errors }: EffectRecord,
+  { attemptsMax }: EffectPolicy,
+): boolean {
+  return attempts > Math.max(attemptsMax, KILLS_MIN) && errors.at(-1)?.name === WORKER_DIED;
+}
+
+function call(
+  deps: CallRunDependencies,
+  effect: EffectRecord,
+  { timeoutMs }: EffectPolicy,
+  controller: CallControl,
+): Promise<EffectOutcome> {
+  const { env, timers = systemTimers } = deps;
+  const onLate = (outcome: EffectOutcome) => noteLateAnswer(deps, effect, outcome);
+  const host = effect.call.actor && createCallHost(deps, effect, controller);
+  const make = () =>
+    callService({ machines: env.machines, timers, onLate, host }, effect, timeoutMs, controller);
+  return inSpan(() => spanOf(effect), make, errorOf);
+}
+
+function spanOf({ src, machineId, subject, attempts, call: { traceparent } }: EffectRecord) {
+  const attributes = {
+    "sagascope.machine": machineId,
+    "sagascope.subject": subject,
+    "sagascope.service": src,
+    "sagascope.attempt": attempts,
+  };
+  return { name: `call ${src}`, kind: "client" as const, traceparent, attributes };
+}
+
+function errorOf(outcome: EffectOutcome): unknown {
+  return outcome.kind === "failed" ? outcome.error : undefined;
+}
+
+function unknownVersionOf({ machines }: PlanEnvironment, { machineId, chartId }: EffectRecord) {
+  const isKnown = chartId === undefined || machines.version(machineId, chartId).kind === "found";
+  return isKnown ? undefined : chartId;
+}
+
+/** As the version has it that the instance stands on: what that does not answer is tried again, whatever a newer one says. */
+export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): EffectPolicy {
+  const lookup = versionOf(machines, effect);
+  if (lookup.kind === "missing") return effectPolicyOf({}, false);
+  const { definition } = lookup.runtime;
+  const answered = handlesError(lookup.runtime, effect);
+  const declared = definition.services?.[effect.src];
+  const retry = definition.logic.retries?.[effect.src];
+  const timeoutMs = definition.logic.timeouts?.[effect.src];
+  return effectPolicyOf({ declared, retry, timeoutMs }, answered);
+}

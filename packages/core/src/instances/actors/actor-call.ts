@@ -1,0 +1,43 @@
+import type { ActorCall } from "../../charts/logic.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { type Revival, reviveValue, storeValue } from "../../kernel/stored-value.ts";
+
+/** The service behind every `log()` action. */
+export const LOG_ACTION = "xstate.log";
+/** The service that passes an event to the `receive` listeners of a callback. */
+export const RECEIVE_ACTION = "xstate.receive";
+
+const PACKED = "sagascope$value";
+
+/** Whether a call runs until its state is left, instead of ending with a result. */
+export function isCallback(call: { readonly actor?: ActorCall }): boolean {
+  return call.actor?.kind === "callback";
+}
+
+/**
+ * The result of a promise as a call's output. Plain JSON stays as it is and `undefined` becomes null, so that an operator can read
+ * it and type one in; anything else is wrapped.
+ *
+ * @throws {NotDurableError} if it holds a Map or Set, or is cyclic
+ */
+export function packOutput(output: unknown, actor: string): JsonValue {
+  if (output === undefined) return null;
+  const { json, revive } = storeValue(output, {
+    owner: `the result of '${actor}'`,
+    isLenient: true,
+  });
+  const isPlain = revive.length === 0 && json !== null && !isPacked(json);
+  return isPlain ? json : ({ [PACKED]: json, revive } as unknown as JsonObject);
+}
+
+/** What {@link packOutput} was given. */
+export function unpackOutput(output: JsonValue | undefined): unknown {
+  if (output === undefined || output === null) return undefined;
+  if (!isPacked(output)) return reviveValue(output);
+  const revive = Array.isArray(output.revive) ? (output.revive as unknown as Revival[]) : [];
+  return reviveValue(output[PACKED] ?? null, revive);
+}
+
+function isPacked(value: JsonValue): value is JsonObject {
+  return typeof value === "object" && value !== null && Object.hasOwn(value, PACKED);
+}

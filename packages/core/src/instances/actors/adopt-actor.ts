@@ -1,0 +1,124 @@
+import type { AnyActorLogic, AnyEventObject, AnyStateMachine } from "xstate";
+import { PROMISE_RESOLVE } from "../../charts/xstate/actor-kind.ts";
+import type { ActorSource } from "../../charts/xstate/loaded-machine.ts";
+import { NotDurableError } from "../../kernel/stored-value.ts";
+import { createStepRecord, type StepRecord } from "../step-record.ts";
+import { executeAction, recordEmit, recordMessage } from "./record-work.ts";
+import { guarded, type LiveActor, nameOf, type TreeNode, type TreeRun } from "./tree-run.ts";
+import { foreignActor, treeScheduler } from "./tree-scheduler.ts";
+import { childRef, type StoredActor } from "./tree-snapshot.ts";
+
+/** The event with which a promise or callback fails. */
+export const ACTOR_REJECT = "xstate.promise.reject";
+/** Actors that keep sending each other events never come to rest. */
+const RELAYS_MAX = 100_000;
+
+/**
+ * Take over an actor that XState is constructing, before its logic runs. However it was started (`invoke`, `spawn`, `spawnChild`,
+ * a restore), it gets logic and a scope that do nothing outside the step.
+ */
+export function adoptActor(run: TreeRun, actor: LiveActor): void {
+  const parent = actor._parent === undefined ? undefined : run.nodes.get(actor._parent);
+  const source = parent === undefined ? undefined : sourceOf(run, parent, actor);
+  const stored = actor.options.snapshot as StoredActor | undefined;
+  const serial = parent === undefined ? 0 : (stored?.serial ?? run.nextSerial++);
+  // Without an id XState uses a counter of the process.
+  if (actor.id === actor.sessionId) actor.id = actor._actorScope.id = `x:${serial}`;
+  const loaded =
+    parent === undefined ? run.root : source?.kind === "machine" ? source.loaded : undefined;
+  const node: TreeNode = {
+    ...{ actor, serial, parent, source, stored, loaded, children: [] },
+    ref: parent === undefined ? "" : childRef(parent.ref, actor.id),
+    record: parent === undefined || loaded === undefined ? run.record : childRecord(run),
+  };
+  run.nodes.set(actor, node);
+  parent?.children.push(node);
+  if (parent === undefined) adoptSystem(run, actor);
+  actor.logic = logicOf(run, node);
+  const scope = actor._actorScope;
+  const execute = scope.actionExecutor;
+  scope.actionExecutor = (action) => executeAction(run, node, action as never, execute as never);
+  scope.emit = (event) => guarded(run, () => recordEmit(run, node, event));
+}
+
+function sourceOf(run: TreeRun, parent: TreeNode, { src }: LiveActor): ActorSource | undefined {
+  const actors = parent.loaded?.actors;
+  const found =
+    typeof src === "string"
+      ? actors?.get(src)
+      : [...(actors?.values() ?? [])].find(({ logic }) => logic === src);
+  if (found !== undefined) return found;
+  run.failure ??= {
+    error: new NotDurableError(
+      `${nameOf(run, parent)} spawns logic that has no name, so it cannot be found again after a restart; add it to setup({ actors })`,
+    ),
+  };
+  return undefined;
+}
+
+function childRecord({ record }: TreeRun): StepRecord {
+  const { machine, event, told, transitions, publications } = record;
+  return { ...createStepRecord(machine, event, told), transitions, publications };
+}
+
+function adoptSystem(run: TreeRun, { system }: LiveActor): void {
+  let relays = 0;
+  system.scheduler = treeScheduler(run);
+  // Not `_relay` of XState, which would also report each event to the inspector.
+  (system as unknown as { _relay: unknown })._relay = (
+    source: LiveActor | undefined,
+    target: LiveActor,
+    event: AnyEventObject,
+  ): void => {
+    if (run.isRestoring || run.failure !== undefined) return;
+    const sender = source === undefined ? undefined : run.nodes.get(source);
+    relays += 1;
+    if (relays > RELAYS_MAX) {
+      const message = `Infinite loop detected: actors sent each other more than ${RELAYS_MAX} events`;
+      run.failure = { error: new Error(message) };
+    } else if (sender !== undefined && target.system !== undefined && target.system !== system) {
+      run.failure = { error: foreignActor(run, sender, event) };
+    } else target._send(event);
+  };
+}
+
+function logicOf(run: TreeRun, node: TreeNode): AnyActorLogic {
+  const { loaded, source } = node;
+  if (loaded !== undefined) return machineLogic(loaded.machine);
+  return source?.kind === "reducer" ? { ...source.logic, restoreSnapshot } : callLogic(run, node);
+}
+
+/** Values are filled in once the whole tree is restored, because they may refer to any actor of it. */
+function restoreSnapshot(stored: unknown): never {
+  return { status: (stored as StoredActor).status } as never;
+}
+
+function machineLogic(machine: AnyStateMachine): AnyActorLogic {
+  const { transition, getInitialSnapshot, getPersistedSnapshot, start } = machine;
+  return {
+    ...{ transition, getInitialSnapshot, getPersistedSnapshot, start },
+    restoreSnapshot(stored, scope) {
+      const { status, value, children, historyValue } = stored as unknown as StoredActor;
+      if (value === undefined) return restoreSnapshot(stored);
+      const bare = { status, value, children, historyValue, context: {} };
+      return machine.restoreSnapshot(bare as never, scope as never);
+    },
+  };
+}
+
+/** Stands in for a promise or callback, which runs after the commit. */
+function callLogic(run: TreeRun, node: TreeNode): AnyActorLogic {
+  return {
+    getInitialSnapshot: (_scope, input) => ({ status: "active", input }),
+    getPersistedSnapshot: (snapshot) => snapshot,
+    restoreSnapshot,
+    transition(snapshot, event) {
+      if (snapshot.status !== "active") return snapshot;
+      if (event.type === PROMISE_RESOLVE) return { status: "done", output: event.data };
+      if (event.type === ACTOR_REJECT) return { status: "error", error: event.data };
+      if (event.type === "xstate.stop") return { status: "stopped" };
+      if (node.source?.kind === "callback") guarded(run, () => recordMessage(run, node, event));
+      return snapshot;
+    },
+  };
+}

@@ -1,0 +1,33 @@
+import type { ActorCall, ServiceCall } from "../../charts/logic.ts";
+import type { JsonValue } from "../../kernel/json.ts";
+import type { ActorAddress } from "../machine-events.ts";
+
+/** An XState event: a type with fields beside it. */
+export interface FlatEvent {
+  readonly type: string;
+}
+
+/** A callback that has started. */
+export interface RunningCallback {
+  receive(event: FlatEvent): void;
+  dispose(): void;
+}
+
+/** What the worker offers to the code of an XState machine while a call runs. */
+export interface CallHost {
+  /** Store an event for an actor of the instance. Events of one call arrive in order. */
+  send(event: FlatEvent, address: ActorAddress): void;
+  /** Publish an event on the machine's topic. */
+  emit(event: FlatEvent): void;
+  /** Keep a callback running under the call's lease. */
+  keep(callback: RunningCallback): void;
+  /** The callback of this instance with that serial number, if it runs in this worker. */
+  findCallback(serial: number): RunningCallback | undefined;
+}
+
+/** A service that `fromXState` makes. The engine calls every service this way. */
+export type ActorService = (
+  call: ServiceCall & { readonly actor: ActorCall },
+  params: JsonValue | undefined,
+  host: CallHost,
+) => Promise<JsonValue | undefined>;

@@ -1,0 +1,142 @@
+import type { AnyEventObject } from "xstate";
+import type { ActorCall } from "../../charts/logic.ts";
+import { markOf } from "../../charts/markers.ts";
+import { matchesEvent } from "../../charts/matches-event.ts";
+import { inlineNameOf } from "../../charts/xstate/describe-code.ts";
+import { qualified } from "../../charts/xstate/loaded-machine.ts";
+import type { JsonObject } from "../../kernel/json.ts";
+import { NotDurableError } from "../../kernel/stored-value.ts";
+import { chartEventName, type MachineEvent } from "../machine-events.ts";
+import type { ExecutedAction } from "../plan-actions.ts";
+import { recordAction } from "../step-record.ts";
+import type { PlannedEffect } from "../step-result.ts";
+import { LOG_ACTION, RECEIVE_ACTION } from "./actor-call.ts";
+import { guarded, nameOf, storeIn, type TreeNode, type TreeRun } from "./tree-run.ts";
+
+/** Built-in actions that only move events and actors within the tree. */
+const INTERNAL_ACTIONS = new Set(
+  ["raise", "cancel", "sendTo", "spawnChild", "stopChild", "emit"].map((name) => `xstate.${name}`),
+);
+
+/**
+ * What a machine's actor does with an action. Side effects are recorded at the moment when XState would run them, so a child that
+ * never starts has none.
+ *
+ * @param execute - XState's own executor
+ */
+export function executeAction(
+  run: TreeRun,
+  node: TreeNode,
+  action: ExecutedAction,
+  execute: (action: ExecutedAction) => void,
+): void {
+  if (markOf(action.exec) !== undefined) recordAction(node.record, action);
+  else if (INTERNAL_ACTIONS.has(action.type)) execute(action);
+  else execute({ ...action, exec: () => guarded(run, () => recordSideEffect(run, node, action)) });
+}
+
+function recordSideEffect(run: TreeRun, node: TreeNode, action: ExecutedAction): void {
+  const { type, info, params } = action;
+  if (type === LOG_ACTION) {
+    addAction(run, node, { src: type, event: { type: info.event.type }, params, context: {} });
+    return;
+  }
+  const { name = "", machine, actions } = node.loaded ?? {};
+  const isNamed =
+    action.exec !== undefined && machine?.implementations.actions[type] === action.exec;
+  const src = isNamed ? qualified(name, type) : inlineNameOf(action.exec);
+  if (src === undefined) {
+    const problem =
+      action.exec === undefined
+        ? `action '${type}' has no implementation`
+        : "a function given to enqueue() cannot be found again after a restart";
+    throw new NotDurableError(
+      `${nameOf(run, node)}, on event '${info.event.type}': ${problem}; add it to setup({ actions }) and enqueue it by name, with params`,
+    );
+  }
+  const hash = actions?.get(src)?.inline?.hash;
+  addAction(run, node, { src, hash, params, ...info });
+}
+
+/** Record an event that was sent to a callback. */
+export function recordMessage(run: TreeRun, receiver: TreeNode, event: AnyEventObject): void {
+  const message = { src: RECEIVE_ACTION, event, params: undefined, context: {} };
+  addAction(run, receiver, message, receiver);
+}
+
+interface SideEffect {
+  readonly src: string;
+  readonly hash?: string | undefined;
+  readonly context: object;
+  readonly event: { readonly type: string };
+  readonly params: unknown;
+}
+
+function addAction(run: TreeRun, node: TreeNode, effect: SideEffect, receiver?: TreeNode): void {
+  const { src, hash, context, event, params } = effect;
+  const { type, ...payload } = event;
+  const values = { context, event: { payload }, ...(params === undefined ? {} : { params }) };
+  const { json, revive } = storeIn(run, `action '${src}'`, values, true);
+  const stored = json as { context: JsonObject; event: Pick<MachineEvent, "payload"> };
+  const actor: ActorCall = {
+    ...{ kind: receiver === undefined ? "action" : "message", ...addressOf(run, node) },
+    eventType: type,
+    ...(hash === undefined ? {} : { hash }),
+    ...(revive.length === 0 ? {} : { revive }),
+  };
+  const name = chartEventName(type, (node.loaded ?? run.root).timers);
+  run.actions.push({
+    effect: {
+      ...{ kind: "action", ref: src, src, input: null, ...stored, actor },
+      event: { type: name, ...stored.event },
+    },
+    ...(receiver === undefined ? {} : { receiver }),
+  });
+}
+
+/** The service call behind a promise or callback that this step started. */
+export function plannedCall(run: TreeRun, node: TreeNode): PlannedEffect {
+  const { actor, ref, source } = node;
+  const { input } = actor.getSnapshot() as { readonly input?: unknown };
+  const { json, revive } = storeIn(run, nameOf(run, node), input === undefined ? {} : { input });
+  const call: ActorCall = {
+    kind: source?.kind === "callback" ? "callback" : "promise",
+    ...addressOf(run, node),
+    ...(input === undefined ? { hasNoInput: true } : {}),
+    ...(isErrorHandled(node) ? { isErrorHandled: true } : {}),
+    ...(revive.length === 0 ? {} : { revive }),
+  };
+  const { event, machine } = run.record;
+  return {
+    ...{ kind: "invoke", ref, src: source?.name ?? "", input: (json as JsonObject).input ?? null },
+    event: { type: chartEventName(event.type, machine.internals.timers) },
+    actor: call,
+  };
+}
+
+/** An error that a machine does not handle fails that machine, which its own parent may handle. */
+function isErrorHandled({ actor, parent }: TreeNode): boolean {
+  if (parent === undefined) return false;
+  const type = `xstate.error.actor.${actor.id}`;
+  return parent.loaded?.errorKeys.some((key) => matchesEvent(type, key)) || isErrorHandled(parent);
+}
+
+function addressOf(run: TreeRun, { serial, actor, parent }: TreeNode) {
+  const named = Object.entries(actor.system.getAll()).flatMap(([systemId, other]) => {
+    const found = run.nodes.get(other as object);
+    return found === undefined ? [] : [[systemId, found.serial] as const];
+  });
+  return {
+    serial,
+    id: actor.id,
+    ...(parent === undefined ? {} : { parent: parent.serial }),
+    ...(named.length === 0 ? {} : { system: Object.fromEntries(named) }),
+  };
+}
+
+/** `emit` publishes: the type of the event is the envelope's, and its other fields are the data. */
+export function recordEmit(run: TreeRun, node: TreeNode, { type, ...data }: AnyEventObject): void {
+  const { json } = storeIn(run, `event '${type}' that ${nameOf(run, node)} emits`, data);
+  const hasData = Object.keys(data).length > 0;
+  run.record.publications.push({ type, ...(hasData ? { data: json } : {}), source: "transition" });
+}

@@ -1,0 +1,70 @@
+import type { AnyStateNode } from "xstate";
+import { afterType, delayKey, pathOf } from "../../charts/xstate/derive-states.ts";
+import type { ActorSource, LoadedMachine } from "../../charts/xstate/loaded-machine.ts";
+import { planTimer } from "../plan-actions.ts";
+import type { PlannedTimer } from "../step-result.ts";
+import { timerOfDelayed } from "./tree-scheduler.ts";
+import {
+  childRef,
+  type StoredActor,
+  type StoredChild,
+  type TreeSnapshot,
+  valuesOf,
+} from "./tree-snapshot.ts";
+
+/** An active actor below the root, and the logic that a version has for it. */
+export interface StandingActor {
+  readonly ref: string;
+  readonly child: StoredChild;
+  readonly source: ActorSource | undefined;
+}
+
+/** The active actors of a snapshot, each before its own children. */
+export function standingActors(
+  machine: LoadedMachine | undefined,
+  { children = {} }: StoredActor,
+  parentRef = "",
+): readonly StandingActor[] {
+  return Object.entries(children)
+    .filter(([, { snapshot }]) => snapshot.status === "active")
+    .flatMap(([id, child]) => {
+      const ref = childRef(parentRef, id);
+      const source = machine?.actors.get(child.src);
+      const below = source?.kind === "machine" ? source.loaded : undefined;
+      return [{ ref, child, source }, ...standingActors(below, child.snapshot, ref)];
+    });
+}
+
+/** The promises and callbacks that a snapshot waits for, by the ref and name of their calls. */
+export function standingCalls(
+  machine: LoadedMachine,
+  snapshot: TreeSnapshot,
+): { ref: string; src: string }[] {
+  return standingActors(machine, snapshot).flatMap(({ ref, source }) =>
+    source?.kind === "promise" || source?.kind === "callback" ? [{ ref, src: source.name }] : [],
+  );
+}
+
+/** The timers of a snapshot, each with its whole delay. A computed delay sees `event` in place of the one that set it. */
+export function standingTimers(
+  { machine, timers }: LoadedMachine,
+  snapshot: TreeSnapshot,
+  active: readonly AnyStateNode[],
+  event: object,
+): readonly PlannedTimer[] {
+  const { context } = valuesOf(snapshot);
+  const delayOf = (key: string): unknown => {
+    const delay = Number.isNaN(Number(key)) ? machine.implementations.delays[key] : Number(key);
+    const ms = typeof delay === "function" ? delay({ context, event } as never, undefined) : delay;
+    return typeof ms === "number" ? Math.max(0, ms) : ms;
+  };
+  const afters = active.flatMap((node) =>
+    Object.keys(node.config.after ?? {}).map((key) => {
+      const type = afterType(node, delayKey(key));
+      const declared = timers.get(type) ?? { label: type, state: pathOf(node) };
+      return planTimer({ event: { type }, id: type, delay: delayOf(key) }, declared);
+    }),
+  );
+  const delayed = Object.entries(snapshot.delayed ?? {});
+  return [...afters, ...delayed.map(([ref, one]) => timerOfDelayed(ref, one))];
+}

@@ -1,0 +1,188 @@
+import {
+  type AnyEventObject,
+  type AnyMachineSnapshot,
+  createActor,
+  type InspectionEvent,
+} from "xstate";
+import type { CompiledMachine } from "../../charts/compile-chart.ts";
+import { PROMISE_RESOLVE } from "../../charts/xstate/actor-kind.ts";
+import type { LoadedMachine } from "../../charts/xstate/loaded-machine.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { reviveValue } from "../../kernel/stored-value.ts";
+import { cloneJson } from "../../kernel/to-json-value.ts";
+import { StepFailedError } from "../errors.ts";
+import { leafPaths, type StateNodeFacts } from "../leaf-paths.ts";
+import { chartEventName, type EngineEvent } from "../machine-events.ts";
+import { createStepRecord, endMicrostep, forgetFinalExits } from "../step-record.ts";
+import type { PlannedEffect, StepResult } from "../step-result.ts";
+import { unpackOutput } from "./actor-call.ts";
+import { ACTOR_REJECT, adoptActor } from "./adopt-actor.ts";
+import { plannedCall } from "./record-work.ts";
+import { storeTree } from "./store-tree.ts";
+import {
+  actorFinder,
+  guarded,
+  isLive,
+  type LiveActor,
+  nodeOf,
+  type TreeNode,
+  type TreeRun,
+} from "./tree-run.ts";
+import { dropDelayed } from "./tree-scheduler.ts";
+import { DELAYED_EVENT, type TreeSnapshot, valuesOf } from "./tree-snapshot.ts";
+
+/**
+ * One step of an XState machine and its children: restore the actors, deliver the event, and store them once they are at rest.
+ * Pure, as long as the machine's guards and assigns are.
+ *
+ * @param stored - undefined starts the machine, with the `input` of the event
+ * @throws whatever fails the root machine, and `NotDurableError`
+ */
+export function stepTree(
+  machine: CompiledMachine,
+  tree: LoadedMachine,
+  stored: TreeSnapshot | undefined,
+  event: EngineEvent & { readonly input?: JsonValue },
+): StepResult {
+  const run: TreeRun = {
+    ...{
+      root: tree,
+      record: createStepRecord(machine, event, event),
+      nodes: new Map(),
+      actions: [],
+    },
+    delayed: new Map(Object.entries(stored?.delayed ?? {})),
+    nextSerial: stored?.actors ?? 1,
+    isRestoring: stored !== undefined,
+  };
+  const actor = createActor(tree.machine, {
+    id: machine.id,
+    inspect: (inspected) => inspect(run, inspected),
+    ...(stored === undefined ? { input: event.input } : { snapshot: stored as never }),
+  });
+  actor.subscribe({ error: () => undefined }); // otherwise XState rethrows on a timer
+  if (stored !== undefined) restoreValues(run);
+  const root = run.nodes.get(actor) as TreeNode;
+  if (stored === undefined || stored.status === "active") actor.start();
+  run.isRestoring = false;
+  const wereRunning = stored === undefined ? [] : runningCalls(run);
+  const ended = stored?.status === "active" ? deliver(run, root, event) : undefined;
+  if (run.failure !== undefined) throw run.failure.error;
+  const { status, error } = actor.getSnapshot();
+  if (status === "error") throw failureOf(machine, event, error);
+  const stopped = wereRunning.filter((node) => node !== ended && !isLive(node));
+  return resultOf(run, root, stopped);
+}
+
+function inspect(run: TreeRun, inspected: InspectionEvent): void {
+  if (inspected.type === "@xstate.actor") adoptActor(run, inspected.actorRef as LiveActor);
+  if (inspected.type !== "@xstate.microstep") return;
+  const { record } = run.nodes.get(inspected.actorRef) ?? run;
+  guarded(run, () => endMicrostep(record, (inspected.snapshot as AnyMachineSnapshot).context));
+}
+
+function restoreValues(run: TreeRun): void {
+  const actorOf = actorFinder(run);
+  for (const { actor, stored, children } of run.nodes.values()) {
+    if (stored === undefined) continue;
+    const snapshot = actor.getSnapshot();
+    if (snapshot.status !== stored.status) throw snapshot.error;
+    // XState skips a child whose logic it cannot find.
+    const ids = new Set(children.map((child) => child.actor.id));
+    const lost = Object.entries(stored.children ?? {}).find(([id]) => !ids.has(id));
+    if (lost !== undefined) {
+      throw new Error(`actor '${lost[1].src}' is running, and this version has no logic for it`);
+    }
+    Object.assign(snapshot, valuesOf(stored, actorOf));
+  }
+}
+
+/** @returns the promise or callback that the event ends */
+function deliver(run: TreeRun, root: TreeNode, event: EngineEvent): TreeNode | undefined {
+  const { type, actorId, address } = event;
+  if (actorId !== undefined) {
+    const call = runningCalls(run).find(({ ref }) => ref === actorId);
+    call?.actor.send(
+      event.error === undefined
+        ? { type: PROMISE_RESOLVE, data: unpackOutput(event.output) }
+        : { type: ACTOR_REJECT, data: thrownOf(event) },
+    );
+    return call;
+  }
+  if (type.startsWith(DELAYED_EVENT)) deliverDelayed(run, type.slice(DELAYED_EVENT.length));
+  else if (address === undefined) root.actor.send(flatEvent(event));
+  else {
+    const sender = address.from === undefined ? root : nodeOf(run, address.from);
+    const receiver = nodeOf(run, address.to);
+    if (sender && receiver && isLive(sender) && isLive(receiver))
+      receiver.actor.send(flatEvent(event));
+  }
+  return undefined;
+}
+
+function deliverDelayed(run: TreeRun, ref: string): void {
+  const delayed = run.delayed.get(ref);
+  if (delayed === undefined) return;
+  run.delayed.delete(ref);
+  const event = reviveValue(delayed.event, delayed.revive, actorFinder(run));
+  nodeOf(run, delayed.to)?.actor.send(event as AnyEventObject);
+}
+
+/** XState events have their fields beside `type`. Data with a `type` field of its own is also passed whole, as `payload`. */
+function flatEvent({ type, payload }: EngineEvent): AnyEventObject {
+  const fields = cloneJson(payload ?? {}) as JsonObject;
+  if (typeof fields !== "object" || Array.isArray(fields)) return { type, payload: fields };
+  const isShadowed = Object.hasOwn(fields, "type") && fields.type !== type;
+  return isShadowed ? { payload: fields, ...fields, type } : { ...fields, type };
+}
+
+function thrownOf(event: EngineEvent): unknown {
+  return "thrown" in event ? event.thrown : Object.assign(new Error(), event.error);
+}
+
+function failureOf(machine: CompiledMachine, event: EngineEvent, error: unknown): unknown {
+  if (event.error === undefined || error !== event.thrown) return error;
+  const name = chartEventName(event.type, machine.internals.timers);
+  return new StepFailedError(machine.id, name, "unhandled_service_error", error);
+}
+
+function runningCalls({ nodes }: TreeRun): readonly TreeNode[] {
+  return [...nodes.values()].filter(
+    (node) => (node.source?.kind === "promise" || node.source?.kind === "callback") && isLive(node),
+  );
+}
+
+function resultOf(run: TreeRun, root: TreeNode, stopped: readonly TreeNode[]): StepResult {
+  const { record } = run;
+  const live = new Set([...run.nodes.values()].filter(isLive).map(({ serial }) => serial));
+  dropDelayed(run, ({ from, to }) => !live.has(from) || !live.has(to));
+  for (const { actor, loaded, record: own } of run.nodes.values()) {
+    if (loaded !== undefined) endMicrostep(own, actor.getSnapshot().context ?? {});
+  }
+  const snapshot = storeTree(run, root);
+  const { _nodes: nodes, tags, status } = root.actor.getSnapshot() as AnyMachineSnapshot;
+  if (status === "done") forgetFinalExits(record, nodes.length - 1);
+  return {
+    snapshot: snapshot as unknown as JsonValue,
+    status: status === "done" ? "done" : "active",
+    states: leafPaths(nodes as readonly StateNodeFacts[]),
+    tags: [...tags].sort(),
+    context: (snapshot.context ?? {}) as JsonObject,
+    ...{ transitions: record.transitions, entered: record.entered, exited: record.exited },
+    effects: effectsOf(run),
+    stoppedEffects: stopped.map(({ ref }) => ref),
+    timers: [...record.timers.values()],
+    stoppedTimers: [...record.stoppedTimers],
+    publications: record.publications,
+  };
+}
+
+/** Callbacks start before the events that are sent to them. */
+function effectsOf(run: TreeRun): readonly PlannedEffect[] {
+  const started = runningCalls(run).filter(({ stored }) => stored === undefined);
+  const actions = run.actions.filter(({ receiver }) => receiver === undefined || isLive(receiver));
+  return [
+    ...started.map((node) => plannedCall(run, node)),
+    ...actions.map(({ effect }, at) => ({ ...effect, ref: `${effect.src}#${at}` })),
+  ];
+}

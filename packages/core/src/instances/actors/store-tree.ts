@@ -1,0 +1,78 @@
+import type { AnyMachineSnapshot } from "xstate";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { NotDurableError } from "../../kernel/stored-value.ts";
+import { isLive, nameOf, storeIn, type TreeNode, type TreeRun } from "./tree-run.ts";
+import type { StoredActor, StoredChild, TreeSnapshot } from "./tree-snapshot.ts";
+
+/**
+ * The tree at the end of a step.
+ *
+ * @throws {NotDurableError} naming the path of a value that cannot be stored, or an id that two running actors share
+ */
+export function storeTree(run: TreeRun, root: TreeNode): TreeSnapshot {
+  return {
+    ...storeActor(run, root),
+    actors: run.nextSerial,
+    ...(run.delayed.size === 0 ? {} : { delayed: Object.fromEntries(run.delayed) }),
+  };
+}
+
+function storeActor(run: TreeRun, node: TreeNode): StoredActor {
+  const snapshot = node.actor.getSnapshot() as AnyMachineSnapshot;
+  const status = snapshot.status === "active" && !isLive(node) ? "stopped" : snapshot.status;
+  const { context, output, error, value } = snapshot;
+  const values = Object.entries({ context, output, error }).filter(
+    ([, part]) => part !== undefined,
+  );
+  const { json, revive } = storeIn(
+    run,
+    nameOf(run, node),
+    Object.fromEntries(values),
+    status === "error",
+  );
+  const isMachine = node.loaded !== undefined && value !== undefined;
+  return {
+    status,
+    ...(node.parent === undefined ? {} : { serial: node.serial }),
+    ...(isMachine ? { value: value as JsonValue } : {}),
+    ...(json as JsonObject),
+    ...(isMachine ? { children: storeChildren(run, node), historyValue: historyOf(snapshot) } : {}),
+    ...(revive.length === 0 ? {} : { revive }),
+  };
+}
+
+/** XState lists a child under one id only, so one that was spawned without an id may be running and not listed. */
+function storeChildren(run: TreeRun, parent: TreeNode): Record<string, StoredChild> {
+  const listed = new Set<unknown>(Object.values(parent.actor.getSnapshot().children));
+  const kept = new Map<string, TreeNode>();
+  for (const node of parent.children) {
+    if (!isLive(node) && !listed.has(node.actor)) continue;
+    const { id } = node.actor;
+    const other = kept.get(id);
+    if (other !== undefined && isLive(other)) {
+      throw new NotDurableError(
+        `${nameOf(run, parent)} started a second actor with the id '${id}'; use stopChild() first, or another id`,
+      );
+    }
+    kept.set(id, node);
+  }
+  return Object.fromEntries([...kept].map(([id, node]) => [id, storeChild(run, node)]));
+}
+
+function storeChild(run: TreeRun, node: TreeNode): StoredChild {
+  const { options, _syncSnapshot } = node.actor;
+  const { systemId } = options;
+  return {
+    src: node.source?.key ?? "",
+    ...(systemId === undefined || !isLive(node) ? {} : { systemId }),
+    ...(_syncSnapshot ? { syncSnapshot: true } : {}),
+    snapshot: storeActor(run, node),
+  };
+}
+
+function historyOf({ historyValue }: AnyMachineSnapshot): JsonObject {
+  const entries = Object.entries(
+    historyValue as Record<string, readonly { readonly id: string }[]>,
+  );
+  return Object.fromEntries(entries.map(([id, nodes]) => [id, nodes.map(({ id }) => ({ id }))]));
+}

@@ -1,0 +1,114 @@
+import type { AnyActorLogic, AnyActorRef, AnyActorScope } from "xstate";
+import type { ActorSource, LoadedMachine } from "../../charts/xstate/loaded-machine.ts";
+import { type StoredValue, storeValue } from "../../kernel/stored-value.ts";
+import type { StepRecord } from "../step-record.ts";
+import type { PlannedEffect } from "../step-result.ts";
+import type { StoredActor, StoredDelayed } from "./tree-snapshot.ts";
+
+/** XState's `Actor`, with the internal fields that a step reads or replaces. */
+export type LiveActor = AnyActorRef & {
+  logic: AnyActorLogic;
+  id: string;
+  readonly src: string | AnyActorLogic;
+  readonly options: { readonly snapshot?: unknown; readonly systemId?: string };
+  readonly _parent?: LiveActor;
+  readonly _syncSnapshot?: boolean;
+  /** 1 while it runs. */
+  readonly _processingStatus: number;
+  readonly _actorScope: AnyActorScope & { id: string };
+  _send(event: object): void;
+};
+
+/** One actor of the tree during a step. */
+export interface TreeNode {
+  readonly actor: LiveActor;
+  readonly serial: number;
+  /** See `childRef`; empty for the root. */
+  readonly ref: string;
+  readonly parent: TreeNode | undefined;
+  /** Undefined for the root. */
+  readonly source: ActorSource | undefined;
+  /** Undefined unless it is a machine. */
+  readonly loaded: LoadedMachine | undefined;
+  readonly children: TreeNode[];
+  /** What it was restored from; undefined if this step created it. */
+  readonly stored: StoredActor | undefined;
+  /** A machine's own record, which shares the lists of transitions and publications with the root's. */
+  readonly record: StepRecord;
+}
+
+/** One step of an actor tree: XState's own actors run it, and everything that would leave the process is recorded instead. */
+export interface TreeRun {
+  readonly root: LoadedMachine;
+  readonly record: StepRecord;
+  /** The root first. */
+  readonly nodes: Map<object, TreeNode>;
+  readonly delayed: Map<string, StoredDelayed>;
+  /** Side effects in order; an event for a callback is dropped if the callback stops in this step. */
+  readonly actions: { readonly effect: PlannedEffect; readonly receiver?: TreeNode }[];
+  nextSerial: number;
+  /** Restored actors announce themselves as they start; nothing may react to that. */
+  isRestoring: boolean;
+  /** Fails the step. It is not thrown, because XState would pass it to a parent's `onError`. */
+  failure?: { readonly error: unknown };
+}
+
+const GONE = Symbol("sagascope.gone");
+
+/** Stands for an actor that a stored value refers to and that has been stopped. It ignores events, as XState's does. */
+export function stoppedActor(serial: number, id: string): object {
+  const ignore = (): void => undefined;
+  const getSnapshot = () => ({ status: "stopped" });
+  return { [GONE]: serial, id, send: ignore, _send: ignore, _stop: ignore, getSnapshot };
+}
+
+/** The node of the actor with this serial number, if the tree still has it. */
+export function nodeOf({ nodes }: TreeRun, serial: number): TreeNode | undefined {
+  for (const node of nodes.values()) if (node.serial === serial) return node;
+  return undefined;
+}
+
+/** The serial number of an actor of this tree, running or not. */
+export function serialOf({ nodes }: TreeRun, actor: object): number | undefined {
+  return nodes.get(actor)?.serial ?? (actor as { readonly [GONE]?: number })[GONE];
+}
+
+/** Finds the actors that stored values refer to. Call it after the tree is restored. */
+export function actorFinder({ nodes }: TreeRun): (serial: number, id: string) => object {
+  const bySerial = new Map([...nodes.values()].map(({ serial, actor }) => [serial, actor]));
+  return (serial, id) => bySerial.get(serial) ?? stoppedActor(serial, id);
+}
+
+/**
+ * Store values of an actor, which may refer to other actors of the tree.
+ *
+ * @throws {NotDurableError} naming the path of what cannot be stored
+ */
+export function storeIn(
+  run: TreeRun,
+  owner: string,
+  value: object,
+  isLenient = false,
+): StoredValue {
+  return storeValue(value, { owner, isLenient, serialOf: (part) => serialOf(run, part) });
+}
+
+/** What error messages call an actor. */
+export function nameOf(run: TreeRun, { source }: TreeNode): string {
+  return source === undefined ? `machine '${run.root.chart.id}'` : `actor '${source.name}'`;
+}
+
+/** Whether an actor and all above it are running. */
+export function isLive({ actor, parent }: TreeNode): boolean {
+  const isRunning = actor._processingStatus === 1 && actor.getSnapshot().status === "active";
+  return isRunning && (parent === undefined || isLive(parent));
+}
+
+/** Run something of ours inside XState; what it throws fails the step. */
+export function guarded(run: TreeRun, task: () => void): void {
+  try {
+    task();
+  } catch (error) {
+    run.failure ??= { error };
+  }
+}

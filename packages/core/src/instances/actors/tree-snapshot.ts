@@ -1,0 +1,78 @@
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { type Revival, reviveValue } from "../../kernel/stored-value.ts";
+
+/** One actor as it is stored: XState's persisted snapshot, with what is needed to get its values back. */
+export interface StoredActor {
+  readonly status: "active" | "done" | "error" | "stopped";
+  /** Numbers the actors of an instance in the order in which they were created. Absent in the root, which is 0. */
+  readonly serial?: number;
+  /** Only machines have a value, children and history. */
+  readonly value?: JsonValue;
+  readonly context?: JsonValue;
+  readonly children?: Readonly<Record<string, StoredChild>>;
+  readonly historyValue?: JsonObject;
+  readonly output?: JsonValue;
+  readonly error?: JsonValue;
+  /** Paths start at `context`, `output` or `error`. */
+  readonly revive?: readonly Revival[];
+}
+
+/** A child under its id. */
+export interface StoredChild {
+  /** The key under which its parent's machine resolves its logic. */
+  readonly src: string;
+  readonly systemId?: string;
+  readonly syncSnapshot?: true;
+  readonly snapshot: StoredActor;
+}
+
+/** A pending delayed event, other than an `after` of the root machine. Its timer is due when the event is. */
+export interface StoredDelayed {
+  /** Serial numbers of the sender and the receiver. */
+  readonly from: number;
+  readonly to: number;
+  /** The id that `cancel()` names. */
+  readonly id?: string;
+  readonly event: JsonValue;
+  readonly revive?: readonly Revival[];
+  readonly delayMs: number;
+  readonly label: string;
+}
+
+/** The snapshot of an instance of an XState machine: its whole actor tree, so that one commit covers all of it. */
+export interface TreeSnapshot extends StoredActor {
+  /** The next serial number. */
+  readonly actors: number;
+  /** By the ref of their timer. */
+  readonly delayed?: Readonly<Record<string, StoredDelayed>>;
+}
+
+/** The values of a stored actor as its machine had them. */
+export interface ActorValues {
+  readonly context?: unknown;
+  readonly output?: unknown;
+  readonly error?: unknown;
+}
+
+/** Starts the type of a timer's event when the event itself is in {@link TreeSnapshot.delayed}. */
+export const DELAYED_EVENT = "xstate.delayed.";
+
+/** Undefined for the snapshot of a JSON chart. */
+export function asTreeSnapshot(snapshot: JsonValue): TreeSnapshot | undefined {
+  const isTree = typeof (snapshot as JsonObject | null)?.actors === "number";
+  return isTree ? (snapshot as unknown as TreeSnapshot) : undefined;
+}
+
+/** Fresh copies of an actor's context, output and error. */
+export function valuesOf(
+  { context, output, error, revive }: StoredActor,
+  actorOf?: Parameters<typeof reviveValue>[2],
+): ActorValues {
+  return reviveValue({ context, output, error } as JsonObject, revive, actorOf) as ActorValues;
+}
+
+/** Names an actor among the calls of its instance: the ids from the root down, such as `baking/tray-1`. */
+export function childRef(parentRef: string, id: string): string {
+  const escaped = id.replaceAll("%", "%25").replaceAll("/", "%2F");
+  return parentRef === "" ? escaped : `${parentRef}/${escaped}`;
+}

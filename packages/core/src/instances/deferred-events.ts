@@ -1,0 +1,65 @@
+import type { CompiledMachine } from "../charts/compile-chart.ts";
+import { isDeferred } from "../charts/deferrals.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { StepFailedError } from "./errors.ts";
+import { joinSteps } from "./join-steps.ts";
+import type { MachineEvent } from "./machine-events.ts";
+import type { StepResult } from "./step-result.ts";
+
+/** Deferred events are stored in every snapshot, so their number is bounded. */
+export const DEFERRED_MAX = 100;
+
+type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent) => StepResult;
+
+/** The events that a snapshot has deferred, oldest first. */
+export function deferredEventsOf(snapshot: JsonValue): readonly MachineEvent[] {
+  const deferred = (snapshot as JsonObject | null)?.deferred;
+  return Array.isArray(deferred) ? (deferred as unknown as MachineEvent[]) : [];
+}
+
+/**
+ * A step of a chart with `meta.defer`. An event that takes no transition is kept if an active state defers it. After any transition
+ * the kept events are offered again, oldest first, and each stays until a transition takes it.
+ *
+ * @throws {StepFailedError} if the step fails, or too many events are kept
+ */
+export function stepDeferring(
+  machine: CompiledMachine,
+  snapshot: JsonValue,
+  event: MachineEvent,
+  step: Step,
+): StepResult {
+  const kept = deferredEventsOf(snapshot);
+  const result = step(machine, snapshot, event);
+  if (result.transitions.length > 0) return offerAgain(machine, result, kept, step);
+  const isKept =
+    result.status === "active" &&
+    !event.type.startsWith("xstate.") &&
+    isDeferred(machine.internals.deferrals, result.states, event.type);
+  if (isKept && kept.length >= DEFERRED_MAX) {
+    const error = new Error(`the instance has deferred ${DEFERRED_MAX} events already`);
+    throw new StepFailedError(machine.id, event.type, "threw", error);
+  }
+  return withDeferred(result, isKept ? [...kept, event] : kept);
+}
+
+function offerAgain(
+  machine: CompiledMachine,
+  result: StepResult,
+  kept: readonly MachineEvent[],
+  step: Step,
+): StepResult {
+  for (const [at, event] of result.status === "active" ? kept.entries() : []) {
+    const next = step(machine, result.snapshot, event);
+    if (next.transitions.length === 0) continue;
+    const rest = kept.filter((_, other) => other !== at);
+    return offerAgain(machine, joinSteps(result, next), rest, step);
+  }
+  return withDeferred(result, kept);
+}
+
+function withDeferred(result: StepResult, deferred: readonly MachineEvent[]): StepResult {
+  if (deferred.length === 0) return result;
+  const snapshot = { ...(result.snapshot as JsonObject), deferred } as unknown as JsonValue;
+  return { ...result, snapshot };
+}

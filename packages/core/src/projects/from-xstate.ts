@@ -1,0 +1,59 @@
+import type { AnyStateMachine } from "xstate";
+import { InvalidChartError } from "../charts/errors.ts";
+import { durableIdOf, loadMachine } from "../charts/xstate/load-machine.ts";
+import { actorLogicOf } from "../instances/actors/actor-services.ts";
+import type { TypedMachine, XStateTypes } from "./machine-types.ts";
+import type { MachineDefinition } from "./project.ts";
+
+/** The settings of any machine, and what a machine object does not say itself. */
+export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic" | "previous"> {
+  /** Default: the machine's own id. A client must then name the machine by this id, or by what `fromXState` returns. */
+  readonly id?: string;
+  /** Types of events that `emit` computes with a function, so that AsyncAPI and the choreography can list them. */
+  readonly emits?: readonly string[];
+  /** Earlier versions of the machine that still have running instances. */
+  readonly previous?: readonly AnyStateMachine[];
+  /** Receives what `log()` logs, after the commit; default `console.log`. */
+  readonly logger?: (...values: unknown[]) => void;
+}
+
+/**
+ * Make an XState 5 machine durable, unchanged. Its chart is derived for drawing, dry runs and AsyncAPI. Guards and assigns run inside
+ * the step and must be pure; promises, callbacks and plain actions run after the commit, at least once.
+ *
+ * @throws {InvalidChartError} with the path of everything that has no implementation or cannot be durable
+ */
+export function fromXState<Machine extends AnyStateMachine>(
+  machine: Machine,
+  options: XStateOptions = {},
+): TypedMachine<XStateTypes<Machine>> {
+  requireMachine(machine, "");
+  const {
+    id = durableIdOf(machine),
+    emits,
+    previous = [],
+    logger = console.log,
+    ...settings
+  } = options;
+  const versionOf = (version: AnyStateMachine) => {
+    const tree = loadMachine(version, { id, emits });
+    const { delays } = version.implementations;
+    return {
+      chart: tree.chart,
+      logic: { ...actorLogicOf(tree, logger), delays: delays as never, xstate: tree },
+    };
+  };
+  for (const [at, version] of previous.entries()) requireMachine(version, `previous[${at}]`);
+  return {
+    ...settings,
+    ...versionOf(machine),
+    ...(previous.length === 0 ? {} : { previous: previous.map(versionOf) }),
+  };
+}
+
+function requireMachine(machine: unknown, path: string): void {
+  const { implementations, root } = (machine ?? {}) as Partial<AnyStateMachine>;
+  if (implementations !== undefined && root !== undefined) return;
+  const problem = "fromXState() needs the result of createMachine() of XState 5";
+  throw new InvalidChartError(undefined, [{ path, problem }]);
+}

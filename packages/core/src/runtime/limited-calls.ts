@@ -1,0 +1,35 @@
+import type { BatchResult } from "../dispatcher/batch.ts";
+import type { EffectRunner } from "../effects/effect-runner.ts";
+import type { EffectStore } from "../engine/engine-store.ts";
+import type { ServiceLimit } from "../projects/service-limits.ts";
+
+/**
+ * Start as many calls of each limited service as its limit and this worker allow.
+ *
+ * @returns how many were started
+ */
+export async function claimLimitedCalls(
+  store: EffectStore,
+  effects: Pick<EffectRunner, "room" | "start">,
+  limits: readonly ServiceLimit[],
+): Promise<number> {
+  let started = 0;
+  for (const limit of limits) {
+    const room = effects.room();
+    const claimed = room === 0 ? [] : await store.claimLimited(limit, room);
+    effects.start(claimed);
+    started += claimed.length;
+  }
+  return started;
+}
+
+/** Whether a commit queued a call of a limited service, or ended one. */
+export function changesLimited(limits: readonly ServiceLimit[], result: BatchResult): boolean {
+  if (result.kind !== "committed") return false;
+  const { work, plan } = result;
+  const ended = work.kind === "effect-result" ? work.effect : undefined;
+  return (
+    plan.commit?.effects.some(({ isQueued }) => isQueued) === true ||
+    limits.some(({ machineId, src }) => ended?.machineId === machineId && ended.src === src)
+  );
+}

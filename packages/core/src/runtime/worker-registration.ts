@@ -1,0 +1,42 @@
+import type { WorkerRegistration, WorkerStore } from "../engine/engine-store.ts";
+import type { ChartRecord } from "../engine/records.ts";
+import type { Logger } from "../kernel/logger.ts";
+
+/** Keeps what the store knows about this worker up to date. */
+export interface Registration {
+  register(): Promise<void>;
+  reportSession(backendPid: number): void;
+  /** Instances of this version are held: say so in the log, and for the console and clients. */
+  reportMissing(chartId: number, why: string): void;
+}
+
+interface Identity extends Pick<WorkerRegistration, "host" | "pid" | "version"> {
+  readonly charts: readonly ChartRecord[];
+  readonly logger: Logger;
+}
+
+/** Updates are written one after the other, so that an older one never replaces a newer. */
+export function createRegistration(
+  workers: WorkerStore,
+  { host, pid, version, charts, logger }: Identity,
+): Registration {
+  const machines = charts.map((chart) => ({ machineId: chart.machineId, version: chart.version }));
+  let current: WorkerRegistration = { host, pid, version, machines };
+  let writing: Promise<void> = Promise.resolve();
+
+  const update = (change: Partial<WorkerRegistration>): void => {
+    current = { ...current, ...change };
+    writing = writing
+      .then(() => workers.register(current))
+      .catch((error: unknown) => logger.warn("worker could not be registered", { error }));
+  };
+
+  return {
+    register: () => workers.register(current),
+    reportSession: (backendPid) => update({ backendPid }),
+    reportMissing(chartId, why) {
+      logger.warn("instances are held because their code is missing", { why });
+      update({ missingVersions: { ...current.missingVersions, [chartId]: why } });
+    },
+  };
+}

@@ -1,0 +1,55 @@
+import { InvalidSagaError } from "./errors.ts";
+import {
+  checkEventName,
+  checkIdentifier,
+  checkTimeout,
+  retryingState,
+  type SagaStep,
+} from "./saga-step.ts";
+
+/** What a saga waits for. */
+export interface SagaWaitOptions<Event extends string = string, Rejection extends string = string> {
+  /** Completes the step; its data becomes the step's result. If it arrives early, it is kept until the saga gets here. */
+  readonly event: Event;
+  /** Fails the step, so that the steps before it are compensated. */
+  readonly rejectEvent?: Rejection;
+  /** The step fails after this. Default: it waits for ever. */
+  readonly timeoutMs?: number;
+}
+
+/** One place in the sequence of a saga. */
+export type SagaStage =
+  | { readonly kind: "step"; readonly name: string; readonly steps: readonly [SagaStep] }
+  | { readonly kind: "parallel"; readonly name: string; readonly steps: readonly SagaStep[] }
+  | ({
+      readonly kind: "wait";
+      readonly name: string;
+      readonly steps: readonly [];
+    } & SagaWaitOptions);
+
+/** @throws {InvalidSagaError} if an option is refused */
+export function waitStage(
+  name: string,
+  { event, rejectEvent, timeoutMs }: SagaWaitOptions,
+): SagaStage {
+  checkEventName("event", event);
+  if (rejectEvent !== undefined) checkEventName("rejectEvent", rejectEvent);
+  if (event === rejectEvent)
+    throw new InvalidSagaError(`step '${name}' has '${event}' as both event and rejectEvent`);
+  checkTimeout(timeoutMs);
+  return { kind: "wait", name, steps: [], event, rejectEvent, timeoutMs };
+}
+
+/** @throws {InvalidSagaError} if a stage would share a state name or a result name with one before it */
+export function checkStageNames(stage: SagaStage, before: readonly SagaStage[]): void {
+  checkIdentifier("step", stage.name);
+  const taken = new Set(before.flatMap(namesOf));
+  const names = namesOf(stage);
+  const clash = names.find((name, at) => taken.has(name) || names.indexOf(name) < at);
+  if (clash !== undefined) throw new InvalidSagaError(`duplicate step '${clash}'`);
+}
+
+function namesOf({ kind, name, steps }: SagaStage): readonly string[] {
+  if (kind !== "step") return [name, ...steps.map((step) => step.name)];
+  return [name, ...steps.filter(({ retry }) => retry !== undefined).map(retryingState)];
+}

@@ -1,0 +1,73 @@
+import type { ServiceCall } from "../charts/logic.ts";
+import type { JsonValue } from "../kernel/json.ts";
+import type { SagaStepOptions } from "./saga-step.ts";
+
+/** An event as a client sends it. */
+export interface SagaEvent {
+  readonly type: string;
+}
+
+/** Why a step failed. */
+export interface SagaFailure {
+  readonly step: string;
+  readonly reason: "error" | "timeout" | "rejected" | "compensation";
+  /** The error's name. */
+  readonly type: string;
+  readonly message: string;
+}
+
+/** The context of a saga. */
+export interface SagaContext<Input, Results> {
+  readonly input: Input;
+  /** By step name. */
+  readonly results: Results;
+  readonly compensated: readonly string[];
+  readonly error: SagaFailure | null;
+}
+
+/** What the function of a step is called with; `context.results` has the steps before it. */
+export interface SagaCall<Input, Results> extends Omit<ServiceCall, "context"> {
+  readonly context: SagaContext<Input, Results>;
+}
+
+/** A value after it has been stored as JSON. */
+export type Stored<Value> = unknown extends Value
+  ? JsonValue
+  : // biome-ignore lint/suspicious/noConfusingVoidType: a step that returns nothing is written without a return.
+    Value extends undefined | void
+    ? null
+    : Value extends { toJSON(): infer Json }
+      ? Json
+      : Value extends bigint | Uint8Array
+        ? string
+        : Value extends object
+          ? {
+              readonly [Key in keyof Value]: Value[Key] extends undefined
+                ? undefined
+                : StoredField<Value[Key]>;
+            }
+          : Value;
+
+type StoredField<Value> = Value extends undefined ? undefined : Stored<Value>;
+
+/** A step whose code is given as functions, or by the names of services. */
+export interface TypedStepOptions<Input, Results, Name extends string, Result>
+  extends Omit<SagaStepOptions, "invoke" | "compensate"> {
+  /** A function is registered as the service named after the step. */
+  readonly invoke: string | ((call: SagaCall<Input, Results>) => Promise<Result>);
+  /** A function is registered as the service `compensate_<step>`, and sees the step's own result too. */
+  readonly compensate?:
+    | string
+    | null
+    | ((
+        call: SagaCall<Input, Results & { readonly [Key in Name]: Stored<NoInfer<Result>> }>,
+      ) => Promise<unknown>);
+}
+
+/** Makes an intersection read as one object. */
+export type Merged<Value> = { readonly [Key in keyof Value]: Value[Key] } & {};
+
+/** The data of the event of one type. */
+export type DataOf<Event extends SagaEvent, Type> = string extends Event["type"]
+  ? Readonly<Record<string, JsonValue>>
+  : Merged<Omit<Extract<Event, { readonly type: Type }>, "type">>;

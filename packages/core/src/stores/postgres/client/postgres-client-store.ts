@@ -1,0 +1,109 @@
+import type { PoolClient } from "pg";
+import type {
+  ClientStore,
+  InstanceReading,
+  LetterSummary,
+  PendingWork,
+} from "../../../client/client-store.ts";
+import { UnknownMachineError } from "../../../client/errors.ts";
+import { START_EVENT } from "../../../envelope/event-names.ts";
+import { InvalidConfigError } from "../../../kernel/errors.ts";
+import { directTopicOf } from "../../../projects/direct-topic.ts";
+import { insertEvents } from "../outbox/publish-events.ts";
+import { fromPg, fromPrisma, type PrismaTransaction, type Sql } from "../sql.ts";
+import { heldBecause } from "../workers/missing-versions.ts";
+
+const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
+
+const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type, 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
+
+/** A dead letter of a start does not block while another start is pending. */
+const READ = `
+  SELECT CASE WHEN i.status IS NOT NULL THEN
+           json_build_object('status', i.status, 'phase', i.phase, 'states', i.states, 'snapshot', i.snapshot) END AS instance,
+         (SELECT ${LETTER} FROM sagascope.dead_letter l
+          WHERE l.machine_id = k.machine_id AND l.subject = k.subject AND l.resolved_at IS NULL AND CASE
+            WHEN i.status IS NULL THEN l.event_type = '${START_EVENT}' AND NOT EXISTS (
+              SELECT 1 FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(k.subject) AND d.subject = k.subject AND d.sink = k.machine_id)
+            WHEN l.source = 'effect' THEN EXISTS (
+              SELECT 1 FROM sagascope.effect e WHERE e.id = l.effect_id AND e.kind = 'invoke' AND e.status = 'dead')
+            ELSE l.source = 'state' AND l.revision = i.revision END
+          ORDER BY l.last_seen_at DESC LIMIT 1) AS blocker
+  FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS k (machine_id, subject, n)
+  LEFT JOIN LATERAL (
+    SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i ON true
+  ORDER BY k.n`;
+
+const FIND_PENDING = `
+  SELECT (SELECT count(*)::int FROM sagascope.delivery WHERE hashtext(subject) = hashtext($2) AND sink = $1 AND subject = $2) AS events,
+         (SELECT coalesce(json_agg(c), '[]') FROM (
+            SELECT src, errors -> -1 ->> 'message' AS error FROM sagascope.effect
+            WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND status = 'pending' ORDER BY id LIMIT 5) c) AS calls,
+         ARRAY (SELECT label FROM sagascope.timer WHERE machine_id = $1 AND subject = $2 ORDER BY due_at LIMIT 5) AS timers,
+         (SELECT ${LETTER} FROM sagascope.dead_letter l WHERE l.machine_id = $1 AND l.subject = $2 AND l.resolved_at IS NULL
+          ORDER BY l.last_seen_at DESC LIMIT 1) AS letter,
+         EXISTS (SELECT 1 FROM sagascope.machine m JOIN sagascope.lane_shard s ON s.project = m.project
+                 WHERE m.machine_id = $1 AND s.owner IS NOT NULL AND s.leased_until > clock_timestamp()) AS "hasWorker",
+         (SELECT ${heldBecause("i")} FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2) AS "heldBecause"`;
+
+type Nullable<Fields> = { readonly [Key in keyof Fields]: NonNullable<Fields[Key]> | null };
+
+/** {@link ClientStore} over PostgreSQL. A machine that was found once is not looked up again. */
+export function postgresClientStore(sql: Sql): ClientStore {
+  const known = new Map<string, Promise<void>>();
+
+  const findMachine = async (machineId: string): Promise<void> => {
+    const rows = await sql.query("find machine", FIND_MACHINE, [machineId]);
+    if (rows.length === 0) throw new UnknownMachineError(machineId);
+  };
+
+  return {
+    requireMachine(machineId) {
+      const found = known.get(machineId) ?? findMachine(machineId);
+      if (!known.has(machineId)) found.catch(() => known.delete(machineId));
+      known.set(machineId, found);
+      return found;
+    },
+
+    async publish(machineId, envelope, transaction) {
+      const on = transaction === undefined ? sql : sqlOf(transaction);
+      const { deliveries } = await insertEvents(
+        on,
+        [{ topic: directTopicOf(machineId), envelope }],
+        "received",
+      );
+      if (deliveries === 0) throw new UnknownMachineError(machineId);
+    },
+
+    async read(keys) {
+      const values = [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)];
+      const rows = await sql.query<Nullable<InstanceReading>>("read instances", READ, values);
+      return rows.map(({ instance, blocker }) => ({
+        instance: instance ?? undefined,
+        blocker: blocker ?? undefined,
+      }));
+    },
+
+    async findPending({ machineId, subject }) {
+      type Row = PendingWork & { readonly letter: LetterSummary | null };
+      const [row] = await sql.query<Row>("find pending work", FIND_PENDING, [machineId, subject]);
+      const pending = row as PendingWork;
+      return {
+        ...pending,
+        letter: pending.letter ?? undefined,
+        heldBecause: pending.heldBecause ?? undefined,
+      };
+    },
+  };
+}
+
+function sqlOf(transaction: object): Sql {
+  if ("$queryRawUnsafe" in transaction) return fromPrisma(transaction as PrismaTransaction);
+  if ("totalCount" in transaction || !("query" in transaction)) {
+    throw new InvalidConfigError(
+      "transaction",
+      "must be a pg client with an open transaction (not a pool), or a Prisma transaction",
+    );
+  }
+  return "notifier" in transaction ? (transaction as Sql) : fromPg(transaction as PoolClient);
+}

@@ -1,0 +1,53 @@
+import type { Client } from "../../../client/client.ts";
+import { notifiedSettling, type Subscribe } from "../../../client/notified-settling.ts";
+import { createStoreClient } from "../../../client/store-client.ts";
+import { silentLogger } from "../../../kernel/logger.ts";
+import { openPool } from "../connections/open-pool.ts";
+import { listenOn } from "../listen-on.ts";
+import { fromPgPool } from "../sql.ts";
+import { CHANGE_CHANNEL } from "../workers/channels.ts";
+import { postgresClientStore } from "./postgres-client-store.ts";
+
+const APPLICATION = "sagascope-client";
+
+/** Where the database is. */
+export interface DatabaseClientOptions {
+  readonly databaseUrl: string;
+  /** For notifications, if `databaseUrl` leads to a pooler in transaction mode. Without it, `result` polls every second. */
+  readonly directDatabaseUrl?: string;
+}
+
+/** A {@link Client} with its own connections, which it opens when it first needs them. */
+export function createPostgresClient({
+  databaseUrl,
+  directDatabaseUrl,
+}: DatabaseClientOptions): Client {
+  const pool = openPool(databaseUrl, { name: APPLICATION, max: 6 });
+  const store = postgresClientStore(fromPgPool(pool));
+  const client = createStoreClient(
+    store,
+    notifiedSettling(store, instanceChanges(directDatabaseUrl ?? databaseUrl)),
+  );
+  let closing: Promise<void> | undefined;
+  return { ...client, close: () => (closing ??= client.close().then(() => pool.end())) };
+}
+
+/** The instances that workers announce as changed. */
+export function instanceChanges(connectionString: string): Subscribe {
+  return (onChange) =>
+    listenOn({
+      ...{ connectionString, channels: [CHANGE_CHANNEL], logger: silentLogger, name: APPLICATION },
+      onListening: () => onChange(),
+      onNotification: ({ payload = "" }) => onChange(namesIn(payload)),
+    });
+}
+
+/** A new dead letter is announced without the name of its instance. */
+function namesIn(payload: string): readonly string[] | undefined {
+  try {
+    const { i = [], more, d } = JSON.parse(payload) as { i?: string[]; more?: 1; d?: 1 };
+    return more || d ? undefined : i;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * An SQL expression: why the worker that owns an instance's shard cannot run its version, or NULL.
+ *
+ * @param instance - alias of a row of `sagascope.instance`
+ */
+export function heldBecause(instance: string): string {
+  return `(
+    SELECT w.missing_versions ->> ${instance}.chart_id::text
+    FROM sagascope.lane_shard s JOIN sagascope.worker w ON w.id = s.owner
+    WHERE s.project = ${instance}.project AND s.shard = sagascope.shard_of(${instance}.subject) AND ${instance}.status = 'active')`;
+}
