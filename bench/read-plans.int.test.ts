@@ -12,6 +12,7 @@ import { SEED_CHARTS } from "./seeding/seed-charts.ts";
 import {
   COMPLAINTS,
   INSERT_COMPLAINTS,
+  INSERT_FIELDS,
   INSERT_TENANTS,
   insertEffects,
   insertEvents,
@@ -24,7 +25,7 @@ import {
 const SIZES = { subjects: 10_000, instances: 40_000, envelopes: 20_000, letters: 30_000, steps: 0 };
 /** What a list looks at before it decides, and how far it counts: more than this is a walk over a table. */
 const ROWS_MAX = 20_001;
-const BIG = ["instance", "event", "dead_letter"];
+const BIG = ["instance", "instance_field", "event", "dead_letter"];
 
 let database: TestDatabase;
 let prisma: PrismaClient;
@@ -42,6 +43,7 @@ beforeAll(async () => {
   }
   const fill = (statement: string, upTo: number) => pool.query(statement, [1, upTo]);
   await fill(insertInstances(SIZES), SIZES.subjects);
+  await fill(INSERT_FIELDS, SIZES.subjects);
   await fill(INSERT_COMPLAINTS, COMPLAINTS);
   await fill(INSERT_TENANTS, TENANT_ORDERS / 6); // few beside the others, as where there are a million
   await fill(insertEffects(SIZES), SIZES.subjects);

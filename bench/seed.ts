@@ -11,6 +11,7 @@ import {
   COMPLAINTS,
   INSERT_BIG_CONVERSATION,
   INSERT_COMPLAINTS,
+  INSERT_FIELDS,
   INSERT_TENANTS,
   insertEffects,
   insertEvents,
@@ -126,6 +127,7 @@ for (const definition of indexes) {
   const [, name = ""] = /INDEX (\S+)/.exec(definition) ?? [];
   await timed(`index ${name}`, () => client.query(definition));
 }
+await fill("searchable fields", INSERT_FIELDS, sizes.subjects);
 await timed("vacuum and analyse", () => client.query("VACUUM ANALYZE"));
 const { rows: size } = await client.query(
   "SELECT pg_size_pretty(pg_database_size(current_database())) AS size",

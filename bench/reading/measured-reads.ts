@@ -31,6 +31,9 @@ export const INSTANCE_FILTERS: readonly InstanceFilter[] = [
   {},
   { machine: "order" },
   { machine: "complaint" },
+  { field: "customer", value: "Customer 424" },
+  { machine: "order", value: "nobody" },
+  { q: "Order 4242" },
   { machine: "order", version: "1" },
   { status: "active" },
   { status: "cancelled" },
@@ -62,6 +65,11 @@ export function measuredReads(envelope: string): readonly MeasuredRead[] {
     "42",
     "order-4242",
     "order-",
+    "Order #4242",
+    "customer 4242",
+    "cust", // the beginning of every value of a searchable field
+    "answered 503", // half of all dead letters
+    "shelf 503", // two common words that no error has together
     envelope,
     "c-4242",
     "letter-42",

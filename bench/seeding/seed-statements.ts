@@ -150,3 +150,18 @@ export const insertLetters = ({ subjects, letters }: SeedSizes): string => `
       AS c (cause, machine_id, reason, type, title)
     WHERE c.cause = CASE WHEN k % 2 = 0 THEN 1 WHEN k % 10 < 6 THEN 2 WHEN k % 100 < 60 THEN 3 WHEN k % 1000 < 600 THEN 4
       WHEN k % 10000 < 6000 THEN 5 ELSE 6 END) l`;
+
+/** A searchable `customer` for every machine, indexed for the orders $1 to $2. Ten orders share a customer. */
+export const INSERT_FIELDS = `
+  WITH declared AS (
+    INSERT INTO sagascope.searchable_field (project, machine_id, field, redaction, backfill_from)
+    SELECT DISTINCT ON (machine_id) 'shop', machine_id, 'customer', '{}'::json, NULL FROM sagascope.machine_version v
+    WHERE NOT EXISTS (SELECT FROM sagascope.searchable_field f WHERE f.machine_id = v.machine_id)
+    RETURNING id, machine_id
+  ), fields AS (
+    SELECT * FROM declared UNION ALL SELECT id, machine_id FROM sagascope.searchable_field
+  )
+  INSERT INTO sagascope.instance_field (field_id, key, subject, machine_id, value, whole)
+  SELECT f.id, 'customer' || n / 10, i.subject, i.machine_id, 'Customer ' || n / 10, true
+  FROM generate_series($1::int, $2::int) n
+  JOIN sagascope.instance i ON i.subject = 'order-' || n JOIN fields f ON f.machine_id = i.machine_id`;

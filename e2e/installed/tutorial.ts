@@ -9,6 +9,7 @@ import { instancePage } from "../pages/instance-page.ts";
 import { letterPage } from "../pages/letter-page.ts";
 import { lettersPage } from "../pages/letters-page.ts";
 import { shell } from "../pages/shell.ts";
+import { subjectPage } from "../pages/subject-page.ts";
 import type { Folder, Running } from "./folder.ts";
 
 const REASON = "we accept pounds now";
@@ -55,11 +56,13 @@ export async function followTutorial(
     await expect(async () => {
       await page.keyboard.press("Escape");
       await page.keyboard.press("/");
-      await frame.paletteBox.fill("booking-1", { timeout: 2_000 });
+      await frame.paletteBox.fill("booking 1", { timeout: 2_000 });
       await expect(frame.paletteOptions.first()).toContainText("completed", { timeout: 5_000 });
     }).toPass({ timeout: 60_000 });
     await page.keyboard.press("Enter");
     await expect(instance.title).toHaveText("booking-1");
+    await expect(subjectPage(page).diagnosis).toContainText("completed");
+    await subjectPage(page).machines.first().click();
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
   });
 

@@ -26,6 +26,7 @@ export function shell(page: Page) {
       await person.click();
       await page.getByRole("button", { name: "Sign out" }).click();
     },
+    searchButton: page.getByRole("banner").getByRole("button", { name: /^Search/ }),
     palette,
     paletteBox: palette.getByRole("combobox"),
     paletteOptions: palette.getByRole("option"),

@@ -18,6 +18,8 @@ const PAGES = {
   overview: "/",
   instances: "/instances",
   "instance-order": "/instances/order/order-43",
+  subject: "/subjects/order-43",
+  machine: "/machines/order",
   conversations: "/conversations",
   conversation: "/conversations/till-order-43",
   "conversation-sequence": "/conversations/till-order-43?view=sequence",

@@ -3,35 +3,103 @@ import { expect, test } from "../fixtures/test.ts";
 import { placing } from "../fixtures/till.ts";
 import { type InstancePage, instancePage } from "../pages/instance-page.ts";
 
+const ROOT_CAUSE =
+  /order is waiting for payment\.captured\. payment cannot publish it: capturePayment failed 4 times \(card answered 503.*\)\./;
+
 test.describe("where is order 42", () => {
+  test("types it, reads the root cause, and replays it in three clicks", async ({
+    page,
+    shell,
+    subject,
+    machine,
+    instance,
+    instances,
+    letter,
+    till,
+    world,
+  }) => {
+    await world.change({ card: { down: true } });
+    await till.placeOrder("order-42");
+
+    await test.step("the machine's heat map shows it, and leads to it", async () => {
+      await machine.open("payment");
+      await expect(machine.state("capturing")).toHaveAccessibleName(/open dead letters: [1-9]/, {
+        timeout: 30_000,
+      });
+      await expect(machine.row("capturing")).toBeVisible();
+      await machine.state("capturing").click();
+      await expect(instances.link("order-42")).toBeVisible();
+    });
+
+    await test.step("the instance page gives the root cause", async () => {
+      await instance.open("order", "order-42");
+      await expect(subject.diagnosis).toContainText(ROOT_CAUSE);
+    });
+
+    await test.step("search and the subject page work on a phone", async () => {
+      const desktop = page.viewportSize() ?? { width: 1440, height: 900 };
+      await page.setViewportSize({ width: 390, height: 844 });
+      await shell.searchButton.click();
+      await shell.paletteBox.fill("#42");
+      await expect(shell.paletteOptions.first()).toContainText("order-42");
+      await expect(shell.paletteOptions.first()).toBeInViewport({ ratio: 1 });
+      await shell.paletteOptions.first().click();
+      await expect(subject.timeline).toContainText("capturePayment failed");
+      await expect(subject.dryRun).toBeInViewport({ ratio: 1 });
+      expect(await shell.overflow()).toBe(0);
+      await page.setViewportSize(desktop);
+    });
+
+    await world.change({ card: { down: false } });
+    await page.goto("/");
+    await shell.untilReady();
+    await page.keyboard.press("/");
+    await page.keyboard.type("order 42");
+    await page.keyboard.press("Enter");
+    await expect(subject.title).toHaveText("order-42");
+    await expect(subject.diagnosis).toContainText(ROOT_CAUSE);
+    await expect(subject.machines).toHaveCount(3);
+
+    await subject.dryRun.click();
+    await letter.reason.click();
+    await page.keyboard.type("the card service is back");
+    await letter.replay.click();
+    await expect(letter.resolved).toBeVisible();
+
+    await page.goBack();
+    await expect(subject.diagnosis).toContainText("order finished in completed.");
+  });
+
   test("finds it from the keyboard, shows it on its chart, moves with it and tells how it came there", async ({
     page,
     shell,
+    subject,
     instance,
     till,
     world,
     commandLine,
   }) => {
     await world.hold("card"); // the moment in which the order is looked for
-    await till.placeOrder("order-42");
+    await till.placeOrder("order-422");
 
     await page.goto("/");
     await shell.untilReady();
     await page.keyboard.press("/");
     await expect(shell.paletteBox).toBeFocused();
-    await page.keyboard.type("42");
-    await expect(shell.paletteOptions.first()).toContainText("order-42");
+    await page.keyboard.type("422");
+    await expect(shell.paletteOptions.first()).toContainText("order-422");
     await page.keyboard.press("Enter");
-    await expect(instance.title).toHaveText("order-42");
+    await expect(instance.title).toHaveText("order-422");
 
-    const machine = machineOf(page.url());
+    const machine = "payment";
+    await subject.machine(machine).click();
     await expect(instance.arrows.first()).toBeVisible();
     await expect(instance.arrows.nth(1)).toBeAttached(); // the first is where it starts
     await expectAgreement(instance, commandLine, machine);
 
     await instance.markVisit();
     await world.release("card");
-    await expect(instance.state(ENDS[machine])).toHaveAttribute("data-mark", "done");
+    await expect(instance.state("settled")).toHaveAttribute("data-mark", "done");
     expect(await instance.isSameVisit()).toBe(true);
     await expectAgreement(instance, commandLine, machine);
   });
@@ -106,20 +174,13 @@ function lagsOf(writtenAt: readonly Date[], seenMs: Readonly<Record<string, numb
   });
 }
 
-/** How an order that is paid for ends, by machine. */
-const ENDS = { order: "completed", payment: "settled", warehouse: "handedOver" } as const;
-
-function machineOf(url: string): keyof typeof ENDS {
-  return new URL(url).pathname.split("/")[2] as keyof typeof ENDS;
-}
-
 /** What the chart marks is what the command line says. */
 async function expectAgreement(
   instance: InstancePage,
   commandLine: CommandLine,
   machine: string,
 ): Promise<void> {
-  const { state, status, revision } = await commandLine.showInstance(machine, "order-42");
+  const { state, status, revision } = await commandLine.showInstance(machine, "order-422");
   const states = [state].flat();
   await expect(instance.stepCount).toHaveText(`step ${revision} of ${revision}`);
   const marked = status === "active" ? instance.tokens : instance.state(states[0] ?? "");

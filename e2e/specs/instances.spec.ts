@@ -115,6 +115,7 @@ test.describe("instances", () => {
   test("searches, opens the drawn chart, pins it and finds it again, by keyboard alone", async ({
     page,
     shell,
+    subject,
     instance,
   }) => {
     await page.goto("/");
@@ -123,7 +124,8 @@ test.describe("instances", () => {
     await page.keyboard.type("order-7002");
     await expect(shell.paletteOptions.first()).toContainText("order-7002");
     await page.keyboard.press("Enter");
-    await expect(instance.title).toHaveText("order-7002");
+    await expect(subject.title).toHaveText("order-7002");
+    await subject.machine("order").press("Enter");
     await expect(instance.arrows.first()).toBeVisible();
     await expect(instance.arrows.nth(1)).toBeAttached(); // the first is where it starts
 

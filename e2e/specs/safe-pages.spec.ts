@@ -57,6 +57,7 @@ test("no page runs or draws what is in an event: it is text", async ({ page, hou
     `/search?q=${encodeURIComponent("hostile-1")}`,
     ...events.flatMap(({ subject, correlationid }) => [
       `/search?q=${encodeURIComponent(subject)}`,
+      `/subjects/${encodeURIComponent(subject)}`,
       `/conversations/${encodeURIComponent(correlationid)}`,
     ]),
   ];

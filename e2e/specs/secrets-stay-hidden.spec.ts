@@ -44,7 +44,11 @@ test.describe("sixty secrets of every kind and in every place", () => {
       await page.reload();
       await expect(letter.history).toContainText("***");
       await look();
-      for (const path of [`/search?q=${subject}`, `/conversations/till-${subject}`]) {
+      for (const path of [
+        `/search?q=${subject}`,
+        `/subjects/${subject}`,
+        `/conversations/till-${subject}`,
+      ]) {
         await page.goto(path);
         await expect(page.getByRole("main").getByText(subject).first()).toBeVisible();
         await look();

@@ -12,6 +12,7 @@ interface Reason {
 /** Decides about an order: placed, paid, packed, and when it is over. */
 export const order: MachineDefinition = {
   chart,
+  searchable: ["customer", "parcelId"],
   logic: {
     actions: {
       // Pure: changes the context inside the step.

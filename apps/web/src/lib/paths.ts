@@ -6,6 +6,9 @@ export const paths = {
   instances: (query: Query = {}) => withQuery("/instances", query),
   instance: (machineId: string, subject: string, query: Query = {}) =>
     withQuery(`/instances/${segment(machineId)}/${segment(subject)}`, query),
+  subject: (subject: string) => `/subjects/${segment(subject)}`,
+  machine: (machineId: string, query: Query = {}) =>
+    withQuery(`/machines/${segment(machineId)}`, query),
   /** A download, not a page. */
   exportInstances: (query: Query) => withQuery("/api/export/instances", query),
   /** Two instances side by side, each `machine/subject`; or two versions of a machine's chart. */

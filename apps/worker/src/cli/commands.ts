@@ -5,6 +5,7 @@ import { asyncapiForget, asyncapiImport, asyncapiList } from "./commands/asyncap
 import { auditExport, auditList, auditVerify } from "./commands/audit.ts";
 import { chartCheck } from "./commands/chart.ts";
 import { consoleCommand } from "./commands/console.ts";
+import { diagnose } from "./commands/diagnose.ts";
 import { dlqList, dlqReplay, dlqResolve, dlqShow } from "./commands/dlq.ts";
 import { dlqArchive, dlqRestore } from "./commands/dlq-archive.ts";
 import { dlqGroup, dlqGroups } from "./commands/dlq-groups.ts";
@@ -53,6 +54,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   console: consoleCommand,
   worker,
   publish,
+  diagnose,
   "instances list": instancesList,
   "instances show": instancesShow,
   "instances send": instancesSend,

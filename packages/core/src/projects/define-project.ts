@@ -20,6 +20,7 @@ import { requireConsumerNames } from "./require-consumer-names.ts";
 import { requireIntakes } from "./require-intakes.ts";
 import { requireMachineCode } from "./require-machine-code.ts";
 import { requireName } from "./require-name.ts";
+import { requireSearchable } from "./searchable-fields.ts";
 
 export { machineIdOf, outboundTopicOf };
 
@@ -55,6 +56,7 @@ export function defineProject(options: ProjectOptions): Project {
   requireTries(definition);
   for (const [index, machine] of definition.machines.entries()) requireMachineCode(machine, index);
   requireRedaction(definition);
+  requireSearchable(definition);
   requireCount("letterRetention.resolvedMs", definition.letterRetention?.resolvedMs);
   requireCount("letterRetention.unresolvedMs", definition.letterRetention?.unresolvedMs);
   requireRoutes(definition, new Set(topics.map((topic) => topic.name)), new Set(machineIds));

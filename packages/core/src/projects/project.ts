@@ -130,6 +130,11 @@ export interface MachineDefinition {
   readonly redaction?: RedactionSettings;
   /** Whether dead letters and their announcements include the instance's snapshot; default true. */
   readonly includeSnapshot?: boolean;
+  /**
+   * Context fields that the console finds and filters instances by, as dotted paths: `customer`, `invoice.number`. A path through
+   * an array matches every element. Existing instances are backfilled. Masked values are never indexed.
+   */
+  readonly searchable?: readonly string[];
   readonly document?: MachineDocumentSettings;
 }
 

@@ -6,7 +6,8 @@ import {
 } from "../kernel/redaction/redaction-settings.ts";
 import type { Redactor } from "../kernel/redaction/redactor.ts";
 import { machineIdOf } from "./define-project.ts";
-import type { MachineDefinition, ProjectDefinition } from "./project.ts";
+import { machineRedactionOf } from "./machine-redaction.ts";
+import type { ProjectDefinition } from "./project.ts";
 
 /** What is masked of a machine's data; without a machine, of what belongs to its project alone. */
 export interface RedactionRule {
@@ -34,18 +35,9 @@ type Rules = Pick<ProjectDefinition, "machines" | "redaction">;
 export function redactionRulesOf(project: Rules): readonly RedactionRule[] {
   const machines = project.machines.map((machine, index) => ({
     machineId: machineIdOf(machine, index),
-    settings: settingsOf(machine, project.redaction),
+    settings: machineRedactionOf(machine, project.redaction),
   }));
   return [{ machineId: undefined, settings: project.redaction ?? {} }, ...machines];
-}
-
-function settingsOf(
-  { redaction, redactKeys = [] }: MachineDefinition,
-  common: RedactionSettings = {},
-): RedactionSettings {
-  const settings = redaction ?? common;
-  if (redactKeys.length === 0) return settings;
-  return { ...settings, extraKeys: [...(settings.extraKeys ?? []), ...redactKeys] };
 }
 
 /** Make the redactors of rules that were stored. Settings that this version does not understand count as the built-in ones. */

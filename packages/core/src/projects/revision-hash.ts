@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { chartVersionOf } from "./chart-version.ts";
-import { outboundTopicOf, type Project } from "./define-project.ts";
+import { machineIdOf, outboundTopicOf, type Project } from "./define-project.ts";
 import { typeFilterOf } from "./feed-settings.ts";
 import { redactionRulesOf } from "./redaction-rules.ts";
 import { subscriptionsOf } from "./subscriptions.ts";
@@ -18,6 +18,12 @@ export function revisionHashOf(project: Project): string {
     project.observers.map(({ name, topic, source, types }) => [name, topic, source, types]),
     redactionRulesOf(project),
   ];
-  const sorted = lists.map((list) => list.map((entry) => JSON.stringify(entry)).sort());
+  const searchable = project.machines.flatMap((one) =>
+    (one.searchable ?? []).map((field) => [machineIdOf(one), field]),
+  );
+  // Left out when empty, so that projects without searchable fields keep their hash.
+  const sorted = (searchable.length === 0 ? lists : [...lists, searchable]).map((list) =>
+    list.map((entry) => JSON.stringify(entry)).sort(),
+  );
   return createHash("sha256").update(JSON.stringify(sorted)).digest("hex");
 }

@@ -60,6 +60,8 @@ const FOLD_MS = 5_000;
 const RECORD_MS = 20_000;
 /** Reads add up what changed since: some thousand rows at the very most. */
 const TALLY_MS = 15_000;
+/** How soon a changed searchable field is found. */
+const FIELDS_MS = 1_000;
 /** Time for the server to end what it was told by a session that broke, before its calls are looked for. */
 const DOUBT_WAIT_MS = 500;
 
@@ -217,7 +219,16 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     "bulk replays could not be looked at",
   );
   const upkeep = () => doUpkeep(stores.upkeep, options.project.letterRetention, logger);
+  const fields: Repeated = every(
+    options.project.machines.some(({ searchable }) => searchable?.length) ? FIELDS_MS : TALLY_MS,
+    async () => {
+      if (await stores.upkeep.indexFields()) fields.runIn(0);
+    },
+    logger,
+    "searchable fields could not be indexed",
+  );
   const repeated: readonly Repeated[] = [
+    fields,
     balances,
     promotions,
     every(timings.claimMs, () => commands.poll(), logger, "commands could not be read"),

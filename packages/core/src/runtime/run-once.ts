@@ -106,6 +106,11 @@ export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
     const tally = createTally();
     for (const id of options.takeIgnored?.() ?? []) tally.ignore(id);
     await runRound(context, tally);
+    if (options.project.machines.some(({ searchable }) => searchable?.length)) {
+      await context.stores.upkeep.indexFields().catch((error: unknown) => {
+        options.logger.warn("searchable fields could not be indexed", { error });
+      });
+    }
     // The process may end after a run. On a simulated clock a sink may wait for it to be moved, which is up to the test.
     if (options.sleepers === undefined) await sinks.settled();
     return tally.result();

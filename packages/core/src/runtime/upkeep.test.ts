@@ -19,6 +19,7 @@ it("upkeep that fails in one thing is told, and done in all others", async () =>
     forgetOldCounts: note("counts", 0),
     recordPipes: async () => undefined,
     foldTallies: async () => undefined,
+    indexFields: async () => false,
     rollUpTallies: async () => void done.push("tallies"),
     purgeLetters: note("letters", 1),
   };

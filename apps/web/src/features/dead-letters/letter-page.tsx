@@ -107,7 +107,7 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
       }
     >
       {subject !== "" && (
-        <Link href={paths.search(subject)}>
+        <Link href={paths.subject(subject)}>
           <Chip mono outlined>
             {subject}
           </Chip>

@@ -16,6 +16,7 @@ import { answersOf } from "./answers.tsx";
 import { buildFacts, type ChartFacts } from "./build-facts.ts";
 import { buildMoment } from "./build-moment.ts";
 import { ChainCard } from "./components/chain-card.tsx";
+import { InstanceDiagnosis } from "./components/instance-diagnosis.tsx";
 import { InstanceTitle } from "./components/instance-title.tsx";
 import { LettersCard } from "./components/letters-card.tsx";
 import { StepSlider } from "./components/step-slider.tsx";
@@ -144,6 +145,9 @@ function Story(props: StoryProps) {
     <>
       <InstanceTitle moment={moment} now={now} renderPreview={renderPreview} />
       {wanted !== undefined && <StepNotice revision={wanted} story={story} />}
+      {moment.isLive && (
+        <InstanceDiagnosis machineId={instance.machineId} subject={instance.subject} />
+      )}
       <Answers label="In short" answers={answersOf(moment, instance.readAt)} />
       <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_384px]">
         <div className="flex min-h-0 min-w-0 flex-col gap-3.5">

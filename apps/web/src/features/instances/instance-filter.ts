@@ -53,6 +53,8 @@ const ATTENTIONS = ["stuck", "overdue", "letters"] as const;
 /** The parameters of the URL that narrow the list. */
 export const FILTER_PARAMS = [
   "q",
+  "field",
+  "value",
   "machine",
   "version",
   "state",
@@ -71,6 +73,8 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
     version: machine && url.get("version"), // a version is one of a machine
     state: url.get("state"),
     q: url.get("q"),
+    field: url.get("field"),
+    value: url.get("value"),
     phase: choiceOf(PHASES, url.get("phase")),
     status: choiceOf(STATUSES, url.get("status")),
     age: choiceOf(AGES, url.get("age")),
@@ -95,6 +99,8 @@ export function filterWords(filter: InstanceFilter): string {
     const value = filter[name];
     if (value === undefined) return [];
     if (name === "q") return [`subject “${value}”`];
+    if (name === "field") return [];
+    if (name === "value") return [`${filter.field ?? "any field"} “${value}”`];
     if (name === "age" || name === "ended") return wordsOf([...AGES, ...ENDED], value);
     if (name === "attention") return [value === "letters" ? "with dead letters" : value];
     return [`${name} ${value}`];

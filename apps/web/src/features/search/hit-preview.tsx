@@ -1,6 +1,7 @@
 "use client";
 
 import { InstancePreview } from "./components/instance-preview.tsx";
+import { SubjectPreview } from "./components/subject-preview.tsx";
 
 const INSTANCE = /^instance ([^/]+)\/(.+)$/s;
 
@@ -10,6 +11,7 @@ export function HitPreview({
 }: {
   readonly item: { readonly id: string; readonly title: string; readonly subtitle?: string };
 }) {
+  if (item.id.startsWith("subject ")) return <SubjectPreview key={item.id} subject={item.title} />;
   const [, machineId, subject] = INSTANCE.exec(item.id) ?? [];
   if (machineId && subject) {
     return <InstancePreview key={item.id} machineId={machineId} subject={subject} />;

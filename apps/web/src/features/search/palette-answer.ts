@@ -26,7 +26,8 @@ export interface AnswerItem {
 }
 
 const GROUPS = {
-  instance: { title: "Orders", glyph: "instances" },
+  subject: { title: "Subjects", glyph: "instances" },
+  instance: { title: "Instances", glyph: "instances" },
   conversation: { title: "Conversations", glyph: "conversation" },
   letter: { title: "Dead letters", glyph: "st-dead" },
   envelope: { title: "Envelopes", glyph: "send" },
@@ -45,24 +46,28 @@ export function toGroups({ groups }: Answer): AnswerGroup[] {
 
 function noteOf({ kind, hits, more }: Group): string | undefined {
   if (more) return `first ${hits.length}`;
-  return kind === "instance" ? "business key" : undefined;
+  return kind === "subject" ? "all machines" : undefined;
 }
 
 function toItem(hit: Hit): AnswerItem {
-  const { title, subtitle, href, exact } = hit;
+  const { title, subtitle, href, exact, attention } = hit;
   return {
     id: `${hit.kind} ${hit.id}`,
     title,
     subtitle,
     href,
     ...lookOfHit(hit),
-    aside: exact ? "exact" : undefined,
+    aside: attention ? "needs attention" : exact ? "exact" : undefined,
   };
 }
 
-function lookOfHit({ kind, phase }: Hit): { readonly glyph: GlyphName; readonly tone?: Tone } {
+function lookOfHit({ kind, phase, attention }: Hit): {
+  readonly glyph: GlyphName;
+  readonly tone?: Tone;
+} {
+  if (attention === "letters") return lookOfKind("letter");
   if (phase !== undefined) {
-    const { glyph, tone } = lookOf(stateOfPhase(phase));
+    const { glyph, tone } = lookOf(stateOfPhase(phase, attention));
     return { glyph, tone };
   }
   return lookOfKind(kind);

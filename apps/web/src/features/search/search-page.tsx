@@ -7,6 +7,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
+import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { type AnswerGroup, type AnswerItem, toGroups } from "./palette-answer.ts";
@@ -21,8 +22,19 @@ export function SearchPage({ text }: { readonly text: string }) {
       <QueryView query={query} what="matches" consequence="There may be matches.">
         {(answer) => {
           const groups = toGroups(answer);
-          if (groups.length === 0) return <NothingFound text={text} />;
-          return groups.map((group) => <Hits key={group.title} group={group} />);
+          return (
+            <>
+              {answer.indexing && (
+                <Note kind="info" title={`Still indexing ${answer.indexing.join(", ")}.`}>
+                  Older instances may be missing from the results.
+                </Note>
+              )}
+              {groups.length === 0 && <NothingFound text={text} />}
+              {groups.map((group) => (
+                <Hits key={group.title} group={group} />
+              ))}
+            </>
+          );
         }}
       </QueryView>
     </>
@@ -36,7 +48,7 @@ function NothingFound({ text }: { readonly text: string }) {
         title={text === "" ? "Type an order's number." : `Nothing is called “${text}”.`}
         because="filtered"
       >
-        Subjects, envelope ids, correlation ids, dead letters, types and machines are searched.
+        Search covers subjects, searchable fields, error texts, ids, event types and machines.
       </EmptyState>
     </Card>
   );

@@ -54,7 +54,7 @@ function Crumbs({ crumbs }: { readonly crumbs: readonly Crumb[] }) {
         <Fragment key={`${href} ${label}`}>
           {index > 0 && <span aria-hidden="true">/</span>}
           {href ? (
-            <Link href={href} className="text-ink-2 hover:text-ink">
+            <Link href={href} className="text-ink-2 hover:text-ink max-narrow:truncate">
               {label}
             </Link>
           ) : (
@@ -75,12 +75,14 @@ function SearchButton() {
       type="button"
       onClick={openPalette}
       aria-keyshortcuts="Meta+K Control+K /"
-      className="ml-auto flex h-7.5 w-84 min-w-0 flex-initial items-center gap-2 rounded-2 border border-line-strong bg-surface pr-1.5 pl-2.5 text-left text-ink-3 hover:border-line-control"
+      className="ml-auto flex h-7.5 w-84 min-w-0 flex-initial items-center gap-2 rounded-2 border border-line-strong bg-surface pr-1.5 pl-2.5 text-left text-ink-3 hover:border-line-control max-narrow:w-9 max-narrow:flex-none"
     >
       <Glyph name="search" size="sm" />
       <span className="sr-only">Search</span>
-      <span className="min-w-0 flex-1 truncate">Order, envelope, correlation, type…</span>
-      <Kbd keys="Meta K" />
+      <span className="contents max-narrow:hidden">
+        <span className="min-w-0 flex-1 truncate">Subject, customer, error text, id…</span>
+        <Kbd keys="Meta K" />
+      </span>
     </button>
   );
 }

@@ -4,6 +4,8 @@ import { NotByMachineError } from "./errors.ts";
 /** What somebody who may only see some machines may read of each table; `$M` stands for their names. What is not here, is refused. */
 const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   instance: "machine_id = ANY($M)",
+  instance_field: "machine_id = ANY($M)",
+  searchable_field: "machine_id = ANY($M)",
   history: "machine_id = ANY($M)",
   effect: "machine_id = ANY($M)",
   timer: "machine_id = ANY($M)",
@@ -35,6 +37,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   subscription: "sink = ANY($M)",
   // Who outside sends what on a topic that one of the machines reads: names senders, and no machine.
   observer: "topic IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
+  topic: "name IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
   pipe_sample: "kind = 'queue' AND name = ANY($M)",
   redaction_rule: "true", // says what is masked; that of others masks what is shared
   remembered_place: "true", // each person's own, which is what its reads ask for
@@ -51,7 +54,13 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
 };
 
 /** Functions of ours that read no table. */
-const PURE_FUNCTIONS: ReadonlySet<string> = new Set(["shard_of", "letter_state", "tally_hour"]);
+const PURE_FUNCTIONS: ReadonlySet<string> = new Set([
+  "shard_of",
+  "letter_state",
+  "tally_hour",
+  "search_key",
+  "error_words",
+]);
 
 const LETTERS = "SELECT id FROM sagascope.dead_letter WHERE machine_id = ANY($M)";
 const OTHERS = `SELECT 1 FROM sagascope.letter_selection_item i

@@ -20,6 +20,8 @@ const PACE_MS: Readonly<Record<string, number>> = {
   "deadLetters.list": 500,
   "instances.facets": 2_000,
   "instances.list": 500,
+  "machines.durations": 10_000,
+  "machines.get": 2_000,
   "overview.get": 1_000,
   "pipes.get": 1_000,
   "shell.counts": 1_000,

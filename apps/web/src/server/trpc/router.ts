@@ -10,6 +10,7 @@ import { deadLettersRouter } from "./routers/dead-letters.ts";
 import { envelopesRouter } from "./routers/envelopes.ts";
 import { instancesRouter } from "./routers/instances.ts";
 import { liveRouter } from "./routers/live.ts";
+import { machinesRouter } from "./routers/machines.ts";
 import { operationsRouter } from "./routers/operations.ts";
 import { overviewRouter } from "./routers/overview.ts";
 import { pipesRouter } from "./routers/pipes.ts";
@@ -20,6 +21,7 @@ import { searchRouter } from "./routers/search.ts";
 import { sessionRouter } from "./routers/session.ts";
 import { settingsRouter } from "./routers/settings.ts";
 import { shellRouter } from "./routers/shell.ts";
+import { subjectsRouter } from "./routers/subjects.ts";
 import { tokensRouter } from "./routers/tokens.ts";
 import { usersRouter } from "./routers/users.ts";
 import { viewsRouter } from "./routers/views.ts";
@@ -38,6 +40,7 @@ export const appRouter = router({
   envelopes: envelopesRouter,
   instances: instancesRouter,
   live: liveRouter,
+  machines: machinesRouter,
   operations: operationsRouter,
   overview: overviewRouter,
   replayJobs: replayJobsRouter,
@@ -48,6 +51,7 @@ export const appRouter = router({
   session: sessionRouter,
   settings: settingsRouter,
   shell: shellRouter,
+  subjects: subjectsRouter,
   tokens: tokensRouter,
   users: usersRouter,
   views: viewsRouter,

@@ -6,6 +6,7 @@ import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { NotFoundError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
+import { diagnosisText } from "./diagnose.ts";
 
 const LIST_LIMIT = 50;
 const PHASES = [
@@ -19,7 +20,7 @@ const PHASES = [
 
 /** `sagascope instances show` */
 export const instancesShow: Command = {
-  summary: "Show where one instance stands; secrets in its context are masked.",
+  summary: "Show where one instance is and why; secrets in its context are masked.",
   usage: "KEY | MACHINE SUBJECT",
   options: DOOR_OPTIONS,
   help: DOOR_HELP,
@@ -31,11 +32,19 @@ export const instancesShow: Command = {
           ? await findByKey(door, positionals[0] ?? "")
           : namesOf(argumentsOf(positionals, ["MACHINE", "SUBJECT"]));
       const instance = await door.findInstance(machineId, subject);
-      if (instance !== undefined) return instance;
-      throw new NotFoundError(`machine '${machineId}' has no instance '${subject}'`);
+      if (instance === undefined) {
+        throw new NotFoundError(`machine '${machineId}' has no instance '${subject}'`);
+      }
+      const { instances } = await door.diagnoseSubject(subject);
+      return {
+        instance,
+        diagnosis: instances.find((one) => one.machineId === machineId)?.diagnosis,
+      };
     });
-    const shown = toShown(found);
-    invocation.output.result(shown, instanceText(shown));
+    const { diagnosis } = found;
+    const shown = toShown(found.instance);
+    const why = diagnosis === undefined ? "" : `\n${diagnosisText(diagnosis)}`;
+    invocation.output.result({ ...shown, diagnosis }, `${instanceText(shown)}${why}`);
   },
 };
 

@@ -13,6 +13,7 @@ export function consoleEngineDoor(api: ConsoleApi): EngineDoor {
         "commandLine.instance",
         { machineId, subject },
       )) ?? undefined,
+    diagnoseSubject: (subject) => api.query("subjects.diagnosis", { subject }),
     async actOnInstance({ action, project: _known, timeoutMs, ...order }) {
       const { kind, ...parameters } = action;
       const asked = await api.mutate<Parameters<typeof followCommand<InstanceReport>>[2]>(

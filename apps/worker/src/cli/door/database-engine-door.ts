@@ -1,4 +1,5 @@
 import {
+  diagnoseSubject,
   findInstance,
   forgetFeed,
   listFeedHolders,
@@ -25,6 +26,7 @@ export function databaseEngineDoor(sql: SqlPool, actor: string): EngineDoor {
       const { value: context } = redaction.of(machineId).redact(found.context);
       return { ...instance, context: context as typeof found.context };
     },
+    diagnoseSubject: (subject) => diagnoseSubject(sql, subject),
     actOnInstance({ machineId, subject, timeoutMs, ...request }) {
       const asked = {
         ...request,

@@ -5,6 +5,7 @@ import type {
   InstanceSummary,
   InstanceView,
   MovedFeed,
+  SubjectDiagnosis,
 } from "@sagascope/core/postgres";
 
 /** What is asked of one instance. */
@@ -37,6 +38,7 @@ export interface EngineDoor {
   }): Promise<readonly InstanceSummary[]>;
   listInstancesOfSubject(subject: string): Promise<readonly InstanceSummary[]>;
   findInstance(machineId: string, subject: string): Promise<ShownInstance | undefined>;
+  diagnoseSubject(subject: string): Promise<SubjectDiagnosis>;
   /** @throws {CommandFailedError} if no worker answered in time */
   actOnInstance(act: InstanceAct): Promise<InstanceReport>;
   listFeeds(project?: string): Promise<readonly FeedView[]>;

@@ -43,6 +43,8 @@ function memoryUpkeepStore(db: MemoryDatabase, { project }: MemoryWorker): Upkee
     // Letters are counted as they are: there are no tallies.
     foldTallies: async () => undefined,
     rollUpTallies: async () => undefined,
+    // Only the console searches, and it reads PostgreSQL.
+    indexFields: async () => false,
     forgetExpiredReceipts: async () =>
       db.transaction(() => {
         const expired = db.receipts.rows().filter(({ expiresAtMs }) => expiresAtMs <= db.nowMs());

@@ -10,6 +10,8 @@ export type {
   InstanceRequest,
   LetterRequest,
 } from "../../operations/command-request.ts";
+export type { SubjectDiagnosis } from "../../operations/diagnosis/diagnose.ts";
+export type { Diagnosis } from "../../operations/diagnosis/diagnosis.ts";
 export {
   JOB_CHANGES,
   type JobChange,
@@ -22,6 +24,7 @@ export type {
   OutgoingTimer,
   TimerOptions,
 } from "../../outbox/outgoing.ts";
+export { fieldKeyOf } from "../../projects/searchable-fields.ts";
 export {
   checkApiToken,
   createApiToken,
@@ -191,6 +194,7 @@ export {
 } from "./retention/policy-notes.ts";
 export { postgresRetentionStore } from "./retention/postgres-retention-store.ts";
 export { type PurgeRequest, purgeByHand } from "./retention/purge-by-hand.ts";
+export { indexFields } from "./search/index-fields.ts";
 export {
   fromPg,
   fromPgPool,
@@ -203,6 +207,7 @@ export {
   type TransactionalSql,
 } from "./sql.ts";
 export { STEADY_CONNECTION } from "./steady-connection.ts";
+export { diagnoseSubject } from "./subjects/diagnose-subject.ts";
 export { countDueTimers, type DueTimers } from "./timers/count-due-timers.ts";
 export { type AnswerPatience, watchAnswers } from "./watch-answers.ts";
 export { endAbandonedSessions } from "./workers/end-abandoned-sessions.ts";

@@ -25,6 +25,18 @@ export interface StateMark {
   readonly timer?: TimerMark;
   /** A badge on the upper right edge: a dead letter waits there, or would come of it. */
   readonly badge?: "dead";
+  readonly heat?: Heat;
+}
+
+/** How many instances of a machine are in a state. */
+export interface Heat {
+  /** Its active instances relative to the fullest state's, from 0 to 1. */
+  readonly share: number;
+  /** Counts as they are shown; absent for none. */
+  readonly instances?: string;
+  readonly letters?: string;
+  /** All of it in words, for the state's accessible name. */
+  readonly words: string;
 }
 
 /**

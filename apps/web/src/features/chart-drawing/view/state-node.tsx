@@ -10,6 +10,7 @@ import type { Fact, StateMark } from "../marks/chart-marks.ts";
 import type { Difference } from "../marks/difference.ts";
 import { DeadBadge } from "./dead-badge.tsx";
 import { DifferenceBadge } from "./difference-badge.tsx";
+import { HeatOverlay } from "./heat-overlay.tsx";
 import { factWords } from "./state-words.ts";
 import { TimerPill } from "./timer-pill.tsx";
 
@@ -47,11 +48,13 @@ export function StateNode({ node, mark, difference }: StateNodeProps) {
         double={isFinal || look.double === true}
         className={difference && `d-${difference}`}
       />
+      {mark?.heat && <HeatOverlay heat={mark.heat} />}
       <div
         className={cx(
           "relative flex h-full flex-col justify-center overflow-hidden pr-2",
           isFinal ? "pl-[11px]" : "pl-[9px]",
           faint && "text-ink-3",
+          mark?.heat && "[&_.text-ink-3]:text-ink-2", // keeps its contrast on the tint
         )}
       >
         <div className="flex h-[18px] items-center gap-1.5">

@@ -48,6 +48,7 @@ export function stateWords(
     mark && mark.mark !== "rest" && !isSaid ? STATES[mark.mark].label : undefined,
     node.kind === "final" ? "final state" : undefined,
     visits,
+    mark?.heat?.words,
     ...node.invokes.map((invoke) => `calls ${invoke.src}`),
     mark?.fact && (mark.fact.kind === "text" || !visits)
       ? factWords(mark.fact, zone, now)

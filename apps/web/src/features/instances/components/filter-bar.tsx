@@ -14,6 +14,7 @@ import {
   STATUSES,
 } from "../instance-filter.ts";
 import { countOf, FacetSelect } from "./facet-select.tsx";
+import { FieldFilter } from "./field-filter.tsx";
 
 type Facets = RouterOutputs["instances"]["facets"];
 
@@ -38,6 +39,7 @@ export function FilterBar(props: {
         value={filter.q ?? ""}
         onChange={(q) => url.set({ q, after: undefined })}
       />
+      <FieldFilter filter={filter} onChange={(to) => url.set({ ...to, after: undefined })} />
       <FacetSelect
         label="Machine"
         any="Any machine"

@@ -75,10 +75,7 @@ function MachineRow({ machine, range }: { readonly machine: Machine; readonly ra
   return (
     <Tr>
       <Td>
-        <Link
-          href={paths.instances({ machine: machineId })}
-          className="font-strong hover:underline"
-        >
+        <Link href={paths.machine(machineId)} className="font-strong hover:underline">
           {machineId} <span className="font-normal text-ink-3">v{version}</span>
         </Link>
       </Td>

@@ -46,7 +46,7 @@ export function Palette(props: PaletteProps) {
       open={props.open}
       onClose={props.onClose}
       label="Search"
-      className="mx-auto mt-[92px] w-[860px]"
+      className="mx-auto mt-4 w-[860px] narrow:mt-[92px]"
     >
       <PaletteBody {...props} />
     </Dialog>
@@ -126,7 +126,7 @@ function PaletteBody(props: PaletteProps) {
           aria-activedescendant={current ? `${id}-${current.id}` : undefined}
           autoComplete="off"
           spellCheck={false}
-          placeholder="Order, envelope, correlation, type, dead letter"
+          placeholder="Subject, customer, error text, id"
           value={query}
           onChange={(event) => {
             setQuery(event.target.value);
@@ -137,13 +137,15 @@ function PaletteBody(props: PaletteProps) {
           className="min-w-0 flex-1 bg-transparent text-[17px] font-book tracking-[-.01em] outline-none"
         />
         <SearchNote query={query} state={state} />
-        <Kbd keys="Escape" />
+        <span className="max-narrow:hidden">
+          <Kbd keys="Escape" />
+        </span>
       </div>
       <div
         className={
           renderPreview && current && query !== ""
-            ? "grid min-h-0 narrow:grid-cols-[minmax(0,1fr)_332px]"
-            : "grid min-h-0"
+            ? "grid min-h-0 grid-cols-1 narrow:grid-cols-[minmax(0,1fr)_332px]"
+            : "grid min-h-0 grid-cols-1"
         }
       >
         <PaletteList
@@ -206,7 +208,7 @@ function PaletteFoot(props: {
 }) {
   const { only, pinned } = props;
   return (
-    <div className="flex h-9.5 flex-none items-center gap-4.5 border-t border-line px-4.5 text-11 text-ink-3">
+    <div className="flex h-9.5 flex-none items-center gap-4.5 border-t border-line px-4.5 text-11 text-ink-3 max-narrow:hidden">
       <Hint keys="ArrowUp ArrowDown" words="move" />
       <Hint keys="Enter" words="open" />
       <Hint keys="Meta Enter" words="new tab" />

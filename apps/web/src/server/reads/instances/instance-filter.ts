@@ -3,6 +3,7 @@ import { z } from "zod";
 import { bucketsOf, overviewRangeSchema } from "../overview/overview-range.ts";
 import { endsIn } from "../search/subject-endings.ts";
 import type { SubjectPatterns } from "../search/subject-patterns.ts";
+import { fieldCondition } from "./searchable-fields.ts";
 
 /** How an instance stands. */
 export const STATUSES = ["active", "done", "cancelled"] as const;
@@ -22,7 +23,7 @@ export const instanceFilterSchema = z.object({
   machine: z.string().max(200).optional(),
   /** A version of that machine. */
   version: z.string().max(200).optional(),
-  /** A state that the instance is in, or ended in. */
+  /** A state that the instance is in, or ended in. With a machine, a state includes the states inside it. */
   state: z.string().max(1_000).optional(),
   phase: z.enum(PHASES).optional(),
   status: z.enum(STATUSES).optional(),
@@ -33,6 +34,10 @@ export const instanceFilterSchema = z.object({
   attention: z.enum(["stuck", "overdue", "letters"]).optional(),
   /** The beginning of a subject, or its end: a number, or whole words. */
   q: z.string().trim().max(1_024).optional(),
+  /** The whole value of a searchable field, ignoring case and separators. */
+  value: z.string().trim().max(1_024).optional(),
+  /** The field that has that value; default any. */
+  field: z.string().max(200).optional(),
 });
 
 /** See `instanceFilterSchema`. */
@@ -55,19 +60,21 @@ export function subjectCondition({ prefixes, endings }: SubjectPatterns): Prisma
 }
 
 /** Whether a filter asks for more than where instances stand and whether they need a person. */
-export function isConditional({ age, ended, state, q }: InstanceFilter): boolean {
-  return age !== undefined || ended !== undefined || Boolean(state) || Boolean(q);
+export function isConditional({ age, ended, state, q, value }: InstanceFilter): boolean {
+  return age !== undefined || ended !== undefined || Boolean(state || q || value);
 }
 
 /** What a filter asks of a row `i` beside where it stands: its age, its end, its state, its subject. */
 export function conditionOf(
-  { age, ended, state }: InstanceFilter,
+  { age, ended, field, value }: InstanceFilter,
   patterns: SubjectPatterns | undefined,
+  states: readonly string[] | undefined,
 ): Prisma.Sql {
   const parts = [
     age && ageCondition(age),
     ended && endedCondition(ended),
-    state && Prisma.sql`i.states @> ARRAY[${state}::text]`,
+    states && Prisma.sql`i.states && ${[...states]}::text[]`,
+    value && fieldCondition(field, value),
     patterns && subjectCondition(patterns),
   ].filter((part) => part instanceof Prisma.Sql);
   return parts.length === 0 ? Prisma.sql`true` : Prisma.join(parts, " AND ");

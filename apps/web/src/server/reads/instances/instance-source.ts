@@ -1,5 +1,6 @@
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { attentionKeys, KEYS_MAX } from "../attention/attention-keys.ts";
+import { getChartGraphs } from "../charts/chart-graphs.ts";
 import { rowsEndingIn } from "../search/subject-endings.ts";
 import { readSubjectPatterns, type SubjectPatterns } from "../search/subject-patterns.ts";
 import {
@@ -10,6 +11,7 @@ import {
   type Place,
   placeOf,
 } from "./instance-filter.ts";
+import { fieldKeys } from "./searchable-fields.ts";
 
 /**
  * How the rows of a filter are found. What is rare is found by its own index and sorted; what is common is met soon by
@@ -17,12 +19,14 @@ import {
  * turning a list into a walk over everything.
  */
 export interface InstanceSource {
-  readonly by: "keys" | "subject" | "ended" | "state" | "place" | "order";
+  readonly by: "keys" | "field" | "subject" | "ended" | "state" | "place" | "order";
   /** See `attentionKeys`. */
   readonly keys?: Prisma.Sql;
   readonly place: Place | undefined;
-  /** The state that is asked for, part of the condition too. */
-  readonly state: string | undefined;
+  /** See `fieldKeys`. */
+  readonly fieldKeys?: Prisma.Sql;
+  /** The state that is asked for and those inside it, part of the condition too. */
+  readonly states: readonly string[] | undefined;
   readonly condition: Prisma.Sql;
 }
 
@@ -43,17 +47,24 @@ export async function listChartNames(prisma: PrismaClient): Promise<NamedChart[]
   return rows.map(({ id, ...name }) => ({ chartId: id, ...name }));
 }
 
-/** Decide how the rows of a filter are found. */
+/** Decide how the rows of a filter are found. @param machine - whose charts say which states the filter's state contains */
 export async function chooseSource(
   prisma: PrismaClient,
   filter: InstanceFilter,
   charts: readonly ChartName[],
+  machine = filter.machine,
 ): Promise<InstanceSource> {
   const patterns = filter.q ? await readSubjectPatterns(prisma, filter.q) : undefined;
   const place = placeOf(filter, charts);
-  const source = { place, state: filter.state, condition: conditionOf(filter, patterns) };
+  const states = await statesOf(prisma, { machine, state: filter.state }, charts);
+  const source = { place, states, condition: conditionOf(filter, patterns, states) };
   if (filter.attention) {
     return { ...source, by: "keys", keys: await attentionKeys(prisma, filter.attention) };
+  }
+  if (filter.value) {
+    const keys = fieldKeys(filter.field, filter.value);
+    const count = await countUpTo(prisma, Prisma.sql`${keys} LIMIT ${RARE_MAX + 1}`);
+    if (count <= RARE_MAX) return { ...source, by: "field", fieldKeys: keys };
   }
   if (patterns && (await countUpTo(prisma, ofSubjects(patterns))) <= RARE_MAX) {
     return { ...source, by: "subject" };
@@ -61,10 +72,23 @@ export async function chooseSource(
   if (filter.ended && (await countUpTo(prisma, endedSince(filter.ended))) <= RARE_MAX) {
     return { ...source, by: "ended" };
   }
-  if (filter.state && (await countUpTo(prisma, endedIn(filter.state))) <= RARE_MAX) {
+  if (states && (await countUpTo(prisma, endedIn(states))) <= RARE_MAX) {
     return { ...source, by: "state" };
   }
   return { ...source, by: place ? "place" : "order" };
+}
+
+/** An instance stores only its innermost states. */
+async function statesOf(
+  prisma: PrismaClient,
+  { machine, state }: InstanceFilter,
+  charts: readonly ChartName[],
+): Promise<string[] | undefined> {
+  if (!state) return undefined;
+  const own = charts.filter(({ machineId }) => machineId === machine).map(({ chartId }) => chartId);
+  const graphs = await getChartGraphs(prisma, own);
+  const paths = [...graphs.values()].flatMap(({ states }) => states.map(({ path }) => path));
+  return [...new Set([state, ...paths.filter((path) => path.startsWith(`${state}.`))])];
 }
 
 /** In the order of the index, so that a look at a beginning or an end that all subjects share stops early too. */
@@ -84,9 +108,9 @@ function endedSince(ended: NonNullable<InstanceFilter["ended"]>): Prisma.Sql {
     ORDER BY i.finished_at DESC LIMIT ${RARE_MAX + 1}`;
 }
 
-function endedIn(state: string): Prisma.Sql {
+function endedIn(states: readonly string[]): Prisma.Sql {
   return Prisma.sql`SELECT i.started_at FROM sagascope.instance i
-    WHERE i.ended_states @> ARRAY[${state}::text]
+    WHERE i.ended_states && ${[...states]}::text[]
     ORDER BY i.started_at DESC LIMIT ${RARE_MAX + 1}`;
 }
 

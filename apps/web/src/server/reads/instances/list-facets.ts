@@ -43,10 +43,10 @@ async function countStanding(
   filter: InstanceFilter,
   charts: readonly ChartName[],
 ): Promise<StandingCount[]> {
-  const source = await chooseSource(prisma, anywhere(filter), charts);
+  const source = await chooseSource(prisma, anywhere(filter), charts, filter.machine);
   if (source.keys) return groupKeys(prisma, source, source.keys);
   // Only an index's columns are asked for: every version, status and phase is a range of it.
-  if (source.by === "order" && !filter.q && !filter.state && !filter.ended) {
+  if (source.by === "order" && !filter.q && !filter.state && !filter.ended && !filter.value) {
     return countRanges(prisma, source.condition, charts);
   }
   return groupRows(prisma, source);
@@ -111,7 +111,12 @@ async function countAttention(
   filter: InstanceFilter,
   charts: readonly ChartName[],
 ): Promise<Facet> {
-  const source = await chooseSource(prisma, { ...anywhere(filter), attention: kind }, charts);
+  const source = await chooseSource(
+    prisma,
+    { ...anywhere(filter), attention: kind },
+    charts,
+    filter.machine,
+  );
   const counts = source.keys ? await groupKeys(prisma, source, source.keys) : [];
   return sumOfFilter(kind, counts, charts, filter);
 }

@@ -36,10 +36,11 @@ export function matchingInstances(source: InstanceSource, wanted: Wanted): Prism
     : source.condition;
   const inPlace = Prisma.sql`${condition} AND ${placeCondition(source)}`;
   const ended = orderAndLimit(wanted);
-  if (source.by === "keys" && source.keys) {
+  const keys = source.keys ?? source.fieldKeys;
+  if (keys) {
     return Prisma.sql`
       SELECT ${wanted.columns}
-      FROM (${source.keys}) AS k
+      FROM (${keys}) AS k
       ${INSTANCE_OF_KEY}
       WHERE ${inPlace} ${ended}`;
   }
@@ -48,13 +49,13 @@ export function matchingInstances(source: InstanceSource, wanted: Wanted): Prism
       SELECT ${wanted.columns}
       FROM (SELECT ${NARROW} FROM sagascope.instance i WHERE ${inPlace} OFFSET 0) AS i ${ended}`;
   }
-  if (source.by === "state" && source.state) {
+  if (source.by === "state" && source.states) {
     return Prisma.sql`
       SELECT ${wanted.columns}
       FROM (
         SELECT ${NARROW} FROM sagascope.instance i WHERE i.status = 'active' AND ${inPlace}
         UNION ALL
-        SELECT ${NARROW} FROM sagascope.instance i WHERE i.ended_states @> ARRAY[${source.state}::text] AND ${inPlace}) AS i ${ended}`;
+        SELECT ${NARROW} FROM sagascope.instance i WHERE i.ended_states && ${[...source.states]}::text[] AND ${inPlace}) AS i ${ended}`;
   }
   if (source.by === "place" && source.place) {
     const { chartIds, statuses, phases } = source.place;

@@ -20,8 +20,8 @@ export async function findMachines(
     id: machineId,
     title: machineId,
     subtitle: `machine, version ${machineVersion.version}`,
-    href: paths.instances({ machine: machineId }),
-    exact: machineId === text,
+    href: paths.machine(machineId),
+    exact: machineId.toLowerCase() === text.toLowerCase(),
     at: undefined,
   }));
 }

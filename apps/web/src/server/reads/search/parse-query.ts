@@ -1,5 +1,12 @@
 /** Kinds of things that are searched for. */
-export type SearchKind = "instance" | "conversation" | "letter" | "envelope" | "type" | "machine";
+export type SearchKind =
+  | "subject"
+  | "instance"
+  | "conversation"
+  | "letter"
+  | "envelope"
+  | "type"
+  | "machine";
 
 /** What was typed, and the kind it was narrowed to. */
 export interface SearchQuery {
@@ -19,7 +26,8 @@ const KIND_BY_PREFIX = {
 export function parseQuery(typed: string): SearchQuery {
   const text = typed.trim();
   for (const [prefix, only] of Object.entries(KIND_BY_PREFIX)) {
-    if (text.startsWith(prefix)) return { text: text.slice(prefix.length).trim(), only };
+    if (text.toLowerCase().startsWith(prefix))
+      return { text: text.slice(prefix.length).trim(), only };
   }
   return { text, only: undefined };
 }

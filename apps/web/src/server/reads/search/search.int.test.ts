@@ -54,8 +54,11 @@ async function found(text: string) {
 describe("search", () => {
   it("puts the order that is meant first, on every machine, then those whose number begins alike", async () => {
     const { groups } = await search(database.prisma, "42");
-    expect(groups[0]?.kind).toBe("instance");
-    expect(groups[0]?.hits.map(({ id, exact }) => [id, exact])).toEqual([
+    expect(groups[0]?.hits.map(({ href }) => href)).toEqual([
+      "/subjects/order-42",
+      "/subjects/order-420",
+    ]);
+    expect(groups[1]?.hits.map(({ id, exact }) => [id, exact])).toEqual([
       ["order/order-42", true],
       ["fulfil/order-42", true],
       ["fulfil/order-420", false],

@@ -1,12 +1,16 @@
 import type { PrismaClient } from "@sagascope/database";
+import { listSearchableFields } from "../instances/searchable-fields.ts";
+import { findByField } from "./find-by-field.ts";
 import { findConversations } from "./find-conversations.ts";
 import { findEnvelopes } from "./find-envelopes.ts";
-import { findInstances } from "./find-instances.ts";
 import { findLetters } from "./find-letters.ts";
 import { findMachines } from "./find-machines.ts";
+import { findSubjects } from "./find-subjects.ts";
 import { findTypes } from "./find-types.ts";
 import { parseQuery, type SearchKind } from "./parse-query.ts";
-import { findSubjectPatterns } from "./subject-patterns.ts";
+import { searchKeyOf, unquoted } from "./search-key.ts";
+import { instanceHits, subjectHit } from "./subject-hits.ts";
+import { findSubjectPatterns, type SubjectPatterns } from "./subject-patterns.ts";
 
 /** One thing that was found. */
 export interface SearchHit {
@@ -21,6 +25,8 @@ export interface SearchHit {
   readonly at: Date | undefined;
   /** An instance's phase, which decides its glyph. */
   readonly phase?: string;
+  /** Why a subject or an instance needs attention. */
+  readonly attention?: "letters" | "stuck" | "overdue";
 }
 
 /** Hits of one kind, the best first. */
@@ -34,6 +40,8 @@ export interface SearchGroup {
 /** What a search gives: the business key first. */
 export interface SearchAnswer {
   readonly groups: readonly SearchGroup[];
+  /** Searchable fields whose backfill has not finished, so that matches may be missing. */
+  readonly indexing?: readonly string[];
 }
 
 /** How many hits of one kind are given. */
@@ -41,15 +49,31 @@ const HITS_MAX = 8;
 
 /** Search everything for what was typed. Each kind is found by an index; none is scanned. */
 export async function search(prisma: PrismaClient, typed: string): Promise<SearchAnswer> {
-  const { text, only } = parseQuery(typed);
-  if (text === "") return { groups: [] };
-  const patterns = await findSubjectPatterns(prisma, text);
+  const { text: literal, only } = parseQuery(typed);
+  if (literal === "") return { groups: [] };
+  const text = unquoted(literal) || literal;
   const limit = HITS_MAX + 1;
+  const [patterns, fields] = await Promise.all([
+    findPatterns(prisma, literal),
+    listSearchableFields(prisma),
+  ]);
+  const subjects =
+    only === undefined
+      ? findByField(prisma, text, fields).then((found) =>
+          findSubjects(prisma, literal, patterns, found, limit),
+        )
+      : Promise.resolve([]);
+  // An id may itself contain quotes or `#`.
+  const byId = async (find: typeof findEnvelopes) => {
+    const hits = await find(prisma, text, patterns, limit);
+    return hits.length > 0 || text === literal ? hits : find(prisma, literal, patterns, limit);
+  };
   const searches: Record<SearchKind, () => Promise<SearchHit[]>> = {
-    instance: () => findInstances(prisma, patterns, limit),
-    conversation: () => findConversations(prisma, text, patterns, limit),
-    letter: () => findLetters(prisma, text, patterns, limit),
-    envelope: () => findEnvelopes(prisma, text, patterns, limit),
+    subject: async () => (await subjects).map(subjectHit),
+    instance: async () => (await subjects).flatMap(instanceHits),
+    conversation: () => byId(findConversations),
+    letter: () => byId(findLetters),
+    envelope: () => byId(findEnvelopes),
     type: () => findTypes(prisma, text, limit),
     machine: () => findMachines(prisma, text, limit),
   };
@@ -59,7 +83,38 @@ export async function search(prisma: PrismaClient, typed: string): Promise<Searc
       .filter((kind) => only === undefined || kind === only)
       .map(async (kind) => toGroup(kind, await searches[kind]())),
   );
-  return { groups: groups.filter(({ hits }) => hits.length > 0) };
+  const indexing = fields.filter(({ isIndexing }) => isIndexing).map(({ field }) => field);
+  return {
+    // Enter opens the first hit, so an exact one of any kind goes before subjects that only begin with the text.
+    groups: groups
+      .filter(({ hits }) => hits.length > 0)
+      .sort((a, b) => Number(hasExact(b)) - Number(hasExact(a))),
+    ...(indexing.length === 0 ? {} : { indexing: [...new Set(indexing)] }),
+  };
+}
+
+function hasExact({ hits }: SearchGroup): boolean {
+  return hits.some(({ exact }) => exact);
+}
+
+/** `payment 42` also means the subjects ending in `42` that the machine `payment` has an instance for. */
+async function findPatterns(prisma: PrismaClient, text: string): Promise<SubjectPatterns> {
+  const [, name = "", rest] = /^([^\s/]+)[\s/]+(.+)$/s.exec(unquoted(text)) ?? [];
+  const patterns = await findSubjectPatterns(prisma, text);
+  if (rest === undefined) return patterns;
+  const machines = (await prisma.machine.findMany({ select: { machineId: true } }))
+    .map(({ machineId }) => machineId)
+    .filter((machineId) => searchKeyOf(machineId) === searchKeyOf(name));
+  if (machines.length === 0) return patterns;
+  const { exact } = await findSubjectPatterns(prisma, rest);
+  const rows = await prisma.instance.findMany({
+    where: { machineId: { in: machines }, subject: { in: [...exact] } },
+    select: { subject: true },
+  });
+  return {
+    ...patterns,
+    exact: [...new Set([...patterns.exact, ...rows.map(({ subject }) => subject)])],
+  };
 }
 
 function toGroup(kind: SearchKind, hits: readonly SearchHit[]): SearchGroup {

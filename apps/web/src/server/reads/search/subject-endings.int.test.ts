@@ -85,7 +85,12 @@ describe("search among subjects of thousands of tenants", () => {
       },
     });
     const { groups } = await search(database.prisma, "27654");
-    expect(groups.map(({ kind }) => kind)).toEqual(["instance", "conversation", "envelope"]);
+    expect(groups.map(({ kind }) => kind)).toEqual([
+      "subject",
+      "instance",
+      "conversation",
+      "envelope",
+    ]);
   });
 
   it("finds nothing for a number that nobody has", async () => {

@@ -1,4 +1,5 @@
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { caseVariants, SEPARATORS, searchKeyOf } from "./search-key.ts";
 
 /** How many subjects one search goes on with; more of them are told by their instances. */
 export const ENDINGS_MAX = 20;
@@ -9,6 +10,10 @@ const LAST = "\u{10ffff}"; // no text has more after a beginning
 export interface BackwardRange {
   readonly from: string;
   readonly before: string;
+  /** The range is of search keys, not of subjects as written. */
+  readonly isOfKeys?: true;
+  /** A regular expression that the subject has to match as well, because a key has no word boundaries. */
+  readonly boundary?: string;
 }
 
 /**
@@ -28,9 +33,39 @@ export function endingRanges(text: string): readonly BackwardRange[] {
   return /^[\p{L}\p{N}]/u.test(text) ? marks : [between("", LAST)];
 }
 
-/** Whether the subject of a row `i` ends so, by `instance_ending_idx`. */
-export function endsIn({ from, before }: BackwardRange): Prisma.Sql {
-  return Prisma.sql`(reverse(i.subject) ~>=~ ${from} AND reverse(i.subject) ~<~ ${before})`;
+/** A longer key is specific enough without a word boundary. */
+const BOUNDARY_KEY_MAX = 60;
+
+/** Like {@link endingRanges}, ignoring case and separators: `Order 42` is `order-42`, and the end of `acme:ORDER_42`. */
+export function keyRanges(text: string): readonly BackwardRange[] {
+  const keys = caseVariants(text)
+    .map(searchKeyOf)
+    .filter((key) => key !== "");
+  return keys.flatMap((key): BackwardRange[] => {
+    const backward = [...key].reverse().join("");
+    const whole = { from: backward, before: `${backward}\u0001`, isOfKeys: true } as const;
+    // A bare number is found by `endingRanges`. A bare word ends too many keys to check each one's boundary.
+    if (!/\d/.test(key) || /^\d+$/.test(text)) return [whole];
+    const length = [...key].length;
+    const first = /^\d/.test(key) ? "0-9" : "A-Za-z";
+    const boundary = `(^|[^${first}])([^${SEPARATORS}][${SEPARATORS}]*){${length}}$`;
+    const longer = { from: whole.before, before: backward + LAST, isOfKeys: true } as const;
+    return [whole, length > BOUNDARY_KEY_MAX ? longer : { ...longer, boundary }];
+  });
+}
+
+function backwardOf({ isOfKeys }: BackwardRange): Prisma.Sql {
+  return isOfKeys
+    ? Prisma.sql`reverse(sagascope.search_key(i.subject))`
+    : Prisma.sql`reverse(i.subject)`;
+}
+
+/** Whether the subject of a row `i` ends so, by `instance_ending_idx` or an index of search keys. */
+export function endsIn(range: BackwardRange): Prisma.Sql {
+  const { from, before, boundary } = range;
+  const atBoundary =
+    boundary === undefined ? Prisma.empty : Prisma.sql`AND i.subject ~ ${boundary}`;
+  return Prisma.sql`(${backwardOf(range)} ~>=~ ${from} AND ${backwardOf(range)} ~<~ ${before} ${atBoundary})`;
 }
 
 /** Subjects that end with a text, each once; of very many some. */
@@ -38,17 +73,43 @@ export async function findSubjectsByEnding(
   prisma: PrismaClient,
   ranges: readonly BackwardRange[],
 ): Promise<string[]> {
+  return firstSubjects(prisma, rowsEndingIn(ranges, ENDINGS_MAX));
+}
+
+/** Subjects of open dead letters that end with a text. They need not have an instance. */
+export async function findLetterSubjects(prisma: PrismaClient, text: string): Promise<string[]> {
+  const ranges = [...keyRanges(text), ...(/^\d+$/.test(text) ? numberKeyRanges(text) : [])];
+  if (ranges.length === 0) return [];
+  const letters = Prisma.sql`sagascope.dead_letter i WHERE i.resolved_at IS NULL AND`;
+  return firstSubjects(prisma, rowsEndingIn(ranges, LETTERS_MAX, letters));
+}
+
+/** One subject may have many dead letters. */
+const LETTERS_MAX = 100;
+
+/** Keys in which a letter precedes the number. */
+function numberKeyRanges(digits: string): BackwardRange[] {
+  const backward = [...digits].reverse().join("");
+  const boundary = `(^|[^0-9])${digits}$`;
+  return [{ from: `${backward}a`, before: backward + LAST, isOfKeys: true, boundary }];
+}
+
+async function firstSubjects(prisma: PrismaClient, found: Prisma.Sql): Promise<string[]> {
   const rows = await prisma.$queryRaw<{ subject: string }[]>`
-    SELECT subject FROM (${rowsEndingIn(ranges, ENDINGS_MAX)}) AS i GROUP BY subject ORDER BY min(at) LIMIT ${ENDINGS_MAX}`;
+    SELECT subject FROM (${found}) AS i GROUP BY subject ORDER BY min(at) LIMIT ${ENDINGS_MAX}`;
   return rows.map(({ subject }) => subject);
 }
 
 /** At most `limit` rows of each range, in the order of the index, so that what many subjects share reads no more. */
-export function rowsEndingIn(ranges: readonly BackwardRange[], limit: number): Prisma.Sql {
+export function rowsEndingIn(
+  ranges: readonly BackwardRange[],
+  limit: number,
+  source = Prisma.sql`sagascope.instance i WHERE`,
+): Prisma.Sql {
   const each = ranges.map(
     (range, at) => Prisma.sql`(
-      SELECT i.subject, ${at}::int AS at FROM sagascope.instance i WHERE ${endsIn(range)}
-      ORDER BY reverse(i.subject) USING ~<~ LIMIT ${limit})`,
+      SELECT i.subject, ${at}::int AS at FROM ${source} ${endsIn(range)}
+      ORDER BY ${backwardOf(range)} USING ~<~ LIMIT ${limit})`,
   );
   return Prisma.join(each, " UNION ALL ");
 }

@@ -1,5 +1,12 @@
 import type { PrismaClient } from "@sagascope/database";
-import { type BackwardRange, endingRanges, findSubjectsByEnding } from "./subject-endings.ts";
+import { searchKeyOf, unquoted } from "./search-key.ts";
+import {
+  type BackwardRange,
+  endingRanges,
+  findLetterSubjects,
+  findSubjectsByEnding,
+  keyRanges,
+} from "./subject-endings.ts";
 
 const RECENT = 500; // subjects are made by few programs, which all show among the newest
 const PREFIXES_MAX = 20;
@@ -18,11 +25,12 @@ export async function findSubjectPatterns(
   prisma: PrismaClient,
   text: string,
 ): Promise<SubjectPatterns> {
-  const [patterns, found] = await Promise.all([
+  const [patterns, ofLetters, found] = await Promise.all([
     readSubjectPatterns(prisma, text),
-    findSubjectsByEnding(prisma, endingRanges(text)),
+    findLetterSubjects(prisma, unquoted(text)),
+    findSubjectsByEnding(prisma, endingsOf(text)),
   ]);
-  return { ...patterns, exact: [...new Set([...patterns.exact, ...found])] };
+  return { ...patterns, exact: [...new Set([...patterns.exact, ...ofLetters, ...found])] };
 }
 
 /**
@@ -33,7 +41,6 @@ export async function readSubjectPatterns(
   prisma: PrismaClient,
   text: string,
 ): Promise<SubjectPatterns> {
-  if (!NUMBER.test(text.charAt(0))) return patternsOf(text, []);
   const recent = await prisma.instance.findMany({
     select: { subject: true },
     orderBy: { startedAt: "desc" },
@@ -50,13 +57,29 @@ export function patternsOf(text: string, subjects: readonly string[]): SubjectPa
   const known = subjects.flatMap((subject) =>
     subject.split(NUMBER, 1).filter((prefix) => prefix !== ""),
   );
-  const prefixes = ["", ...new Set(known)].slice(0, PREFIXES_MAX);
-  const candidates = prefixes.map((prefix) => prefix + text);
-  return {
-    exact: candidates,
-    prefixes: candidates.map(escapeLike),
-    endings: endingRanges(text),
-  };
+  const plain = unquoted(text) || text;
+  const prefixes = [...new Set(known)].slice(0, PREFIXES_MAX - 1);
+  const candidates = [text, plain, ...prefixes.flatMap((prefix) => respelled(plain, prefix))];
+  const exact = [...new Set(candidates)];
+  return { exact, prefixes: exact.map(escapeLike), endings: endingsOf(text) };
+}
+
+/** The text in the spelling of a known prefix: `42` and `Order #42` both become `order-42`. */
+function respelled(text: string, prefix: string): string[] {
+  const at = text.search(NUMBER);
+  const [words, rest] = at < 0 ? [text, ""] : [text.slice(0, at), text.slice(at)];
+  const key = searchKeyOf(words.toLowerCase());
+  if (key === "") return rest === "" ? [] : [prefix + rest];
+  return key === searchKeyOf(prefix.toLowerCase()) ? [prefix + rest] : [];
+}
+
+function endingsOf(text: string): BackwardRange[] {
+  const plain = unquoted(text) || text;
+  const spellings = new Set([
+    plain,
+    ...(NUMBER.test(plain) ? [] : [plain.toLowerCase(), plain.toUpperCase()]),
+  ]);
+  return [...keyRanges(plain), ...[...spellings].flatMap(endingRanges)];
 }
 
 /** Prisma hands a `startsWith` on as it is, and these three mean something there. */

@@ -11,6 +11,7 @@ import { listFacets } from "../../reads/instances/list-facets.ts";
 import { listHistory } from "../../reads/instances/list-history.ts";
 import { listInstances } from "../../reads/instances/list-instances.ts";
 import { listLetters } from "../../reads/instances/list-letters.ts";
+import { listSearchableFields } from "../../reads/instances/searchable-fields.ts";
 import { readProcedure, router } from "../init.ts";
 
 const PAGE_MAX = 100;
@@ -92,6 +93,9 @@ export const instancesRouter = router({
   versions: readProcedure()
     .input(z.object({ machineId: keySchema.shape.machineId }))
     .query(({ ctx, input }) => listVersions(ctx.prisma, input.machineId)),
+
+  /** The context fields that instances can be filtered by. */
+  fields: readProcedure().query(({ ctx }) => listSearchableFields(ctx.prisma)),
 
   /** The machines that instances may be of. */
   machines: readProcedure().query(({ ctx }) => listMachines(ctx.prisma)),

@@ -7,6 +7,7 @@ import type { MachineDefinition } from "../../../projects/project.ts";
 import { revisionHashOf } from "../../../projects/revision-hash.ts";
 import { registerDocuments } from "../documents/register-documents.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
+import { registerFields } from "../search/register-fields.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { registerObservers } from "./register-observers.ts";
 import { registerRedaction } from "./register-redaction.ts";
@@ -82,6 +83,7 @@ export function registerRevision(
       await registerSubscriptions(sql, project);
       await registerObservers(sql, project);
       await registerRedaction(sql, project);
+      await registerFields(sql, project);
       await registerFeeds(sql, project);
       await registerDocuments(sql, project, charts);
       await setCurrentRevision(sql, revision);

@@ -3,6 +3,7 @@ import { foldCounts, forgetOldCounts } from "../counts/fold-counts.ts";
 import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts";
 import { NOW } from "../now.ts";
 import { forgetOldSamples, recordPipes } from "../pipes/record-pipes.ts";
+import { indexFields } from "../search/index-fields.ts";
 import type { SqlPool } from "../sql.ts";
 
 const PARTITION_DAYS_AHEAD = 14;
@@ -62,6 +63,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
         folded = row?.folded ?? 0;
       } while (folded === FOLDED_MAX);
     },
+    indexFields: () => indexFields(sql, project),
     rollUpTallies: async () => {
       await sql.query("roll up tallies", "SELECT sagascope.roll_up_letter_tallies()");
     },

@@ -19,7 +19,7 @@ export default async function Instance({ params }: Props) {
       layout="fit"
       crumbs={[
         { label: "Instances", href: paths.instances() },
-        { label: machineId, href: paths.instances({ machine: machineId }) },
+        { label: machineId, href: paths.machine(machineId) },
         { label: key },
       ]}
     >

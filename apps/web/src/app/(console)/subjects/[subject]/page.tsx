@@ -1,0 +1,20 @@
+import type { Metadata } from "next";
+import { Page } from "@/features/shell/page.tsx";
+import { SubjectPage } from "@/features/subject/subject-page.tsx";
+import { decodeSegment, paths } from "@/lib/paths.ts";
+
+type Props = PageProps<"/subjects/[subject]">;
+
+export async function generateMetadata({ params }: Props): Promise<Metadata> {
+  return { title: decodeSegment((await params).subject) };
+}
+
+/** `/subjects/{subject}` */
+export default async function Subject({ params }: Props) {
+  const subject = decodeSegment((await params).subject);
+  return (
+    <Page crumbs={[{ label: "Instances", href: paths.instances() }, { label: subject }]}>
+      <SubjectPage subject={subject} />
+    </Page>
+  );
+}

@@ -1,0 +1,30 @@
+import { paths } from "@/lib/paths.ts";
+import { DiagnosisBanner } from "@/trpc/diagnosis-banner.tsx";
+import { messageOf } from "@/trpc/query-view.tsx";
+import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
+import { ButtonLink } from "@/ui/button.tsx";
+import { Note } from "@/ui/note.tsx";
+import type { InstanceKey } from "../use-instance.ts";
+
+/** Why the instance is where it is now, followed across machines. */
+export function InstanceDiagnosis({ machineId, subject }: InstanceKey) {
+  const { data, error } = useDiagnosis(subject);
+  if (error) {
+    return (
+      <Note kind="warn" title="The diagnosis could not be loaded.">
+        {messageOf(error)}
+      </Note>
+    );
+  }
+  const diagnosis = data?.instances.find((one) => one.machineId === machineId)?.diagnosis;
+  // Holds the banner's place, so that the chart does not jump.
+  if (diagnosis === undefined)
+    return <div className="h-[50px] flex-none rounded-3 border border-line bg-surface" />;
+  return (
+    <DiagnosisBanner
+      diagnosis={diagnosis}
+      machineId={machineId}
+      action={<ButtonLink href={paths.subject(subject)}>All machines</ButtonLink>}
+    />
+  );
+}

@@ -1,0 +1,68 @@
+import Link from "next/link";
+import { formatDuration } from "@/lib/format-duration.ts";
+import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import type { Machine, StateRow } from "../state-rows.ts";
+import { CountCells, CountHeads } from "./count-cells.tsx";
+
+/** Every state's counts and time in state. */
+export function StatesCard(props: {
+  readonly machine: Machine;
+  readonly version: string | undefined;
+  readonly rows: readonly StateRow[];
+  /** How many instances the times were measured on; undefined until they are loaded. */
+  readonly sampled: number | undefined;
+  readonly hasFailed: boolean;
+}) {
+  const { machine, version, rows, sampled, hasFailed } = props;
+  const sample =
+    sampled === undefined
+      ? undefined
+      : `time in state: completed stays of ${formatPlural(sampled, "recent instance")}`;
+  return (
+    <Card label="States" className="overflow-hidden">
+      <CardHeader title="States" sub={hasFailed ? "time in state could not be loaded" : sample} />
+      <div className="overflow-x-auto">
+        <Table caption="States">
+          <thead>
+            <tr>
+              <Th>State</Th>
+              <CountHeads />
+              <Th end>Median</Th>
+              <Th end>p95</Th>
+              <Th end>Stays</Th>
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => {
+              const { path, isDrawn, duration } = row;
+              const filter = { machine: machine.machineId, version, state: path };
+              return (
+                <Tr key={path}>
+                  <Td>
+                    <Link
+                      href={paths.instances(filter)}
+                      prefetch={false}
+                      className="mono hover:underline"
+                    >
+                      {path}
+                    </Link>
+                    {!isDrawn && <span className="ml-2 text-ink-3">other version</span>}
+                  </Td>
+                  <CountCells counts={row} atLeast={machine.isLowerBound} filter={filter} />
+                  <Td end>{duration ? formatDuration(duration.medianMs) : "–"}</Td>
+                  <Td end>{duration ? formatDuration(duration.p95Ms) : "–"}</Td>
+                  <Td end className="text-ink-3">
+                    {duration ? formatCount(duration.stays) : "–"}
+                  </Td>
+                </Tr>
+              );
+            })}
+          </tbody>
+        </Table>
+      </div>
+    </Card>
+  );
+}

@@ -1,0 +1,45 @@
+import Link from "next/link";
+import { paths } from "@/lib/paths.ts";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import type { Machine } from "../state-rows.ts";
+import { CountCells, CountHeads } from "./count-cells.tsx";
+
+/** A machine's counts per version, newest first. */
+export function VersionsCard({ machine }: { readonly machine: Machine }) {
+  const { machineId, versions, isLowerBound } = machine;
+  return (
+    <Card label="Versions" className="overflow-hidden">
+      <CardHeader title="Versions" />
+      <div className="overflow-x-auto">
+        <Table caption="Versions">
+          <thead>
+            <tr>
+              <Th>Version</Th>
+              <CountHeads />
+            </tr>
+          </thead>
+          <tbody>
+            {versions.map(({ version, isCurrent, ...counts }) => (
+              <Tr key={version}>
+                <Td>
+                  <Link
+                    href={paths.machine(machineId, { version })}
+                    className="font-strong hover:underline"
+                  >
+                    {version} {isCurrent && <span className="font-normal text-ink-3">current</span>}
+                  </Link>
+                </Td>
+                <CountCells
+                  counts={counts}
+                  atLeast={isLowerBound}
+                  filter={{ machine: machineId, version }}
+                />
+              </Tr>
+            ))}
+          </tbody>
+        </Table>
+      </div>
+    </Card>
+  );
+}

@@ -1,0 +1,175 @@
+"use client";
+
+import { useRouter } from "next/navigation";
+import { type ReactNode, useMemo } from "react";
+import { formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import { useUrlParams } from "@/lib/use-url-params.ts";
+import { ChartView } from "@/trpc/chart-view.tsx";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { type DrawnChart, useCharts } from "@/trpc/use-charts.ts";
+import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { ButtonLink } from "@/ui/button.tsx";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { EmptyState } from "@/ui/empty-state.tsx";
+import { Select } from "@/ui/field.tsx";
+import { Note } from "@/ui/note.tsx";
+import { PageTitle } from "@/ui/page-title.tsx";
+import { StatesCard } from "./components/states-card.tsx";
+import { VersionsCard } from "./components/versions-card.tsx";
+import { heatMarksOf, type Machine, showsEnded, stateRowsOf } from "./state-rows.ts";
+
+const COUNTS_MS = 2_000;
+const DURATIONS_MS = 10_000;
+
+/** What the page has drawn; charts are another feature's. */
+export interface HeatMap extends Pick<DrawnChart, "graph" | "structureHash"> {
+  readonly marks: ReturnType<typeof heatMarksOf>;
+  readonly onSelect: (path: string) => void;
+}
+
+interface MachinePageProps {
+  readonly machineId: string;
+  readonly renderChart: (map: HeatMap) => ReactNode;
+}
+
+/** One machine: its chart as a live heat map, with figures per state and per version. */
+export function MachinePage({ machineId, renderChart }: MachinePageProps) {
+  const trpc = useTRPC();
+  const url = useUrlParams();
+  const version = url.get("version");
+  const query = useLiveQuery(
+    trpc.machines.get.queryOptions({ machineId, version }),
+    { anyInstance: true, deadLetters: true },
+    { intervalMs: COUNTS_MS },
+  );
+  const chartOf = useCharts([query.data?.chartId]);
+  const versions = new Set([
+    ...(query.data?.versions ?? []).map((one) => one.version),
+    ...(version ? [version] : []),
+  ]);
+  return (
+    <>
+      <PageTitle
+        title={machineId}
+        mono
+        actions={
+          <>
+            <Select
+              label="Version"
+              value={version ?? ""}
+              onChange={(event) => url.set({ version: event.target.value || undefined }, "push")}
+            >
+              <option value="">All versions</option>
+              {[...versions].map((name) => (
+                <option key={name} value={name}>
+                  Version {name}
+                </option>
+              ))}
+            </Select>
+            <ButtonLink glyph="instances" href={paths.instances({ machine: machineId, version })}>
+              Instances
+            </ButtonLink>
+            <ButtonLink glyph="st-dead" href={paths.deadLetters({ machine: machineId })}>
+              Dead letters
+            </ButtonLink>
+          </>
+        }
+      />
+      <QueryView
+        query={query}
+        what="the machine"
+        consequence="Its instances keep running."
+        rows={12}
+      >
+        {(machine) =>
+          machine?.chartId === undefined ? (
+            <Card>
+              <EmptyState
+                title={
+                  machine
+                    ? `${machineId} has no version ${version}.`
+                    : `No machine is named ${machineId}.`
+                }
+                because="filtered"
+              />
+            </Card>
+          ) : (
+            <ChartView query={chartOf(machine.chartId)}>
+              {(chart) => <Figures {...{ machine, chart, version, renderChart }} />}
+            </ChartView>
+          )
+        }
+      </QueryView>
+    </>
+  );
+}
+
+function Figures(props: {
+  readonly machine: Machine;
+  readonly chart: DrawnChart;
+  readonly version: string | undefined;
+  readonly renderChart: MachinePageProps["renderChart"];
+}) {
+  const { machine, chart, version, renderChart } = props;
+  const { machineId, isLowerBound, lettersWithoutInstance } = machine;
+  const trpc = useTRPC();
+  const router = useRouter();
+  const durations = useLiveQuery(
+    trpc.machines.durations.queryOptions({ machineId, version }),
+    { anyInstance: true },
+    { intervalMs: DURATIONS_MS },
+  );
+  const rows = useMemo(
+    () => stateRowsOf(chart.graph, machine.states, durations.data?.states ?? []),
+    [chart.graph, machine.states, durations.data],
+  );
+  const marks = useMemo(() => heatMarksOf(rows, isLowerBound), [rows, isLowerBound]);
+  const open = (state: string) => {
+    const row = rows.find(({ path }) => path === state);
+    const status = row && showsEnded(row) ? undefined : "active";
+    router.push(paths.instances({ machine: machineId, version, state, status }));
+  };
+  const hidden = rows.filter(({ isDrawn, active }) => !isDrawn && active > 0);
+  const counted =
+    version === undefined && machine.versions.length > 1 ? ", with instances of all versions" : "";
+  return (
+    <>
+      {hidden.length > 0 && (
+        <Note kind="info" title="Some instances are in states that this chart does not have.">
+          The table lists them: {hidden.map(({ path }) => path).join(", ")}.
+        </Note>
+      )}
+      {lettersWithoutInstance > 0 && (
+        <Note
+          kind="info"
+          title={`${formatPlural(lettersWithoutInstance, "open dead letter")} without an instance.`}
+        >
+          These are not counted in any state or version.
+        </Note>
+      )}
+      <Card label="Heat map" className="flex h-125 flex-col overflow-hidden">
+        <CardHeader title="Heat map" sub={`version ${chart.version}${counted}`} />
+        {renderChart({
+          graph: chart.graph,
+          structureHash: chart.structureHash,
+          marks,
+          onSelect: open,
+        })}
+        <p className="flex-none border-t border-line px-3.5 py-1.5 text-11 text-ink-2">
+          Blue: active instances; the stronger the tint, the more. Grey: finished instances. Red:
+          open dead letters. Select a state to list its instances.
+        </p>
+      </Card>
+      <div className="grid grid-cols-1 items-start gap-3.5 drawer:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
+        <StatesCard
+          {...{ machine, version, rows }}
+          sampled={durations.data?.instances}
+          hasFailed={durations.isError}
+        />
+        <VersionsCard machine={machine} />
+      </div>
+    </>
+  );
+}

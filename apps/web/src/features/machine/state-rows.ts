@@ -1,0 +1,74 @@
+import type { ChartGraph } from "@sagascope/core/charts";
+import { formatDuration } from "@/lib/format-duration.ts";
+import { formatKnownCount } from "@/lib/format-number.ts";
+import type { RouterOutputs } from "@/trpc/react.tsx";
+
+/** Where a machine's instances are. */
+export type Machine = NonNullable<RouterOutputs["machines"]["get"]>;
+type Duration = RouterOutputs["machines"]["durations"]["states"][number];
+
+/** One state with its figures. */
+export interface StateRow {
+  readonly path: string;
+  /** False for a state that only other versions have. */
+  readonly isDrawn: boolean;
+  readonly isFinal: boolean;
+  readonly isContainer: boolean;
+  readonly active: number;
+  readonly ended: number;
+  readonly letters: number;
+  readonly duration: Duration | undefined;
+}
+
+/** The drawn chart's states in document order, then occupied states of other versions. */
+export function stateRowsOf(
+  graph: ChartGraph,
+  counts: Machine["states"],
+  durations: readonly Duration[],
+): StateRow[] {
+  const drawn = new Map(graph.states.map((state) => [state.path, state.kind]));
+  const counted = new Map(counts.map((each) => [each.path, each]));
+  return [...new Set([...drawn.keys(), ...counted.keys()])]
+    .filter((path) => path !== "" && drawn.get(path) !== "history")
+    .map((path) => {
+      const kind = drawn.get(path);
+      const { active = 0, ended = 0, letters = 0 } = counted.get(path) ?? {};
+      return {
+        ...{ path, active, ended, letters },
+        isDrawn: kind !== undefined,
+        isFinal: kind === "final",
+        isContainer: kind === "compound" || kind === "parallel",
+        duration: durations.find((each) => each.path === path),
+      };
+    });
+}
+
+/** Whether a state is shown with its finished instances: a final one that holds no active instance. */
+export function showsEnded({ isFinal, active }: StateRow): boolean {
+  return isFinal && active === 0;
+}
+
+/** The rows as marks on the chart. The tint follows the square root of the share, so that small counts stay visible. */
+export function heatMarksOf(rows: readonly StateRow[], atLeast: Machine["isLowerBound"]) {
+  const fullest = Math.max(
+    1,
+    ...rows.filter((row) => !row.isContainer).map(({ active }) => active),
+  );
+  const states = rows.map((row) => {
+    const isEnded = showsEnded(row);
+    const count = isEnded ? row.ended : row.active;
+    const instances = formatKnownCount(count, isEnded && atLeast.ended);
+    const letters = formatKnownCount(row.letters, atLeast.letters);
+    const heat = {
+      share: Math.min(1, Math.sqrt(row.active / fullest)),
+      instances: count > 0 ? instances : undefined,
+      letters: row.letters > 0 ? letters : undefined,
+      words: `${isEnded ? "finished" : "active"} instances: ${instances}, open dead letters: ${letters}`,
+    };
+    const fact =
+      row.duration &&
+      ({ kind: "text", text: `median ${formatDuration(row.duration.medianMs)}` } as const);
+    return [row.path, { mark: "rest", heat, fact }] as const;
+  });
+  return { states: Object.fromEntries(states), transitions: {}, tokens: [] };
+}

@@ -1,0 +1,28 @@
+import { useQuery } from "@tanstack/react-query";
+import { DiagnosisChip } from "@/trpc/diagnosis-banner.tsx";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { KeyValues } from "@/ui/card.tsx";
+
+/** A subject's diagnosis and each machine's state, beside the search results. */
+export function SubjectPreview({ subject }: { readonly subject: string }) {
+  const trpc = useTRPC();
+  const query = useQuery(trpc.subjects.diagnosis.queryOptions({ subject }));
+  return (
+    <QueryView query={query} what="the subject" consequence="It may still exist." rows={4}>
+      {({ diagnosis, instances }) => (
+        <>
+          <div className="flex items-start gap-2">
+            <b className="mono min-w-0 flex-1 truncate text-16 font-semibold">{subject}</b>
+            {diagnosis && <DiagnosisChip status={diagnosis.status} />}
+          </div>
+          <p className="mt-2 text-12 wrap-anywhere">{diagnosis?.summary}</p>
+          <KeyValues
+            className="mt-3 border-t border-line-strong pt-2.5"
+            entries={instances.map(({ machineId, states }) => [machineId, states.join(", ")])}
+          />
+        </>
+      )}
+    </QueryView>
+  );
+}

@@ -1,0 +1,82 @@
+import Link from "next/link";
+import { cx } from "@/lib/cx.ts";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { SUBJECT_CHANGES, SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
+import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { EmptyState } from "@/ui/empty-state.tsx";
+import { Glyph } from "@/ui/glyph.tsx";
+import type { GlyphName } from "@/ui/glyph-shapes.tsx";
+import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
+import { Time } from "@/ui/time.tsx";
+
+type Entry = RouterOutputs["subjects"]["timeline"]["entries"][number];
+
+const LOOKS = {
+  step: { glyph: "st-visited", tone: "blue" },
+  event: { glyph: "send", tone: "plain" },
+  failure: { glyph: "st-failed", tone: "amber" },
+  letter: { glyph: "st-dead", tone: "red" },
+  resolution: { glyph: "st-done", tone: "green" },
+} as const satisfies Record<Entry["kind"], { glyph: GlyphName; tone: Tone }>;
+
+/** What happened to a subject in all machines, oldest first. */
+export function TimelineCard({ subject }: { readonly subject: string }) {
+  const trpc = useTRPC();
+  const query = useLiveQuery(
+    trpc.subjects.timeline.queryOptions({ subject }),
+    SUBJECT_CHANGES,
+    SUBJECT_PACE,
+  );
+  const sub = query.data?.more
+    ? `the last ${query.data.entries.length} entries`
+    : "all machines, oldest first";
+  return (
+    <Card label="Timeline" className="overflow-hidden">
+      <CardHeader title="Timeline" sub={sub} />
+      <QueryView
+        query={query}
+        what="the timeline"
+        consequence="Its instances keep running."
+        rows={8}
+      >
+        {({ entries }) =>
+          entries.length === 0 ? (
+            <EmptyState title="Nothing is recorded for this subject." because="none" />
+          ) : (
+            <ol>
+              {entries.map((entry) => (
+                <EntryRow key={entry.id} entry={entry} />
+              ))}
+            </ol>
+          )
+        }
+      </QueryView>
+    </Card>
+  );
+}
+
+function EntryRow({ entry: { kind, at, actor, title, detail, href } }: { readonly entry: Entry }) {
+  const { glyph, tone } = LOOKS[kind];
+  return (
+    <li className="border-line not-last:border-b">
+      <Link
+        href={href}
+        prefetch={false}
+        className="flex flex-wrap gap-x-3 px-3.5 py-1.5 text-12 -outline-offset-2 hover:bg-surface-2"
+      >
+        <Time at={at} show="ms" className="min-w-20 flex-none text-ink-3" />
+        <span className="w-24 flex-none truncate font-strong max-narrow:flex-1" title={actor}>
+          {actor}
+        </span>
+        <span className="flex min-w-0 flex-1 gap-2 max-narrow:basis-full">
+          <Glyph name={glyph} size="sm" className={cx("mt-0.5 flex-none", TONE_TEXT[tone])} />
+          <span className="line-clamp-3 min-w-0 wrap-anywhere">
+            {title} <span className="text-ink-3">{detail}</span>
+          </span>
+        </span>
+      </Link>
+    </li>
+  );
+}

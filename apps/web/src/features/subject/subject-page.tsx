@@ -1,0 +1,64 @@
+"use client";
+
+import { paths } from "@/lib/paths.ts";
+import { DiagnosisBanner } from "@/trpc/diagnosis-banner.tsx";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
+import { ButtonLink } from "@/ui/button.tsx";
+import { Note } from "@/ui/note.tsx";
+import { PageTitle } from "@/ui/page-title.tsx";
+import { OpenLettersCard } from "./components/open-letters-card.tsx";
+import { PositionsCard } from "./components/positions-card.tsx";
+import { TimelineCard } from "./components/timeline-card.tsx";
+
+/** One business key: the root cause, every machine's position, and one timeline. */
+export function SubjectPage({ subject }: { readonly subject: string }) {
+  const query = useDiagnosis(subject);
+  const correlationId = query.data?.instances[0]?.correlationId;
+  return (
+    <>
+      <PageTitle
+        title={subject}
+        mono
+        actions={
+          correlationId !== undefined && (
+            <ButtonLink href={paths.conversation(correlationId)} glyph="conversation">
+              Conversation
+            </ButtonLink>
+          )
+        }
+      />
+      <QueryView
+        query={query}
+        what="the subject"
+        consequence="Its instances keep running."
+        rows={10}
+      >
+        {({ diagnosis, instances, letters }) => (
+          <>
+            {diagnosis ? (
+              <DiagnosisBanner diagnosis={diagnosis} />
+            ) : (
+              <Note
+                kind="info"
+                title="This subject has no instance and no open dead letter."
+                action={
+                  <ButtonLink size="sm" href={paths.search(subject)}>
+                    Search
+                  </ButtonLink>
+                }
+              />
+            )}
+            <div className="grid grid-cols-1 items-start gap-3.5 drawer:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
+              <div className="grid grid-cols-1 gap-3.5 empty:hidden">
+                {instances.length > 0 && <PositionsCard instances={instances} />}
+                {letters.length > 0 && <OpenLettersCard letters={letters} />}
+              </div>
+              <TimelineCard subject={subject} />
+            </div>
+          </>
+        )}
+      </QueryView>
+    </>
+  );
+}

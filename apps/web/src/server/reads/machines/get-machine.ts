@@ -1,0 +1,128 @@
+import type { PrismaClient } from "@sagascope/database";
+import { PHASES } from "../instances/instance-filter.ts";
+import { withParents } from "./state-paths.ts";
+
+/** Finished instances that are counted per version, status and phase. Active ones are all counted. */
+const ENDED_MAX = 10_000;
+const LETTERS_MAX = 10_000;
+
+/** Instances and open dead letters of a state or a version. */
+export interface MachineCounts {
+  readonly active: number;
+  readonly ended: number;
+  readonly letters: number;
+}
+
+/** Where a machine's instances are. */
+export interface MachineView {
+  readonly machineId: string;
+  /** The chart to draw: the selected version's, or the current one. Undefined if there is no such version. */
+  readonly chartId: number | undefined;
+  /** Newest first. Charts that were registered under one version name count together. */
+  readonly versions: readonly (MachineCounts & {
+    readonly version: string;
+    readonly isCurrent: boolean;
+  })[];
+  /** Of the selected version or all. A state includes those inside it; a dead letter counts where its instance is now. */
+  readonly states: readonly (MachineCounts & { readonly path: string })[];
+  /** Open dead letters whose instance does not exist, which are in no state and no version. */
+  readonly lettersWithoutInstance: number;
+  /** Counting stopped at a limit, so these counts are lower bounds. */
+  readonly isLowerBound: { readonly ended: boolean; readonly letters: boolean };
+}
+
+interface Group {
+  readonly chartId: number | null;
+  readonly states: readonly string[] | null;
+  readonly count: number;
+}
+
+/** Count a machine's instances and open dead letters by state and by version. */
+export async function getMachine(
+  prisma: PrismaClient,
+  machineId: string,
+  version: string | undefined,
+): Promise<MachineView | null> {
+  const [machine, charts] = await Promise.all([
+    prisma.machine.findUnique({ where: { machineId }, select: { chartId: true } }),
+    prisma.machineVersion.findMany({
+      where: { machineId },
+      select: { id: true, version: true },
+      orderBy: { id: "desc" },
+    }),
+  ]);
+  if (machine === null) return null;
+  const idsOf = (name: string | undefined) =>
+    charts.filter((chart) => name === undefined || chart.version === name).map(({ id }) => id);
+  const [active, ended, letters] = await Promise.all([
+    groupActive(prisma, machineId),
+    groupEnded(prisma, idsOf(undefined)),
+    groupLetters(prisma, machineId),
+  ]);
+  const counts = (isMeant: (group: Group) => boolean): MachineCounts => ({
+    active: sum(active.filter(isMeant)),
+    ended: sum(ended.filter(isMeant)),
+    letters: sum(letters.filter(isMeant)),
+  });
+  const selected = idsOf(version);
+  const pathsOf = new Map(
+    [...active, ...ended, ...letters]
+      .filter(({ chartId }) => selected.includes(chartId ?? 0))
+      .map((group): [Group, Set<string>] => [group, withParents(group.states ?? [])]),
+  );
+  const paths = new Set([...pathsOf.values()].flatMap((each) => [...each]));
+  return {
+    machineId,
+    chartId: selected.includes(machine.chartId) ? machine.chartId : selected[0],
+    versions: [...new Set(charts.map((chart) => chart.version))].map((name) => {
+      const ids = idsOf(name);
+      return {
+        version: name,
+        isCurrent: ids.includes(machine.chartId),
+        ...counts(({ chartId }) => ids.includes(chartId ?? 0)),
+      };
+    }),
+    states: [...paths].map((path) => ({
+      path,
+      ...counts((group) => pathsOf.get(group)?.has(path) ?? false),
+    })),
+    lettersWithoutInstance: sum(letters.filter(({ chartId }) => chartId === null)),
+    isLowerBound: { ended: ended.some(({ isCut }) => isCut), letters: sum(letters) >= LETTERS_MAX },
+  };
+}
+
+function sum(groups: readonly Group[]): number {
+  return groups.reduce((total, { count }) => total + count, 0);
+}
+
+function groupActive(prisma: PrismaClient, machineId: string) {
+  return prisma.$queryRaw<Group[]>`
+    SELECT chart_id AS "chartId", states, count(*)::int AS count FROM sagascope.instance
+    WHERE machine_id = ${machineId} AND status = 'active' GROUP BY 1, 2`;
+}
+
+/** Each version, status and phase is one range of `instance_list_idx`. */
+function groupEnded(prisma: PrismaClient, chartIds: readonly number[]) {
+  return prisma.$queryRaw<(Group & { isCut: boolean })[]>`
+    SELECT c.id AS "chartId", g.states, g.count, g."isCut"
+    FROM unnest(${[...chartIds]}::int[]) AS c (id)
+    CROSS JOIN unnest(ARRAY['done', 'cancelled']) AS s (status)
+    CROSS JOIN unnest(${[...PHASES]}::text[]) AS p (phase)
+    CROSS JOIN LATERAL (
+      SELECT states, count(*)::int AS count, sum(count(*)) OVER () >= ${ENDED_MAX} AS "isCut" FROM (
+        SELECT i.states FROM sagascope.instance i
+        WHERE i.chart_id = c.id AND i.status = s.status AND i.phase = p.phase
+        ORDER BY i.started_at DESC LIMIT ${ENDED_MAX}) newest
+      GROUP BY states) g`;
+}
+
+function groupLetters(prisma: PrismaClient, machineId: string) {
+  return prisma.$queryRaw<Group[]>`
+    SELECT i.chart_id AS "chartId", i.states, count(*)::int AS count
+    FROM (
+      SELECT subject FROM sagascope.dead_letter WHERE machine_id = ${machineId} AND resolved_at IS NULL
+      ORDER BY subject LIMIT ${LETTERS_MAX}) l
+    LEFT JOIN LATERAL (
+      SELECT chart_id, states FROM sagascope.instance WHERE machine_id = ${machineId} AND subject = l.subject LIMIT 1) i ON true
+    GROUP BY 1, 2`;
+}

@@ -1,0 +1,36 @@
+import { caseVariants } from "./search-key.ts";
+
+/** What `sagascope.error_words` splits at. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: control characters separate words too
+const BETWEEN_WORDS = /[\u0000-/:-@[-`{-\u00BF\u2000-\u206F\u3000-\u303F]+/;
+const WORD_CHARACTERS_MAX = 60;
+const WORDS_MAX = 12;
+/** A shorter text matches too many errors to be useful, and a shorter last word is not taken as a beginning. */
+const CHARACTERS_MIN = 3;
+
+function wordsOf(text: string): string[] {
+  return text
+    .split(BETWEEN_WORDS)
+    .filter((word) => word !== "")
+    .slice(0, WORDS_MAX)
+    .map((word) => [...word].slice(0, WORD_CHARACTERS_MAX).join(""));
+}
+
+/** A `tsquery` for errors with every word of a text, the last one perhaps unfinished; undefined if the text is too short. */
+export function errorQueryOf(text: string): string | undefined {
+  const words = wordsOf(text);
+  if (words.join("").length < CHARACTERS_MIN) return undefined;
+  const terms = words.map((word, at) => {
+    const open = at === words.length - 1 && word.length >= CHARACTERS_MIN ? ":*" : "";
+    return `(${caseVariants(word)
+      .map((variant) => `'${variant}'${open}`)
+      .join(" | ")})`;
+  });
+  return terms.join(" & ");
+}
+
+/** Whether a masked error still holds every word. The index has errors as they were masked at capture, under older rules. */
+export function showsWords(shown: string, text: string): boolean {
+  const lower = shown.toLowerCase();
+  return wordsOf(text).every((word) => lower.includes(word.toLowerCase()));
+}

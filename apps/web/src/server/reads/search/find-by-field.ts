@@ -1,0 +1,52 @@
+import { fieldKeyOf } from "@sagascope/core/postgres";
+import type { PrismaClient } from "@sagascope/database";
+import type { SearchableField } from "../instances/searchable-fields.ts";
+
+/** Index entries read per field and reading. Ranking considers these. */
+const ENTRIES_MAX = 200;
+/** A shorter text matches only whole words. */
+const PREFIX_MIN = 3;
+const LAST = "\u{10ffff}";
+
+/** An instance with a searchable field that matches. */
+export interface FieldMatch {
+  readonly machineId: string;
+  readonly subject: string;
+  readonly field: string;
+  readonly value: string;
+  /** The text is the value or its last words, not only a beginning. */
+  readonly exact: boolean;
+}
+
+/** Instances by the value of a searchable field: `Mara Lindqvist`, `lindq`, or with the field's name, `customer: mara`. */
+export async function findByField(
+  prisma: PrismaClient,
+  text: string,
+  fields: readonly SearchableField[],
+): Promise<FieldMatch[]> {
+  const [, name = "", rest = ""] = /^([^\s:=]+)[\s:=]+(.+)$/s.exec(text) ?? [];
+  const lookups = fields
+    .flatMap(({ id, field }) => {
+      const isNamed = [field, ...field.split(".")].some(
+        (one) => fieldKeyOf(one) === fieldKeyOf(name),
+      );
+      return (isNamed ? [text, rest] : [text]).map((value) => ({
+        id,
+        field,
+        key: fieldKeyOf(value),
+      }));
+    })
+    .filter(({ key }) => key !== "");
+  if (lookups.length === 0) return [];
+  const ends = lookups.map(({ key }) => key + (key.length < PREFIX_MIN ? "\u0001" : LAST));
+  // The upper bound is applied last: given a narrow range, the planner would read and sort all of it.
+  return prisma.$queryRaw<FieldMatch[]>`
+    SELECT v.machine_id AS "machineId", v.subject, l.field, v.value, v.key = l.key AS exact
+    FROM unnest(${lookups.map(({ id }) => id)}::int[], ${lookups.map(({ field }) => field)}::text[],
+                ${lookups.map(({ key }) => key)}::text[], ${ends}::text[]) AS l (id, field, key, before)
+    CROSS JOIN LATERAL (
+      SELECT machine_id, subject, value, key FROM sagascope.instance_field
+      WHERE field_id = l.id AND key >= l.key ORDER BY key LIMIT ${ENTRIES_MAX}) v
+    WHERE v.key < l.before
+    ORDER BY exact DESC LIMIT ${ENTRIES_MAX}`;
+}

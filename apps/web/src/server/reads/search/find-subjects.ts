@@ -1,0 +1,131 @@
+import { Prisma, type PrismaClient } from "@sagascope/database";
+import { describeInstances, type InstanceRow, rowSelect } from "../instances/describe-instances.ts";
+import type { FieldMatch } from "./find-by-field.ts";
+import { searchKeyOf, unquoted } from "./search-key.ts";
+import type { SubjectPatterns } from "./subject-patterns.ts";
+
+/** Subjects that are described in full. More candidates are first narrowed by a cheaper ranking. */
+const DESCRIBED_MAX = 24;
+const INSTANCES_MAX = 200;
+
+/** How well a subject matches; lower is better. */
+const MATCH = { whole: 0, words: 1, beginning: 2 } as const;
+
+/** A subject that a text may mean. */
+export interface FoundSubject {
+  readonly subject: string;
+  readonly exact: boolean;
+  /** The searchable field that it was found by. */
+  readonly field: FieldMatch | undefined;
+  /** Those that need attention first. */
+  readonly instances: readonly InstanceRow[];
+  /** Including those of no machine. */
+  readonly openLetters: number;
+}
+
+interface Candidate {
+  readonly subject: string;
+  readonly match: number;
+  readonly field?: FieldMatch;
+}
+
+/** The subjects that a text may mean: the best match first, and among equal matches what needs attention, then the newest. */
+export async function findSubjects(
+  prisma: PrismaClient,
+  text: string,
+  patterns: SubjectPatterns,
+  fields: readonly FieldMatch[],
+  limit: number,
+): Promise<FoundSubject[]> {
+  const key = searchKeyOf(unquoted(text).toLowerCase());
+  const all: Candidate[] = [
+    ...patterns.exact.map((subject) => ({
+      subject,
+      match: searchKeyOf(subject.toLowerCase()) === key ? MATCH.whole : MATCH.words,
+    })),
+    ...fields.map((field) => ({
+      subject: field.subject,
+      match: field.exact ? MATCH.words : MATCH.beginning,
+      field,
+    })),
+    ...(await findByBeginning(prisma, patterns, limit)).map(({ subject }) => ({
+      subject,
+      match: MATCH.beginning,
+    })),
+  ];
+  const best = new Map(all.toSorted((a, b) => b.match - a.match).map((one) => [one.subject, one]));
+  const kept = await narrow(prisma, [...best.values()]);
+  const rows = await prisma.instance.findMany({
+    where: { subject: { in: kept.map(({ subject }) => subject) } },
+    select: rowSelect,
+    take: INSTANCES_MAX,
+  });
+  const described = (await describeInstances(prisma, rows)).sort(byAttention);
+  return kept
+    .map(({ subject, openLetters }) => {
+      const { match = MATCH.beginning, field } = best.get(subject) ?? {};
+      const instances = described.filter((row) => row.subject === subject);
+      const urgency = openLetters > 0 ? 0 : Math.min(URGENCY_MAX, ...instances.map(urgencyOf));
+      return {
+        subject,
+        match,
+        urgency,
+        exact: match < MATCH.beginning,
+        field,
+        instances,
+        openLetters,
+      };
+    })
+    .sort(
+      (a, b) =>
+        a.match - b.match ||
+        a.urgency - b.urgency ||
+        Number(b.subject === text) - Number(a.subject === text),
+    )
+    .slice(0, limit);
+}
+
+const URGENCY_MAX = 4;
+
+function urgencyOf({ openLetters, attention, phase, status }: InstanceRow): number {
+  if (openLetters > 0) return 0;
+  if (attention !== undefined) return 1;
+  if (phase === "failed") return 2;
+  return status === "active" ? 3 : URGENCY_MAX;
+}
+
+function byAttention(a: InstanceRow, b: InstanceRow): number {
+  return urgencyOf(a) - urgencyOf(b) || b.startedAt.getTime() - a.startedAt.getTime();
+}
+
+/** The candidates that exist, best first. */
+function narrow(prisma: PrismaClient, candidates: readonly Candidate[]) {
+  return prisma.$queryRaw<{ subject: string; openLetters: number }[]>`
+    SELECT c.subject, l.open AS "openLetters"
+    FROM unnest(${candidates.map(({ subject }) => subject)}::text[], ${candidates.map(({ match }) => match)}::int[])
+      AS c (subject, match)
+    CROSS JOIN LATERAL (
+      SELECT bool_or(status = 'active') AS is_active, max(started_at) AS started_at
+      FROM sagascope.instance WHERE subject = c.subject) i
+    CROSS JOIN LATERAL (
+      SELECT count(*) AS letters, (count(*) FILTER (WHERE resolved_at IS NULL))::int AS open
+      FROM sagascope.dead_letter WHERE subject = c.subject) l
+    WHERE c.subject <> '' AND (i.started_at IS NOT NULL OR l.letters > 0)
+    ORDER BY c.match, l.open > 0 DESC, i.is_active IS TRUE DESC, i.started_at DESC NULLS LAST, c.subject
+    LIMIT ${DESCRIBED_MAX}`;
+}
+
+/** In the order of the index, so that a beginning that a million subjects share reads no more than one that few do. */
+function findByBeginning(prisma: PrismaClient, { prefixes }: SubjectPatterns, limit: number) {
+  const each = prefixes.map(
+    (prefix) => Prisma.sql`(
+      SELECT i.subject FROM sagascope.instance i WHERE i.subject LIKE ${`${prefix}%`}
+      ORDER BY i.subject USING ~<~ LIMIT ${limit * ROWS_PER_SUBJECT})`,
+  );
+  return prisma.$queryRaw<
+    { subject: string }[]
+  >`SELECT subject FROM (${Prisma.join(each, " UNION ")}) AS i`;
+}
+
+/** A subject has an instance in each of a few machines. */
+const ROWS_PER_SUBJECT = 4;

@@ -1,0 +1,47 @@
+import { formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import type { InstanceRow } from "../instances/describe-instances.ts";
+import type { FoundSubject } from "./find-subjects.ts";
+import type { SearchHit } from "./search.ts";
+
+/** A subject as a search result, with every machine's state. */
+export function subjectHit({
+  subject,
+  exact,
+  field,
+  instances,
+  openLetters,
+}: FoundSubject): SearchHit {
+  const [first] = instances;
+  const parts = [
+    field && `${field.field}: ${field.value}`,
+    openLetters > 0 && formatPlural(openLetters, "open dead letter"),
+    ...instances.map(({ machineId, states }) => `${machineId} ${states.join(", ")}`),
+  ];
+  return {
+    kind: "subject",
+    id: subject,
+    title: subject,
+    subtitle: parts.filter(Boolean).join(" · ") || "resolved dead letters only",
+    href: paths.subject(subject),
+    exact,
+    at: first?.startedAt,
+    phase: first?.phase,
+    attention: openLetters > 0 ? "letters" : first?.attention?.kind,
+  };
+}
+
+/** The instances of a subject as search results. */
+export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
+  return instances.map((row: InstanceRow) => ({
+    kind: "instance",
+    id: `${row.machineId}/${row.subject}`,
+    title: row.subject,
+    subtitle: `${row.machineId} v${row.version}, ${row.states.join(", ")}`,
+    href: paths.instance(row.machineId, row.subject),
+    exact,
+    at: row.startedAt,
+    phase: row.phase,
+    attention: row.openLetters > 0 ? "letters" : row.attention?.kind,
+  }));
+}

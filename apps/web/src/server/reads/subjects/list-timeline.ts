@@ -1,0 +1,191 @@
+import type { DisplayRedaction } from "@sagascope/core";
+import type { PrismaClient } from "@sagascope/database";
+import { eventWords } from "@/lib/event-words.ts";
+import { paths } from "@/lib/paths.ts";
+import { letterTitle } from "../dead-letters/letter-errors.ts";
+import { readRedaction, shownErrors } from "../redacted.ts";
+
+const ENTRIES_MAX = 200;
+const MACHINES_MAX = 200;
+/** One more than is shown, to know whether there are more. */
+const take = ENTRIES_MAX + 1;
+
+/** One thing that happened to a subject. */
+export interface TimelineEntry {
+  readonly id: string;
+  readonly kind: "step" | "event" | "failure" | "letter" | "resolution";
+  readonly at: Date;
+  /** The machine, consumer or event source. */
+  readonly actor: string;
+  readonly title: string;
+  readonly detail: string;
+  readonly href: string;
+}
+
+/** The most recent history of a subject across all machines, oldest first; `more` if earlier entries exist. */
+export async function listTimeline(
+  prisma: PrismaClient,
+  subject: string,
+): Promise<{ readonly entries: readonly TimelineEntry[]; readonly more: boolean }> {
+  const [redaction, instances] = await Promise.all([
+    readRedaction(prisma),
+    prisma.instance.findMany({
+      where: { subject },
+      select: { machineId: true },
+      take: MACHINES_MAX,
+    }),
+  ]);
+  const own = { subject, machineId: { in: instances.map(({ machineId }) => machineId) } };
+  const parts = await Promise.all([
+    listSteps(prisma, own),
+    listEvents(prisma, subject),
+    listFailures(prisma, own, redaction),
+    listLetters(prisma, subject, redaction),
+  ]);
+  const entries = parts
+    .flatMap((part) => part.toReversed())
+    .sort((one, other) => one.at.getTime() - other.at.getTime());
+  return { entries: entries.slice(-ENTRIES_MAX), more: entries.length > ENTRIES_MAX };
+}
+
+interface Own {
+  readonly subject: string;
+  readonly machineId: { in: string[] };
+}
+
+async function listSteps(prisma: PrismaClient, where: Own): Promise<TimelineEntry[]> {
+  const rows = await prisma.history.findMany({
+    where,
+    select: {
+      machineId: true,
+      revision: true,
+      at: true,
+      event: true,
+      states: true,
+      causeKind: true,
+    },
+    orderBy: [{ at: "desc" }, { revision: "desc" }],
+    take,
+  });
+  return rows.map(({ machineId, revision, at, event, states, causeKind }) => ({
+    id: `step ${machineId} ${revision}`,
+    kind: "step",
+    at,
+    actor: machineId,
+    title: `→ ${states.join(", ")}`,
+    detail: `on ${eventWords(event)}${causeKind === "command" ? ", by an operator" : ""}`,
+    href: paths.instance(machineId, where.subject, { rev: revision }),
+  }));
+}
+
+async function listEvents(prisma: PrismaClient, subject: string): Promise<TimelineEntry[]> {
+  const rows = await prisma.event.findMany({
+    where: { subject },
+    select: {
+      seq: true,
+      id: true,
+      type: true,
+      source: true,
+      topic: true,
+      machineId: true,
+      correlationId: true,
+      recordedAt: true,
+    },
+    orderBy: { seq: "desc" },
+    take,
+  });
+  return rows.map((row) => ({
+    id: `event ${row.seq}`,
+    kind: "event",
+    at: row.recordedAt,
+    actor: row.machineId ?? row.source,
+    title: row.type,
+    detail: `${row.machineId === null ? "received on" : "published to"} ${row.topic}`,
+    href: paths.conversation(row.correlationId, { event: row.id }),
+  }));
+}
+
+async function listFailures(
+  prisma: PrismaClient,
+  { subject, machineId }: Own,
+  redaction: DisplayRedaction,
+): Promise<TimelineEntry[]> {
+  const rows = await prisma.$queryRaw<
+    {
+      id: string;
+      machineId: string;
+      src: string;
+      errors: unknown;
+      call: unknown;
+      createdAt: Date;
+    }[]
+  >`
+    SELECT e.id::text, e.machine_id AS "machineId", e.src, e.errors, e.call, e.created_at AS "createdAt"
+    FROM sagascope.effect e
+    WHERE e.machine_id = ANY (${machineId.in}::text[]) AND e.subject = ${subject} AND e.errors::text <> '[]'
+    ORDER BY e.created_at DESC LIMIT ${take}`;
+  return rows.flatMap((row) =>
+    shownErrors(row.errors, redaction.of(row.machineId), row.call)
+      .map(
+        ({ name, message, at = row.createdAt, attempt }, index): TimelineEntry => ({
+          id: `failure ${row.id} ${index}`,
+          kind: "failure",
+          at,
+          actor: row.machineId,
+          title: `${row.src} failed`,
+          detail: `attempt ${attempt}: ${message || name}`,
+          href: paths.instance(row.machineId, subject),
+        }),
+      )
+      .reverse(),
+  );
+}
+
+async function listLetters(
+  prisma: PrismaClient,
+  subject: string,
+  redaction: DisplayRedaction,
+): Promise<TimelineEntry[]> {
+  const rows = await prisma.deadLetter.findMany({
+    where: { subject },
+    select: {
+      id: true,
+      machineId: true,
+      consumer: true,
+      eventType: true,
+      causeTitle: true,
+      errors: true,
+      capturedAt: true,
+      resolvedAt: true,
+      resolution: true,
+    },
+    orderBy: { capturedAt: "desc" },
+    take,
+  });
+  return rows.flatMap((row): TimelineEntry[] => {
+    const { id, consumer: actor, eventType, capturedAt, resolvedAt, resolution } = row;
+    const shared = { actor, href: paths.deadLetter(id) };
+    const title = `Dead-lettered ${eventType}`.trim();
+    const captured = {
+      ...shared,
+      id: `letter ${id}`,
+      kind: "letter",
+      at: capturedAt,
+      title,
+      detail: letterTitle(row, redaction),
+    } as const;
+    if (resolvedAt === null) return [captured];
+    const resolved = `Dead letter ${resolution ?? "resolved"}`;
+    return [
+      {
+        ...shared,
+        id: `resolution ${id}`,
+        kind: "resolution",
+        at: resolvedAt,
+        title: resolved,
+        detail: eventType,
+      },
+      captured,
+    ];
+  });
+}

@@ -1,0 +1,128 @@
+import type { Engine } from "@sagascope/core";
+import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
+import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
+import { orderShop } from "../../testing/order-shop.ts";
+import { createCallerFactory } from "../../trpc/init.ts";
+import { appRouter } from "../../trpc/router.ts";
+import { actorAs, callerAs, contextAs } from "../../trpc/testing/caller-as.ts";
+
+const shop = { cardIsDown: false };
+let database: WebTestDatabase;
+let engine: Engine;
+
+beforeAll(async () => {
+  database = await openTestDatabase();
+  const { prisma, pool } = database;
+  engine = await startTestEngine(database, orderShop(shop, { searchable: ["customer"] }));
+  await publish(pool, "commands", "place", "order-41");
+  await eventually(
+    "a paid order",
+    async () =>
+      (await prisma.instance.findFirst({ where: { states: { has: "paid" } } })) ?? undefined,
+  );
+  shop.cardIsDown = true;
+  await publish(pool, "commands", "place", "order-42", { customer: "Mara Lindqvist" });
+  await eventually("a dead letter", async () => (await prisma.deadLetter.findFirst()) ?? undefined);
+});
+afterAll(async () => {
+  await engine.stop();
+  await database.drop();
+});
+
+const viewer = () => callerAs("viewer", database);
+const subject = "order-42";
+
+describe("a subject that a running engine got stuck on", () => {
+  it("is diagnosed across machines, with secrets masked", async () => {
+    const { diagnosis, letters } = await viewer().subjects.diagnosis({ subject });
+    expect(diagnosis?.summary).toBe(
+      "order is waiting for payment.captured. payment cannot publish it: capturePayment failed 2 times (card answered 503, password=***).",
+    );
+    expect(diagnosis?.causes).toMatchObject([{ letterId: letters[0]?.id }]);
+    expect((await viewer().subjects.diagnosis({ subject: "order-41" })).diagnosis?.status).toBe(
+      "finished",
+    );
+  });
+
+  it("gets the same diagnosis from the command line", async () => {
+    const { diagnosis, instances } = await viewer().subjects.diagnosis({ subject });
+    const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
+    expect((await cli("diagnose", subject)).stdout).toContain(`blocked: ${diagnosis?.summary}`);
+    const shown = JSON.parse((await cli("instances", "show", "payment", subject, "--json")).stdout);
+    expect(shown.diagnosis).toEqual(instances[1]?.diagnosis);
+    expect((await cli("diagnose", "order-0")).stderr).toContain("has no instance");
+  });
+
+  it("shows a role that is limited to one machine nothing of the other", async () => {
+    const actor = { ...actorAs("viewer"), machines: ["order"] };
+    const { subjects } = createCallerFactory(appRouter)({
+      ...contextAs(undefined, database),
+      actor,
+    });
+    const seen = [await subjects.diagnosis({ subject }), await subjects.timeline({ subject })];
+    expect(JSON.stringify(seen)).toContain("No machine that your role can see publishes it");
+    expect(JSON.stringify(seen)).not.toMatch(/capturePayment|503/);
+  });
+
+  it("has one timeline for all machines", async () => {
+    const { entries } = await viewer().subjects.timeline({ subject });
+    const lines = entries.map(({ actor, title }) => `${actor} ${title}`);
+    expect(lines[0]).toBe("/test place");
+    expect(lines.slice(1, 3).sort()).toEqual(["order order.placed", "order → open.paying"]);
+    expect(lines.slice(3).sort()).toEqual([
+      "payment Dead-lettered invoke.capturePayment",
+      "payment capturePayment failed",
+      "payment capturePayment failed",
+      "payment → capturing",
+    ]);
+    expect(JSON.stringify(entries)).not.toContain("hunter22");
+  });
+
+  it("is found by a searchable field once the worker has indexed it", async () => {
+    const hit = await eventually(
+      "the field",
+      async () => (await viewer().search.all({ text: "lindqvist" })).groups[0]?.hits[0],
+    );
+    expect(hit).toMatchObject({
+      kind: "subject",
+      href: "/subjects/order-42",
+      attention: "letters",
+    });
+  });
+
+  it("is counted in its machines' states, and each count leads to its instances", async () => {
+    const order = await viewer().machines.get({ machineId: "order" });
+    expect(order?.states.toSorted((a, b) => a.path.localeCompare(b.path))).toEqual([
+      { path: "open", active: 1, ended: 0, letters: 0 },
+      { path: "open.paying", active: 1, ended: 0, letters: 0 },
+      { path: "paid", active: 0, ended: 1, letters: 0 },
+    ]);
+    const payment = await viewer().machines.get({ machineId: "payment", version: "1" });
+    expect(payment?.states).toContainEqual({ path: "capturing", active: 1, ended: 0, letters: 1 });
+    expect(payment?.versions).toEqual([
+      { version: "1", isCurrent: true, active: 1, ended: 1, letters: 1 },
+    ]);
+    expect(await viewer().machines.get({ machineId: "order", version: "9" })).toMatchObject({
+      chartId: undefined,
+      states: [],
+    });
+    expect(await viewer().machines.get({ machineId: "nobody" })).toBeNull();
+    const filter = { machine: "order", state: "open" };
+    expect((await viewer().instances.list({ filter })).rows).toMatchObject([{ subject }]);
+    expect((await viewer().instances.facets({ filter })).machines).toContainEqual({
+      value: "order",
+      count: 1,
+      atLeast: false,
+    });
+    const { instances, states } = await viewer().machines.durations({ machineId: "order" });
+    expect([instances, states.map(({ path, stays }) => [path, stays])]).toEqual([
+      2,
+      [
+        ["open", 1],
+        ["open.paying", 1],
+      ],
+    ]);
+  });
+});

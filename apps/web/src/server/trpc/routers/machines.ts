@@ -1,0 +1,23 @@
+import { z } from "zod";
+import { getMachine } from "../../reads/machines/get-machine.ts";
+import { measureStays } from "../../reads/machines/measure-stays.ts";
+import { readProcedure, router } from "../init.ts";
+
+/** Without a version, all versions are added up. */
+const machineInput = z.object({
+  machineId: z.string().min(1).max(200),
+  version: z.string().max(200).optional(),
+});
+
+/** One machine across its instances. */
+export const machinesRouter = router({
+  /** Instances and open dead letters per state and per version; null if there is no such machine. */
+  get: readProcedure()
+    .input(machineInput)
+    .query(({ ctx, input }) => getMachine(ctx.prisma, input.machineId, input.version)),
+
+  /** Time in state, from a sample of recent instances. */
+  durations: readProcedure()
+    .input(machineInput)
+    .query(({ ctx, input }) => measureStays(ctx.prisma, input.machineId, input.version)),
+});

@@ -1,0 +1,81 @@
+import type { Diagnosis } from "@sagascope/core/postgres";
+import type { ReactNode } from "react";
+import { cx } from "@/lib/cx.ts";
+import { paths } from "@/lib/paths.ts";
+import { ButtonLink } from "@/ui/button.tsx";
+import { ToneChip } from "@/ui/chip.tsx";
+import { Glyph } from "@/ui/glyph.tsx";
+import type { GlyphName } from "@/ui/glyph-shapes.tsx";
+import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
+
+const RED = "border-red-line bg-red-tint";
+const AMBER = "border-amber-line bg-amber-tint";
+const PLAIN = "border-line bg-surface";
+
+const LOOKS = {
+  blocked: { label: "Needs attention", tone: "red", glyph: "alert", box: RED },
+  retrying: { label: "Retrying", tone: "amber", glyph: "replay", box: AMBER },
+  unknown: { label: "Cause unknown", tone: "amber", glyph: "st-stuck", box: AMBER },
+  running: { label: "In progress", tone: "blue", glyph: "st-active", box: PLAIN },
+  waiting: { label: "Waiting", tone: "teal", glyph: "st-waiting", box: PLAIN },
+  finished: { label: "Finished", tone: "plain", glyph: "st-visited", box: PLAIN },
+} as const satisfies Record<
+  Diagnosis["status"],
+  { label: string; tone: Tone; glyph: GlyphName; box: string }
+>;
+
+/** The status of a diagnosis. */
+export function DiagnosisChip({ status }: Pick<Diagnosis, "status">) {
+  const { label, tone, glyph } = LOOKS[status];
+  return (
+    <ToneChip tone={tone} glyph={glyph}>
+      {label}
+    </ToneChip>
+  );
+}
+
+/** A diagnosis in full. A cause with a dead letter links to its dry run, another failure to its instance. */
+export function DiagnosisBanner(props: {
+  readonly diagnosis: Diagnosis;
+  /** The machine whose instance page shows it, which needs no link to itself. */
+  readonly machineId?: string;
+  readonly action?: ReactNode;
+}) {
+  const { status, isAmbiguous, causes } = props.diagnosis;
+  const { label, tone, glyph, box } = LOOKS[status];
+  return (
+    <section
+      aria-label="Diagnosis"
+      className={cx("flex flex-none gap-2.5 rounded-3 border px-3.5 py-2", box)}
+    >
+      <Glyph name={glyph} className={cx("mt-[7px] max-narrow:hidden", TONE_TEXT[tone])} />
+      <div className="grid max-h-[60dvh] min-w-0 flex-1 gap-1.5 overflow-y-auto drawer:max-h-40">
+        {isAmbiguous && (
+          <b className="pt-1.5 font-strong">
+            {label}. There are {causes.length} possible causes.
+          </b>
+        )}
+        {causes.map(({ root, text, letterId, machineId, subject }, at) => (
+          <div key={root} className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2 p-px">
+            <p className="min-w-0 flex-[1_1_20rem] text-14 wrap-anywhere">
+              {!isAmbiguous && <b className="font-strong">{label}. </b>}
+              {text}
+            </p>
+            {letterId !== undefined ? (
+              <ButtonLink kind="solid" glyph="flask" href={paths.deadLetter(letterId)}>
+                Open dry run
+              </ButtonLink>
+            ) : (
+              machineId !== undefined &&
+              machineId !== props.machineId &&
+              tone !== "plain" && (
+                <ButtonLink href={paths.instance(machineId, subject)}>Open instance</ButtonLink>
+              )
+            )}
+            {at === 0 && props.action}
+          </div>
+        ))}
+      </div>
+    </section>
+  );
+}

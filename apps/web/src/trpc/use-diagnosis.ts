@@ -1,0 +1,19 @@
+import type { LiveFilter } from "@/server/live/live-filter.ts";
+import { useTRPC } from "./react.tsx";
+import { useLiveQuery } from "./use-live-query.ts";
+
+/** A producer's instance may start at any time and under any name, so every instance is watched. */
+export const SUBJECT_CHANGES: LiveFilter = { anyInstance: true, deadLetters: true, workers: true };
+
+/** How often a subject is read again at most. */
+export const SUBJECT_PACE = { intervalMs: 1_000 } as const;
+
+/** A subject's diagnosis, live. */
+export function useDiagnosis(subject: string) {
+  const trpc = useTRPC();
+  return useLiveQuery(
+    trpc.subjects.diagnosis.queryOptions({ subject }),
+    SUBJECT_CHANGES,
+    SUBJECT_PACE,
+  );
+}

@@ -1,0 +1,15 @@
+import type { Page } from "@playwright/test";
+
+/** One machine: its heat map and its figures. */
+export function machinePage(page: Page) {
+  return {
+    open: (machine: string) => page.goto(`/machines/${machine}`),
+    state: (path: string) =>
+      page.getByRole("region", { name: "Heat map" }).locator(`button[data-state="${path}"]`),
+    row: (path: string) =>
+      page.getByRole("table", { name: "States" }).getByRole("row", { name: path }),
+  };
+}
+
+/** See `machinePage`. */
+export type MachinePage = ReturnType<typeof machinePage>;

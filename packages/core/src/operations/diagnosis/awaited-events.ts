@@ -1,0 +1,72 @@
+import type { Chart } from "../../charts/chart.ts";
+import { type ChartGraph, chartGraph, transitionEventType } from "../../charts/graph.ts";
+import { PUBLISH_TAG } from "../../charts/publish-declaration.ts";
+import { reachabilityOf } from "../../charts/reachability.ts";
+
+const graphs = new WeakMap<Chart, ChartGraph>();
+
+function graphOf(chart: Chart): ChartGraph {
+  const graph = graphs.get(chart) ?? chartGraph(chart);
+  graphs.set(chart, graph);
+  return graph;
+}
+
+/** The states that a new instance starts in. */
+export function initialStatesOf(chart: Chart, path = ""): string[] {
+  const { states } = graphOf(chart);
+  const state = states.find((each) => each.path === path);
+  if (state?.initial !== undefined) return initialStatesOf(chart, state.initial);
+  const regions = states.filter(({ parent, kind }) => parent === path && kind !== "history");
+  return regions.length === 0 ? [path] : regions.flatMap((one) => initialStatesOf(chart, one.path));
+}
+
+/** Whether a chart declares anywhere that it publishes a type. */
+export function declaresType(chart: Chart, type: string): boolean {
+  const { states, transitions } = graphOf(chart);
+  return (
+    transitions.some(({ publishes }) => publishes?.type === type) ||
+    states.some(({ path }) => publishesOnEntry(chart, path, type))
+  );
+}
+
+/** Whether an instance in these states may still publish a type. Guards are assumed to pass. */
+export function canPublish(chart: Chart, states: readonly string[], type: string): boolean {
+  const { unreachable, reachable, possibleNext } = reachabilityOf(chart, states);
+  if (possibleNext.length === 0 && reachable.length === 0) return false;
+  return (
+    graphOf(chart).transitions.some(
+      ({ from, publishes }) => publishes?.type === type && !unreachable.includes(from),
+    ) || reachable.some((path) => publishesOnEntry(chart, path, type))
+  );
+}
+
+/**
+ * The events that move an instance out of these states, those of the innermost state first.
+ *
+ * @param wanted - keep only events after which this type is, or can still be, published
+ */
+export function awaitedEvents(chart: Chart, states: readonly string[], wanted?: string): string[] {
+  const events = reachabilityOf(chart, states)
+    .possibleNext.filter(({ kind }) => kind === "event")
+    .filter(({ id, to }) => wanted === undefined || leadsTo(chart, states, { id, to }, wanted));
+  return [...new Set(events.map(({ event }) => event))];
+}
+
+function leadsTo(
+  chart: Chart,
+  states: readonly string[],
+  { id, to }: { readonly id: string; readonly to: readonly string[] },
+  type: string,
+): boolean {
+  if (graphOf(chart).transitions.some((one) => one.id === id && one.publishes?.type === type)) {
+    return true;
+  }
+  const entered = to.flatMap((path) => initialStatesOf(chart, path));
+  if ([...to, ...entered].some((path) => publishesOnEntry(chart, path, type))) return true;
+  return canPublish(chart, to.length === 0 ? states : entered, type);
+}
+
+function publishesOnEntry(chart: Chart, path: string, type: string): boolean {
+  if (transitionEventType(chart.id, path) !== type) return false;
+  return graphOf(chart).states.some((one) => one.path === path && one.tags.includes(PUBLISH_TAG));
+}

@@ -1,0 +1,272 @@
+import { describe, expect, it } from "vitest";
+import { parseChart } from "../../charts/parse-chart.ts";
+import { diagnose } from "./diagnose.ts";
+import type { CallFacts, InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
+
+const publishing = (target: string, type: string) => ({ target, meta: { publish: { type } } });
+
+const CHARTS = {
+  order: parseChart({
+    id: "order",
+    initial: "paying",
+    states: {
+      paying: {
+        on: { "payment.captured": "packing", cancel: publishing("over", "order.cancelled") },
+      },
+      packing: { on: { "parcel.packed": "over" } },
+      over: { type: "final" },
+    },
+  }),
+  payment: parseChart({
+    id: "payment",
+    initial: "idle",
+    states: {
+      idle: { on: { pay: "capturing" } },
+      capturing: {
+        invoke: { src: "capturePayment", onDone: publishing("captured", "payment.captured") },
+      },
+      captured: { type: "final" },
+      declined: { type: "final" },
+    },
+  }),
+  warehouse: parseChart({
+    id: "warehouse",
+    initial: "announced",
+    states: {
+      announced: { on: { "payment.captured": "packing", "order.cancelled": "over" } },
+      packing: { invoke: { src: "pack", onDone: publishing("over", "parcel.packed") } },
+      over: { type: "final" },
+    },
+  }),
+};
+type Name = keyof typeof CHARTS;
+
+const SUBJECT = "order-42";
+const AT = new Date("2026-12-01T00:00:00Z");
+const DEAD: CallFacts = { id: "1", src: "capturePayment", isDead: true, attempts: 4, error: "503" };
+const LETTER: LetterFacts = {
+  ...{
+    id: "letter-1",
+    machineId: "payment",
+    subject: SUBJECT,
+    consumer: "payment",
+    source: "effect",
+  },
+  ...{
+    eventType: "invoke.capturePayment",
+    effectId: "1",
+    revision: 1,
+    attempts: 4,
+    error: "503",
+    lastSeenAt: AT,
+  },
+};
+const ROUTES = [
+  ["order", "payment.captured"],
+  ["order", "cancel"],
+  ["order", "parcel.packed"],
+  ["payment", "pay"],
+  ["warehouse", "payment.captured"],
+  ["warehouse", "order.cancelled"],
+].map(([machineId = "", type = ""]) => ({
+  machineId,
+  type,
+  event: type,
+  topic: "events",
+  isKeyed: false,
+}));
+
+function at(machineId: Name, state: string, rest: Partial<InstanceFacts> = {}): InstanceFacts {
+  return {
+    ...{ machineId, subject: SUBJECT, version: "1", chart: CHARTS[machineId], states: [state] },
+    ...{
+      status: "active",
+      phase: "running",
+      revision: 1,
+      correlationId: "c",
+      startedAt: AT,
+      updatedAt: AT,
+    },
+    ...{ calls: [], timers: [], consumed: [], ...rest },
+  };
+}
+
+function diagnosed(instances: InstanceFacts[], rest: Partial<SubjectFacts> = {}, hasWorker = true) {
+  const machines = Object.entries(CHARTS).map(([machineId, chart]) => ({
+    machineId,
+    chart,
+    topic: "events",
+    hasWorker,
+  }));
+  return diagnose({
+    ...{ subject: SUBJECT, instances, machines, routes: ROUTES, isPartial: false },
+    ...{ letters: [], deliveries: [], events: [], observers: [], ...rest },
+  });
+}
+
+const PAYING = at("order", "paying");
+const FAILED = at("payment", "capturing", { calls: [DEAD] });
+const WAITS = "order is waiting for payment.captured.";
+const CANNOT = "payment cannot publish it: capturePayment failed 4 times (503).";
+
+describe("diagnose", () => {
+  it("follows the wait to the producer's dead letter, and reports it once for all machines", () => {
+    const { diagnosis, instances } = diagnosed([PAYING, FAILED, at("warehouse", "announced")], {
+      letters: [LETTER],
+    });
+    expect(diagnosis).toMatchObject({
+      ...{ status: "blocked", summary: `${WAITS} ${CANNOT}`, isAmbiguous: false },
+      causes: [{ machineId: "payment", letterId: "letter-1" }],
+    });
+    expect(instances.map((one) => one.diagnosis.summary).slice(1)).toEqual([
+      "payment is blocked in capturing: capturePayment failed 4 times (503).",
+      `warehouse is waiting for payment.captured. ${CANNOT}`,
+    ]);
+  });
+
+  it("follows a chain through a machine that only waits", () => {
+    const instances = [at("order", "packing"), FAILED, at("warehouse", "announced")];
+    expect(diagnosed(instances, { letters: [LETTER] }).diagnosis?.summary).toBe(
+      `order is waiting for parcel.packed. warehouse is waiting for payment.captured. ${CANNOT}`,
+    );
+  });
+
+  it("says so when independent failures make the cause ambiguous", () => {
+    const cancel = {
+      ...LETTER,
+      id: "letter-2",
+      machineId: "order",
+      source: "envelope",
+      eventType: "cancel",
+      effectId: undefined,
+    };
+    const { instances } = diagnosed([at("warehouse", "announced"), PAYING, FAILED], {
+      letters: [LETTER, cancel],
+    });
+    expect(instances[0]?.diagnosis).toMatchObject({
+      isAmbiguous: true,
+      summary: expect.stringMatching(/^There are 2 possible causes\. \(1\) /),
+      causes: [{ letterId: "letter-1" }, { letterId: "letter-2" }],
+    });
+  });
+
+  it.each([
+    ["retrying", { ...DEAD, isDead: false }, "capturePayment failed (503) and is being retried."],
+    [
+      "running",
+      { ...DEAD, isDead: false, error: undefined },
+      "the call to capturePayment is in flight.",
+    ],
+  ])("reports a producer that is %s", (status, call, clause) => {
+    const { diagnosis } = diagnosed([PAYING, at("payment", "capturing", { calls: [call] })]);
+    expect(diagnosis).toMatchObject({
+      status,
+      summary: `${WAITS} payment has not published it yet: ${clause}`,
+    });
+  });
+
+  it("blames the missing worker for work that is pending", () => {
+    const pending = at("payment", "capturing", { calls: [{ ...DEAD, isDead: false }] });
+    expect(diagnosed([PAYING, pending], {}, false).diagnosis?.summary).toContain(
+      "no worker is running",
+    );
+  });
+
+  it("finds the dead letter that kept the producer from starting", () => {
+    const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined };
+    expect(diagnosed([PAYING], { letters: [letter] }).diagnosis?.summary).toBe(
+      `${WAITS} payment cannot publish it: processing pay failed 4 times (503).`,
+    );
+  });
+
+  it("reports a producer that was cancelled as the cause", () => {
+    const cancelled = at("payment", "capturing", { status: "cancelled", phase: "cancelled" });
+    expect(diagnosed([PAYING, cancelled]).diagnosis).toMatchObject({
+      status: "blocked",
+      summary: `${WAITS} payment can no longer publish it: it was cancelled in capturing.`,
+    });
+  });
+
+  it("mentions a producer that finished without publishing, and what else may move the instance", () => {
+    const declined = at("payment", "declined", { status: "done", phase: "completed" });
+    expect(diagnosed([PAYING, declined]).diagnosis?.summary).toMatch(
+      /it finished in declined\. order is waiting for cancel\./,
+    );
+  });
+
+  it("says that the cause is unknown when the event was recorded but not acted on", () => {
+    const events = [{ id: "e-1", subject: SUBJECT, topic: "events", type: "payment.captured" }];
+    const done = at("payment", "captured", { status: "done", phase: "completed" });
+    expect(diagnosed([PAYING, done], { events }).diagnosis).toMatchObject({
+      status: "unknown",
+      summary: expect.stringContaining("was recorded but caused no transition"),
+    });
+    const again = at("order", "paying", { consumed: ["e-1"] });
+    expect(diagnosed([again, done], { events }).diagnosis?.status).toBe("waiting");
+  });
+
+  it("names an external producer, and does not guess why it is silent", () => {
+    const observers = [{ name: "checkout", topic: "events", types: ["pay"] }];
+    expect(diagnosed([at("payment", "idle")], { observers }).diagnosis?.summary).toBe(
+      "payment is waiting for pay. It comes from the external service checkout, so the reason it has not arrived is unknown.",
+    );
+    expect(diagnosed([at("payment", "idle")], { isPartial: true }).diagnosis?.summary).toContain(
+      "that your role can see",
+    );
+  });
+
+  it("follows a keyed route to a producer under another subject", () => {
+    const routes = ROUTES.map((route) => ({ ...route, isKeyed: true }));
+    const letters = [{ ...LETTER, subject: "pay-7" }];
+    const { diagnosis, instances } = diagnosed([PAYING, { ...FAILED, subject: "pay-7" }], {
+      routes,
+      letters,
+    });
+    expect(diagnosis?.summary).toContain("payment (pay-7) cannot publish it");
+    expect(instances).toHaveLength(1);
+  });
+
+  it("ends when machines wait for each other", () => {
+    const waiting = (id: string, needs: string, gives: string) =>
+      parseChart({
+        id,
+        initial: "a",
+        states: { a: { on: { [needs]: publishing("b", gives) } }, b: {} },
+      });
+    const charts = { order: waiting("order", "x", "y"), payment: waiting("payment", "y", "x") };
+    const { diagnosis } = diagnosed(
+      [at("order", "a", { chart: charts.order }), at("payment", "a", { chart: charts.payment })],
+      {
+        machines: Object.entries(charts).map(([machineId, chart]) => ({
+          machineId,
+          chart,
+          topic: "events",
+          hasWorker: true,
+        })),
+        routes: [
+          { machineId: "order", type: "x", event: "x", topic: "events", isKeyed: false },
+          { machineId: "payment", type: "y", event: "y", topic: "events", isKeyed: false },
+        ],
+      },
+    );
+    expect(diagnosis).toMatchObject({
+      status: "unknown",
+      summary: expect.stringContaining("the cause is unknown"),
+    });
+  });
+
+  it("reports a dead letter of no machine, and nothing for an unknown subject", () => {
+    const letter = {
+      ...LETTER,
+      machineId: undefined,
+      consumer: "to-broker",
+      source: "relay",
+      eventType: "order.placed",
+    };
+    expect(diagnosed([], { letters: [letter] }).diagnosis).toMatchObject({
+      summary: "to-broker has an open dead letter: processing order.placed failed 4 times (503).",
+      causes: [{ letterId: "letter-1" }],
+    });
+    expect(diagnosed([]).diagnosis).toBeUndefined();
+  });
+});

@@ -1,0 +1,96 @@
+import { type DiagnosedCause, type Diagnosis, toDiagnosis } from "./diagnosis.ts";
+import { type FollowedCause, followCauses } from "./follow-causes.ts";
+import { letterCause } from "./own-causes.ts";
+import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
+
+/** One machine's position for a subject. */
+export interface DiagnosedInstance
+  extends Omit<InstanceFacts, "chart" | "calls" | "timers" | "consumed"> {
+  readonly diagnosis: Diagnosis;
+}
+
+/** Where a subject is in every machine, and why. */
+export interface SubjectDiagnosis {
+  /** Undefined if the subject has no instance, open dead letter or pending delivery. */
+  readonly diagnosis: Diagnosis | undefined;
+  /** Oldest first. */
+  readonly instances: readonly DiagnosedInstance[];
+  /** Its open dead letters, whether or not they block anything. */
+  readonly letters: readonly LetterFacts[];
+}
+
+/** Diagnose a subject and each of its instances. The console's pages and the CLI all show this result. */
+export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
+  const { subject } = facts;
+  const letters = facts.letters.filter((letter) => letter.subject === subject);
+  const instances = facts.instances
+    .filter((instance) => instance.subject === subject)
+    .map((instance) => {
+      const { chart: _chart, calls: _calls, timers: _timers, consumed: _ids, ...shown } = instance;
+      return { ...shown, diagnosis: diagnoseInstance(facts, instance) };
+    });
+  const causes = instances.flatMap(({ diagnosis }) => diagnosis.causes);
+  // A dead letter that blocks no instance is the headline only when nothing is blocked.
+  const isBlocked = causes.some(({ status }) => status === "blocked");
+  const [first, ...others] = [
+    ...causes,
+    ...(isBlocked ? [] : letters.slice(0, LOOSE_LETTERS_MAX).map(looseLetter)),
+    ...(instances.length > 0 ? [] : queued(facts)),
+  ];
+  return { diagnosis: first && toDiagnosis([first, ...others]), instances, letters };
+}
+
+/** The rest are in the subject's list of dead letters. */
+const LOOSE_LETTERS_MAX = 1;
+
+function diagnoseInstance(facts: SubjectFacts, instance: InstanceFacts): Diagnosis {
+  const found = followCauses(facts, instance);
+  const live = found.filter(({ isDeadEnd }) => !isDeadEnd);
+  const [first, ...others] = (live.length > 0 ? live : found.slice(0, 1)).map(withoutDetails);
+  if (first === undefined) return toDiagnosis([withoutCause(instance)]);
+  const diagnosis = toDiagnosis([first, ...others]);
+  // No producer is left. Say so, although a timer or an external event may still move it.
+  const stranded = found.filter(({ isDeadEnd, status }) => isDeadEnd && status === "blocked");
+  const hasProducer = live.some(({ hops }) => hops > 0);
+  if (diagnosis.status !== "waiting" || hasProducer || stranded[0] === undefined) return diagnosis;
+  const [cause = first] = diagnosis.causes;
+  return toDiagnosis([{ ...cause, text: `${stranded[0].text} ${cause.text}` }]);
+}
+
+function withoutDetails({ hops: _hops, isDeadEnd: _end, ...cause }: FollowedCause): DiagnosedCause {
+  return cause;
+}
+
+function withoutCause({
+  machineId,
+  subject,
+  status,
+  phase,
+  states,
+}: InstanceFacts): DiagnosedCause {
+  const where = states.join(" and ");
+  const at = { machineId, subject, root: `instance ${machineId}` };
+  if (status === "active") {
+    const text = `${machineId} is in ${where}, and the cause is unknown: it has no call or timer, and its chart names no event that can still arrive.`;
+    return { ...at, status: "unknown", text };
+  }
+  const how = status === "cancelled" ? "was cancelled" : phase === "failed" ? "failed" : "finished";
+  const undone = phase === "compensated" ? " after compensation" : "";
+  return { ...at, status: "finished", text: `${machineId} ${how} in ${where}${undone}.` };
+}
+
+function looseLetter(letter: LetterFacts): DiagnosedCause {
+  const { clause, ...cause } = letterCause(letter);
+  const { machineId, subject, consumer } = letter;
+  const text = `${consumer} has an open dead letter: ${clause}.`;
+  return { ...cause, text, subject, ...(machineId === undefined ? {} : { machineId }) };
+}
+
+function queued({ deliveries, subject }: SubjectFacts): DiagnosedCause[] {
+  return deliveries.slice(0, 1).map(({ machineId, type = "an event", error }) => ({
+    status: error === undefined ? "running" : "retrying",
+    text: `${machineId} has not started: ${error === undefined ? `${type} is queued for it` : `processing ${type} failed (${error}) and is being retried`}.`,
+    subject,
+    root: `delivery ${machineId}`,
+  }));
+}

@@ -1,0 +1,54 @@
+/**
+ * How an instance or subject stands. `blocked`: it needs an operator. `retrying`: work failed and will be retried. `running`: work
+ * is in flight. `waiting`: for an external event or a timer. `unknown`: the stored data does not show why it is not moving.
+ */
+export const DIAGNOSIS_STATUSES = [
+  "blocked",
+  "retrying",
+  "unknown",
+  "running",
+  "waiting",
+  "finished",
+] as const;
+
+/** See {@link DIAGNOSIS_STATUSES}, which lists the most urgent first. */
+export type DiagnosisStatus = (typeof DIAGNOSIS_STATUSES)[number];
+
+/** One explanation, followed from the instance that waits to where the chain ends. */
+export interface DiagnosedCause {
+  readonly status: DiagnosisStatus;
+  /** Whole sentences, masked. */
+  readonly text: string;
+  /** The machine at the end of the chain; absent for a dead letter of no machine. */
+  readonly machineId?: string;
+  readonly subject: string;
+  /** The dead letter to dry-run and replay. */
+  readonly letterId?: string;
+  /** Equal for causes that end at the same fact, however they were reached. */
+  readonly root: string;
+}
+
+/** Why an instance or subject is where it is. */
+export interface Diagnosis {
+  readonly status: DiagnosisStatus;
+  /** The whole diagnosis as text. */
+  readonly summary: string;
+  /** Several independent failures, any of which may be the cause. */
+  readonly isAmbiguous: boolean;
+  /** At least one; several only if it is ambiguous. */
+  readonly causes: readonly DiagnosedCause[];
+}
+
+/** Keep the most urgent causes, one per root. Earlier ones win. */
+export function toDiagnosis(found: readonly [DiagnosedCause, ...DiagnosedCause[]]): Diagnosis {
+  const status =
+    DIAGNOSIS_STATUSES.find((each) => found.some((cause) => cause.status === each)) ?? "unknown";
+  const distinct = found
+    .filter((cause) => cause.status === status)
+    .filter((cause, at, all) => all.findIndex(({ root }) => root === cause.root) === at);
+  const isAmbiguous = distinct.length > 1 && (status === "blocked" || status === "retrying");
+  const causes = isAmbiguous ? distinct : distinct.slice(0, 1);
+  const texts = causes.map(({ text }, at) => (isAmbiguous ? `(${at + 1}) ${text}` : text));
+  const lead = isAmbiguous ? [`There are ${causes.length} possible causes.`] : [];
+  return { status, summary: [...lead, ...texts].join(" "), isAmbiguous, causes };
+}

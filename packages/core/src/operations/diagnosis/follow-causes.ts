@@ -1,0 +1,177 @@
+import { matchesEvent } from "../../charts/matches-event.ts";
+import { awaitedEvents, canPublish, declaresType, initialStatesOf } from "./awaited-events.ts";
+import type { DiagnosedCause, DiagnosisStatus } from "./diagnosis.ts";
+import { type OwnCause, ownCauses } from "./own-causes.ts";
+import type { InstanceFacts, Position, RouteFacts, SubjectFacts } from "./subject-facts.ts";
+
+/** A cause with the number of machines that its chain passes. */
+export interface FollowedCause extends DiagnosedCause {
+  readonly hops: number;
+  /** The producer can never publish the event. That is normal for a branch not taken, so it counts only if nothing else is left. */
+  readonly isDeadEnd?: true;
+}
+
+interface Visit extends Position {
+  readonly instance: InstanceFacts | undefined;
+  /** The type that the previous instance in the chain waits for. */
+  readonly wanted: string | undefined;
+  /** The sentences so far. */
+  readonly before: readonly string[];
+}
+
+/**
+ * Every reason why an instance has not moved: its own work, or else what holds up the producers of the events that it waits for.
+ * Breadth first, so each producer is visited once per event type, by the shortest chain, and cycles end.
+ */
+export function followCauses(facts: SubjectFacts, instance: InstanceFacts): FollowedCause[] {
+  const { machineId, subject } = instance;
+  const queue: Visit[] = [{ machineId, subject, instance, wanted: undefined, before: [] }];
+  const seen = new Set<string>();
+  const causes: FollowedCause[] = [];
+  for (const visit of queue) {
+    const found = examine(facts, visit);
+    causes.push(...found.causes);
+    for (const next of found.producers) {
+      const key = JSON.stringify([next.machineId, next.subject, next.wanted]);
+      if (seen.has(key) || next.instance === instance) continue;
+      seen.add(key);
+      queue.push(next);
+    }
+  }
+  return causes;
+}
+
+interface Examined {
+  readonly causes: readonly FollowedCause[];
+  readonly producers: readonly Visit[];
+}
+
+function examine(facts: SubjectFacts, visit: Visit): Examined {
+  const { instance, machineId, wanted } = visit;
+  const chart = instance?.chart ?? facts.machines.find((one) => one.machineId === machineId)?.chart;
+  if (chart === undefined) return { causes: [], producers: [] };
+  const states = instance?.states ?? initialStatesOf(chart);
+  const isOver = instance !== undefined && instance.status !== "active";
+  const events = isOver ? [] : awaitedEvents(chart, states, wanted);
+  const routesOf = (event: string) =>
+    facts.routes.filter((one) => one.machineId === machineId && matchesEvent(one.event, event));
+  const types = events.flatMap(routesOf).map(({ type }) => type);
+  const isPossible = wanted === undefined || (!isOver && canPublish(chart, states, wanted));
+  const own = ownCauses(facts, visit, instance, types)
+    // A dead-letter state explains why the producer ended; its other work has no bearing on a type that it cannot publish.
+    .filter(({ status }) => isPossible || (isOver && status === "blocked"))
+    .map((cause) => fromOwn(facts, visit, cause));
+  if (own.length > 0 || (isOver && wanted === undefined)) return { causes: own, producers: [] };
+  if (!isPossible) return { causes: [deadEnd(facts, visit, states)], producers: [] };
+  const found = events.flatMap((event) => {
+    const routes = routesOf(event);
+    if (routes.length > 0) return routes.map((route) => examineRoute(facts, visit, route));
+    const text = `${waitsFor(facts, visit, event)} No route delivers it, so only an operator can send it.`;
+    return {
+      causes: [{ ...causeOf(visit, "unknown", text), isDeadEnd: true as const }],
+      producers: [],
+    };
+  });
+  const timer = instance?.timers[0];
+  const text = `${nameOf(facts, visit)} is waiting for its timer ${timer}.`;
+  return {
+    causes: [
+      ...found.flatMap(({ causes }) => causes),
+      ...(timer === undefined ? [] : [causeOf(visit, "waiting", text)]),
+    ],
+    producers: found.flatMap(({ producers }) => producers),
+  };
+}
+
+function examineRoute(facts: SubjectFacts, visit: Visit, route: RouteFacts): Examined {
+  const waits = waitsFor(facts, visit, route.type);
+  if (wasMissed(facts, visit, route)) {
+    const text = `${waits} That event was recorded but caused no transition: it may have arrived too early, failed a guard, or been resolved without a replay.`;
+    return { causes: [causeOf(visit, "unknown", text)], producers: [] };
+  }
+  const before = [...visit.before, waits];
+  const producers = producersOf(facts, visit, route).map((producer) => ({
+    ...producer,
+    wanted: route.type,
+    before,
+  }));
+  const services = facts.observers
+    .filter(({ topic, types }) => topic === route.topic && types.includes(route.type))
+    .map(({ name }) => name);
+  if (producers.length > 0 && services.length === 0) return { causes: [], producers };
+  const from =
+    services.length > 0
+      ? `It comes from the external service ${services.join(" or ")}`
+      : facts.isPartial
+        ? "No machine that your role can see publishes it"
+        : "No machine publishes it";
+  const text = `${waits} ${from}, so the reason it has not arrived is unknown.`;
+  return { causes: [causeOf(visit, "waiting", text)], producers };
+}
+
+/** The instances that could publish a route's type for this one, including those that have not started. */
+function producersOf(facts: SubjectFacts, visit: Visit, route: RouteFacts) {
+  return facts.machines
+    .filter(({ topic }) => topic === undefined || topic === route.topic)
+    .flatMap(({ machineId, chart }): Omit<Visit, "wanted" | "before">[] => {
+      const own = facts.instances.filter((one) => one.machineId === machineId);
+      const same = own.filter(({ subject }) => subject === visit.subject);
+      const instances = same.length > 0 || !route.isKeyed ? same : own;
+      if (instances.length === 0) {
+        const absent = { machineId, subject: visit.subject, instance: undefined };
+        return declaresType(chart, route.type) ? [absent] : [];
+      }
+      return instances
+        .filter((one) => declaresType(one.chart, route.type))
+        .map((instance) => ({ machineId, subject: instance.subject, instance }));
+    });
+}
+
+/** Events of the route's type exist for the subject, and the instance took none of them. */
+function wasMissed(facts: SubjectFacts, { instance, subject }: Visit, route: RouteFacts): boolean {
+  const consumed = instance === undefined ? [] : instance.consumed;
+  if (consumed === undefined || route.isKeyed) return false;
+  const sent = facts.events.filter(
+    (event) =>
+      event.subject === subject && event.topic === route.topic && event.type === route.type,
+  );
+  return sent.length > 0 && !sent.some(({ id }) => consumed.includes(id));
+}
+
+function fromOwn(facts: SubjectFacts, visit: Visit, own: OwnCause): FollowedCause {
+  const { status, clause, ...rest } = own;
+  const name = nameOf(facts, visit);
+  const where = visit.instance?.states.join(" and ");
+  const lead =
+    visit.wanted !== undefined
+      ? `${name} ${status === "blocked" ? "cannot publish it" : "has not published it yet"}`
+      : `${name} is ${status === "blocked" ? "blocked " : ""}in ${where}`;
+  return { ...causeOf(visit, status, `${lead}: ${clause}.`), ...rest };
+}
+
+function deadEnd(facts: SubjectFacts, visit: Visit, states: readonly string[]): FollowedCause {
+  const { status = "active", phase = "" } = visit.instance ?? {};
+  const aborted = { cancelled: "was cancelled", failed: "failed" }[phase];
+  const how = aborted ?? (status === "active" ? "is" : "finished");
+  const text = `${nameOf(facts, visit)} can no longer publish it: it ${how} in ${states.join(" and ")}.`;
+  const cause = {
+    ...causeOf(visit, "blocked", text),
+    root: `end ${visit.machineId} ${visit.subject}`,
+  };
+  return aborted === undefined ? { ...cause, isDeadEnd: true } : cause;
+}
+
+function waitsFor(facts: SubjectFacts, visit: Visit, type: string): string {
+  const verb = visit.instance === undefined ? "has not started: it is" : "is";
+  return `${nameOf(facts, visit)} ${verb} waiting for ${type}.`;
+}
+
+function nameOf(facts: SubjectFacts, { machineId, subject }: Position): string {
+  return subject === facts.subject ? machineId : `${machineId} (${subject})`;
+}
+
+function causeOf(visit: Visit, status: DiagnosisStatus, sentence: string): FollowedCause {
+  const { machineId, subject, before } = visit;
+  const text = [...before, sentence].join(" ");
+  return { status, text, machineId, subject, root: sentence, hops: before.length };
+}

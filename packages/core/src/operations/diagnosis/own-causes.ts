@@ -1,0 +1,109 @@
+import type { DiagnosisStatus } from "./diagnosis.ts";
+import type {
+  CallFacts,
+  DeliveryFacts,
+  InstanceFacts,
+  LetterFacts,
+  Position,
+  SubjectFacts,
+} from "./subject-facts.ts";
+
+/** A fact about an instance's own work, as a clause: `capturePayment failed 4 times (503)`. */
+export interface OwnCause {
+  readonly status: DiagnosisStatus;
+  readonly clause: string;
+  readonly root: string;
+  readonly letterId?: string;
+}
+
+/**
+ * The failed and in-flight work of one instance.
+ *
+ * @param instance - undefined if it has not started
+ * @param awaitedTypes - event types that would move it; a dead letter of another type does not block it
+ */
+export function ownCauses(
+  facts: SubjectFacts,
+  at: Position,
+  instance: InstanceFacts | undefined,
+  awaitedTypes: readonly string[],
+): OwnCause[] {
+  const isOwn = (row: { readonly machineId: string | undefined; readonly subject: string }) =>
+    row.machineId === at.machineId && row.subject === at.subject;
+  const letters = facts.letters.filter(isOwn);
+  const blocking = letters.filter((letter) => isBlocking(letter, instance, awaitedTypes));
+  const isOver = instance !== undefined && instance.status !== "active";
+  const causes = [
+    ...blocking.map(letterCause),
+    ...(isOver ? [] : (instance?.calls ?? [])).map((call) => callCause(call, letters)),
+    ...(isOver ? [] : facts.deliveries.filter(isOwn)).map(deliveryCause),
+  ];
+  const hasWorker = facts.machines.find((one) => one.machineId === at.machineId)?.hasWorker ?? true;
+  return hasWorker ? causes : causes.map(withoutWorker);
+}
+
+/** A dead letter as a clause. */
+export function letterCause(letter: LetterFacts): OwnCause {
+  const { id, source, eventType, attempts, error } = letter;
+  const what = source === "effect" ? eventType.replace(/^(invoke|action)\./, "") : eventType;
+  const clause =
+    source === "state"
+      ? `it entered a dead-letter state (${error})`
+      : `${source === "effect" ? what : `processing ${what || "a message"}`} ${failed(attempts, error)}`;
+  return { status: "blocked", clause, root: `letter ${id}`, letterId: id };
+}
+
+/** Dead letters of calls are reported with their call. */
+function isBlocking(
+  { source, eventType, revision }: LetterFacts,
+  instance: InstanceFacts | undefined,
+  awaitedTypes: readonly string[],
+): boolean {
+  if (source === "state") return instance?.status !== "active" || revision === instance.revision;
+  if (source === "effect" || (instance !== undefined && instance.status !== "active")) return false;
+  const isTimer = eventType.startsWith("after.");
+  return isTimer ? revision === instance?.revision : awaitedTypes.includes(eventType);
+}
+
+function callCause(call: CallFacts, letters: readonly LetterFacts[]): OwnCause {
+  const { id, src, isDead, attempts, error } = call;
+  if (isDead) {
+    const letter = letters.find(({ effectId }) => effectId === id);
+    const clause = `${src} ${failed(attempts, error ?? letter?.error)}`;
+    return letter === undefined
+      ? { status: "blocked", clause: `${clause} and is not being retried`, root: `call ${id}` }
+      : { status: "blocked", clause, root: `letter ${letter.id}`, letterId: letter.id };
+  }
+  return error === undefined
+    ? { status: "running", clause: `the call to ${src} is in flight`, root: `call ${id}` }
+    : {
+        status: "retrying",
+        clause: `${src} failed (${error}) and is being retried`,
+        root: `call ${id}`,
+      };
+}
+
+function deliveryCause({ machineId, subject, type, error }: DeliveryFacts): OwnCause {
+  const [what, root] = [type ?? "an event", `delivery ${machineId} ${subject}`];
+  return error === undefined
+    ? { status: "running", clause: `${what} is queued for it`, root }
+    : {
+        status: "retrying",
+        clause: `processing ${what} failed (${error}) and is being retried`,
+        root,
+      };
+}
+
+function withoutWorker(cause: OwnCause): OwnCause {
+  if (cause.status === "blocked") return cause;
+  return {
+    status: "blocked",
+    clause: "it has pending work, but no worker is running",
+    root: "worker",
+  };
+}
+
+function failed(attempts: number, error: string | undefined): string {
+  const times = attempts > 1 ? ` ${attempts} times` : "";
+  return `failed${times}${error ? ` (${error})` : ""}`;
+}

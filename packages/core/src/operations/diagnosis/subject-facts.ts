@@ -1,0 +1,103 @@
+import type { Chart } from "../../charts/chart.ts";
+
+/** Names an instance. */
+export interface Position {
+  readonly machineId: string;
+  readonly subject: string;
+}
+
+/** An instance, with the work that is stored for it. Error texts are masked. */
+export interface InstanceFacts extends Position {
+  readonly version: string;
+  readonly chart: Chart;
+  readonly status: string;
+  readonly phase: string;
+  readonly states: readonly string[];
+  readonly revision: number;
+  readonly correlationId: string;
+  readonly startedAt: Date;
+  readonly updatedAt: Date;
+  /** Its pending and dead-lettered service calls. */
+  readonly calls: readonly CallFacts[];
+  /** Labels of its running timers: `after.5000`. */
+  readonly timers: readonly string[];
+  /** Ids of the events that caused a transition; undefined if part of its history has expired. */
+  readonly consumed: readonly string[] | undefined;
+}
+
+/** A service call that has not returned. */
+export interface CallFacts {
+  readonly id: string;
+  readonly src: string;
+  readonly isDead: boolean;
+  readonly attempts: number;
+  readonly error: string | undefined;
+}
+
+/** An open dead letter. */
+export interface LetterFacts {
+  readonly id: string;
+  readonly machineId: string | undefined;
+  readonly subject: string;
+  readonly consumer: string;
+  readonly source: string;
+  readonly eventType: string;
+  readonly effectId: string | undefined;
+  readonly revision: number | undefined;
+  readonly attempts: number;
+  readonly error: string;
+  readonly lastSeenAt: Date;
+}
+
+/** An event that a machine has not processed yet. */
+export interface DeliveryFacts extends Position {
+  /** Undefined if the reader may not see the event. */
+  readonly type: string | undefined;
+  readonly attempts: number;
+  readonly error: string | undefined;
+}
+
+/** A route of a machine. */
+export interface RouteFacts {
+  readonly topic: string;
+  readonly type: string;
+  readonly machineId: string;
+  /** The chart's name for the event. */
+  readonly event: string;
+  /** The instance key comes from `keyFrom`, so a producer may run under another subject. */
+  readonly isKeyed: boolean;
+}
+
+/** A registered machine with its current chart. */
+export interface MachineFacts {
+  readonly machineId: string;
+  readonly chart: Chart;
+  /** Where it publishes; undefined if an old worker registered it. */
+  readonly topic: string | undefined;
+  readonly hasWorker: boolean;
+}
+
+/** Everything that a diagnosis of one subject rests on, as of one moment. */
+export interface SubjectFacts {
+  readonly subject: string;
+  /** Those of the subject, oldest first, and those of its conversations where routes use `keyFrom`. */
+  readonly instances: readonly InstanceFacts[];
+  readonly letters: readonly LetterFacts[];
+  readonly deliveries: readonly DeliveryFacts[];
+  /** The most recent events of those subjects. */
+  readonly events: readonly {
+    readonly id: string;
+    readonly subject: string;
+    readonly topic: string;
+    readonly type: string;
+  }[];
+  readonly routes: readonly RouteFacts[];
+  readonly machines: readonly MachineFacts[];
+  readonly observers: readonly {
+    readonly name: string;
+    readonly topic: string;
+    readonly types: readonly string[];
+  }[];
+  /** The reader's role is limited to some machines, so a producer may be hidden. */
+  readonly isPartial: boolean;
+}

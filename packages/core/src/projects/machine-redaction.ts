@@ -1,0 +1,12 @@
+import type { RedactionSettings } from "../kernel/redaction/redaction-settings.ts";
+import type { MachineDefinition } from "./project.ts";
+
+/** What is masked in a machine's data: its own settings or else the project's, plus its `redactKeys`. */
+export function machineRedactionOf(
+  { redaction, redactKeys = [] }: MachineDefinition,
+  common: RedactionSettings = {},
+): RedactionSettings {
+  const settings = redaction ?? common;
+  if (redactKeys.length === 0) return settings;
+  return { ...settings, extraKeys: [...(settings.extraKeys ?? []), ...redactKeys] };
+}

@@ -1,0 +1,110 @@
+import type { Sql, SqlPool } from "../sql.ts";
+import { type IndexedField, writeFieldValues } from "./write-field-values.ts";
+
+/** Instances per statement: each snapshot is read into memory. */
+const BATCH = 200;
+const DELETED_MAX = 5_000;
+/** A call returns after this many transactions, so that a long backfill does not delay a worker's shutdown. */
+const ROUNDS_MAX = 25;
+/** Steps that were in flight when a field was declared queued no change. The backfill waits for them to commit. */
+const SETTLE = "2 seconds";
+
+const HAS_WORK = `
+  SELECT 1 FROM sagascope.searchable_field f
+  WHERE f.project = $1 AND (f.retired OR f.backfill_from IS NOT NULL
+    OR EXISTS (SELECT FROM sagascope.instance_field_change c WHERE c.machine_id = f.machine_id))
+  LIMIT 1`;
+
+/** One indexer per project, so that an older snapshot never overwrites a newer one. */
+const TRY_LOCK = "SELECT pg_try_advisory_xact_lock(727081, hashtext($1)) AS locked";
+
+const LIST_FIELDS = `
+  SELECT id, machine_id AS "machineId", field, redaction, retired,
+         CASE WHEN declared_at < clock_timestamp() - interval '${SETTLE}' THEN backfill_from END AS "backfillFrom"
+  FROM sagascope.searchable_field WHERE project = $1 ORDER BY id`;
+
+const TAKE_CHANGES = `
+  DELETE FROM sagascope.instance_field_change
+  WHERE machine_id = $1 AND no = ANY (ARRAY(
+    SELECT no FROM sagascope.instance_field_change WHERE machine_id = $1 ORDER BY no LIMIT ${BATCH}))
+  RETURNING subject`;
+
+const NEXT_SUBJECTS = `
+  SELECT subject FROM sagascope.instance WHERE machine_id = $1 AND subject > $2 ORDER BY subject LIMIT ${BATCH}`;
+const MOVE_BACKFILL =
+  "UPDATE sagascope.searchable_field SET backfill_from = $2 WHERE id = ANY ($1)";
+
+const DELETE_VALUES = `
+  WITH gone AS (
+    DELETE FROM sagascope.instance_field WHERE ctid = ANY (ARRAY(
+      SELECT ctid FROM sagascope.instance_field WHERE field_id = $1 LIMIT ${DELETED_MAX}))
+    RETURNING 1)
+  SELECT count(*)::int AS count FROM gone`;
+const DELETE_FIELD = "DELETE FROM sagascope.searchable_field WHERE id = $1";
+
+interface FieldRow extends IndexedField {
+  readonly retired: boolean;
+  /** Null when the backfill is complete or not yet due. */
+  readonly backfillFrom: string | null;
+}
+
+/**
+ * Bring the index of a project's searchable fields up to date: changed instances, the backfill of new fields, and the deletion of
+ * retired ones. Each batch is a transaction, so any worker continues after a crash.
+ *
+ * @returns whether more work is ready
+ */
+export async function indexFields(pool: SqlPool, project: string): Promise<boolean> {
+  if ((await pool.query("check searchable fields", HAS_WORK, [project])).length === 0) return false;
+  for (let round = 0; round < ROUNDS_MAX; round += 1) {
+    if (!(await pool.transaction("index fields", (sql) => indexBatch(sql, project)))) return false;
+  }
+  return true;
+}
+
+async function indexBatch(sql: Sql, project: string): Promise<boolean> {
+  const [lock] = await sql.query<{ locked: boolean }>("lock field index", TRY_LOCK, [project]);
+  if (!lock?.locked) return false;
+  const all = await sql.query<FieldRow>("list searchable fields", LIST_FIELDS, [project]);
+  const more: boolean[] = [];
+  for (const machineId of new Set(all.map((field) => field.machineId))) {
+    const own = all.filter((field) => field.machineId === machineId);
+    const fields = own.filter(({ retired }) => !retired);
+    const hasChanges = await indexChanges(sql, machineId, fields);
+    more.push(hasChanges, await backfill(sql, machineId, fields));
+    // A machine's last field stays until its queue is empty: nothing else leads to that queue.
+    if (hasChanges) continue;
+    for (const { id } of own.filter(({ retired }) => retired)) more.push(await remove(sql, id));
+  }
+  return more.includes(true);
+}
+
+async function indexChanges(sql: Sql, machineId: string, fields: readonly FieldRow[]) {
+  const subjects = await subjectsOf(sql, TAKE_CHANGES, [machineId]);
+  await writeFieldValues(sql, machineId, fields, subjects);
+  return subjects.length === BATCH;
+}
+
+/** Fields that were declared together share one pass over the instances. */
+async function backfill(sql: Sql, machineId: string, fields: readonly FieldRow[]) {
+  const from = fields.find(({ backfillFrom }) => backfillFrom !== null)?.backfillFrom;
+  if (from === undefined) return false;
+  const due = fields.filter(({ backfillFrom }) => backfillFrom === from);
+  const subjects = await subjectsOf(sql, NEXT_SUBJECTS, [machineId, from]);
+  await writeFieldValues(sql, machineId, due, subjects);
+  const next = subjects.length === BATCH ? subjects.at(-1) : null;
+  await sql.query("move backfill", MOVE_BACKFILL, [due.map(({ id }) => id), next]);
+  return true;
+}
+
+async function remove(sql: Sql, id: number): Promise<boolean> {
+  const [row] = await sql.query<{ count: number }>("delete field values", DELETE_VALUES, [id]);
+  if (row?.count === DELETED_MAX) return true;
+  await sql.query("delete searchable field", DELETE_FIELD, [id]);
+  return false;
+}
+
+async function subjectsOf(sql: Sql, text: string, values: readonly unknown[]): Promise<string[]> {
+  const rows = await sql.query<{ subject: string }>("list instances to index", text, values);
+  return rows.map(({ subject }) => subject);
+}

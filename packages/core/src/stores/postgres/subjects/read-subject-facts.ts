@@ -1,0 +1,137 @@
+import type { Chart } from "../../../charts/chart.ts";
+import { parseChart } from "../../../charts/parse-chart.ts";
+import { errorLineOf } from "../../../dead-letters/error-line.ts";
+import { defaultEventName } from "../../../envelope/event-names.ts";
+import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import type {
+  CallFacts,
+  DeliveryFacts,
+  InstanceFacts,
+  LetterFacts,
+  MachineFacts,
+  RouteFacts,
+  SubjectFacts,
+} from "../../../operations/diagnosis/subject-facts.ts";
+import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import type { Sql } from "../sql.ts";
+import { READ_SUBJECT } from "./subject-statement.ts";
+
+const ERROR_CHARACTERS_MAX = 300;
+const CHARTS_MAX = 2_000;
+const READ_CHARTS =
+  "SELECT machine_id || ' ' || content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY ($1)";
+
+/** Parsed charts by machine and content hash; ids differ between databases. */
+const chartsByKey = new Map<string, Chart>();
+
+/** A value as JSON carries it. */
+type Stored<Facts> = {
+  readonly [Key in keyof Facts]: Facts[Key] extends Date
+    ? string
+    : undefined extends Facts[Key]
+      ? Exclude<Facts[Key], undefined> | null
+      : Facts[Key];
+};
+type WithErrors<Facts> = Stored<Omit<Facts, "error">> & { readonly errors: unknown };
+
+interface Version {
+  readonly id: number;
+  readonly version: string;
+  readonly hash: string;
+}
+
+interface Row extends Pick<SubjectFacts, "events" | "observers"> {
+  readonly instances: readonly (Stored<Omit<InstanceFacts, "chart" | "version" | "calls">> & {
+    readonly chartId: number;
+    readonly calls: readonly (WithErrors<CallFacts> & { readonly call: unknown })[];
+  })[];
+  readonly letters: readonly (WithErrors<LetterFacts> & { readonly title: string })[];
+  readonly deliveries: readonly WithErrors<DeliveryFacts>[];
+  readonly routes: readonly (Omit<RouteFacts, "event"> & { readonly event: string | null })[];
+  readonly machines: readonly (Stored<Omit<MachineFacts, "chart">> & {
+    readonly chartId: number;
+  })[];
+  readonly versions: readonly Version[];
+}
+
+/** Read what a diagnosis needs, with error texts masked. */
+export async function readSubjectFacts(
+  sql: Sql,
+  subject: string,
+): Promise<Omit<SubjectFacts, "isPartial">> {
+  const [row] = await sql.query<Row>("read subject", READ_SUBJECT, [subject]);
+  if (row === undefined) throw new Error("the subject was not read"); // a SELECT without FROM
+  const redaction = await readDisplayRedaction(sql);
+  const versions = await withCharts(sql, row.versions);
+  return {
+    subject,
+    events: row.events,
+    observers: row.observers,
+    routes: row.routes.map((one) => ({ ...one, event: one.event ?? defaultEventName(one.type) })),
+    machines: row.machines.flatMap(({ chartId, topic, ...machine }) => {
+      const chart = versions.get(chartId)?.chart;
+      return chart === undefined ? [] : { ...machine, chart, topic: topic ?? undefined };
+    }),
+    instances: row.instances.flatMap(({ chartId, ...instance }) => {
+      const version = versions.get(chartId);
+      if (version === undefined) return [];
+      return {
+        ...instance,
+        ...version,
+        startedAt: new Date(instance.startedAt),
+        updatedAt: new Date(instance.updatedAt),
+        consumed: instance.consumed ?? undefined,
+        calls: instance.calls.map(({ errors, call, ...rest }) => ({
+          ...rest,
+          error: lastError(errors, redaction.of(instance.machineId), call),
+        })),
+      };
+    }),
+    letters: row.letters.map(({ errors, title, ...letter }) => ({
+      ...letter,
+      machineId: letter.machineId ?? undefined,
+      effectId: letter.effectId ?? undefined,
+      revision: letter.revision ?? undefined,
+      lastSeenAt: new Date(letter.lastSeenAt),
+      error: lastError(errors, redaction.of(letter.machineId ?? undefined)) ?? title,
+    })),
+    deliveries: row.deliveries.map(({ errors, type, ...delivery }) => ({
+      ...delivery,
+      type: type ?? undefined,
+      error: lastError(errors, redaction.of(delivery.machineId)),
+    })),
+  };
+}
+
+/** @param context - values under its secret keys are masked in the message too */
+function lastError(errors: unknown, redactor: Redactor, context?: unknown): string | undefined {
+  const last: { name?: unknown; message?: unknown } | undefined = Array.isArray(errors)
+    ? errors.at(-1)
+    : undefined;
+  if (!last) return undefined;
+  const masked = redactor.redactErrorText(String(last.message || last.name || "Error"), context);
+  const line = errorLineOf(masked).replace(/[\s\p{Cc}]+/gu, " ");
+  return line.length > ERROR_CHARACTERS_MAX ? `${line.slice(0, ERROR_CHARACTERS_MAX)}…` : line;
+}
+
+async function withCharts(sql: Sql, versions: readonly Version[]) {
+  const charts = new Map(versions.map(({ hash }) => [hash, chartsByKey.get(hash)]));
+  const missing = versions.filter(({ hash }) => !charts.get(hash)).map(({ id }) => id);
+  if (missing.length > 0) {
+    const rows = await sql.query<{ hash: string; chart: unknown }>("read charts", READ_CHARTS, [
+      missing,
+    ]);
+    if (chartsByKey.size > CHARTS_MAX) chartsByKey.clear();
+    for (const { hash, chart } of rows) {
+      const parsed = parseChart(chart);
+      charts.set(hash, parsed);
+      chartsByKey.set(hash, parsed);
+    }
+  }
+  return new Map(
+    versions.flatMap(({ id, version, hash }) => {
+      const chart = charts.get(hash);
+      return chart === undefined ? [] : [[id, { version, chart }] as const];
+    }),
+  );
+}

@@ -1,0 +1,84 @@
+const INSTANCES_MAX = 200;
+const RELATED_MAX = 50;
+const ROWS_MAX = 100;
+const EVENTS_MAX = 500;
+/** A worker sends a heartbeat every few seconds. */
+const WORKER_SILENCE = "15 seconds";
+
+const list = (query: string): string => `(SELECT coalesce(json_agg(r), '[]') FROM (${query}) r)`;
+
+const CALLS = `
+  SELECT e.id::text, e.src, e.status = 'dead' AS "isDead", e.attempts, e.errors,
+         CASE WHEN e.errors::text <> '[]' THEN e.call END AS call
+  FROM sagascope.effect e
+  WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.kind = 'invoke' AND e.status IN ('pending', 'dead')
+  ORDER BY e.revision, e.ref LIMIT ${ROWS_MAX}`;
+
+const STEPS = `
+  FROM sagascope.history h WHERE h.machine_id = i.machine_id AND h.subject = i.subject`;
+
+const INSTANCES = `
+  SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
+         i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
+         ${list(CALLS)} AS calls,
+         ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject
+               ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
+         CASE WHEN i.status = 'active' AND i.revision <= ${EVENTS_MAX} AND EXISTS (SELECT ${STEPS} AND h.revision = 1)
+           THEN ARRAY(SELECT h.cause_id ${STEPS} AND h.cause_kind = 'event' AND h.transitions::text <> '[]') END AS consumed
+  FROM involved i ORDER BY i.started_at, i.machine_id`;
+
+const LETTERS = `
+  SELECT l.* FROM subjects s CROSS JOIN LATERAL (
+    SELECT id, machine_id AS "machineId", subject, consumer, source, event_type AS "eventType", effect_id::text AS "effectId",
+           revision, attempts, errors, cause_title AS title, last_seen_at AS "lastSeenAt"
+    FROM sagascope.dead_letter WHERE subject = s.subject AND resolved_at IS NULL
+    ORDER BY captured_at, id LIMIT ${ROWS_MAX}) l`;
+
+/** In the terms of `delivery_subject_idx`. */
+const DELIVERIES = `
+  SELECT d.* FROM subjects s CROSS JOIN LATERAL (
+    SELECT d.sink AS "machineId", d.subject, d.attempts, d.errors,
+           (SELECT e.type FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at) AS type
+    FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(s.subject) AND d.subject = s.subject AND d.kind = 'queue'
+    ORDER BY -d.id DESC LIMIT ${ROWS_MAX}) d`;
+
+const EVENTS = `
+  SELECT e.* FROM subjects s CROSS JOIN LATERAL (
+    SELECT id, subject, topic, type FROM sagascope.event WHERE subject = s.subject ORDER BY seq DESC LIMIT ${EVENTS_MAX}) e`;
+
+const MACHINES = `
+  SELECT m.machine_id AS "machineId", m.chart_id AS "chartId", m.topic,
+         m.project IN (SELECT project FROM sagascope.worker
+                       WHERE stopped_at IS NULL AND heartbeat_at > now() - interval '${WORKER_SILENCE}') AS "hasWorker"
+  FROM sagascope.machine m ORDER BY m.machine_id`;
+
+const VERSIONS = `
+  SELECT id, version, machine_id || ' ' || content_hash AS hash FROM sagascope.machine_version
+  WHERE id IN (SELECT chart_id FROM involved UNION SELECT chart_id FROM sagascope.machine)`;
+
+const COLUMNS =
+  "machine_id, subject, chart_id, status, phase, states, revision, correlation_id, started_at, updated_at";
+
+/** One statement, so one snapshot: otherwise an event that is processed between two reads would look lost. $1 is the subject. */
+export const READ_SUBJECT = `
+  WITH routes AS MATERIALIZED (
+    SELECT s.topic, s.type, s.sink AS "machineId", s.event, coalesce(s.key_from, t.key_from) IS NOT NULL AS "isKeyed"
+    FROM sagascope.subscription s LEFT JOIN sagascope.topic t ON t.name = s.topic
+    WHERE s.kind = 'queue' AND s.type <> '*' ORDER BY s.type, s.topic
+  ), own AS MATERIALIZED (
+    SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 LIMIT ${INSTANCES_MAX}
+  ), involved AS MATERIALIZED (
+    SELECT * FROM own
+    UNION ALL
+    SELECT related.* FROM (
+      SELECT DISTINCT correlation_id FROM own
+      WHERE status = 'active' AND EXISTS (SELECT FROM routes WHERE "isKeyed")) c
+    CROSS JOIN LATERAL (
+      SELECT ${COLUMNS} FROM sagascope.instance WHERE correlation_id = c.correlation_id AND subject <> $1
+      LIMIT ${RELATED_MAX}) related
+  ), subjects AS MATERIALIZED (
+    SELECT $1::text AS subject UNION SELECT subject FROM involved
+  )
+  SELECT ${list(INSTANCES)} AS instances, ${list(LETTERS)} AS letters, ${list(DELIVERIES)} AS deliveries,
+         ${list(EVENTS)} AS events, ${list("SELECT * FROM routes")} AS routes, ${list(MACHINES)} AS machines,
+         ${list("SELECT name, topic, types FROM sagascope.observer")} AS observers, ${list(VERSIONS)} AS versions`;
