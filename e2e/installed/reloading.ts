@@ -10,7 +10,7 @@ export async function checkBrokenEdits(folder: Folder, dev: Running): Promise<vo
     [`const = 1;\n${good}`, /booking\.ts:1:6: ERROR: Expected identifier/],
     [`throw new Error("no API key");\n${good}`, /no API key \(at .+booking\.ts:1:7\)/],
     [
-      good.replace('invoke: "chargeCard"', 'invoke: "chargeCart"'),
+      good.replace(".machine()", '.step("refund", { invoke: "chargeCart" }).machine()'),
       /cannot load project.+chargeCart/,
     ],
   ] as const) {

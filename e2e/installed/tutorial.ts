@@ -92,6 +92,10 @@ export async function followTutorial(
     await asyncapi.openViewer("machine", "booking");
     await expect(asyncapi.viewer).toContainText("booking.requested");
   });
+  await test.step("start a booking with the client and await its result", async () => {
+    folder.write("book.ts", next('ts title="book.ts"'));
+    expect(await folder.run(next())).toBe("90 USD");
+  });
   await test.step("import an AsyncAPI 2 document, which needs the packed converter", async () => {
     const channels = "channels: { keys: { subscribe: { message: { name: key.issued } } } }";
     await asyncapi.import(

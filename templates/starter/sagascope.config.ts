@@ -3,9 +3,8 @@ import { booking, bookingSchema } from "./sagas/booking.js";
 
 export default defineProject({
   name: "hotel",
-  machines: [booking],
-  // The saga publishes its progress to "events", which has no consumer yet.
-  topics: ["commands", { name: "events", onUnknown: "ignore" }],
+  // These attempts of the step "charge" share one idempotency key.
+  machines: [{ ...booking, services: { charge: { attemptsMax: 3, backoffMs: 500 } } }],
   routes: [{ topic: "commands", type: "booking.requested", machine: "booking", validate: true }],
   schemas: { "booking.requested": bookingSchema },
 });

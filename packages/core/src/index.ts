@@ -141,7 +141,6 @@ export {
   UnknownMachineError,
 } from "./client/errors.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
-export { type ClientOptions, createClient } from "./create-client.ts";
 export type { ErrorRecord, NewDeadLetter } from "./dead-letters/letter.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export { letterEnvelope } from "./dead-letters/letter-envelope.ts";
@@ -232,7 +231,9 @@ export { toWebhook, type WebhookOptions } from "./feeds/sinks/webhook/to-webhook
 export type { FeedCycleResult } from "./feeds/tally.ts";
 export type { DedupKey } from "./inbox/dedup-key.ts";
 export { type DurableCall, durableCall } from "./instances/actors/actor-services.ts";
+export { childMachinesOf } from "./instances/actors/child-machines.ts";
 export { type ContextChange, diffContext } from "./instances/context-diff.ts";
+export { deferredEventsOf } from "./instances/deferred-events.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
 export { startInstance, stepInstance } from "./instances/step.ts";
 export type { PlannedEffect, PlannedTimer, StepResult } from "./instances/step-result.ts";
@@ -249,6 +250,7 @@ export { generateSealKey, parseSealKeys, type SealKeyRing } from "./kernel/seal/
 export { NotDurableError } from "./kernel/stored-value.ts";
 export { findBrokenRow } from "./operations/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";
+export { checkDeploy, type VersionVerdict } from "./operations/check-deploy.ts";
 export { OperationRefusedError, ReplayRefusedError } from "./operations/errors.ts";
 export {
   INSTANCE_ACTIONS,
@@ -413,3 +415,4 @@ export { type SagaBuilder, sagaBuilder } from "./sagas/saga-builder.ts";
 export type { SagaStep, SagaStepOptions } from "./sagas/saga-step.ts";
 export type { SagaCall, SagaContext } from "./sagas/saga-types.ts";
 export type { DataSchema } from "./schemas/data-schema.ts";
+export { type ClientOptions, createClient } from "./stores/create-client.ts";

@@ -1,27 +1,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createEnvelope } from "sagascope";
 import { createMemoryEngine } from "sagascope/testing";
 import project from "../sagascope.config.js";
-import type { Booking } from "./booking.js";
+import { booking } from "./booking.js";
 
-async function book(data: Booking) {
-  const engine = createMemoryEngine(project);
-  await engine.publish(
-    "commands",
-    createEnvelope({ type: "booking.requested", source: "/test", subject: "booking-1", data }),
-  );
-  await engine.advance(60_000); // simulated time, so retries do not slow the test down
-  return engine.findInstance("booking", "booking-1");
-}
+// Time is simulated, so retries do not slow the tests down.
 
 test("reserves the room and charges the card", async () => {
-  const instance = await book({ room: "12", amount: 180, currency: "EUR" });
-  assert.deepEqual(instance?.states, ["completed"]);
+  const { client } = createMemoryEngine(project);
+  await client.start(booking, "booking-1", { room: "12", amount: 180, currency: "EUR" });
+  const { charge } = await client.result(booking, "booking-1");
+  assert.equal(charge.charged, "180 EUR");
 });
 
 test("releases the room when the card is declined", async () => {
-  const instance = await book({ room: "12", amount: 5000, currency: "EUR" });
-  assert.deepEqual(instance?.states, ["failed"]);
-  assert.deepEqual(instance?.context.compensated, ["reserve"]);
+  const { client } = createMemoryEngine(project);
+  await client.start(booking, "booking-1", { room: "12", amount: 5000, currency: "EUR" });
+  await assert.rejects(client.result(booking, "booking-1"), /card declined/);
+  assert.deepEqual((await client.get(booking, "booking-1"))?.context.compensated, ["reserve"]);
 });

@@ -1,4 +1,4 @@
-import { type MachineDefinition, type ServiceCall, sagaBuilder } from "sagascope";
+import { sagaBuilder } from "sagascope";
 
 /** The data of the event that starts a booking. */
 export type Booking = { room: string; amount: number; currency: string };
@@ -14,29 +14,20 @@ export const bookingSchema = {
   },
 };
 
-const saga = sagaBuilder("booking", { startEvent: "booking.requested" })
-  .step("reserve", { invoke: "reserveRoom", compensate: "releaseRoom" })
-  .step("charge", { invoke: "chargeCard" });
-
-// A service runs at least once. Pass `idempotencyKey` to the system that it calls.
-export const services = {
-  async reserveRoom({ context, idempotencyKey }: ServiceCall) {
-    const { room } = context.input as Booking;
-    return { room, reservation: idempotencyKey };
-  },
-  async releaseRoom({ subject }: ServiceCall) {
-    console.log(`released the room of ${subject}`);
-  },
-  async chargeCard({ context }: ServiceCall) {
-    const { amount, currency } = context.input as Booking;
-    if (amount > 1000) throw new Error("card declined");
-    return { charged: `${amount} ${currency}` };
-  },
-};
-
-export const booking: MachineDefinition = {
-  chart: saga.build(),
-  logic: { ...saga.logic(), services },
-  // These attempts share one idempotency key.
-  services: { chargeCard: { attemptsMax: 3, backoffMs: 500 } },
-};
+// Each function runs at least once. Pass `idempotencyKey` to the system that it calls.
+export const booking = sagaBuilder<Booking>("booking", { startEvent: "booking.requested" })
+  .step("reserve", {
+    invoke: async ({ context, idempotencyKey }) => ({
+      room: context.input.room,
+      reservation: idempotencyKey,
+    }),
+    compensate: async ({ context }) => console.log(`released room ${context.results.reserve.room}`),
+  })
+  .step("charge", {
+    async invoke({ context }) {
+      const { amount, currency } = context.input;
+      if (amount > 1000) throw new Error("card declined");
+      return { charged: `${amount} ${currency}` };
+    },
+  })
+  .machine();

@@ -7,6 +7,7 @@ import { formatDuration } from "./format-duration.ts";
  */
 export function eventWords(event: string): string {
   if (event === "") return "always";
+  if (event === "sagascope.start") return "start";
   if (event.startsWith("done.state.")) return "done";
   if (event.startsWith("after.")) return afterWords(event);
   return event

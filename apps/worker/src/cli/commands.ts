@@ -27,6 +27,7 @@ import { instancesList, instancesShow } from "./commands/instances.ts";
 import { migrate } from "./commands/migrate.ts";
 import { outboxPurge, outboxStats } from "./commands/outbox.ts";
 import { outboxLetters } from "./commands/outbox-letters.ts";
+import { projectCheck } from "./commands/project.ts";
 import { publish } from "./commands/publish.ts";
 import {
   replayJobCancel,
@@ -89,6 +90,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "scheduled list": scheduledList,
   "scheduled cancel": scheduledCancel,
   "chart check": chartCheck,
+  "project check": projectCheck,
   "asyncapi list": asyncapiList,
   "asyncapi diff": asyncapiDiff,
   "asyncapi import": asyncapiImport,

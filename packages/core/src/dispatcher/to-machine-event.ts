@@ -20,7 +20,7 @@ export type ToMachineEvent =
 export function toMachineEvent(
   envelope: Envelope,
   routed: string | undefined,
-  machine: MachineRuntime,
+  machine: Pick<MachineRuntime, "machineId" | "compiled" | "eventKeys">,
   topic = "",
 ): ToMachineEvent {
   const isDirect = machineOfTopic(topic) !== undefined;
@@ -47,7 +47,7 @@ export function toMachineEvent(
 }
 
 /** `done.*`, `error.*` and `after.*` are XState 4's names, which mean nothing special to a machine object. */
-function isOrdinary(name: string, { compiled }: MachineRuntime): boolean {
+function isOrdinary(name: string, { compiled }: Pick<MachineRuntime, "compiled">): boolean {
   if (compiled.internals.tree === undefined) return !isReservedEventName(name);
   return (
     name === "xstate.route" || !isReservedEventName(name.replace(/^(done|error|after)\./, "x."))

@@ -2,7 +2,7 @@ import type { AnyStateMachine } from "xstate";
 import { InvalidChartError } from "../charts/errors.ts";
 import { durableIdOf, loadMachine } from "../charts/xstate/load-machine.ts";
 import { actorLogicOf } from "../instances/actors/actor-services.ts";
-import type { TypedMachine, XStateTypes } from "./machine-types.ts";
+import type { TypedMachine, XStateMachine, XStateTypes } from "./machine-types.ts";
 import type { MachineDefinition } from "./project.ts";
 
 /** The settings of any machine, and what a machine object does not say itself. */
@@ -12,7 +12,7 @@ export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic"
   /** Types of events that `emit` computes with a function, so that AsyncAPI and the choreography can list them. */
   readonly emits?: readonly string[];
   /** Earlier versions of the machine that still have running instances. */
-  readonly previous?: readonly AnyStateMachine[];
+  readonly previous?: readonly XStateMachine[];
   /** Receives what `log()` logs, after the commit; default `console.log`. */
   readonly logger?: (...values: unknown[]) => void;
 }
@@ -23,7 +23,7 @@ export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic"
  *
  * @throws {InvalidChartError} with the path of everything that has no implementation or cannot be durable
  */
-export function fromXState<Machine extends AnyStateMachine>(
+export function fromXState<Machine extends XStateMachine>(
   machine: Machine,
   options: XStateOptions = {},
 ): TypedMachine<XStateTypes<Machine>> {
@@ -35,7 +35,8 @@ export function fromXState<Machine extends AnyStateMachine>(
     logger = console.log,
     ...settings
   } = options;
-  const versionOf = (version: AnyStateMachine) => {
+  const versionOf = (given: XStateMachine) => {
+    const version = given as AnyStateMachine;
     const tree = loadMachine(version, { id, emits });
     const { delays } = version.implementations;
     return {

@@ -1,4 +1,3 @@
-import type { AnyStateMachine, EventFromLogic, InputFrom, OutputFrom, SnapshotFrom } from "xstate";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { MachineDefinition } from "./project.ts";
 
@@ -25,20 +24,40 @@ export interface TypedMachine<Types extends MachineTypes> extends MachineDefinit
   readonly "~types"?: Types;
 }
 
-/** The types of an XState machine. */
-export interface XStateTypes<Machine extends AnyStateMachine> extends MachineTypes {
-  readonly input: InputFrom<Machine>;
-  readonly event: EventFromLogic<Machine>;
-  readonly context: SnapshotFrom<Machine> extends { context: infer Context } ? Context : never;
-  readonly value: SnapshotFrom<Machine> extends { value: infer Value } ? Value : never;
-  readonly output: OutputFrom<Machine>;
+/** An XState 5 machine, by its shape: the application's copy of XState may be another version than ours. */
+export interface XStateMachine {
+  readonly id: string;
+  readonly config: unknown;
+  readonly implementations: unknown;
+  getInitialSnapshot(scope: never, input?: never): unknown;
+  transition(snapshot: never, event: never, scope: never): unknown;
+}
+
+type SnapshotOf<Machine extends XStateMachine> = ReturnType<Machine["getInitialSnapshot"]>;
+type FieldOf<Snapshot, Key extends string> =
+  Snapshot extends Record<Key, infer Field> ? Field : never;
+
+/** The types of an XState machine. Without a declared input, XState's type is anything, null included. */
+export interface XStateTypes<Machine extends XStateMachine> extends MachineTypes {
+  readonly input: Machine["getInitialSnapshot"] extends (
+    scope: never,
+    input?: infer Input,
+  ) => unknown
+    ? null extends Input
+      ? Input | undefined
+      : Input
+    : never;
+  readonly event: Parameters<Machine["transition"]>[1] & { readonly type: string };
+  readonly context: FieldOf<SnapshotOf<Machine>, "context">;
+  readonly value: FieldOf<SnapshotOf<Machine>, "value">;
+  readonly output: FieldOf<Extract<SnapshotOf<Machine>, { status: "done" }>, "output">;
 }
 
 /** How a client names a machine: the XState machine, its definition, or its id. */
-export type MachineRef = string | AnyStateMachine | MachineDefinition;
+export type MachineRef = string | XStateMachine | MachineDefinition;
 
 /** The types behind a {@link MachineRef}. */
-export type TypesOf<Ref> = Ref extends AnyStateMachine
+export type TypesOf<Ref> = Ref extends XStateMachine
   ? XStateTypes<Ref>
   : "~types" extends keyof Ref
     ? NonNullable<Ref["~types"]> & MachineTypes

@@ -1,10 +1,11 @@
 import { type CompiledMachine, compileChart } from "../charts/compile-chart.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { takeStep } from "../dispatcher/take-step.ts";
+import { toMachineEvent } from "../dispatcher/to-machine-event.ts";
 import type { EffectState } from "../engine/engine-inspection.ts";
 import type { HistoryWrite } from "../engine/step-commit.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
-import { toEvent } from "../envelope/to-event.ts";
+import { DELAYED_EVENT } from "../instances/actors/tree-snapshot.ts";
 import { type ContextChange, diffContext } from "../instances/context-diff.ts";
 import {
   type EngineEvent,
@@ -101,7 +102,14 @@ function eventOf(
   if (causeKind === "timer") return timerFired({ event: timerEventOf(machine, causeId, event) });
   if (causeKind === "event") {
     const found = database.events.rows().find(({ id }) => id === causeId);
-    return found === undefined ? undefined : toEvent(readEnvelope(found.envelope), event);
+    if (found === undefined) return undefined;
+    const mapped = toMachineEvent(
+      readEnvelope(found.envelope),
+      event,
+      { machineId: machine.id, compiled: machine, eventKeys: ["*"] },
+      found.topic,
+    );
+    return mapped.kind === "event" ? mapped.event : undefined;
   }
   const effect = effects.find(({ id }) => id === causeId);
   if (causeKind !== "effect" || effect === undefined) return undefined;
@@ -111,5 +119,6 @@ function eventOf(
 
 /** An `after` is sent under its own id; a delayed raise says its event in its label. */
 function timerEventOf({ internals }: CompiledMachine, ref: string, label: string): string {
-  return internals.timers.has(ref) ? ref : label.slice(DELAYED_RAISE.length);
+  if (internals.timers.has(ref)) return ref;
+  return internals.tree === undefined ? label.slice(DELAYED_RAISE.length) : DELAYED_EVENT + ref;
 }

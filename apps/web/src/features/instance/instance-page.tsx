@@ -13,10 +13,13 @@ import { Note } from "@/ui/note.tsx";
 import { Answers } from "@/ui/page-title.tsx";
 import type { ActionPreview } from "./action-preview.ts";
 import { answersOf } from "./answers.tsx";
+import { buildChildFacts } from "./build-child-facts.ts";
 import { buildFacts, type ChartFacts } from "./build-facts.ts";
 import { buildMoment } from "./build-moment.ts";
 import { ChainCard } from "./components/chain-card.tsx";
+import { ChildChoice, ChildContext } from "./components/child-choice.tsx";
 import { InstanceDiagnosis } from "./components/instance-diagnosis.tsx";
+import { InstanceNotices } from "./components/instance-notices.tsx";
 import { InstanceTitle } from "./components/instance-title.tsx";
 import { LettersCard } from "./components/letters-card.tsx";
 import { StepSlider } from "./components/step-slider.tsx";
@@ -141,6 +144,17 @@ function Story(props: StoryProps) {
   const select = (next: number | undefined) =>
     url.set({ rev: next === steps.at(-1)?.revision ? undefined : next });
   useStepKeys(moment, story.more, select);
+  const child = instance.children.rows.find(({ ref }) => ref === url.get("actor"));
+  const childFacts = useMemo(() => child && buildChildFacts(now, child), [now, child]);
+  const ofChild = child &&
+    childFacts && {
+      facts: childFacts,
+      attention: undefined,
+      structureHash: `${present.structureHash}/${child.name}`,
+      presentVersion: undefined,
+      name: `${instance.machineId} ${instance.subject} ${child.ref}`,
+      slider: <ChildContext child={child} />,
+    };
   return (
     <>
       <InstanceTitle moment={moment} now={now} renderPreview={renderPreview} />
@@ -148,9 +162,15 @@ function Story(props: StoryProps) {
       {moment.isLive && (
         <InstanceDiagnosis machineId={instance.machineId} subject={instance.subject} />
       )}
+      <InstanceNotices instance={instance} />
       <Answers label="In short" answers={answersOf(moment, instance.readAt)} />
       <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_384px]">
         <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
+          <ChildChoice
+            instance={instance}
+            chosen={child}
+            onChoose={(actor) => url.set({ actor, state: undefined })}
+          />
           {renderChart({
             facts,
             attention: moment.isLive ? instance.attention : undefined,
@@ -162,6 +182,7 @@ function Story(props: StoryProps) {
             onSelect: (path) => url.set({ state: path === url.get("state") ? undefined : path }),
             name: `${instance.machineId} ${instance.subject} step ${moment.step?.revision ?? 0}`,
             slider: <StepSlider moment={moment} moreSteps={story.more} onSelect={select} />,
+            ...ofChild,
           })}
           <div className="grid flex-none gap-3.5 narrow:grid-cols-3 drawer:h-40">
             <TimersCard moment={moment} />

@@ -42,7 +42,10 @@ export async function admitToken(
   if (may?.kind !== "token") return refused(403, "no token opens this");
   const token = bearerOf(headers);
   if (token === undefined) return refused(401, "a bearer token is required");
-  const check = await checkApiToken(sql, token, may.scope);
+  let check = await checkApiToken(sql, token, may.scope);
+  for (const scope of may.orScopes ?? []) {
+    if (check.kind === "forbidden") check = await checkApiToken(sql, token, scope);
+  }
   switch (check.kind) {
     case "valid":
       return { kind: "admitted", id: check.id, name: check.name };

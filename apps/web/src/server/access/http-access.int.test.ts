@@ -41,6 +41,23 @@ const PROBES: Readonly<Record<string, Probe>> = {
   "/api/export/instances": { url: "/api/export/instances?format=csv", params: {}, through: 200 },
   "/api/health": { url: "/api/health", params: {}, through: 503 },
   "/api/metrics": { url: "/api/metrics", params: {}, through: 200 },
+  ...Object.fromEntries(
+    [
+      ["", 404],
+      ["/result", 404],
+      ["/start", 404],
+      ["/events", 400],
+    ].map(([suffix, through]) => [
+      `/api/v1/machines/[machine]/instances/[subject]${suffix}`,
+      {
+        url: `/api/v1/machines/x/instances/x${suffix}`,
+        params: { machine: "x", subject: "x" },
+        through,
+        ...(/start|events/.test(`${suffix}`) ? { body: "{}" } : {}),
+      },
+    ]),
+  ),
+  "/api/v1/openapi.json": { url: "/api/v1/openapi.json", params: {}, through: 200 },
   "/asyncapi-viewer/[kind]/[name]": {
     url: "/asyncapi-viewer/machine/x",
     params: { kind: "machine", name: "x" },
@@ -76,7 +93,7 @@ function answerTo(name: string, may: HttpAccess): number | undefined {
       return 404;
     case "token":
       if (!isToken) return 401;
-      return scope === may.scope ? undefined : 403;
+      return [may.scope, ...(may.orScopes ?? [])].some((one) => one === scope) ? undefined : 403;
     case "permission": {
       const stoodInFor = ROLE_BY_SCOPE.find(
         ([each]) => isToken && may.byToken && each === scope,

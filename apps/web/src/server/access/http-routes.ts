@@ -1,4 +1,5 @@
 import type { TokenScope } from "@sagascope/core/postgres";
+import { INSTANCE_PATH } from "../client-api/schemas.ts";
 import type { Permission } from "./permissions.ts";
 
 /** Who is let through at a path; a test asks each as everybody and compares. */
@@ -6,7 +7,11 @@ export type HttpAccess =
   | { readonly kind: "anybody" }
   /** Nobody at first; anybody, once an admin has opened it. */
   | { readonly kind: "anybody once opened" }
-  | { readonly kind: "token"; readonly scope: TokenScope }
+  | {
+      readonly kind: "token";
+      readonly scope: TokenScope;
+      readonly orScopes?: readonly TokenScope[];
+    }
   /** People with the permission, for their own machines; and tokens that stand in for such people, where it is said. */
   | { readonly kind: "permission"; readonly permission: Permission; readonly byToken: boolean }
   /** What is asked for there says itself who may: `AUTH_ROUTES`, the procedures. */
@@ -21,6 +26,10 @@ export interface HttpRoute {
   /** What the table says besides. */
   readonly note?: string;
 }
+
+/** Not `ingest`: that scope reaches a machine only through its routes, and a client reaches it directly. */
+const CLIENT_WRITE: HttpAccess = { kind: "token", scope: "client", orScopes: ["operate"] };
+const CLIENT_READ: HttpAccess = { kind: "token", scope: "client", orScopes: ["read", "operate"] };
 
 /** Every one there is: a test compares this with the folders of `app/`, and asks each as everybody. Pages go through `proxy.ts`. */
 export const HTTP_ROUTES: readonly HttpRoute[] = [
@@ -50,6 +59,11 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
     may: { kind: "inside" },
     note: "as the procedure says, above",
   },
+  { path: INSTANCE_PATH, methods: ["GET"], may: CLIENT_READ },
+  { path: `${INSTANCE_PATH}/events`, methods: ["POST"], may: CLIENT_WRITE },
+  { path: `${INSTANCE_PATH}/result`, methods: ["GET"], may: CLIENT_READ },
+  { path: `${INSTANCE_PATH}/start`, methods: ["POST"], may: CLIENT_WRITE },
+  { path: "/api/v1/openapi.json", methods: ["GET"], may: { kind: "anybody" } },
   {
     path: "/asyncapi-viewer/[kind]/[name]",
     methods: ["GET"],
@@ -82,7 +96,7 @@ function wordsOf(may: Exclude<HttpAccess, { readonly kind: "inside" }>): string 
     case "anybody once opened":
       return "anybody, once an admin has opened the pages; before, 404 for everybody";
     case "token":
-      return `tokens with the scope \`${may.scope}\``;
+      return `tokens with the scope ${[may.scope, ...(may.orScopes ?? [])].map((scope) => `\`${scope}\``).join(" or ")}`;
     case "permission":
       return `\`${may.permission}\`, of one's own machines${may.byToken ? ", by a token too" : ""}`;
   }

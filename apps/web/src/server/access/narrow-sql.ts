@@ -43,6 +43,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   remembered_place: "true", // each person's own, which is what its reads ask for
   saved_view: "NOT shared", // what others shared may name other machines
   worker: "true", // whether somebody works, for the banner; its page is refused
+  service_limit: "machine_id = ANY($M)",
   lane_shard: "true", // names no machine; for the report of stalled work
   setting: "key = 'asyncapi.public'",
   // One that retention is taking away has lost its hash, and with it letters that would say whose it is.

@@ -277,6 +277,7 @@ function referencePage(): string {
     "|---|---|",
     "| `ingest` | `POST /api/events/{topic}` and nothing else |",
     ...scopes,
+    "| `client` | the client API: start instances, send them events, read their state |",
     "| `metrics` | the metrics endpoint and nothing else |",
     "",
     "## HTTP routes",

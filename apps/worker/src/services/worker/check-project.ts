@@ -1,6 +1,6 @@
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { compileChart, parseChart, SagascopeError } from "@sagascope/core";
+import { compileChart, type Project, parseChart, SagascopeError } from "@sagascope/core";
 import { UsageError } from "../../cli/errors.ts";
 import { ROOT } from "../../installation.ts";
 import { loadProject } from "./load-project.ts";
@@ -23,10 +23,12 @@ class ProjectLoadError extends SagascopeError {
  *
  * @throws {SagascopeError} whose one-line message names the cause and, if known, the file and line
  */
-export async function checkProject(file: string): Promise<void> {
+export async function checkProject(file: string): Promise<Project> {
   try {
-    const { machines } = await loadProject(file);
-    for (const { chart, logic } of machines) compileChart(parseChart(chart), logic);
+    const project = await loadProject(file);
+    const versions = project.machines.flatMap((machine) => [machine, ...(machine.previous ?? [])]);
+    for (const { chart, logic } of versions) compileChart(parseChart(chart), logic);
+    return project;
   } catch (error) {
     throw error instanceof UsageError ? error : new ProjectLoadError(file, error);
   }

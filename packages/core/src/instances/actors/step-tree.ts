@@ -67,6 +67,7 @@ export function stepTree(
   run.isRestoring = false;
   const wereRunning = stored === undefined ? [] : runningCalls(run);
   const ended = stored?.status === "active" ? deliver(run, root, event) : undefined;
+  stopReplacedInvokes(run);
   if (run.failure !== undefined) throw run.failure.error;
   const { status, error } = actor.getSnapshot();
   if (status === "error") throw failureOf(machine, event, error);
@@ -144,6 +145,19 @@ function failureOf(machine: CompiledMachine, event: EngineEvent, error: unknown)
   if (event.error === undefined || error !== event.thrown) return error;
   const name = chartEventName(event.type, machine.internals.timers);
   return new StepFailedError(machine.id, name, "unhandled_service_error", error);
+}
+
+/**
+ * On a transition to its own history state, XState enters an active state again without leaving it, and loses track of the
+ * actors that the state invoked before. They are stopped, as they would be on any other re-entry.
+ */
+function stopReplacedInvokes({ nodes }: TreeRun): void {
+  for (const node of nodes.values()) {
+    const { actor, parent } = node;
+    const { children, _nodes } = (parent?.actor.getSnapshot() ?? {}) as AnyMachineSnapshot;
+    if (children?.[actor.id] === actor || !isLive(node)) continue;
+    if (_nodes?.some(({ invoke }) => invoke.some(({ id }) => id === actor.id))) actor._stop();
+  }
 }
 
 function runningCalls({ nodes }: TreeRun): readonly TreeNode[] {

@@ -64,6 +64,7 @@ function storeChild(run: TreeRun, node: TreeNode): StoredChild {
   const { systemId } = options;
   return {
     src: node.source?.key ?? "",
+    ...(node.loaded === undefined ? {} : { machine: node.loaded.name }),
     ...(systemId === undefined || !isLive(node) ? {} : { systemId }),
     ...(_syncSnapshot ? { syncSnapshot: true } : {}),
     snapshot: storeActor(run, node),

@@ -17,6 +17,7 @@ export type LiveActor = AnyActorRef & {
   readonly _processingStatus: number;
   readonly _actorScope: AnyActorScope & { id: string };
   _send(event: object): void;
+  _stop(): void;
 };
 
 /** One actor of the tree during a step. */

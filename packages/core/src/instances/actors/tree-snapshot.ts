@@ -21,6 +21,8 @@ export interface StoredActor {
 export interface StoredChild {
   /** The key under which its parent's machine resolves its logic. */
   readonly src: string;
+  /** For a machine: the name of its chart among the children of the root chart. */
+  readonly machine?: string;
   readonly systemId?: string;
   readonly syncSnapshot?: true;
   readonly snapshot: StoredActor;

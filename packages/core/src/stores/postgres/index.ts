@@ -55,6 +55,7 @@ export { postgresAlertStore } from "./alerts/postgres-alert-store.ts";
 export { appendAudit } from "./audit/append-audit.ts";
 export { type AuditRow, listAudit } from "./audit/list-audit.ts";
 export { type AuditFilter, type AuditView, searchAudit } from "./audit/search-audit.ts";
+export { clientOn } from "./client/postgres-client.ts";
 export { canListen } from "./connections/can-listen.ts";
 export { ConfiguredClient } from "./connections/configured-client.ts";
 export { CONSOLE_POOL, openPool, type PoolOptions } from "./connections/open-pool.ts";
@@ -169,6 +170,7 @@ export {
   type Registration,
   type RegistrationOptions,
 } from "./projects/keep-registered.ts";
+export { listVersionsInUse } from "./projects/list-versions-in-use.ts";
 export { readDisplayRedaction } from "./projects/read-redaction.ts";
 export { registerProject } from "./projects/register-project.ts";
 export { changeReplayJob } from "./replay-jobs/change-job.ts";
@@ -215,4 +217,5 @@ export { type HandBack, type HeldLeases, handBackLeases } from "./workers/hand-b
 export { type LeaseHolder, listLeaseHolders } from "./workers/list-lease-holders.ts";
 export { listStalledWork, type StalledWork } from "./workers/list-stalled-work.ts";
 export { listWorkers, type WorkerView } from "./workers/list-workers.ts";
+export { heldBecause } from "./workers/missing-versions.ts";
 export { retireWorker } from "./workers/retire-worker.ts";

@@ -94,8 +94,14 @@ function publishedWords({ published: { length }, morePublished }: Step): string 
 
 /** From the state that was left to those that are active then; a step without a transition stayed. */
 function wayOf(step: Step): string {
-  const from = step.transitions[0]?.from ?? "";
+  const [first] = step.transitions;
+  // A child machine's states carry its name, and are not among the instance's own.
+  if (step.entered.length === 0 && first?.to.length)
+    return `${first.from} → ${first.to.join(" and ")}`;
+  const from = first?.from ?? "";
   const to = step.states.map((path) => relativePath(path, from)).join(" and ");
+  if (step.withoutEffect === "deferred") return `deferred in ${to}`;
+  if (step.withoutEffect === "ignored") return `had no effect in ${to}`;
   if (step.transitions.length === 0) return `stays in ${to}`;
   return from ? `${from.split(".").at(-1)} → ${to}` : `→ ${to}`;
 }

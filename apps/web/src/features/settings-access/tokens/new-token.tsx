@@ -16,6 +16,7 @@ type Scopes = RouterInputs["tokens"]["create"]["scopes"];
 
 const SCOPE_WORDS = {
   ingest: "ingest: send events, nothing else",
+  client: "client: start instances, send them events and read their state",
   read: "read: what a viewer sees",
   operate: "operate: what a responder may do",
   administer: "administer: everything",

@@ -1,9 +1,12 @@
+import { deferredEventsOf, type JsonValue } from "@sagascope/core";
+import { heldBecause } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
 import { InstanceNotFoundError } from "../errors.ts";
 import { readRedaction, type Shown, shownContext } from "../redacted.ts";
 import { type CallView, listCalls } from "./list-calls.ts";
+import { listChildMachines } from "./list-child-machines.ts";
 import { type LetterView, listLetters } from "./list-letters.ts";
 import { listWaiting, type WaitingRow } from "./list-waiting.ts";
 
@@ -39,6 +42,11 @@ export interface InstanceView {
   readonly finishedAt: Date | undefined;
   readonly context: Shown;
   readonly attention: Attention | undefined;
+  /** Why the worker that owns it cannot run its version. */
+  readonly heldBecause: string | undefined;
+  /** Types of the events that it has deferred, oldest first. */
+  readonly deferred: readonly string[];
+  readonly children: ReturnType<typeof listChildMachines>;
   /** The newest service calls and actions; `moreCalls` if there were more. */
   readonly calls: readonly CallView[];
   readonly moreCalls: boolean;
@@ -113,6 +121,9 @@ export async function getInstance(
     newerVersion: newerVersion(row, present),
     context: shownContext(snapshot, redaction.of(machineId)),
     attention: graph && attentionOf(facts, graph, readAt),
+    heldBecause: await findHeldBecause(prisma, row),
+    deferred: deferredEventsOf(snapshot as JsonValue).map(({ type }) => type),
+    children: listChildMachines(snapshot, redaction.of(machineId)),
     calls: calls.rows,
     moreCalls: calls.more,
     timers: timers.slice(0, TIMERS_MAX),
@@ -123,6 +134,17 @@ export async function getInstance(
     moreWaiting: waiting.more,
     chain: { envelopes, envelopesMax: CHAIN_COUNTED_MAX },
   };
+}
+
+const HELD = `SELECT ${heldBecause("i")} AS why FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
+
+async function findHeldBecause(
+  prisma: PrismaClient,
+  { machineId, subject, status }: Pick<InstanceView, "machineId" | "subject" | "status">,
+): Promise<string | undefined> {
+  if (status !== "active") return undefined;
+  const [row] = await prisma.$queryRawUnsafe<{ why: string | null }[]>(HELD, machineId, subject);
+  return row?.why ?? undefined;
 }
 
 function newerVersion(

@@ -1,5 +1,6 @@
 import {
   type ContextChange,
+  deferredEventsOf,
   diffContext,
   type JsonValue,
   type TakenTransition,
@@ -30,6 +31,8 @@ export interface StepView {
   readonly moreChanges: number;
   /** Fields at the top of the context that stayed as they were. */
   readonly unchanged: number;
+  /** Set if its event changed nothing: it was kept for later, or nothing in the chart reacted to it. */
+  readonly withoutEffect?: "deferred" | "ignored";
   /** What it announced; `morePublished` beyond those listed. */
   readonly published: readonly PublishedView[];
   readonly morePublished: number;
@@ -76,10 +79,21 @@ export async function listHistory(
   const contexts = new Map(
     rows.map((row) => [row.revision, shownContext(row.snapshot, redactor).value]),
   );
+  const deferred = new Map(
+    rows.map((row) => [row.revision, deferredEventsOf(row.snapshot as JsonValue).length]),
+  );
   const steps = shown.map((row) => {
     const before = contexts.get(row.revision - 1) ?? {};
+    const step = toStep(row, before, contexts.get(row.revision) ?? {});
+    const isDeferred = (deferred.get(row.revision) ?? 0) > (deferred.get(row.revision - 1) ?? 0);
+    const withoutEffect = isDeferred
+      ? ("deferred" as const)
+      : changesNothing(step) && !published.has(row.revision)
+        ? ("ignored" as const)
+        : undefined;
     return {
-      ...toStep(row, before, contexts.get(row.revision) ?? {}),
+      ...step,
+      ...(withoutEffect === undefined ? {} : { withoutEffect }),
       causeType: causeTypes.get(row.causeId),
       published: published.get(row.revision)?.published ?? [],
       morePublished: published.get(row.revision)?.more ?? 0,
@@ -110,6 +124,12 @@ function toStep(row: HistoryRow, before: JsonValue, after: JsonValue) {
     moreChanges: Math.max(0, changes.length - CHANGES_MAX),
     unchanged: fields.filter((field) => !touched.has(field)).length,
   };
+}
+
+/** A transition without a target or actions is XState's way to forbid an event. */
+function changesNothing({ causeKind, entered, transitions }: ReturnType<typeof toStep>): boolean {
+  const isInert = transitions.every(({ to, actions }) => to.length === 0 && actions.length === 0);
+  return causeKind === "event" && entered.length === 0 && isInert;
 }
 
 async function findCauseTypes(

@@ -3,7 +3,14 @@ import { newId } from "../../../kernel/ids.ts";
 import type { Sql } from "../sql.ts";
 
 /** What a token may do. */
-export const TOKEN_SCOPES = ["ingest", "read", "operate", "metrics", "administer"] as const;
+export const TOKEN_SCOPES = [
+  "ingest",
+  "read",
+  "operate",
+  "metrics",
+  "administer",
+  "client",
+] as const;
 export type TokenScope = (typeof TOKEN_SCOPES)[number];
 
 const TOKEN_PREFIX = "sgs_";

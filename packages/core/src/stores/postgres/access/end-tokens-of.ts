@@ -3,7 +3,7 @@ import type { TokenScope } from "./api-tokens.ts";
 
 /**
  * What a person does, and what a token lets do in their place: who may not do it any more must not do it by a token they know.
- * `ingest` and `metrics` are what services do; ending those would stop the services.
+ * `ingest`, `client` and `metrics` are what services do; ending those would stop the services.
  */
 export const PERSONAL_SCOPES = [
   "read",

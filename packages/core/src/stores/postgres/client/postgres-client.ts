@@ -4,7 +4,7 @@ import { createStoreClient } from "../../../client/store-client.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { openPool } from "../connections/open-pool.ts";
 import { listenOn } from "../listen-on.ts";
-import { fromPgPool } from "../sql.ts";
+import { fromPg, type Sql } from "../sql.ts";
 import { CHANGE_CHANNEL } from "../workers/channels.ts";
 import { postgresClientStore } from "./postgres-client-store.ts";
 
@@ -23,17 +23,18 @@ export function createPostgresClient({
   directDatabaseUrl,
 }: DatabaseClientOptions): Client {
   const pool = openPool(databaseUrl, { name: APPLICATION, max: 6 });
-  const store = postgresClientStore(fromPgPool(pool));
-  const client = createStoreClient(
-    store,
-    notifiedSettling(store, instanceChanges(directDatabaseUrl ?? databaseUrl)),
-  );
+  const client = clientOn(fromPg(pool), instanceChanges(directDatabaseUrl ?? databaseUrl));
   let closing: Promise<void> | undefined;
   return { ...client, close: () => (closing ??= client.close().then(() => pool.end())) };
 }
 
-/** The instances that workers announce as changed. */
-export function instanceChanges(connectionString: string): Subscribe {
+/** A {@link Client} on connections that the caller owns. */
+export function clientOn(sql: Sql, subscribe: Subscribe): Client {
+  const store = postgresClientStore(sql);
+  return createStoreClient(store, notifiedSettling(store, subscribe));
+}
+
+function instanceChanges(connectionString: string): Subscribe {
   return (onChange) =>
     listenOn({
       ...{ connectionString, channels: [CHANGE_CHANNEL], logger: silentLogger, name: APPLICATION },

@@ -28,8 +28,11 @@ const LIST = `
     (SELECT subject, due_at FROM sagascope.timer
      WHERE project = i.project AND shard = ANY (i.shards) AND due_at < ${CUTOFF} LIMIT $2)
     UNION ALL
-    (SELECT subject, greatest(due_at, leased_until) FROM sagascope.effect
-     WHERE project = i.project AND shard = ANY (i.shards) AND status = 'pending' AND due_at < ${CUTOFF} LIMIT $2)
+    (SELECT subject, greatest(due_at, leased_until) FROM sagascope.effect e
+     WHERE project = i.project AND shard = ANY (i.shards) AND status = 'pending' AND due_at < ${CUTOFF} AND NOT EXISTS (
+       SELECT 1 FROM sagascope.service_limit l JOIN sagascope.effect running ON running.id = ANY (l.effect_ids)
+       WHERE l.machine_id = e.machine_id AND l.src = e.src AND running.leased_until > statement_timestamp())
+     LIMIT $2)
   ) due
   WHERE due.due_at < ${CUTOFF}
   GROUP BY i.project ORDER BY i.project`;
@@ -44,7 +47,8 @@ export interface StalledWork {
 
 /**
  * Deliveries, timers and service calls that have been due for a minute in a shard that has no owner, or whose owner has committed
- * nothing in that minute. A backlog that is being processed is not stalled, however old it is.
+ * nothing in that minute. A backlog that is being processed is not stalled, however old it is, and neither are calls that wait
+ * behind a concurrency limit.
  */
 export function listStalledWork(sql: Sql): Promise<readonly StalledWork[]> {
   return sql.query<StalledWork>("list stalled work", LIST, [STALLED_SECONDS, EXAMINED_MAX]);

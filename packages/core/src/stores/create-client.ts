@@ -1,10 +1,10 @@
-import type { Client } from "./client/client.ts";
-import { createHttpClient, type HttpClientOptions } from "./client/http-client.ts";
-import { InvalidConfigError } from "./kernel/errors.ts";
+import type { Client } from "../client/client.ts";
+import { createHttpClient, type HttpClientOptions } from "../client/http-client.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
 import {
   createPostgresClient,
   type DatabaseClientOptions,
-} from "./stores/postgres/client/postgres-client.ts";
+} from "./postgres/client/postgres-client.ts";
 
 /** Either the database, or the console and an API token. */
 export type ClientOptions = DatabaseClientOptions | HttpClientOptions;

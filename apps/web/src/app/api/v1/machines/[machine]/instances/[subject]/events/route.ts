@@ -1,0 +1,8 @@
+import { type InstanceParams, serveSend } from "@/server/client-api/serve-client.ts";
+
+export const dynamic = "force-dynamic";
+
+/** Sends an event to an instance. */
+export function POST(request: Request, { params }: InstanceParams): Promise<Response> {
+  return serveSend(request, params);
+}

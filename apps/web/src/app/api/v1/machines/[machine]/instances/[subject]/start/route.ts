@@ -1,0 +1,8 @@
+import { type InstanceParams, serveStart } from "@/server/client-api/serve-client.ts";
+
+export const dynamic = "force-dynamic";
+
+/** Starts an instance. */
+export function POST(request: Request, { params }: InstanceParams): Promise<Response> {
+  return serveStart(request, params);
+}

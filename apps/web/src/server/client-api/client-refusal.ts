@@ -1,0 +1,51 @@
+import { EnvelopeTooLargeError, UnknownMachineError } from "@sagascope/core";
+import { SagascopeError, StoreUnavailableError } from "@sagascope/core/errors";
+import { z } from "zod";
+import { TooManyRequestsError } from "../access/errors.ts";
+import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";
+import { logError } from "../http/log.ts";
+import { BodyTooLargeError, BodyTooSlowError } from "../http/read-body.ts";
+
+const RETRY_AFTER_SECONDS = "2";
+
+/** A refusal of the client API. */
+export function refuse(
+  status: number,
+  code: string,
+  message: string,
+  headers: HeadersInit = {},
+): Response {
+  return Response.json({ code, message }, { status, headers });
+}
+
+/** The answer to a request of the client API that threw. */
+export function refusalOf(error: unknown): Response {
+  if (error instanceof z.ZodError) {
+    const problems = error.issues.map(({ path, message }) =>
+      [path.join("."), message].filter(Boolean).join(": "),
+    );
+    return refuse(400, "INVALID_REQUEST", problems.join("; "));
+  }
+  if (error instanceof UnknownMachineError) return refuse(404, error.code, error.message);
+  if (error instanceof BodyTooLargeError || error instanceof EnvelopeTooLargeError) {
+    return refuse(413, "TOO_LARGE", error.message);
+  }
+  if (error instanceof BodyTooSlowError) return refuse(408, "TOO_SLOW", error.message);
+  if (error instanceof TooManyRequestsError) {
+    return refuse(429, "RATE_LIMITED", error.message, {
+      "retry-after": String(error.retryAfterSeconds),
+    });
+  }
+  if (error instanceof StoreUnavailableError || isDatabaseUnavailable(error)) {
+    return refuse(503, "STORE_UNAVAILABLE", "the database is unavailable", {
+      "retry-after": RETRY_AFTER_SECONDS,
+    });
+  }
+  if (error instanceof SagascopeError) return refuse(400, "INVALID_REQUEST", error.message);
+  const requestId = crypto.randomUUID().slice(0, 8);
+  logError("a client request failed", {
+    requestId,
+    cause: error instanceof Error ? error.stack : String(error),
+  });
+  return refuse(500, "INTERNAL", `the request failed; the console's log has it under ${requestId}`);
+}

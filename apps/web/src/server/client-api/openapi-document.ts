@@ -1,0 +1,110 @@
+import { z } from "zod";
+import {
+  accepted,
+  INSTANCE_PATH,
+  instanceResult,
+  instanceState,
+  refusal,
+  resultQuery,
+  sendBody,
+  startBody,
+} from "./schemas.ts";
+
+const WRITE_SCOPES = "Needs a token with the scope `client` or `operate`.";
+const READ_SCOPES = "Needs a token with the scope `client`, `read` or `operate`.";
+
+/** The client API as OpenAPI 3.1, made from the schemas that validate its requests. */
+export function clientOpenApi(): object {
+  const path = INSTANCE_PATH.replace(/\[(\w+)\]/g, "{$1}");
+  const timeoutMs = {
+    name: "timeoutMs",
+    in: "query",
+    schema: schemaOf(resultQuery.shape.timeoutMs),
+  };
+  return {
+    openapi: "3.1.0",
+    info: { title: "Sagascope client API", version: "1" },
+    security: [{ token: [] }],
+    components: { securitySchemes: { token: { type: "http", scheme: "bearer" } } },
+    paths: {
+      [path]: {
+        get: read("getInstance", "Read the committed state of an instance.", instanceState),
+      },
+      [`${path}/start`]: {
+        post: write("startInstance", "Start an instance. Nothing happens if it exists.", startBody),
+      },
+      [`${path}/events`]: { post: write("sendEvent", "Send an event to an instance.", sendBody) },
+      [`${path}/result`]: {
+        get: read("getResult", "Wait until an instance has ended or is blocked.", instanceResult, [
+          timeoutMs,
+        ]),
+      },
+    },
+  };
+}
+
+function write(operationId: string, summary: string, body: z.ZodType): object {
+  return {
+    ...{ operationId, summary, description: WRITE_SCOPES, parameters: pathParameters() },
+    requestBody: { required: true, content: contentOf(body) },
+    responses: {
+      202: { description: "Stored; a worker will run it.", content: contentOf(accepted) },
+      ...refusals({
+        413: "The body is larger than 1 MiB.",
+        429: "The token's rate limit is used up; see Retry-After.",
+      }),
+    },
+  };
+}
+
+function read(
+  operationId: string,
+  summary: string,
+  answer: z.ZodType,
+  query: readonly object[] = [],
+): object {
+  return {
+    ...{
+      operationId,
+      summary,
+      description: READ_SCOPES,
+      parameters: [...pathParameters(), ...query],
+    },
+    responses: { 200: { description: "OK", content: contentOf(answer) }, ...refusals({}) },
+  };
+}
+
+function pathParameters(): readonly object[] {
+  return ["machine", "subject"].map((name) => ({
+    name,
+    in: "path",
+    required: true,
+    schema: { type: "string" },
+  }));
+}
+
+function refusals(more: Readonly<Record<number, string>>): object {
+  const all = {
+    400: "The request is invalid.",
+    401: "The token is missing or not valid.",
+    403: "The token lacks the scope.",
+    404: "`UNKNOWN_MACHINE`, or for a read `UNKNOWN_INSTANCE`.",
+    503: "The database is unavailable; retry.",
+    ...more,
+  };
+  return Object.fromEntries(
+    Object.entries(all).map(([status, description]) => [
+      status,
+      { description, content: contentOf(refusal) },
+    ]),
+  );
+}
+
+function contentOf(schema: z.ZodType): object {
+  return { "application/json": { schema: schemaOf(schema) } };
+}
+
+function schemaOf(schema: z.ZodType): object {
+  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema);
+  return rest;
+}

@@ -1,0 +1,20 @@
+import type { Client } from "@sagascope/core";
+import { clientOn, fromPg } from "@sagascope/core/postgres";
+import type pg from "pg";
+import { liveHub } from "../live/process-hub.ts";
+
+const clients = new WeakMap<pg.Pool, Client>();
+
+/** The client of a pool. Its waits are woken by the changes that the console listens for anyway. */
+export function processClient(pool: pg.Pool): Client {
+  const client =
+    clients.get(pool) ??
+    clientOn(fromPg(pool), async (onChange) => {
+      const unsubscribe = liveHub().hub.subscribe(({ change }) =>
+        onChange(change.everything || change.deadLetters ? undefined : change.instances),
+      );
+      return { close: async () => unsubscribe() };
+    });
+  clients.set(pool, client);
+  return client;
+}

@@ -1,0 +1,65 @@
+import { HTTP_WAIT_MAX_MS } from "@sagascope/core";
+import { z } from "zod";
+
+/** The path that all operations start with, as the folders of `app/` spell it. */
+export const INSTANCE_PATH = "/api/v1/machines/[machine]/instances/[subject]";
+
+const correlationId = z
+  .string()
+  .min(1)
+  .optional()
+  .describe("Groups events into one conversation. Default: <machine>/<subject>.");
+
+/** The body of a start. */
+export const startBody = z.strictObject({
+  input: z.unknown().optional().describe("The machine's input: any JSON."),
+  correlationId,
+});
+
+/** The body of a send. */
+export const sendBody = z.strictObject({
+  event: z
+    .looseObject({ type: z.string().min(1) })
+    .describe("The event, with its fields beside its type."),
+  id: z
+    .string()
+    .min(1)
+    .optional()
+    .describe("Another event with this id for this instance is a duplicate."),
+  correlationId,
+});
+
+/** The query of a wait for a result. */
+export const resultQuery = z.strictObject({
+  timeoutMs: z.coerce.number().int().min(0).max(HTTP_WAIT_MAX_MS).default(HTTP_WAIT_MAX_MS),
+});
+
+/** The answer to a start or send. */
+export const accepted = z.object({ accepted: z.literal(true) });
+
+/** The answer to a read. */
+export const instanceState = z.object({
+  status: z.enum(["active", "done", "cancelled"]),
+  value: z.unknown().describe("XState's state value."),
+  context: z.unknown().describe("Redacted as in the console."),
+  output: z
+    .unknown()
+    .optional()
+    .describe("Present once the instance is done. Redacted as in the console."),
+});
+
+/** The answer to a wait for a result. */
+export const instanceResult = z.union([
+  z.object({ outcome: z.literal("done"), output: z.unknown().optional() }),
+  z.object({
+    outcome: z
+      .enum(["failed", "cancelled", "stuck", "timeout"])
+      .describe("After timeout, ask again to keep waiting."),
+    message: z.string().describe("Why it ended, or what it waits for."),
+    states: z.array(z.string()),
+    deadLetterId: z.string().optional(),
+  }),
+]);
+
+/** The body of every refusal. */
+export const refusal = z.object({ code: z.string(), message: z.string() });

@@ -1,0 +1,128 @@
+import { type Client, NoResultError, type Redactor } from "@sagascope/core";
+import { InvalidConfigError } from "@sagascope/core/errors";
+import { parseExact } from "@sagascope/core/json-text";
+import { fromPg } from "@sagascope/core/postgres";
+import type { z } from "zod";
+import { admitToken } from "../access/admit.ts";
+import { database } from "../database/database.ts";
+import { env } from "../env.ts";
+import { readBody } from "../http/read-body.ts";
+import { EVENT_BYTES_MAX } from "../ingest/check-envelopes.ts";
+import { takeIngest } from "../limits/limits.ts";
+import { readRedaction, shown } from "../reads/redacted.ts";
+import { refusalOf, refuse } from "./client-refusal.ts";
+import { processClient } from "./process-client.ts";
+import { INSTANCE_PATH, resultQuery, sendBody, startBody } from "./schemas.ts";
+
+/** What Next passes to a route of the client API. */
+export interface InstanceParams {
+  readonly params: Promise<{ readonly machine: string; readonly subject: string }>;
+}
+
+type Serve = (request: Request, params: InstanceParams["params"]) => Promise<Response>;
+
+interface Operation {
+  readonly request: Request;
+  readonly client: Client;
+  readonly machine: string;
+  readonly subject: string;
+  readonly tokenId: string;
+}
+
+/** `POST …/start` */
+export const serveStart: Serve = operation("/start", async (call) => {
+  const { input, correlationId } = await bodyOf(call, startBody);
+  await call.client.start(call.machine, call.subject, input, { correlationId });
+  return Response.json({ accepted: true }, { status: 202 });
+});
+
+/** `POST …/events` */
+export const serveSend: Serve = operation("/events", async (call) => {
+  const { event, ...options } = await bodyOf(call, sendBody);
+  await call.client.send(call.machine, call.subject, event, options);
+  return Response.json({ accepted: true }, { status: 202 });
+});
+
+/** `GET …` */
+export const serveGet: Serve = operation("", async ({ client, machine, subject }) => {
+  const [state, redactor] = await Promise.all([client.get(machine, subject), redactorOf(machine)]);
+  if (state === undefined)
+    return refuse(404, "UNKNOWN_INSTANCE", `${machine} has no instance for this subject`);
+  const { status, value, context, output } = state;
+  return Response.json({
+    status,
+    value,
+    context: masked(context, redactor),
+    output: masked(output, redactor),
+  });
+});
+
+/** `GET …/result`. An instance without a result is an answer like any other, not an HTTP error. */
+export const serveResult: Serve = operation(
+  "/result",
+  async ({ request, client, machine, subject }) => {
+    const { timeoutMs } = resultQuery.parse(Object.fromEntries(new URL(request.url).searchParams));
+    try {
+      const output = await client.result(machine, subject, { timeoutMs, signal: request.signal });
+      return Response.json({ outcome: "done", output: masked(output, await redactorOf(machine)) });
+    } catch (error) {
+      if (request.signal.aborted) return refuse(499, "ABORTED", "the client closed the request");
+      if (!(error instanceof NoResultError)) throw error;
+      const { reason: outcome, states, deadLetterId } = error;
+      const message = (await redactorOf(machine)).redactErrorText(error.message, undefined);
+      return Response.json({ outcome, message, states, deadLetterId });
+    }
+  },
+);
+
+function operation(suffix: string, run: (call: Operation) => Promise<Response>): Serve {
+  return async (request, params) => {
+    try {
+      const { pool } = database();
+      const entry = await admitToken(INSTANCE_PATH + suffix, fromPg(pool), request.headers);
+      if (entry.kind === "refused") {
+        return entry.status === 401
+          ? refuse(401, "UNAUTHORIZED", entry.message, {
+              "www-authenticate": 'Bearer realm="sagascope"',
+            })
+          : refuse(403, "FORBIDDEN", entry.message);
+      }
+      // Next has decoded the parameters of a route already; doing it again would change a subject with a percent sign.
+      const { machine, subject } = await params;
+      return await run({
+        request,
+        client: processClient(pool),
+        machine,
+        subject,
+        tokenId: entry.id,
+      });
+    } catch (error) {
+      return refusalOf(error);
+    }
+  };
+}
+
+/** Writes count against the token's ingest rate limit. */
+async function bodyOf<Schema extends z.ZodType>(
+  { request, tokenId }: Operation,
+  schema: Schema,
+): Promise<z.infer<Schema>> {
+  await takeIngest(database().pool, tokenId, env().SAGASCOPE_INGEST_PER_MINUTE);
+  return schema.parse(parseBody(await readBody(request, EVENT_BYTES_MAX)));
+}
+
+function parseBody(bytes: Uint8Array): unknown {
+  try {
+    return parseExact(new TextDecoder("utf-8", { fatal: true }).decode(bytes) || "{}");
+  } catch (cause) {
+    throw new InvalidConfigError("the body", "must be JSON in UTF-8", { cause });
+  }
+}
+
+async function redactorOf(machine: string): Promise<Redactor> {
+  return (await readRedaction(database().prisma)).of(machine);
+}
+
+function masked(value: unknown, redactor: Redactor): unknown {
+  return value === undefined ? undefined : shown(value, redactor).value;
+}

@@ -1,0 +1,28 @@
+import { childMachinesOf, type JsonValue, type Redactor } from "@sagascope/core";
+import { type Shown, shown } from "../redacted.ts";
+
+/** A child machine of an instance of an XState machine. */
+export interface ChildMachineView {
+  /** The ids from the root down; the refs of its calls start with it. */
+  readonly ref: string;
+  /** Names its chart among the children of the instance's chart. */
+  readonly name: string;
+  readonly status: string;
+  readonly states: readonly string[];
+  readonly context: Shown;
+}
+
+const CHILDREN_MAX = 100;
+
+/** The first child machines of a snapshot, running ones first, and how many there are. */
+export function listChildMachines(
+  snapshot: unknown,
+  redactor: Redactor,
+): { readonly rows: readonly ChildMachineView[]; readonly count: number } {
+  const all = childMachinesOf(snapshot as JsonValue);
+  const rows = all
+    .toSorted((one, other) => Number(other.status === "active") - Number(one.status === "active"))
+    .slice(0, CHILDREN_MAX)
+    .map(({ context, ...child }) => ({ ...child, context: shown(context, redactor) }));
+  return { rows, count: all.length };
+}

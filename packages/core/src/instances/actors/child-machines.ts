@@ -1,0 +1,39 @@
+import { isJsonObject, type JsonValue } from "../../kernel/json.ts";
+import { asTreeSnapshot, childRef, type StoredActor } from "./tree-snapshot.ts";
+
+/** A child machine as its instance's snapshot has it. */
+export interface ChildMachine {
+  readonly ref: string;
+  /** See `LoadedMachine.name`. */
+  readonly name: string;
+  readonly status: StoredActor["status"];
+  readonly states: readonly string[];
+  /** As stored: redact it before it is shown. */
+  readonly context: JsonValue;
+}
+
+/** The child machines of a snapshot at any depth, each before its own; none for a JSON chart. */
+export function childMachinesOf(snapshot: JsonValue): readonly ChildMachine[] {
+  const root = asTreeSnapshot(snapshot);
+  return root === undefined ? [] : machinesBelow(root, "");
+}
+
+function machinesBelow({ children = {} }: StoredActor, parentRef: string): readonly ChildMachine[] {
+  return Object.entries(children).flatMap(([id, { machine: name, snapshot }]) => {
+    if (name === undefined) return [];
+    const ref = childRef(parentRef, id);
+    const { status, value = {}, context = {} } = snapshot;
+    return [
+      { ref, name, status, states: leavesOf(value), context },
+      ...machinesBelow(snapshot, ref),
+    ];
+  });
+}
+
+function leavesOf(value: JsonValue): string[] {
+  if (!isJsonObject(value)) return [String(value)];
+  return Object.entries(value).flatMap(([key, below]) => {
+    const leaves = leavesOf(below);
+    return leaves.length === 0 ? [key] : leaves.map((leaf) => `${key}.${leaf}`);
+  });
+}

@@ -1,0 +1,188 @@
+import { setImmediate as settle } from "node:timers/promises";
+import fc from "fast-check";
+import { expect, it, vi } from "vitest";
+import { type AnyActorRef, createActor } from "xstate";
+import { compileChart } from "../../charts/compile-chart.ts";
+import { parseChart } from "../../charts/parse-chart.ts";
+import { fromXState } from "../../projects/from-xstate.ts";
+import { RANDOM_EVENTS, randomMachine } from "../../testing/random-machine.ts";
+import { sized } from "../../testing/soak.ts";
+import { serviceDone, serviceFailed, timerFired } from "../machine-events.ts";
+import { startInstance, stepInstance } from "../step.ts";
+import type { PlannedEffect, PlannedTimer, StepResult } from "../step-result.ts";
+import type { ActorService } from "./call-host.ts";
+import { childMachinesOf } from "./child-machines.ts";
+import { type TreeSnapshot, valuesOf } from "./tree-snapshot.ts";
+
+const INPUT = { n: 1 };
+const failure = () => Object.assign(new Error("refused"), { code: 7 });
+const refOf = (actor: AnyActorRef): string =>
+  actor._parent?._parent === undefined ? actor.id : `${refOf(actor._parent)}/${actor.id}`;
+
+/** The machine in XState itself, with its timers and promises in the test's hands. */
+function inXState(seed: number) {
+  const notes: string[] = [];
+  const emitted: unknown[] = [];
+  const calls = new Map<
+    string,
+    { input: unknown; resolve(n: number): void; reject(error: Error): void }
+  >();
+  const timers = new Set<{ delayMs: number; fire(): void }>();
+  const machine = randomMachine(seed, {
+    noted: (note) => notes.push(note),
+    call: ({ self, input, signal }) =>
+      new Promise((resolve, reject) => {
+        calls.set(refOf(self), { input, resolve, reject });
+        signal.addEventListener("abort", () => calls.delete(refOf(self)));
+      }),
+  });
+  const actor = createActor(machine, {
+    input: INPUT,
+    clock: {
+      setTimeout(fire, delayMs) {
+        const timer = { delayMs, fire };
+        timers.add(timer);
+        return timer;
+      },
+      clearTimeout: (timer) => timers.delete(timer),
+    },
+    inspect(event) {
+      if (event.type === "@xstate.actor")
+        (event.actorRef as AnyActorRef).on("*", (one) => emitted.push(one));
+    },
+  });
+  actor.subscribe({ error: () => undefined });
+  return { actor: actor.start(), notes, emitted, calls, timers };
+}
+
+/** The same machine step by step, through the JSON text of its snapshot. */
+function inSagascope(seed: number) {
+  const notes: string[] = [];
+  const emitted: unknown[] = [];
+  const inputs: unknown[] = [];
+  const calls = new Map<string, { input: unknown }>();
+  const timers = new Map<string, PlannedTimer>();
+  const world = {
+    noted: (note: string) => notes.push(note),
+    call: async ({ input }: { input: unknown }) => inputs.push(input),
+  };
+  const { chart, logic } = fromXState(randomMachine(seed, world));
+  const compiled = compileChart(parseChart(chart), logic);
+  let snapshot: StepResult["snapshot"] = null;
+  const run = (effect: PlannedEffect) => {
+    const service = (effect.kind === "action" ? logic.actions : logic.services)?.[
+      effect.src
+    ] as ActorService;
+    return service(JSON.parse(JSON.stringify(effect)), undefined, {} as never);
+  };
+  const commit = async (step: StepResult) => {
+    snapshot = JSON.parse(JSON.stringify(step.snapshot));
+    for (const ref of step.stoppedEffects) calls.delete(ref);
+    for (const ref of step.stoppedTimers) timers.delete(ref);
+    for (const timer of step.timers) timers.set(timer.ref, timer);
+    emitted.push(...step.publications.map(({ type, data }) => ({ type, ...(data as object) })));
+    for (const effect of step.effects) {
+      await run(effect);
+      if (effect.kind === "invoke") calls.set(effect.ref, { input: inputs.pop() });
+    }
+  };
+  return {
+    ...{ notes, emitted, calls, timers },
+    snapshot: (): TreeSnapshot => snapshot as never,
+    start: () => commit(startInstance(compiled, INPUT)),
+    step: async (event: Parameters<typeof stepInstance>[2]) =>
+      commit(stepInstance(compiled, snapshot, event)),
+  };
+}
+
+function activeMachines(actor: AnyActorRef): object[] {
+  return Object.values<AnyActorRef>(actor.getSnapshot().children ?? {}).flatMap((child) => {
+    const { status, value, context } = child.getSnapshot();
+    return status === "active" && value
+      ? [{ ref: refOf(child), n: context.n }, ...activeMachines(child)]
+      : [];
+  });
+}
+
+const moves = fc.array(
+  fc.record({
+    kind: fc.constantFrom("event", "event", "resolve", "reject", "timer"),
+    pick: fc.nat(20),
+  }),
+  {
+    minLength: 10,
+    maxLength: 30,
+  },
+);
+
+it("runs random machines as createActor does", async () => {
+  vi.spyOn(console, "warn").mockImplementation(() => undefined); // of events for stopped actors
+  const seen = { calls: 0, children: 0, timers: 0, done: 0, failed: 0 };
+  const property = fc.asyncProperty(fc.nat(), moves, async (seed, chosen) => {
+    const [theirs, ours] = [inXState(seed), inSagascope(seed)];
+    await ours.start();
+    for (const { kind, pick } of chosen) {
+      const { status, value, context, output } = theirs.actor.getSnapshot();
+      const { context: ourContext, output: ourOutput } = valuesOf(ours.snapshot());
+      expect([ours.snapshot().status, ours.snapshot().value, ourContext, ourOutput]).toStrictEqual([
+        status,
+        value,
+        context,
+        output,
+      ]);
+      expect([ours.notes, ours.emitted]).toEqual([theirs.notes, theirs.emitted]);
+      if (status === "done") return void seen.done++;
+      const inputsOf = (calls: Map<string, { input: unknown }>) =>
+        Object.fromEntries([...calls].map(([ref, { input }]) => [ref, input]));
+      expect(inputsOf(ours.calls)).toStrictEqual(inputsOf(theirs.calls));
+      const children = childMachinesOf(ours.snapshot() as never).filter(
+        (child) => child.status === "active",
+      );
+      expect(
+        children.map(({ ref, context }) => ({ ref, n: (context as { n: number }).n })),
+      ).toEqual(activeMachines(theirs.actor));
+      const delays = [...ours.timers.values()].map(({ delayMs }) => delayMs).sort();
+      expect(delays).toEqual([...theirs.timers].map(({ delayMs }) => delayMs).sort());
+      seen.children += children.length;
+
+      const ref = [...ours.calls.keys()].sort()[pick % ours.calls.size];
+      const delayMs = delays[pick % delays.length];
+      let event: Parameters<typeof ours.step>[0] = {
+        type: RANDOM_EVENTS[pick % 3] ?? "A",
+        payload: { by: pick },
+      };
+      if (kind === "timer" && delayMs !== undefined) {
+        const their = [...theirs.timers].find((timer) => timer.delayMs === delayMs);
+        const our = [...ours.timers.values()].find(
+          (timer) => timer.delayMs === delayMs,
+        ) as PlannedTimer;
+        theirs.timers.delete(their as never);
+        ours.timers.delete(our.ref);
+        their?.fire();
+        event = timerFired(our);
+        seen.timers++;
+      } else if (kind !== "timer" && kind !== "event" && ref !== undefined) {
+        const call = theirs.calls.get(ref);
+        for (const { calls } of [theirs, ours]) calls.delete(ref);
+        if (kind === "resolve") call?.resolve(pick);
+        else call?.reject(failure());
+        const rejection = { ...serviceFailed(ref, failure()), thrown: failure() };
+        event = kind === "resolve" ? serviceDone(ref, pick) : rejection;
+        seen.calls++;
+      } else theirs.actor.send({ type: event.type, by: pick });
+      await settle();
+      if (theirs.actor.getSnapshot().status === "error") {
+        seen.failed++;
+        await expect(ours.step(event)).rejects.toMatchObject({
+          reason: "unhandled_service_error",
+        });
+        return;
+      }
+      await ours.step(event);
+    }
+  });
+
+  await fc.assert(property, { numRuns: sized(100, 5_000), endOnFailure: true });
+
+  for (const count of Object.values(seen)) expect(count).toBeGreaterThan(5);
+}, 600_000);

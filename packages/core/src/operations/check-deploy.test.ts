@@ -1,0 +1,184 @@
+import { describe, expect, it } from "vitest";
+import { createMachine, fromPromise, setup } from "xstate";
+import { defineProject } from "../projects/define-project.ts";
+import { fromXState } from "../projects/from-xstate.ts";
+import type { XStateMachine } from "../projects/machine-types.ts";
+import type { MachineDefinition } from "../projects/project.ts";
+import { createMemoryEngine, type MemoryEngine } from "../testing/memory-engine.ts";
+import { operate } from "../testing/operate-instance.ts";
+import { checkDeploy } from "./check-deploy.ts";
+
+/** Each deploy is a new engine on the database of the one before. */
+function deploy(machine: MachineDefinition, before?: MemoryEngine) {
+  const project = defineProject({ name: "p", machines: [machine] });
+  return createMemoryEngine(project, before && { database: before.database, clock: before.clock });
+}
+
+function problemsOf({ project, database }: MemoryEngine) {
+  const first = database.charts.rows().slice(0, 1);
+  return checkDeploy(
+    project,
+    first.map((chart) => ({ ...chart, instances: 1, examples: [] })),
+  ).map(({ problem }) => problem);
+}
+
+async function running(machine: XStateMachine) {
+  const engine = deploy(fromXState(machine));
+  await engine.client.start(machine, "s");
+  await engine.runUntilQuiet();
+  return engine;
+}
+
+function inline(ran: string[], name: string, { more = {}, version = "1" } = {}) {
+  const src = fromPromise(async () => void ran.push(name));
+  return createMachine({
+    ...{ id: "m", version, initial: "waiting" },
+    states: {
+      waiting: { on: { GO: "calling", ...more } },
+      calling: { invoke: { src, onDone: "done" } },
+      done: { type: "final" },
+    },
+  });
+}
+
+describe("a deploy with inline code", () => {
+  const EDITED = { more: { CANCEL: "done" }, version: "2" };
+
+  it("holds a running instance when the chart was edited, and continues it once the old version is listed", async () => {
+    const ran: string[] = [];
+    const edited = deploy(
+      fromXState(inline(ran, "new", EDITED)),
+      await running(inline(ran, "old")),
+    );
+    await edited.client.send("m", "s", { type: "GO" });
+
+    await expect(edited.client.result("m", "s")).rejects.toThrow(
+      /held because .* list that version under 'previous'/,
+    );
+    expect(problemsOf(edited)).toEqual([
+      expect.stringContaining("its inline code belongs to that version only"),
+    ]);
+    expect([ran, await edited.openLetters()]).toEqual([[], []]);
+
+    const both = deploy(
+      fromXState(inline(ran, "new", EDITED), { previous: [inline(ran, "old")] }),
+      edited,
+    );
+    await both.client.result("m", "s");
+    expect([ran, problemsOf(both)]).toEqual([["old"], [undefined]]);
+  });
+
+  it("does not give a pending call to the function that now stands in its place, nor use its attempts", async () => {
+    const ran: string[] = [];
+    const failing = { push: () => Promise.reject.call(undefined) } as never;
+    const first = await running(inline(failing, "old"));
+    await first.client.send("m", "s", { type: "GO" });
+    await first.runUntilQuiet();
+
+    const edited = deploy(fromXState(inline(ran, "new", EDITED)), first);
+    await edited.advance(120_000);
+
+    expect([ran, await edited.openLetters()]).toEqual([[], []]);
+    expect(await edited.inspect.effects()).toMatchObject([{ status: "pending", attempts: 1 }]);
+  });
+
+  it("applies a fix of a function's body, unless the version was raised", async () => {
+    const ran: string[] = [];
+    const fixed = deploy(fromXState(inline(ran, "fixed")), await running(inline(ran, "old")));
+    await fixed.client.send("m", "s", { type: "GO" });
+    await fixed.client.result("m", "s");
+    expect(ran).toEqual(["fixed"]);
+    expect(problemsOf(deploy(fromXState(inline(ran, "new", { version: "2" })), fixed))).toEqual([
+      expect.any(String),
+    ]);
+  });
+
+  it("runs the pending one of two inline actions that were swapped", async () => {
+    const ran: string[] = [];
+    let isUp = false;
+    const withEntry = (reverse: boolean) => {
+      const entry = [() => ran.push("mail"), () => ran.push(isUp ? "bill" : JSON.parse("down"))];
+      return createMachine({ id: "m", entry: reverse ? entry.reverse() : entry });
+    };
+    const first = await running(withEntry(false));
+    isUp = true;
+    await deploy(fromXState(withEntry(true)), first).advance(60_000);
+    expect(ran).toEqual(["mail", "bill"]);
+  });
+
+  it("migrates a waiting instance, and refuses one whose inline actor runs", async () => {
+    const ran: string[] = [];
+    const edited = deploy(
+      fromXState(inline(ran, "new", EDITED)),
+      await running(inline(ran, "old")),
+    );
+    expect(await operate(edited, "m", "s", { kind: "migrate" })).toMatchObject({
+      outcome: "processed",
+    });
+    await edited.client.send("m", "s", { type: "GO" });
+    await edited.client.result("m", "s");
+    expect(ran).toEqual(["new"]);
+
+    const busy = (version: string) =>
+      createMachine({ id: "m", version, invoke: { id: "kid", src: createMachine({}) } });
+    const { refusals } = await operate(
+      deploy(fromXState(busy("2")), await running(busy("1"))),
+      "m",
+      "s",
+      { kind: "migrate" },
+    );
+    expect(refusals).toEqual([expect.stringContaining("actor 'kid' is inline")]);
+  });
+});
+
+describe("a deploy with named code only", () => {
+  const named = (ran: string[], action: string, child = createMachine({ id: "kid" })) =>
+    setup({
+      actions: { [action]: () => void ran.push(action), other: () => undefined },
+      actors: { child },
+    }).createMachine({
+      ...{ id: "m", initial: "waiting", invoke: { id: "kid", src: "child" } },
+      states: {
+        waiting: { on: { GO: { target: "done", actions: action } } },
+        done: { type: "final" },
+      },
+    } as never);
+
+  it("continues an instance on its own chart while the names exist", async () => {
+    const ran: string[] = [];
+    const next = named(ran, "second").provide({
+      actions: { first: () => void ran.push("first, fixed") },
+    } as never);
+    const edited = deploy(fromXState(next), await running(named(ran, "first")));
+    await edited.client.send("m", "s", { type: "GO" });
+    await edited.client.result("m", "s");
+    expect(ran).toEqual(["first, fixed"]);
+  });
+
+  it("holds it when a name is gone or a child machine has changed", async () => {
+    const first = await running(named([], "first"));
+    expect(problemsOf(deploy(fromXState(named([], "second")), first))).toEqual([
+      expect.stringContaining("action 'first' has no implementation"),
+    ]);
+    const child = createMachine({ id: "kid", initial: "a", states: { a: {} } });
+    expect(problemsOf(deploy(fromXState(named([], "first", child as never)), first))).toEqual([
+      expect.stringContaining("child machine 'child' has changed"),
+    ]);
+  });
+});
+
+it("runs an instance of a JSON chart on the logic that is listed with its version", async () => {
+  const ran: string[] = [];
+  const version = (name: string) => ({
+    chart: { id: "m", version: name, on: { GO: { actions: "note" } } },
+    logic: { actions: { note: () => void ran.push(name) } },
+  });
+  const first = deploy(version("1"));
+  await first.client.start("m", "old");
+  await first.runUntilQuiet();
+  const second = deploy({ ...version("2"), previous: [version("1")] }, first);
+  await second.client.start("m", "new");
+  for (const subject of ["old", "new"]) await second.client.send("m", subject, { type: "GO" });
+  await second.runUntilQuiet();
+  expect(ran.sort()).toEqual(["1", "2"]);
+});

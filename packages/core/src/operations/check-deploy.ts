@@ -1,0 +1,33 @@
+import { compileVersion } from "../dispatcher/machine-catalog.ts";
+import type { ChartRecord } from "../engine/records.ts";
+import { machineIdOf, type Project } from "../projects/define-project.ts";
+
+/** A chart version with work left, and some of the subjects that it belongs to. */
+export interface VersionInUse extends ChartRecord {
+  /** Running instances, and finished ones with side effects that are still pending. */
+  readonly instances: number;
+  readonly examples: readonly string[];
+}
+
+/** Whether a project's code could continue the instances of one version. */
+export interface VersionVerdict extends Omit<VersionInUse, "chart" | "structureHash" | "id"> {
+  readonly chartId: number;
+  /** Undefined if it could. */
+  readonly problem: string | undefined;
+}
+
+/** Judge each version exactly as a worker of this project would when one of its instances has work. */
+export function checkDeploy(
+  project: Project,
+  versions: readonly VersionInUse[],
+): readonly VersionVerdict[] {
+  return versions.map((record) => {
+    const { id: chartId, machineId, version, instances, examples } = record;
+    const lookup = compileVersion(
+      record,
+      project.machines.find((one) => machineIdOf(one) === machineId),
+    );
+    const problem = lookup.kind === "missing" ? lookup.why : undefined;
+    return { machineId, version, chartId, instances, examples, problem };
+  });
+}

@@ -1,0 +1,467 @@
+import { describe, expect, it, vi } from "vitest";
+import {
+  type AnyActorRef,
+  type AnyStateMachine,
+  and,
+  assign,
+  createMachine,
+  emit,
+  enqueueActions,
+  fromCallback,
+  fromObservable,
+  fromPromise,
+  fromTransition,
+  log,
+  not,
+  sendTo,
+  setup,
+} from "xstate";
+import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
+import { chartGraph } from "../charts/graph.ts";
+import { parseChart } from "../charts/parse-chart.ts";
+import { createEnvelope } from "../envelope/create-envelope.ts";
+import { durableCall } from "../instances/actors/actor-services.ts";
+import { NonRetryableError } from "../kernel/non-retryable.ts";
+import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { operate } from "../testing/operate-instance.ts";
+import { assertReplayConsistent } from "../testing/replay-instance.ts";
+import { defineProject } from "./define-project.ts";
+import { fromXState, type XStateOptions } from "./from-xstate.ts";
+
+const SUBJECT = "s-1";
+
+async function started(machine: AnyStateMachine, options?: XStateOptions, input?: unknown) {
+  const definition = fromXState(machine, options);
+  const engine = createMemoryEngine(defineProject({ name: "p", machines: [definition] }));
+  await engine.client.start(definition, SUBJECT, input);
+  await engine.runUntilQuiet();
+  return {
+    engine,
+    get: () => engine.client.get(definition, SUBJECT),
+    result: () => engine.client.result(definition, SUBJECT),
+    async send(event: { type: string; [field: string]: unknown }) {
+      await engine.client.send(definition, SUBJECT, event);
+      await engine.runUntilQuiet();
+    },
+    async errors() {
+      await engine.advance(60_000);
+      return (await engine.openLetters()).map(({ errors }) => errors.at(-1)?.message);
+    },
+  };
+}
+
+const one = (state: object, more: object = {}) =>
+  createMachine({
+    id: "m",
+    initial: "a",
+    states: { a: state, b: { type: "final" } },
+    ...more,
+  } as never);
+
+describe("the derived chart", () => {
+  const machine = setup({
+    guards: { isOpen: () => true },
+    actors: { charge: fromPromise(async () => 1) },
+    delays: { patience: 500 },
+  }).createMachine({
+    id: "Front desk",
+    initial: "idle",
+    states: {
+      idle: {
+        on: {
+          BOOK: {
+            guard: and(["isOpen", not(() => false)]),
+            target: "paying",
+            actions: [assign({}), emit({ type: "booked" })],
+          },
+        },
+      },
+      paying: { invoke: { src: "charge", onDone: "done" }, after: { patience: "idle" } },
+      done: { type: "final" },
+    },
+  });
+
+  it("names every guard, action, service and delay, inline ones too", () => {
+    const { id, transitions, states } = chartGraph(parseChart(fromXState(machine).chart));
+    expect(id).toBe("Front-desk");
+    expect(transitions.map(({ event, to, guard, actions }) => [event, to, guard, actions])).toEqual(
+      [
+        ["BOOK", ["paying"], "and(isOpen, not(inline))", ["assign", "emit(booked)"]],
+        ["after.patience", ["idle"], undefined, []],
+        ["done.invoke.0.Front desk.paying", ["done"], undefined, []],
+      ],
+    );
+    expect(states.flatMap(({ invokes }) => invokes.map(({ src }) => src))).toEqual(["charge"]);
+  });
+
+  it("tells AsyncAPI what the machine consumes and emits", () => {
+    const text = JSON.stringify(
+      asyncapiDocument(parseChart(fromXState(machine, { emits: ["computed"] }).chart)),
+    );
+    for (const type of ["xsm.Front-desk.BOOK", "booked", "computed"])
+      expect(text).toContain(`"${type}"`);
+  });
+
+  it("leaves the user's machine as it was", () => {
+    const before = JSON.stringify(machine.definition);
+    fromXState(machine);
+    expect(JSON.stringify(machine.definition)).toBe(before);
+  });
+});
+
+describe("what cannot be durable", () => {
+  const observable = fromObservable(() => ({ subscribe: () => ({ unsubscribe() {} }) }));
+
+  it.each([
+    [one({ entry: "typo" }), "states.a.entry[0]: action 'typo' has no implementation"],
+    [one({ on: { GO: { guard: not("typo") } } }), "states.a.on.GO[0].guard: guard 'typo' has no"],
+    [one({ after: { soon: "b" } }), "states.a.after.soon: delay 'soon' has no implementation"],
+    [one({ invoke: { src: "typo" } }), "states.a.invoke[0].src: actor 'typo' has no"],
+    [one({ on: { GO: { guard: async () => false } } }), "a guard must be synchronous"],
+    [one({ entry: assign(async () => ({})) }), "assign() must be synchronous"],
+    [one({ invoke: { src: observable } }), "subscribe inside fromCallback()"],
+    [
+      one({}, { context: { seen: [new Set()] } }),
+      "context.seen[0] of 'm' is a Set, which cannot be stored; use an array",
+    ],
+    [{ id: "m" }, "needs the result of createMachine()"],
+  ])("is refused at load with its path: %#", (machine, message) => {
+    expect(() => fromXState(machine as never)).toThrow(message);
+  });
+
+  it.each([
+    [
+      assign({ rooms: () => ({ by: new Map() }) }),
+      "context.rooms.by of machine 'm' is a Map, which cannot be stored; use a plain object",
+    ],
+    [assign({ url: () => new URL("a:b") }), "context.url of machine 'm' is an instance of URL"],
+    [assign({ run: () => () => 1 }), "context.run of machine 'm' is a function"],
+    [
+      assign({ ref: ({ spawn }) => spawn(fromPromise(async () => 1)) }),
+      "add it to setup({ actors })",
+    ],
+    [enqueueActions(({ enqueue }) => enqueue(() => undefined)), "enqueue it by name"],
+  ])("fails the step otherwise, and the instance stays as it was: %#", async (actions, message) => {
+    const run = await started(one({ on: { GO: { target: "b", actions } } }));
+    await run.send({ type: "GO" });
+    expect(await run.errors()).toEqual([expect.stringContaining(message)]);
+    expect(await run.get()).toMatchObject({ status: "active", value: "a" });
+  });
+
+  it("is not swallowed by a parent's onError", async () => {
+    const child = one({ entry: assign({ seen: () => new Set() }) });
+    const run = await started(one({ invoke: { id: "kid", src: child, onError: "b" } }));
+    expect(await run.errors()).toEqual([expect.stringContaining("context.seen of actor")]);
+  });
+
+  it("does not run a promise again, or compensate, because its result cannot be stored", async () => {
+    const work = vi.fn(async () => new Map());
+    const run = await started(one({ invoke: { src: fromPromise(work), onError: "b" } }));
+    expect(await run.errors()).toEqual([expect.stringContaining("is a Map")]);
+    expect([work.mock.calls.length, (await run.get())?.value]).toEqual([1, "a"]);
+  });
+
+  it("reports an action that changes the context in place", async () => {
+    const entry = ({ context }: { context: { n: number } }) => context.n++;
+    const run = await started(one({ entry }, { context: { n: 0 } }));
+    expect(await run.errors()).toEqual([expect.stringContaining("read only")]);
+  });
+});
+
+describe("values", () => {
+  it("come back from storage as they were", async () => {
+    const values = {
+      at: new Date(5),
+      big: 2n ** 70n,
+      max: Infinity,
+      none: undefined,
+      list: [undefined],
+      bytes: Buffer.from("x"),
+    };
+    const lookalike = { xstate$$type: 1, id: "kid", sagascope$value: 1 };
+    const src = fromPromise(async ({ input }) => ({ ...(input as object), ...lookalike }));
+    const onDone = { target: "b", actions: assign(({ event }) => event.output) };
+    const machine = one(
+      { invoke: { id: "kid", src, input: () => values, onDone } },
+      { output: ({ context }: never) => context },
+    );
+    expect(await (await started(machine)).result()).toStrictEqual({ ...values, ...lookalike });
+  });
+
+  it("keep null and undefined results apart", async () => {
+    for (const value of [null, undefined]) {
+      const onDone = { target: "b", actions: assign({ got: ({ event }) => event.output }) };
+      const run = await started(one({ invoke: { src: fromPromise(async () => value), onDone } }));
+      expect((await run.get())?.context).toStrictEqual({ got: value });
+    }
+  });
+
+  it("give onError what was thrown, and keep its fields in the context", async () => {
+    class Declined extends Error {
+      code = 51;
+    }
+    const onError = {
+      guard: ({ event }: { event: { error: unknown } }) => event.error instanceof Declined,
+      target: "b",
+      actions: assign({ error: ({ event }) => event.error }),
+    };
+    const run = await started(
+      one({ invoke: { src: fromPromise(() => Promise.reject(new Declined("no"))), onError } }),
+    );
+    const { error } = (await run.get())?.context ?? {};
+    expect([error instanceof Error, error.message, error.code]).toEqual([true, "no", 51]);
+  });
+
+  it("keep an event's own type field under payload", async () => {
+    const run = await started(
+      one({ on: { "error.card": { actions: assign({ event: ({ event }) => event }) } } }),
+    );
+    const data = { type: "visa", last: 4 };
+    await run.engine.publish(
+      "p.commands",
+      createEnvelope({ type: "xsm.m.error.card", subject: SUBJECT, data }),
+    );
+    await run.engine.runUntilQuiet();
+    expect((await run.get())?.context).toEqual({
+      event: { type: "error.card", last: 4, payload: data },
+    });
+  });
+});
+
+describe("promises", () => {
+  it("are retried under one idempotency key until a dead letter, whose replay continues the child", async () => {
+    const calls: unknown[] = [];
+    let isUp = false;
+    const bake = fromPromise(async ({ self }) => {
+      calls.push(durableCall(self));
+      if (!isUp) throw new Error("oven is cold");
+    });
+    const oven = setup({ actors: { bake } }).createMachine(
+      one({ invoke: { id: "tray", src: "bake", onDone: "b" } }).config as never,
+    );
+    const machine = one({ invoke: { id: "kid", src: "oven", onDone: "b" } }).provide({
+      actors: { oven },
+    });
+    const run = await started(machine, { services: { "oven/bake": { attemptsMax: 2 } } });
+    expect(await run.errors()).toEqual(["oven is cold"]);
+    await expect(run.result()).rejects.toMatchObject({
+      reason: "stuck",
+      message: expect.stringContaining("oven is cold"),
+    });
+
+    isUp = true;
+    const [letter] = await run.engine.openLetters();
+    run.engine.request({
+      kind: "replay",
+      letterId: letter?.id ?? "",
+      dryRun: false,
+      reason: "warm",
+    });
+    await run.result();
+
+    const call = { machineId: "m", subject: SUBJECT, idempotencyKey: "m/s-1/kid/tray/1" };
+    expect(calls).toEqual([1, 2, 1].map((attempt) => ({ ...call, attempt })));
+  });
+
+  it("are not retried after a non-retryable error", async () => {
+    const work = vi.fn(() => Promise.reject(new NonRetryableError("void")));
+    const run = await started(one({ invoke: { src: fromPromise(work) } }));
+    expect([await run.errors(), work.mock.calls.length]).toEqual([["void"], 1]);
+  });
+
+  it("fan out and join, with references in the context that survive each step", async () => {
+    const machine = setup({
+      actors: { square: fromPromise(async ({ input }: { input: number }) => input ** 2) },
+    }).createMachine({
+      context: ({ spawn }) => ({
+        refs: [1, 2, 3].map((input) => spawn("square", { input })) as AnyActorRef[],
+      }),
+      initial: "joining",
+      states: {
+        joining: {
+          always: {
+            guard: ({ context }) =>
+              context.refs.every((ref: AnyActorRef) => ref.getSnapshot().status === "done"),
+            target: "done",
+          },
+        },
+        done: { type: "final" },
+      },
+      output: ({ context }) => context.refs.map((ref: AnyActorRef) => ref.getSnapshot().output),
+    });
+    const run = await started(machine);
+    expect(await run.result()).toEqual([1, 4, 9]);
+    await assertReplayConsistent(run.engine, "machine", SUBJECT);
+  });
+});
+
+describe("other actors", () => {
+  it("are replaced when XState enters their state a second time through its history", async () => {
+    const cleanup = vi.fn();
+    const inner = { invoke: { src: fromCallback(() => () => cleanup()) }, on: { GO: "back" } };
+    const run = await started(
+      one({
+        initial: "inner",
+        states: { inner, back: { history: "shallow" } },
+        on: { AGAIN: { target: "a", reenter: true } },
+      }),
+    );
+    for (const type of ["AGAIN", "GO", "GO"]) await run.send({ type });
+    const pending = (await run.engine.inspect.effects()).filter(
+      ({ status }) => status === "pending",
+    );
+    expect([await run.errors(), pending.length, cleanup.mock.calls.length]).toEqual([[], 1, 3]);
+  });
+
+  it("find each other by systemId, and by a reference passed as input", async () => {
+    const counter = fromTransition((n: number) => n + 1, 0);
+    const child = createMachine({
+      context: ({ input }) => input as { parent: AnyActorRef },
+      on: {
+        PING: {
+          actions: [
+            sendTo(({ system }) => system.get("count"), { type: "INC" }),
+            sendTo(({ context }) => context.parent, { type: "PONG" }),
+          ],
+        },
+      },
+    });
+    const run = await started(
+      one(
+        {
+          invoke: [
+            { id: "kid", src: child, input: ({ self }: never) => ({ parent: self }) },
+            {
+              src: counter,
+              systemId: "count",
+              onSnapshot: { actions: assign({ count: ({ event }) => event.snapshot.context }) },
+            },
+          ],
+          on: {
+            GO: { actions: sendTo("kid", { type: "PING" }) },
+            PONG: { actions: assign({ pongs: ({ context }) => context.pongs + 1 }) },
+          },
+        },
+        { context: { pongs: 0 } },
+      ),
+    );
+    await run.send({ type: "GO" });
+    await run.send({ type: "GO" });
+    expect((await run.get())?.context).toEqual({ pongs: 2, count: 2 });
+  });
+
+  it("a callback receives and sends back, and is cleaned up and ignored once its state is left", async () => {
+    const cleanup = vi.fn();
+    let sendLate = () => {};
+    const echo = fromCallback<{ type: "X"; n: number }>(({ receive, sendBack }) => {
+      receive(({ n }) => sendBack({ type: "ECHO", n }));
+      sendLate = () => sendBack({ type: "ECHO", n: -1 });
+      return cleanup;
+    });
+    const run = await started(
+      createMachine({
+        id: "m",
+        initial: "a",
+        on: { ECHO: { actions: assign({ n: ({ event }) => event.n }) } },
+        states: {
+          a: {
+            invoke: { id: "echo", src: echo },
+            on: { GO: { actions: sendTo("echo", { type: "X", n: 7 }) }, STOP: "b" },
+          },
+          b: {},
+        },
+      }),
+    );
+    await run.send({ type: "GO" });
+    expect(await run.errors()).toEqual([]); // a minute passes, longer than a call may take
+    expect([(await run.get())?.context, cleanup.mock.calls.length]).toEqual([{ n: 7 }, 0]);
+
+    await run.send({ type: "STOP" });
+    sendLate();
+    await vi.waitFor(() => expect(run.engine.database.deliveries.rows()).toHaveLength(1));
+    expect(await run.errors()).toEqual([]);
+    expect([(await run.get())?.context, cleanup.mock.calls.length]).toEqual([{ n: 7 }, 1]);
+  });
+});
+
+describe("operators", () => {
+  const make = (effects: string[]) =>
+    createMachine({
+      id: "m",
+      initial: "a",
+      states: {
+        a: {
+          on: { GO: { target: "b", actions: [log("going"), emit({ type: "gone", far: true })] } },
+        },
+        b: {
+          invoke: {
+            src: fromPromise(async ({ input }) => void effects.push(`call ${input}`)),
+            input: ({ event }) => event.n,
+            onDone: "c",
+          },
+        },
+        c: { type: "final" },
+      },
+    });
+
+  it("dry-run an event without running, logging or publishing anything", async () => {
+    const effects: string[] = [];
+    const { engine, get } = await started(make(effects), {
+      logger: (line) => effects.push(`log ${line}`),
+    });
+    const report = await operate(
+      engine,
+      "m",
+      SUBJECT,
+      { kind: "send", event: "GO", payload: { n: 3 } },
+      true,
+    );
+    expect(report).toMatchObject({
+      after: { states: ["b"] },
+      publications: [{ type: "gone", data: { far: true } }],
+    });
+    expect([effects, (await get())?.value]).toEqual([[], "a"]);
+  });
+
+  it("rewind to a step whose call is made again with its input", async () => {
+    const effects: string[] = [];
+    const run = await started(make(effects), { logger: (line) => effects.push(`log ${line}`) });
+    await run.send({ type: "GO", n: 3 });
+    await operate(run.engine, "m", SUBJECT, { kind: "rewind", revision: 2 });
+    expect([effects, (await run.get())?.status]).toEqual([
+      ["call 3", "log going", "call 3"],
+      "done",
+    ]);
+  });
+});
+
+describe("a project", () => {
+  it("refuses a bare machine object, and a policy for a service that does not exist", () => {
+    const machine = one({ invoke: { src: "pay" } }).provide({
+      actors: { pay: fromPromise(async () => 1) },
+    });
+    expect(() => defineProject({ name: "p", machines: [machine as never] })).toThrow(
+      "wrap it in fromXState()",
+    );
+    expect(() =>
+      defineProject({ name: "p", machines: [fromXState(machine, { services: { pya: {} } })] }),
+    ).toThrow("is not a service or action of the machine, whose services are: 'pay'");
+  });
+
+  it("starts an instance by its default route, and by no other event", async () => {
+    const machine = one({ on: { GO: "b" } }, { context: ({ input }: never) => ({ input }) });
+    const engine = createMemoryEngine(
+      defineProject({ name: "p", machines: [fromXState(machine)] }),
+    );
+    const send = (event: string, subject: string) =>
+      engine.handle(createEnvelope({ type: `xsm.m.${event}`, subject, data: { n: 1 } }));
+    expect(await send("GO", "early")).toBe("dead_lettered:no_instance");
+    expect(await send("sagascope.start", SUBJECT)).toBe("processed");
+    expect(await send("GO", SUBJECT)).toBe("processed");
+    expect(await engine.client.get("m", SUBJECT)).toMatchObject({
+      status: "done",
+      context: { input: { n: 1 } },
+    });
+    expect(await engine.client.get("m", "early")).toBeUndefined();
+  });
+});
