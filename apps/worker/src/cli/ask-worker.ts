@@ -15,10 +15,10 @@ export const ACT_OPTIONS = {
 } as const;
 
 export const ACT_HELP = {
-  reason: "why; kept in the audit, required for a real one",
-  "no-dry-run": "do it; without this, only say what would happen",
-  yes: "do not ask; goes with --no-dry-run",
-  wait: `how long to wait for a worker (${DEFAULT_WAIT})`,
+  reason: "reason for the audit log; required unless this is a dry run",
+  "no-dry-run": "apply the change (default: dry run)",
+  yes: "confirm; required with --no-dry-run",
+  wait: `how long to wait for a worker (default: ${DEFAULT_WAIT})`,
 };
 
 /**
@@ -36,7 +36,7 @@ export function readConsent(options: Invocation["options"]): {
     return { dryRun: true, ...(reason === undefined ? {} : { reason }) };
   }
   if (options.yes !== true) throw new UsageError("--no-dry-run without --yes does nothing");
-  if ((reason ?? "").trim() === "") throw new UsageError("--reason is required: it is kept");
+  if ((reason ?? "").trim() === "") throw new UsageError("--reason is required for the audit log");
   return { dryRun: false, reason };
 }
 
@@ -80,10 +80,10 @@ function getReport(command: CommandView | undefined, timeoutMs: number): Command
   const seconds = timeoutMs / 1_000;
   if (command?.status === "running" && command.result !== null) {
     throw new CommandFailedError(
-      `the service did not answer within ${seconds} s: command ${command.id} goes on`,
+      `the service did not answer within ${seconds} s: command ${command.id} is still running`,
     );
   }
-  const later = command?.dryRun === false ? "; it is done as soon as one comes" : "";
+  const later = command?.dryRun === false ? "; the command stays queued until a worker starts" : "";
   throw new CommandFailedError(
     `no worker of project '${project}' answered within ${seconds} s${later}`,
   );
@@ -96,7 +96,7 @@ const CONTENT: ReadonlySet<string> = new Set(["processed", "duplicate"]);
 export function throwUnlessDone(kind: string, report: CommandReport): void {
   if (report.outcome === "refused") {
     const forcible = report.checks.some((check) => !check.ok && check.forcible === true);
-    const hint = forcible ? " (use --force to go on)" : "";
+    const hint = forcible ? " (use --force to override)" : "";
     throw new UsageError(`refused: ${report.refusals.join("; ")}${hint}`);
   }
   const why = report.error === undefined ? "" : `: ${report.error.message}`;

@@ -79,7 +79,9 @@ describe("sagascope asyncapi on what is registered", () => {
     );
     const imported = await run("import", "mail.yaml");
     expect(imported).toMatchObject({ code: 0, stdout: "Mail" });
-    expect(imported.stderr).toContain("http://127.0.0.1:9/x is elsewhere and was not fetched");
+    expect(imported.stderr).toContain(
+      "http://127.0.0.1:9/x is an external reference and was not fetched",
+    );
     const list = JSON.parse((await run("list", "--json")).stdout);
     expect(
       list.documents.map(({ kind, name, messages }: Record<string, unknown>) => [

@@ -128,8 +128,8 @@ describe("sagascope asyncapi FILE", () => {
     [["m.json", "--outbound", " "], "--outbound must not be empty"],
     [["m.json", "--asyncapi", "2.6.0"], "--asyncapi must be one of 3.0.0, 3.1.0, got '2.6.0'"],
     [["m.json", "--format", "xml"], "--format must be one of json, yaml, got 'xml'"],
-    [[], "name one: a FILE, --machine, --system or --service"],
-    [["m.json", "--machine", "order"], "name one: a FILE, --machine, --system or --service"],
+    [[], "specify one of: a FILE, --machine, --system or --service"],
+    [["m.json", "--machine", "order"], "specify one of: a FILE, --machine, --system or --service"],
   ])("refuses %j with exit code 2 and one line [CLI-09][TRB-34]", async (argv, problem) => {
     const { code, stdout, stderr } = await run(...argv);
     expect([code, stdout]).toEqual([2, ""]);
@@ -158,7 +158,7 @@ describe("requireValid", () => {
     );
     await expect(checking).rejects.toThrow(UsageError);
     await expect(checking).rejects.toThrow(
-      "--validate needs more: package '@asyncapi/parser' is not installed, run: npm install @asyncapi/parser",
+      "--validate needs an optional package: package '@asyncapi/parser' is not installed, run: npm install @asyncapi/parser",
     );
   });
 });
@@ -193,7 +193,7 @@ describe("sagascope asyncapi diff", () => {
       code: 1,
       stdout: "BREAKING    xsm.m.STOP is no longer received",
     });
-    expect(found.stderr).toBe("sagascope: 1 change(s) that others may break on");
+    expect(found.stderr).toBe("sagascope: 1 change(s) may break other services");
     expect((await run("diff", "one.yaml", "three.yaml", "--fail-on", "never")).code).toBe(0);
     const { stdout } = await run("diff", "one.yaml", "three.yaml", "--json");
     expect(JSON.parse(stdout)).toMatchObject({

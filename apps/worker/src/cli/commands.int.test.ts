@@ -289,7 +289,7 @@ describe("sagascope audit", () => {
     expect(await cli("audit", "verify")).toEqual({
       code: 1,
       stdout: "",
-      stderr: "sagascope: audit row 2 does not fit the chain before it",
+      stderr: "sagascope: audit row 2 breaks the hash chain",
     });
   });
 });
@@ -331,7 +331,7 @@ describe("a database that cannot be used", () => {
     const empty = await createTestDatabase({ migrated: false });
     expect(await runCli(empty.url, ["dlq", "list"])).toMatchObject({
       code: 2,
-      stderr: "sagascope: the database has no tables of Sagascope yet: run sagascope migrate",
+      stderr: "sagascope: the database has no Sagascope tables yet: run sagascope migrate",
     });
     await empty.drop();
   });

@@ -80,7 +80,7 @@ describe("sagascope doctor", () => {
     expect(asked.code).toBe(1);
     expect(asked.of("broker fake (intake 'orders')")).toMatchObject({
       state: "problem",
-      mend: expect.stringContaining("rights"),
+      mend: expect.stringContaining("permissions"),
     });
     expect(asked.stdout).not.toContain(SECRET);
     expect((await examine({})).stdout).not.toContain("broker");
@@ -173,7 +173,7 @@ describe("sagascope doctor", () => {
     expect(await found(issuer.address)).toMatchObject({ state: "ok" });
     expect(await found(issuer.address.replace("127.0.0.1", "localhost"))).toMatchObject({
       state: "problem",
-      found: expect.stringContaining("another issuer"),
+      found: expect.stringContaining("a different issuer"),
     });
     issuer.stop();
     expect(await found(issuer.address)).toMatchObject({ state: "problem" });

@@ -76,7 +76,7 @@ describe("sagascope feeds", () => {
     const forget = ["feeds", "forget", "far", "--reason", "gone", "--yes"];
     expect(await sagascope(...forget)).toMatchObject({
       code: 2,
-      remarks: /say which with --project/,
+      remarks: /choose one with --project/,
     });
     expect(await sagascope("feeds", "forget", "nobody", "--reason", "gone", "--yes")).toMatchObject(
       {

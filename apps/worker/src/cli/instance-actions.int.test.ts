@@ -161,7 +161,7 @@ describe("sagascope instances send", () => {
     });
     expect(await run("send", "parcel/p-3", "SEND", "--no-dry-run", "--yes")).toMatchObject({
       code: 2,
-      stderr: "sagascope: --reason is required: it is kept",
+      stderr: "sagascope: --reason is required for the audit log",
     });
   });
 });

@@ -97,7 +97,7 @@ function makeOutput(host: Host, json: boolean): Output {
 function errorText(error: unknown): string {
   if (error instanceof SagascopeError) return error.message;
   const message = error instanceof Error ? error.message : String(error);
-  return `unexpected error: ${message.split("\n")[0]} (SAGASCOPE_DEBUG=1 shows where)`;
+  return `unexpected error: ${message.split("\n")[0]} (SAGASCOPE_DEBUG=1 prints the stack trace)`;
 }
 
 function errorJson(error: unknown): string {

@@ -27,7 +27,7 @@ export async function withDatabase<Result>(
     return await use(fromPgPool(pool));
   } catch (error) {
     if (!NOT_MIGRATED.has(sqlStateOf(error) ?? "")) throw error;
-    throw new UsageError("the database has no tables of Sagascope yet: run sagascope migrate", {
+    throw new UsageError("the database has no Sagascope tables yet: run sagascope migrate", {
       cause: error,
     });
   } finally {

@@ -61,7 +61,7 @@ describe("sagascope outbox stats", () => {
 
 describe("sagascope outbox letters", () => {
   it("lists what was given up, of the product's own table or of one that is named", async () => {
-    expect((await sagascope("outbox", "letters")).out).toBe("no message was given up");
+    expect((await sagascope("outbox", "letters")).out).toBe("no dead letters");
     const storage = postgresOutbox(fromPgPool(database.pool), DEFAULT_OUTBOX_TABLE);
     await publishMessages(fromPg(database.pool), DEFAULT_OUTBOX_TABLE, [
       createMessage({ topic: "mail", key: "k", body: "x" }),

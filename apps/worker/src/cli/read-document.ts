@@ -25,7 +25,7 @@ export async function readDocument(
     const { document, notFetched, files = [] } = await read(text, location);
     for (const other of files) output.note(`included ${path.relative(cwd, other)}`);
     for (const each of notFetched)
-      output.note(`${each.path}: ${each.ref} is elsewhere and was not fetched`);
+      output.note(`${each.path}: ${each.ref} is an external reference and was not fetched`);
     return document;
   } catch (error) {
     if (!(error instanceof InvalidDocumentError)) throw error;

@@ -11,7 +11,7 @@ export function selectionText(selection: LetterSelection): string {
     ["hash", selection.hash],
     ...(left === ""
       ? []
-      : [["left out", `${left}: of chart states, resume their instances instead`] as const]),
+      : [["left out", `${left}: from chart states; resume their instances instead`] as const]),
   ]);
 }
 
@@ -21,7 +21,7 @@ export function jobText(job: ReplayJobView): string {
     [job.dryRun ? "rehearsal" : "replay job", job.id],
     ["state", job.why === null || job.state === "done" ? job.state : `${job.state}, ${job.why}`],
     ["letters", `${job.letters} of ${job.subjects} subject(s)`],
-    ["came through", String(job.succeeded)],
+    ["succeeded", String(job.succeeded)],
     ["failed", String(job.failed)],
     ["held back", String(job.held)],
     ["passed over", String(job.skipped)],
@@ -61,7 +61,7 @@ export function itemsText(items: readonly ReplayItemView[]): string {
       item.outcome ?? "-",
       item.causeTitle ?? "-",
     ]),
-    "every letter that was tried came through",
+    "every attempted replay succeeded",
   );
 }
 

@@ -61,7 +61,7 @@ describe("sagascope publish, later", () => {
     expect(cancelled).toMatchObject({ code: 0, out: "'remind' on topic 'events' is cancelled" });
     const again = await sagascope(...cancel, "--reason", "to be sure");
     expect(again.code).toBe(1);
-    expect(again.remarks).toContain("nothing waits under 'remind'");
+    expect(again.remarks).toContain("no event is scheduled with key 'remind'");
     expect((await sagascope("scheduled", "list")).out).toBe("nothing is scheduled");
   });
 

@@ -26,11 +26,11 @@ describe("sagascope workers", () => {
   it("says what would be handed back, and hands it back with a reason once it is told to", async () => {
     const handBack = ["workers", "hand-back", "w-1"];
     expect((await sagascope(...handBack)).out).toBe(
-      "WOULD hand back 1 shards, 0 deliveries, 0 service calls",
+      "WOULD release 1 shards, 0 deliveries, 0 service calls",
     );
     expect(await sagascope(...handBack, "--yes")).toMatchObject({ code: 2 });
     const { out } = await sagascope(...handBack, "--yes", "--reason", "it hangs");
-    expect(out).toBe("handed back 1 shards, 0 deliveries, 0 service calls");
+    expect(out).toBe("released 1 shards, 0 deliveries, 0 service calls");
     const { rows } = await database.pool.query("SELECT action, reason FROM sagascope.audit");
     expect(rows).toEqual([{ action: "worker hand-back", reason: "it hangs" }]);
   });

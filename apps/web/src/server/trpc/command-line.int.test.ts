@@ -216,7 +216,7 @@ describe("the command line with a token", () => {
       const run = await cli(token, "dlq", "list");
       expect(run).toMatchObject({
         code: 2,
-        stderr: "sagascope: the console does not know the token",
+        stderr: "sagascope: the console rejected the token",
       });
     }
   });

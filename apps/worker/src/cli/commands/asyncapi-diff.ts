@@ -9,7 +9,7 @@ const VALUE_CHARS_MAX = 60;
 
 /** `sagascope asyncapi diff` */
 export const asyncapiDiff: Command = {
-  summary: "Tell what changed between two documents, and exit with 1 if others would break.",
+  summary: "Compare two AsyncAPI documents; exit with 1 on breaking changes.",
   usage: "BEFORE AFTER | --machine ID | --system PROJECT | --service NAME [--from V] [--to V]",
   options: {
     machine: { type: "string" },
@@ -23,9 +23,9 @@ export const asyncapiDiff: Command = {
     machine: "compare registered versions of a machine instead of two files",
     system: "compare registered versions of a project",
     service: "compare imported versions of a service",
-    from: "the version before (the previous one)",
-    to: "the version after (the present one)",
-    "fail-on": "exit with 1 on breaking changes, on unclear ones too, or never (breaking)",
+    from: "the old version (default: the previous one)",
+    to: "the new version (default: the current one)",
+    "fail-on": "exit with 1 on: breaking, unclear (includes breaking) or never (default: breaking)",
   },
   run: async (invocation) => {
     const { compareDocuments, countChanges } = await import("@sagascope/core");
@@ -37,7 +37,7 @@ export const asyncapiDiff: Command = {
     output.result({ ...counts, changes }, changesText(changes));
     const bad =
       failOn === "never" ? 0 : counts.breaking + (failOn === "unclear" ? counts.unclear : 0);
-    if (bad > 0) throw new CommandFailedError(`${bad} change(s) that others may break on`);
+    if (bad > 0) throw new CommandFailedError(`${bad} change(s) may break other services`);
   },
 };
 

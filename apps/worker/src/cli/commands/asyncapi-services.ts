@@ -8,7 +8,7 @@ const DOCUMENTS_MAX = 1_000;
 
 /** `sagascope asyncapi list` */
 export const asyncapiList: Command = {
-  summary: "List the documents that are kept: of machines, projects and imported services.",
+  summary: "List the stored AsyncAPI documents of machines, projects and imported services.",
   usage: "",
   options: {},
   run: async (invocation) => {
@@ -39,11 +39,10 @@ export const asyncapiList: Command = {
 
 /** `sagascope asyncapi import` */
 export const asyncapiImport: Command = {
-  summary:
-    "Keep the AsyncAPI document of somebody else's service, so that the console knows it by name.",
+  summary: "Import the AsyncAPI document of an external service, so the console shows it by name.",
   usage: "FILE [--name NAME]",
   options: { name: { type: "string" } },
-  help: { name: "what the service is called (the document's title)" },
+  help: { name: "service name (default: the document's title)" },
   run: async (invocation) => {
     const { InvalidDocumentError, readForeignDocument } = await import("@sagascope/core");
     const { importDocument } = await import("@sagascope/core/postgres");
@@ -72,10 +71,10 @@ export const asyncapiImport: Command = {
 
 /** `sagascope asyncapi forget` */
 export const asyncapiForget: Command = {
-  summary: "Forget the imported document of a service.",
+  summary: "Delete the imported document of a service.",
   usage: "NAME --yes",
   options: { yes: { type: "boolean" } },
-  help: { yes: "really do it" },
+  help: { yes: "confirm the change" },
   run: async (invocation) => {
     const { forgetImport } = await import("@sagascope/core/postgres");
     const { withDatabase } = await import("../open-database.ts");

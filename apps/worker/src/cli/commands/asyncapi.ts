@@ -8,7 +8,8 @@ const NAMED = ["machine", "system", "service"] as const;
 
 /** `sagascope asyncapi` */
 export const asyncapi: Command = {
-  summary: "Print the AsyncAPI document of a chart file, or of what is registered.",
+  summary:
+    "Print the AsyncAPI document of a chart file or a registered machine, project or service.",
   usage: "FILE | --machine ID | --system PROJECT | --service NAME [-o FILE] [--validate]",
   options: {
     output: { type: "string", short: "o" },
@@ -26,19 +27,19 @@ export const asyncapi: Command = {
     version: { type: "string" },
   },
   help: {
-    output: "write it there instead of to stdout",
-    format: "json or yaml (json, or as the name of the output ends)",
-    validate: "refuse a document that the official parser refuses",
-    server: "of a FILE: host and port of the broker",
-    protocol: "of a FILE: what the broker speaks (kafka)",
-    inbound: "of a FILE: topic that commands come on (the machine's id)",
-    outbound: "of a FILE: topic of what it publishes (events)",
-    title: "of a FILE: title of the document",
-    asyncapi: "of a FILE: 3.0.0 or 3.1.0 (3.0.0)",
-    machine: "the registered machine of that name",
-    system: "all of a registered project",
+    output: "write to this file instead of stdout",
+    format: "json or yaml (default: from the output file's extension, else json)",
+    validate: "validate with the official AsyncAPI parser",
+    server: "with FILE: broker host and port",
+    protocol: "with FILE: broker protocol (default: kafka)",
+    inbound: "with FILE: topic of incoming commands (default: the machine id)",
+    outbound: "with FILE: topic of published events (default: events)",
+    title: "with FILE: document title",
+    asyncapi: "with FILE: 3.0.0 or 3.1.0 (default: 3.0.0)",
+    machine: "a registered machine",
+    system: "a whole registered project",
     service: "the imported document of a service",
-    version: "of what is registered: that version, or 'previous' (the present one)",
+    version: "a registered version, or 'previous' (default: the current one)",
   },
   run: async (invocation) => {
     const { documentText } = await import("@sagascope/core");
@@ -67,7 +68,7 @@ async function documentOf(invocation: Invocation): Promise<JsonObject> {
   const { options, positionals } = invocation;
   const named = NAMED.filter((name) => textOf(options, name) !== undefined);
   if (named.length + positionals.length !== 1) {
-    throw new UsageError("name one: a FILE, --machine, --system or --service");
+    throw new UsageError("specify one of: a FILE, --machine, --system or --service");
   }
   const [kind] = named;
   return kind === undefined ? ofFile(invocation) : ofRegistered(invocation, kind);

@@ -27,9 +27,9 @@ const FILTER_USAGE =
   "[--actor WHO] [--action WHAT] [--text PART] [--from T] [--before T] [--limit N]";
 const FILTER_HELP = {
   ...DOOR_HELP,
-  actor: "what this one did",
-  action: "such as replay, resolve, purge, replay-job",
-  text: "with this in target, reason or outcome",
+  actor: "filter by actor",
+  action: "filter by action, such as replay, resolve, purge, replay-job",
+  text: "search target, reason and outcome for this text",
   from: "at this time or later, such as 2026-11-30T06:00:00Z",
   before: "before this time",
 };
@@ -38,10 +38,10 @@ type Sql = Parameters<typeof import("@sagascope/core/postgres").listAudit>[0];
 
 /** `sagascope audit list` */
 export const auditList: Command = {
-  summary: "List what operators did, newest first.",
+  summary: "List audit log entries, newest first.",
   usage: FILTER_USAGE,
   options: FILTER_OPTIONS,
-  help: { ...FILTER_HELP, limit: `how many at most (${LIST_LIMIT})` },
+  help: { ...FILTER_HELP, limit: `maximum number of rows (default: ${LIST_LIMIT})` },
   run: async (invocation) => {
     argumentsOf(invocation.positionals, []);
     const limit = limitOf(invocation.options, LIST_LIMIT);
@@ -57,13 +57,13 @@ export const auditList: Command = {
 
 /** `sagascope audit export` */
 export const auditExport: Command = {
-  summary: "Write the audit to a file as CSV or as one JSON object a line, newest first.",
+  summary: "Export the audit log as CSV or JSON Lines, newest first.",
   usage: `FILE [--format csv|json] ${FILTER_USAGE}`,
   options: { ...FILTER_OPTIONS, format: { type: "string" } },
   help: {
     ...FILTER_HELP,
-    format: "csv, or json; default by the file's name",
-    limit: "how many at most (all)",
+    format: "csv or json (default: from the file extension)",
+    limit: "maximum number of rows (default: all)",
   },
   run: async (invocation) => {
     const { options, positionals, cwd, output } = invocation;
@@ -81,7 +81,7 @@ export const auditExport: Command = {
 
 /** `sagascope audit verify` */
 export const auditVerify: Command = {
-  summary: "Walk the whole audit chain and see that no row was changed, removed or put in.",
+  summary: "Verify the audit log's hash chain: no row was changed, removed or inserted.",
   usage: "",
   options: {},
   run: async (invocation) => {
@@ -89,9 +89,9 @@ export const auditVerify: Command = {
     argumentsOf(invocation.positionals, []);
     const { rows, broken } = await withDatabase(invocation, walkChain);
     if (broken !== undefined) {
-      throw new CommandFailedError(`audit row ${broken} does not fit the chain before it`);
+      throw new CommandFailedError(`audit row ${broken} breaks the hash chain`);
     }
-    invocation.output.result({ rows, intact: true }, `${rows} row(s), the chain is whole`);
+    invocation.output.result({ rows, intact: true }, `${rows} row(s), the hash chain is intact`);
   },
 };
 
@@ -176,6 +176,6 @@ function rowsText(rows: readonly AuditView[]): string {
       row.outcome,
       row.reason ?? "",
     ]),
-    "the audit is empty",
+    "the audit log is empty",
   );
 }

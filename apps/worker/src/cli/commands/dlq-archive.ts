@@ -9,7 +9,7 @@ const USAGE = "ID[,ID] [--no-dry-run --yes --reason TEXT]";
 
 /** `sagascope dlq archive` */
 export const dlqArchive: Command = {
-  summary: "Say which resolved dead letters would be put out of sight, or do it; they are kept.",
+  summary: "Archive resolved dead letters: hide them from lists without deleting them.",
   usage: USAGE,
   options: { ...DOOR_OPTIONS, ...OPTIONS },
   help: { ...DOOR_HELP, ...HELP },
@@ -18,7 +18,7 @@ export const dlqArchive: Command = {
 
 /** `sagascope dlq restore` */
 export const dlqRestore: Command = {
-  summary: "Say which archived dead letters would be brought back into the lists, or do it.",
+  summary: "Restore archived dead letters to the lists.",
   usage: USAGE,
   options: { ...DOOR_OPTIONS, ...OPTIONS },
   help: { ...DOOR_HELP, ...HELP },

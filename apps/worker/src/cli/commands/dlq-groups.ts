@@ -10,7 +10,7 @@ const LIST_LIMIT = 100;
 
 /** `sagascope dlq groups` */
 export const dlqGroups: Command = {
-  summary: "List dead letters by cause, the one that was seen last first.",
+  summary: "List dead letters grouped by cause, most recent first.",
   usage: "[--all] [--machine ID] [--limit N]",
   options: {
     ...DOOR_OPTIONS,
@@ -18,7 +18,12 @@ export const dlqGroups: Command = {
     machine: { type: "string" },
     limit: { type: "string" },
   },
-  help: { ...DOOR_HELP, all: "count resolved ones too", machine: "of this machine only" },
+  help: {
+    ...DOOR_HELP,
+    all: "include resolved dead letters",
+    machine: "filter by machine",
+    limit: `maximum number of rows (default: ${LIST_LIMIT})`,
+  },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
     argumentsOf(positionals, []);
@@ -35,8 +40,7 @@ export const dlqGroups: Command = {
 
 /** `sagascope dlq group` */
 export const dlqGroup: Command = {
-  summary:
-    "Show who looks after a cause and what was noted about it; assign it, or note something.",
+  summary: "Show a cause's assignee and notes, assign it, or add a note.",
   usage:
     "FINGERPRINT [--assign NAME | --unassign] [--note TEXT] [--no-dry-run --yes --reason TEXT]",
   options: {
@@ -50,9 +54,9 @@ export const dlqGroup: Command = {
   },
   help: {
     ...DOOR_HELP,
-    assign: "who looks after it from now on",
-    unassign: "nobody does",
-    note: "what to note; secrets in it are masked",
+    assign: "assign the cause to this person",
+    unassign: "remove the assignee",
+    note: "add a note; secrets in it are masked",
     reason: ACT_HELP.reason,
     "no-dry-run": ACT_HELP["no-dry-run"],
     yes: ACT_HELP.yes,
@@ -63,7 +67,7 @@ export const dlqGroup: Command = {
     const assignee = textOf(options, "assign");
     const note = textOf(options, "note");
     if (assignee !== undefined && options.unassign === true) {
-      throw new UsageError("--assign and --unassign exclude each other");
+      throw new UsageError("--assign and --unassign cannot be used together");
     }
     const assigns = assignee !== undefined || options.unassign === true;
     const { dryRun, reason } = readConsent(options);
@@ -91,7 +95,7 @@ function wouldLines(would: {
 }): string[] {
   return [
     ...(would.assignee === undefined ? [] : [`would be assigned to ${would.assignee ?? "nobody"}`]),
-    ...(would.note === undefined ? [] : [`would be noted: ${would.note}`]),
+    ...(would.note === undefined ? [] : [`would add note: ${would.note}`]),
   ];
 }
 

@@ -5,7 +5,7 @@ import { UsageError } from "../errors.ts";
 
 /** `sagascope dlq purge` */
 export const dlqPurge: Command = {
-  summary: "Delete dead letters for good: one, or the resolved ones of an age.",
+  summary: "Permanently delete one dead letter, or resolved dead letters by age.",
   usage: "(--id ID | --older-than 30d) [--unresolved] (--dry-run | --yes --reason TEXT)",
   options: {
     ...DOOR_OPTIONS,
@@ -19,13 +19,13 @@ export const dlqPurge: Command = {
   },
   help: {
     ...DOOR_HELP,
-    id: "this one",
-    "older-than": "resolved longer ago than this; with --unresolved also not seen for as long",
-    unresolved: "open ones too: nobody can replay them any more",
-    "dry-run": "only say how many",
-    "no-dry-run": "goes with --yes, as elsewhere; not needed",
-    yes: "do it",
-    reason: "why; kept in the audit",
+    id: "delete this dead letter",
+    "older-than": "minimum time since resolution; with --unresolved, also since last seen",
+    unresolved: "also delete open dead letters; they can no longer be replayed",
+    "dry-run": "only print the count",
+    "no-dry-run": "optional; accepted for consistency with other commands",
+    yes: "confirm the deletion",
+    reason: "reason for the audit log",
   },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
@@ -57,9 +57,9 @@ function selectorOf(options: Options): { readonly id?: string; readonly olderTha
 function consentOf(options: Options): { readonly dryRun: boolean; readonly reason?: string } {
   if (options["dry-run"] === true) return { dryRun: true };
   if (options.yes !== true) {
-    throw new UsageError("purge does nothing without --yes; --dry-run says how many it would be");
+    throw new UsageError("purge does nothing without --yes; --dry-run prints the count");
   }
   const reason = textOf(options, "reason");
-  if ((reason ?? "").trim() === "") throw new UsageError("--reason is required: it is kept");
+  if ((reason ?? "").trim() === "") throw new UsageError("--reason is required for the audit log");
   return { dryRun: false, reason };
 }

@@ -8,7 +8,7 @@ import { UsageError } from "../errors.ts";
 /** `sagascope dlq unseal` */
 export const dlqUnseal: Command = {
   summary:
-    "Show masked fields of a dead letter as they were sent. Who, why and which fields stand in the audit.",
+    "Show the original values of a dead letter's masked fields. The audit log records who, why and which fields.",
   usage: "ID --yes --reason TEXT [--fields /data/card,/data/iban]",
   options: {
     ...DOOR_OPTIONS,
@@ -18,16 +18,17 @@ export const dlqUnseal: Command = {
   },
   help: {
     ...DOOR_HELP,
-    fields: "JSON Pointers into the envelope; default: everything that was masked",
-    yes: "really show them",
-    reason: "why; kept in the audit",
+    fields: "JSON Pointers into the envelope (default: all masked fields)",
+    yes: "confirm showing the original values",
+    reason: "reason for the audit log",
   },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
     const { ID: id } = argumentsOf(positionals, ["ID"]);
     const reason = textOf(options, "reason");
     if (options.yes !== true) throw new UsageError("unseal does nothing without --yes");
-    if ((reason ?? "").trim() === "") throw new UsageError("--reason is required: it is kept");
+    if ((reason ?? "").trim() === "")
+      throw new UsageError("--reason is required for the audit log");
     const paths = textOf(options, "fields")?.split(",");
     const request = { id, reason, ...(paths === undefined ? {} : { paths }) };
     const fields = await withDoor(invocation, (door) => door.unseal(request));
@@ -36,7 +37,7 @@ export const dlqUnseal: Command = {
 };
 
 function fieldsText(fields: readonly UnsealedField[]): string {
-  if (fields.length === 0) return "nothing of it was masked";
+  if (fields.length === 0) return "no fields were masked";
   return fields
     .map(({ path, value }) => `${path}  ${value === undefined ? "-" : stringifyTagged(value)}`)
     .join("\n");

@@ -13,7 +13,7 @@ const LIST_LIMIT = 1_000;
 
 /** `sagascope dlq list` */
 export const dlqList: Command = {
-  summary: "List dead letters that are open, oldest first.",
+  summary: "List open dead letters, oldest first.",
   usage: "[--all] [--machine ID] [--cause FINGERPRINT] [--archived] [--limit N]",
   options: {
     ...DOOR_OPTIONS,
@@ -25,11 +25,11 @@ export const dlqList: Command = {
   },
   help: {
     ...DOOR_HELP,
-    all: "resolved ones too",
-    machine: "of this machine only",
-    cause: "of this cause only, as dlq groups tells it",
-    archived: "those that were put out of sight, instead",
-    limit: `how many at most (${LIST_LIMIT})`,
+    all: "include resolved dead letters",
+    machine: "filter by machine",
+    cause: "filter by cause fingerprint (see dlq groups)",
+    archived: "list archived dead letters instead",
+    limit: `maximum number of rows (default: ${LIST_LIMIT})`,
   },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
@@ -61,7 +61,7 @@ export const dlqShow: Command = {
 
 /** `sagascope dlq replay` */
 export const dlqReplay: Command = {
-  summary: "Say what a replay of a dead letter would do, or replay it.",
+  summary: "Replay a dead letter (dry run by default).",
   usage: "ID [--no-dry-run --yes --reason TEXT] [--force] [--edit JSON] [--wait 30s]",
   options: {
     ...DOOR_OPTIONS,
@@ -72,15 +72,15 @@ export const dlqReplay: Command = {
   help: {
     ...DOOR_HELP,
     ...ACT_HELP,
-    edit: 'change its data first, as JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]',
-    force: "go on although the chart changed or only the redacted form is left",
+    edit: 'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]',
+    force: "replay even if the chart changed or only the redacted payload is stored",
   },
   run: (invocation) => act(invocation, "replay"),
 };
 
 /** `sagascope dlq resolve` */
 export const dlqResolve: Command = {
-  summary: "Close a dead letter that was dealt with another way.",
+  summary: "Mark a dead letter as resolved without replaying it.",
   usage: "ID [--no-dry-run --yes --reason TEXT] [--wait 30s]",
   options: { ...DOOR_OPTIONS, ...ACT_OPTIONS },
   help: { ...DOOR_HELP, ...ACT_HELP },

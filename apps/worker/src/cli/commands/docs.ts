@@ -7,7 +7,7 @@ const DOCUMENTS_MAX = 5_000;
 
 /** `sagascope docs` */
 export const docs: Command = {
-  summary: "Write a static site of all AsyncAPI pages but hidden ones, for hosting anywhere.",
+  summary: "Generate a static site of all AsyncAPI pages except hidden ones.",
   usage: "--out DIR [--config FILE] [--title TEXT] [--with-traffic]",
   options: {
     out: { type: "string" },
@@ -16,10 +16,10 @@ export const docs: Command = {
     "with-traffic": { type: "boolean" },
   },
   help: {
-    out: "folder to write to; made if it is not there",
+    out: "output folder; created if missing",
     config: "a sagascope.config.ts to read instead of the database",
-    title: "of the site (AsyncAPI)",
-    "with-traffic": "with schemas inferred from and masked examples of real envelopes",
+    title: "site title (default: AsyncAPI)",
+    "with-traffic": "include inferred schemas and masked examples from real envelopes",
   },
   run: async (invocation) => {
     const { docsSite } = await import("@sagascope/core");
@@ -30,7 +30,7 @@ export const docs: Command = {
     if (out === undefined || out.trim() === "") throw new UsageError("--out is missing");
     const config = textOf(options, "config");
     if (config !== undefined && options["with-traffic"] === true) {
-      throw new UsageError("--with-traffic needs the database: leave --config out");
+      throw new UsageError("--with-traffic needs the database: omit --config");
     }
     const documents =
       config === undefined ? await ofDatabase(invocation) : await ofConfig(config, cwd);

@@ -14,7 +14,7 @@ const MARKS = { ok: "ok     ", warning: "look at", problem: "PROBLEM" } as const
 /** `sagascope doctor`: exit code 0 if nothing is wrong, warnings included; 1 if something does not work. */
 export const doctor: Command = {
   summary:
-    "Check rights, keys, database, clock, schema, console, sign-in, collector and the project's brokers, and say what to mend.",
+    "Check permissions, keys, database, clock, schema, console, sign-in, trace collector and brokers, and suggest fixes.",
   usage: "",
   options: {},
   run: async (invocation) => {
@@ -64,7 +64,7 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
       ? [
           problem(
             "database",
-            "none is named, and none runs here",
+            "no database is configured or running locally",
             "set DATABASE_URL, or start 'sagascope up'",
           ),
         ]

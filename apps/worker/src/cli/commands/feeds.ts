@@ -13,10 +13,10 @@ const DATE = /^\d{4}-\d\d-\d\d/;
 
 /** `sagascope feeds list` */
 export const feedsList: Command = {
-  summary: "List feeds: how far each partition is, who leads it, and what stands in its way.",
+  summary: "List feeds with each partition's position, leader and errors.",
   usage: "[--project NAME]",
   options: { ...DOOR_OPTIONS, project: { type: "string" } },
-  help: { ...DOOR_HELP, project: "only those of one project" },
+  help: { ...DOOR_HELP, project: "filter by project" },
   run: async (invocation) => {
     argumentsOf(invocation.positionals, []);
     const project = textOf(invocation.options, "project");
@@ -32,7 +32,7 @@ export const feedsList: Command = {
 /** `sagascope feeds move` */
 export const feedsMove: Command = {
   summary:
-    "Put a feed's cursors somewhere else: what follows is handed on, again if it was before.",
+    "Move a feed's cursors. Events after the new position are delivered, including any already delivered.",
   usage: "FEED --to START --reason TEXT --yes [--project NAME]",
   options: {
     ...DOOR_OPTIONS,
@@ -43,10 +43,10 @@ export const feedsMove: Command = {
   },
   help: {
     ...DOOR_HELP,
-    to: "earliest, latest, a position, or a time such as 2026-03-01T10:00:00Z; handed on from there",
-    reason: "why; kept in the audit",
-    yes: "really do it",
-    project: "needed if several projects have a feed of that name",
+    to: "earliest, latest, a position, or a time such as 2026-03-01T10:00:00Z; delivery resumes there",
+    reason: "reason for the audit log",
+    yes: "confirm the change",
+    project: "required if several projects have a feed with this name",
   },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
@@ -68,7 +68,7 @@ export const feedsMove: Command = {
 
 /** `sagascope feeds forget` */
 export const feedsForget: Command = {
-  summary: "Forget a feed that is no longer declared, and how far it came.",
+  summary: "Delete the cursors of a feed that is no longer declared.",
   usage: "FEED --reason TEXT --yes [--project NAME]",
   options: {
     ...DOOR_OPTIONS,
@@ -78,9 +78,9 @@ export const feedsForget: Command = {
   },
   help: {
     ...DOOR_HELP,
-    reason: "why; kept in the audit",
-    yes: "really do it",
-    project: "needed if several projects have a feed of that name",
+    reason: "reason for the audit log",
+    yes: "confirm the change",
+    project: "required if several projects have a feed with this name",
   },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
@@ -109,7 +109,7 @@ export function readStart(options: Invocation["options"]): FeedStart {
 /** @throws {UsageError} unless all is said that the operation needs */
 export function readReason(options: Invocation["options"]): string {
   const reason = textOf(options, "reason") ?? "";
-  if (reason.trim() === "") throw new UsageError("--reason is required: it is kept");
+  if (reason.trim() === "") throw new UsageError("--reason is required for the audit log");
   if (options.yes !== true) throw new UsageError("nothing is done without --yes");
   return reason;
 }
@@ -126,7 +126,7 @@ async function findProject(
   if (project === undefined) throw new NotFoundError(`no feed '${feed}'`);
   if (others.length === 0) return project;
   const names = [project, ...others].join(", ");
-  throw new UsageError(`projects ${names} have a feed '${feed}': say which with --project`);
+  throw new UsageError(`projects ${names} have a feed '${feed}': choose one with --project`);
 }
 
 function feedsText(feeds: readonly FeedView[]): string {
@@ -148,10 +148,10 @@ function feedsText(feeds: readonly FeedView[]): string {
 }
 
 function stateText(feed: FeedView): string {
-  if (!feed.declared) return "not declared any more";
-  if (feed.streamState !== "open") return "its topic is being numbered";
+  if (!feed.declared) return "no longer declared";
+  if (feed.streamState !== "open") return "its topic is being sequenced";
   if (feed.lastError !== null) return `fails: ${feed.lastError.message}`;
-  return feed.leader === null ? "nobody runs it" : "runs";
+  return feed.leader === null ? "no worker runs it" : "runs";
 }
 
 function holderText({ topic, pid, application, openSince, now }: FeedHolder): string {

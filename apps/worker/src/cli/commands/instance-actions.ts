@@ -13,20 +13,20 @@ const OPTIONS = { ...DOOR_OPTIONS, ...ACT_OPTIONS, "if-revision": { type: "strin
 const HELP = {
   ...DOOR_HELP,
   ...ACT_HELP,
-  "if-revision": "refuse if the instance is at another revision by now",
+  "if-revision": "refuse unless the instance is at this revision",
 };
 /** As much as an envelope may hold. */
 const JSON_BYTES_MAX = 1_048_576;
 
 /** `sagascope instances send` */
 export const instancesSend: Command = {
-  summary: "Say what an event would do to an instance, or send it.",
+  summary: "Send an event to an instance (dry run by default).",
   usage: `KEY EVENT [--payload JSON | --payload-file FILE] ${CONSENT}`,
   options: { ...OPTIONS, payload: { type: "string" }, "payload-file": { type: "string" } },
   help: {
     ...HELP,
-    payload: "what the event carries, as JSON",
-    "payload-file": "the same from a file, or from stdin for -",
+    payload: "event payload, as JSON",
+    "payload-file": "read the payload from a file, or from stdin with -",
   },
   run: async (invocation) => {
     const { KEY, EVENT: event } = argumentsOf(invocation.positionals, ["KEY", "EVENT"]);
@@ -37,13 +37,13 @@ export const instancesSend: Command = {
 
 /** `sagascope instances skip` */
 export const instancesSkip: Command = {
-  summary: "Answer the service call that an instance waits for in the service's place.",
+  summary: "Skip the service call an instance is waiting for, and supply its result.",
   usage: `KEY [--call ID] [--output JSON] ${CONSENT}`,
   options: { ...OPTIONS, call: { type: "string" }, output: { type: "string" } },
   help: {
     ...HELP,
-    call: "which one, where it waits for several",
-    output: "what the service is taken to have answered, as JSON (null)",
+    call: "the call to skip, if several are pending",
+    output: "the result to use, as JSON (default: null)",
   },
   run: async (invocation) => {
     const { options, positionals } = invocation;
@@ -55,7 +55,7 @@ export const instancesSkip: Command = {
 
 /** `sagascope instances resume` */
 export const instancesResume: Command = {
-  summary: "Have an instance do again what it failed at: a call, a compensation, a timer.",
+  summary: "Retry an instance's failed call, compensation or timer.",
   usage: `KEY [--letter ID] [--call ID] [--revision N] ${CONSENT}`,
   options: {
     ...OPTIONS,
@@ -65,9 +65,9 @@ export const instancesResume: Command = {
   },
   help: {
     ...HELP,
-    letter: "the dead letter it failed with, where there are several",
-    call: "the call that gave up, where several did",
-    revision: "go on from here instead of from right before the failure",
+    letter: "the dead letter to resume from, if there are several",
+    call: "the failed call to retry, if there are several",
+    revision: "resume from this revision (default: the one just before the failure)",
   },
   run: async (invocation) => {
     const { options, positionals } = invocation;
@@ -83,7 +83,7 @@ export const instancesResume: Command = {
 
 /** `sagascope instances cancel` */
 export const instancesCancel: Command = {
-  summary: "End an instance where it stands, with its calls and timers.",
+  summary: "Cancel an instance in its current state, with its calls and timers.",
   usage: `KEY ${CONSENT}`,
   options: OPTIONS,
   help: HELP,
@@ -95,7 +95,7 @@ export const instancesCancel: Command = {
 
 /** `sagascope instances rewind` */
 export const instancesRewind: Command = {
-  summary: "Put an instance back to how it was after an earlier step.",
+  summary: "Restore an instance to an earlier revision.",
   usage: `KEY REVISION ${CONSENT}`,
   options: OPTIONS,
   help: HELP,
@@ -113,8 +113,8 @@ export const instancesMigrate: Command = {
   options: { ...OPTIONS, to: { type: "string" }, states: { type: "string" } },
   help: {
     ...HELP,
-    to: "the version's name (the current one)",
-    states: "where states go that are not there any more",
+    to: "target version (default: the current one)",
+    states: "map removed states to new ones",
   },
   run: async (invocation) => {
     const { options, positionals } = invocation;

@@ -20,7 +20,8 @@ const PHASES = [
 
 /** `sagascope instances show` */
 export const instancesShow: Command = {
-  summary: "Show where one instance is and why; secrets in its context are masked.",
+  summary:
+    "Show an instance's current state and how it got there; secrets in its context are masked.",
   usage: "KEY | MACHINE SUBJECT",
   options: DOOR_OPTIONS,
   help: DOOR_HELP,
@@ -50,7 +51,7 @@ export const instancesShow: Command = {
 
 /** `sagascope instances list` */
 export const instancesList: Command = {
-  summary: "List instances, those started last first.",
+  summary: "List instances, most recently started first.",
   usage: "[--machine ID] [--phase PHASE] [--limit N]",
   options: {
     ...DOOR_OPTIONS,
@@ -60,9 +61,9 @@ export const instancesList: Command = {
   },
   help: {
     ...DOOR_HELP,
-    machine: "of this machine only",
+    machine: "filter by machine",
     phase: PHASES.join(", "),
-    limit: `how many at most (${LIST_LIMIT})`,
+    limit: `maximum number of rows (default: ${LIST_LIMIT})`,
   },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;

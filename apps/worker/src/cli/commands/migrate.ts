@@ -3,7 +3,7 @@ import { getDatabaseUrl, requireNoConsole } from "../database-url.ts";
 
 /** `sagascope migrate` */
 export const migrate: Command = {
-  summary: "Bring the database to this version's schema.",
+  summary: "Apply pending database migrations.",
   usage: "",
   options: {},
   run: async (invocation) => {

@@ -8,7 +8,7 @@ const LIST_LIMIT = 100;
 
 /** `sagascope outbox letters` */
 export const outboxLetters: Command = {
-  summary: "List messages that relays and queues over a table gave up, newest first.",
+  summary: "List the dead letters of table relays and queues, newest first.",
   usage: "[--table NAME [--dead-letter-table NAME]] [--resolved] [--limit N]",
   options: {
     table: { type: "string" },
@@ -17,10 +17,10 @@ export const outboxLetters: Command = {
     limit: { type: "string" },
   },
   help: {
-    table: "of this table, with the columns of outboxTableSql (sagascope.outbox_message)",
-    "dead-letter-table": "where that table's dead letters go; without it they stay in it",
-    resolved: "those that were looked at too",
-    limit: `how many at most (${LIST_LIMIT})`,
+    table: "outbox table with the columns of outboxTableSql (default: sagascope.outbox_message)",
+    "dead-letter-table": "that table's dead-letter table, if it has a separate one",
+    resolved: "include resolved dead letters",
+    limit: `maximum number of rows (default: ${LIST_LIMIT})`,
   },
   run: async ({ options, positionals, ...invocation }) => {
     const postgres = await import("@sagascope/core/postgres");
@@ -30,7 +30,7 @@ export const outboxLetters: Command = {
     const table = textOf(options, "table");
     const deadLetterTable = textOf(options, "dead-letter-table");
     if (table === undefined && deadLetterTable !== undefined) {
-      throw new UsageError("--dead-letter-table goes with --table");
+      throw new UsageError("--dead-letter-table requires --table");
     }
     const outbox =
       table === undefined
@@ -57,6 +57,6 @@ function rowsText(letters: readonly OutboxLetterView[]): string {
       ...[id, topic, key ?? "", String(attempts), reason ?? "", createdAt.toISOString()],
       error ?? "",
     ]),
-    "no message was given up",
+    "no dead letters",
   );
 }

@@ -10,7 +10,7 @@ import { tableText } from "../table-text.ts";
 
 /** `sagascope outbox stats` */
 export const outboxStats: Command = {
-  summary: "Say what waits in the outbox and how old it is, and what is stored.",
+  summary: "Show the outbox backlog, its age and storage use.",
   usage: "",
   options: {},
   run: async (invocation) => {
@@ -29,7 +29,8 @@ const AGES = ["events", "history", "instances", "receipts", "operations"] as con
 
 /** `sagascope outbox purge` */
 export const outboxPurge: Command = {
-  summary: "Say what is older than the ages given and needed by nobody; delete it when told to.",
+  summary:
+    "Delete data that is older than the given ages and no longer needed (dry run by default).",
   usage:
     "[--events AGE] [--history AGE] [--instances AGE] [--receipts AGE] [--operations AGE] [--no-dry-run --yes --reason TEXT]",
   options: {
@@ -39,14 +40,14 @@ export const outboxPurge: Command = {
     reason: { type: "string" },
   },
   help: {
-    events: "envelopes recorded longer ago than this: 30d",
-    history: "steps of instances that are over",
-    instances: "instances that finished longer ago, with their calls",
-    receipts: "receipts of the inbox: what is delivered again later is handled again",
-    operations: "operators' commands and bulk jobs that ended longer ago, and frozen selections",
-    "no-dry-run": "do it; without this, only say what would go",
-    yes: "do not ask; goes with --no-dry-run",
-    reason: "why; kept in the audit",
+    events: "envelopes older than this, such as 30d",
+    history: "history of finished instances",
+    instances: "finished instances, with their service calls",
+    receipts: "inbox receipts; a later redelivery is then processed again",
+    operations: "finished operator commands and bulk jobs, and frozen selections",
+    "no-dry-run": "delete the data (default: dry run)",
+    yes: "confirm; required with --no-dry-run",
+    reason: "reason for the audit log",
   },
   run: async (invocation) => {
     const { postgresRetentionStore, purgeByHand } = await import("@sagascope/core/postgres");
@@ -68,7 +69,7 @@ function readPolicy(options: Invocation["options"]): RetentionPolicy {
     const text = textOf(options, name);
     return text === undefined ? [] : [[name, durationMsOf(`--${name}`, text)] as const];
   });
-  if (given.length === 0) throw new UsageError("say what is to go: --events 30d, for one");
+  if (given.length === 0) throw new UsageError("specify what to purge, for example --events 30d");
   const tooShort = given.find(([, keepMs]) => keepMs < DAY_MS);
   if (tooShort !== undefined) throw new UsageError(`--${tooShort[0]} must be a day (1d) or more`);
   return Object.fromEntries(given);
@@ -99,8 +100,7 @@ function purgedText(purged: readonly Purged[], dryRun: boolean): string {
 function statsText(backlog: Backlog, partitions: readonly PartitionView[]): string {
   const age = (at: Date) => ageText(backlog.now.getTime() - at.getTime());
   const { waiting, due, isCut, nextDueAt } = backlog.scheduled;
-  const next =
-    nextDueAt === null ? "" : `, ${due} of them due, the next at ${nextDueAt.toISOString()}`;
+  const next = nextDueAt === null ? "" : `, ${due} due, next at ${nextDueAt.toISOString()}`;
   return [
     tableText(
       ["TOPIC", "FOR", "WAITING", "RETRYING", "OLDEST"],
@@ -113,7 +113,7 @@ function statsText(backlog: Backlog, partitions: readonly PartitionView[]): stri
       ]),
       "nothing waits",
     ),
-    ...(backlog.isCut ? ["(of the oldest hundred thousand; more wait)"] : []),
+    ...(backlog.isCut ? ["(counts cover the oldest 100,000; the backlog is larger)"] : []),
     `open dead letters: ${backlog.letters.reduce((sum, { dead }) => sum + dead, 0)}`,
     `scheduled: ${isCut ? "at least " : ""}${waiting}${next}`,
     `stored: ${storedText(partitions)}`,

@@ -10,13 +10,13 @@ const EVENTS_MAX = 10_000;
 
 /** `sagascope publish` */
 export const publish: Command = {
-  summary: "Publish the CloudEvents of a file to a topic, now or later: all of them, or none.",
+  summary: "Publish a file of CloudEvents to a topic atomically, now or later.",
   usage: "TOPIC FILE [--delay AGE | --at TIME] [--key KEY]",
   options: { delay: { type: "string" }, at: { type: "string" }, key: { type: "string" } },
   help: {
-    delay: "publish them so long from now by the database's clock: 90s, 15m, 12h, 2d",
-    at: "publish them then: 2026-03-01T10:00:00Z",
-    key: "name of the one event that is published later: what waits under it is replaced",
+    delay: "publish after this delay, by the database clock: 90s, 15m, 12h, 2d",
+    at: "publish at this time, such as 2026-03-01T10:00:00Z",
+    key: "key for a single scheduled event; replaces a pending event with the same key",
   },
   run: async (invocation) => {
     const { findTopicRouting } = await import("@sagascope/core/postgres");

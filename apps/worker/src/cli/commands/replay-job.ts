@@ -22,7 +22,7 @@ const LOOK_MS = 500;
 /** `sagascope replay-job preview` */
 export const replayJobPreview: Command = {
   summary:
-    "Freeze the open dead letters that a filter finds, and say what they are. Nothing moves.",
+    "Freeze a selection of open dead letters that match a filter, and summarize it. Replays nothing.",
   usage:
     "[--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--captured-from T] [--captured-before T] [--project P]",
   options: {
@@ -35,16 +35,16 @@ export const replayJobPreview: Command = {
   },
   help: {
     ...DOOR_HELP,
-    machine: "given up by this machine",
-    "reason-code": "for this reason, such as max_attempts",
-    cause: "of this cause, as dlq groups tells it",
-    type: "of this event type",
-    subject: "with this in their subject",
-    id: "these, and no others",
+    machine: "filter by machine",
+    "reason-code": "filter by reason, such as max_attempts",
+    cause: "filter by cause fingerprint (see dlq groups)",
+    type: "filter by event type",
+    subject: "filter by part of the subject",
+    id: "select only these ids",
     except: "exclude the dead letters with these ids",
     "captured-from": "captured at this time or later, such as 2026-11-30T06:00:00Z",
     "captured-before": "captured before this time",
-    project: "of this project, where several have letters",
+    project: "required if several projects have dead letters",
   },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
@@ -68,7 +68,7 @@ export const replayJobPreview: Command = {
 
 /** `sagascope replay-job start` */
 export const replayJobStart: Command = {
-  summary: "Rehearse a frozen selection of dead letters, or replay it.",
+  summary: "Replay a frozen selection of dead letters (dry run by default).",
   usage:
     "SELECTION --hash HASH [--no-dry-run --yes --reason TEXT] [--canary 5] [--rate N] [--parallel 32] [--pause-at 20] [--force] [--wait 10m]",
   options: {
@@ -87,19 +87,19 @@ export const replayJobStart: Command = {
   help: {
     ...DOOR_HELP,
     ...ACT_HELP,
-    hash: "of the preview: what is replayed is what was seen",
-    canary: "so many first, the rest only if none of them fails; 0 for none",
-    rate: "letters a second at most",
-    parallel: "letters under way at once, never two of one subject",
-    "pause-at": "pause by itself once more than this percentage fails",
-    force: "go on although the chart changed or only the redacted form is left",
-    wait: "how long to wait for its end; without this, do not wait",
+    hash: "hash from the preview; ensures that exactly that selection is replayed",
+    canary: "canary size: replay this many first, and the rest only if all succeed; 0 disables it",
+    rate: "rate limit, in dead letters per second",
+    parallel: "maximum dead letters in flight; at most one per subject",
+    "pause-at": "pause automatically when the failure rate exceeds this percentage",
+    force: "replay even if the chart changed or only the redacted payload is stored",
+    wait: "how long to wait for the job to finish (default: do not wait)",
   },
   run: async (invocation) => {
     const { options, positionals } = invocation;
     const { SELECTION: selectionId } = argumentsOf(positionals, ["SELECTION"]);
     const hash = textOf(options, "hash");
-    if (hash === undefined) throw new UsageError("--hash is missing: replay-job preview tells it");
+    if (hash === undefined) throw new UsageError("--hash is missing: replay-job preview prints it");
     const percent = numberOf("--pause-at", textOf(options, "pause-at"), 0);
     const canary = numberOf("--canary", textOf(options, "canary"), 0);
     const request = {
@@ -125,23 +125,27 @@ export const replayJobStart: Command = {
 /** `sagascope replay-job pause`, `resume`, `cancel` */
 export const replayJobPause = changeCommand(
   "pause",
-  "Stop handing letters out; what workers have in hand ends.",
+  "Pause a job; replays already in flight finish.",
 );
 export const replayJobResume = changeCommand(
   "resume",
-  "Let a paused job go on; failures are counted anew.",
+  "Resume a paused job and reset its failure count.",
 );
 export const replayJobCancel = changeCommand(
   "cancel",
-  "End a job for good; what is left stays open.",
+  "Cancel a job permanently; the remaining dead letters stay open.",
 );
 
 /** `sagascope replay-job show` */
 export const replayJobShow: Command = {
-  summary: "Show how far a job has come, and the letters that did not come through.",
+  summary: "Show a job's progress and the dead letters that did not succeed.",
   usage: "JOB [--all] [--limit N]",
   options: { ...DOOR_OPTIONS, all: { type: "boolean" }, limit: { type: "string" } },
-  help: { ...DOOR_HELP, all: "list all of its letters" },
+  help: {
+    ...DOOR_HELP,
+    all: "list all of its dead letters",
+    limit: `maximum number of rows (default: ${ITEMS_LIMIT})`,
+  },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
     const { JOB: id } = argumentsOf(positionals, ["JOB"]);
@@ -157,10 +161,10 @@ export const replayJobShow: Command = {
 
 /** `sagascope replay-job list` */
 export const replayJobList: Command = {
-  summary: "List bulk replays, the newest first.",
+  summary: "List bulk replay jobs, newest first.",
   usage: "[--limit N]",
   options: { ...DOOR_OPTIONS, limit: { type: "string" } },
-  help: DOOR_HELP,
+  help: { ...DOOR_HELP, limit: `maximum number of rows (default: ${LIST_LIMIT})` },
   run: async (invocation) => {
     argumentsOf(invocation.positionals, []);
     const limit = limitOf(invocation.options, LIST_LIMIT);
@@ -174,7 +178,7 @@ function changeCommand(change: JobChange, summary: string): Command {
     summary,
     usage: "JOB --reason TEXT",
     options: { ...DOOR_OPTIONS, reason: { type: "string" } },
-    help: { ...DOOR_HELP, reason: "why; kept in the audit" },
+    help: { ...DOOR_HELP, reason: "reason for the audit log" },
     run: async (invocation) => {
       const { JOB: id } = argumentsOf(invocation.positionals, ["JOB"]);
       const reason = textOf(invocation.options, "reason");
@@ -214,6 +218,6 @@ function throwUnlessThrough(job: ReplayJobView): void {
   if (state === "done" && succeeded + skipped === letters) return;
   const reason = why === null || state === "done" ? "" : ` (${why})`;
   throw new CommandFailedError(
-    `replay job ${job.id} is ${state}${reason}: ${succeeded} of ${letters} came through`,
+    `replay job ${job.id} is ${state}${reason}: ${succeeded} of ${letters} succeeded`,
   );
 }

@@ -10,10 +10,10 @@ const LIST_LIMIT = 50;
 
 /** `sagascope scheduled list` */
 export const scheduledList: Command = {
-  summary: "List events that are to be published later, soonest first.",
+  summary: "List scheduled events, soonest first.",
   usage: "[--topic NAME] [--limit N]",
   options: { topic: { type: "string" }, limit: { type: "string" } },
-  help: { topic: "only those of one topic", limit: `how many at most (${LIST_LIMIT})` },
+  help: { topic: "filter by topic", limit: `maximum number of rows (default: ${LIST_LIMIT})` },
   run: async (invocation) => {
     const { listScheduled } = await import("@sagascope/core/postgres");
     const { withDatabase } = await import("../open-database.ts");
@@ -29,10 +29,10 @@ export const scheduledList: Command = {
 
 /** `sagascope scheduled cancel` */
 export const scheduledCancel: Command = {
-  summary: "Take back an event that is to be published later.",
+  summary: "Cancel a scheduled event.",
   usage: "TOPIC KEY --reason TEXT",
   options: { reason: { type: "string" } },
-  help: { reason: "why; kept in the audit" },
+  help: { reason: "reason for the audit log" },
   run: async (invocation) => {
     const { cancelScheduledByHand } = await import("@sagascope/core/postgres");
     const { withDatabase } = await import("../open-database.ts");
@@ -45,7 +45,7 @@ export const scheduledCancel: Command = {
     );
     if (cancelled === undefined) {
       throw new NotFoundError(
-        `nothing waits under '${key}' on topic '${topic}': it was published, or never set`,
+        `no event is scheduled with key '${key}' on topic '${topic}': it was already published or never scheduled`,
       );
     }
     output.result(
@@ -58,7 +58,7 @@ export const scheduledCancel: Command = {
 /** Taken back by a person, it is gone without a trace elsewhere. */
 function reasonOf(options: Invocation["options"]): string {
   const reason = textOf(options, "reason") ?? "";
-  if (reason.trim() === "") throw new UsageError("--reason is required: it is kept");
+  if (reason.trim() === "") throw new UsageError("--reason is required for the audit log");
   return reason;
 }
 

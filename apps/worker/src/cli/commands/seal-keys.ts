@@ -10,7 +10,8 @@ import { tableText } from "../table-text.ts";
 
 /** `sagascope seal-keys list` */
 export const sealKeysList: Command = {
-  summary: "List which keys sealed how many originals, and which of them are in the ring.",
+  summary:
+    "List seal keys, how many original payloads each encrypted, and whether it is in the key ring.",
   usage: "",
   options: {},
   run: async (invocation) => {
@@ -30,7 +31,7 @@ export const sealKeysList: Command = {
     const lines = keys.map(({ keyId, letters, inRing, current }) => [
       keyId,
       String(letters),
-      current ? "current" : inRing ? "yes" : "no: what it sealed cannot be opened",
+      current ? "current" : inRing ? "yes" : "no: its payloads cannot be decrypted",
     ]);
     const text = tableText(["KEY", "LETTERS", "IN THE RING"], lines, "no keys");
     invocation.output.result({ count: keys.length, keys }, text);
@@ -39,10 +40,10 @@ export const sealKeysList: Command = {
 
 /** `sagascope seal-keys new` */
 export const sealKeysNew: Command = {
-  summary: "Make a key for SAGASCOPE_SEAL_KEYS; put it in front of the others.",
+  summary: "Generate a key for SAGASCOPE_SEAL_KEYS; list it before the existing keys.",
   usage: "[--id k2]",
   options: { id: { type: "string" } },
-  help: { id: "how it is called; by default after the day" },
+  help: { id: "key id (default: based on today's date)" },
   run: async ({ options, positionals, output }) => {
     const { generateSealKey, parseSealKeys } = await import("@sagascope/core");
     argumentsOf(positionals, []);
@@ -56,12 +57,17 @@ export const sealKeysNew: Command = {
 
 /** `sagascope seal-keys reseal` */
 export const sealKeysReseal: Command = {
-  summary: "Seal all originals with the current key, so that older keys may leave the ring.",
+  summary: "Re-encrypt all original payloads with the current key, so older keys can be removed.",
   usage: "[--no-dry-run --yes --reason TEXT]",
   options: {
     "no-dry-run": { type: "boolean" },
     yes: { type: "boolean" },
     reason: { type: "string" },
+  },
+  help: {
+    "no-dry-run": "apply the change (default: dry run)",
+    yes: "confirm; required with --no-dry-run",
+    reason: "reason for the audit log; required unless this is a dry run",
   },
   run: async (invocation) => {
     const { listSealKeyUse, resealLetters } = await import("@sagascope/core/postgres");
@@ -83,7 +89,7 @@ export const sealKeysReseal: Command = {
     const text = `${resealed} original(s) ${verb} with '${ring.currentKeyId}'`;
     invocation.output.result({ dryRun: consent.dryRun, resealed, broken }, text);
     if (broken.length > 0)
-      throw new CommandFailedError(`${broken.length} original(s) cannot be opened`);
+      throw new CommandFailedError(`${broken.length} original(s) cannot be decrypted`);
   },
 };
 

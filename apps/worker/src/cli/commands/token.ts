@@ -9,7 +9,7 @@ const LIST_LIMIT = 1_000;
 
 /** `sagascope token create` */
 export const tokenCreate: Command = {
-  summary: "Make an API token; it is shown once, on the last line.",
+  summary: "Create an API token; it is shown once, on the last line.",
   usage: "--scope SCOPE[,SCOPE] [--name NAME] [--expires 30d]",
   options: {
     scope: { type: "string" },
@@ -17,10 +17,9 @@ export const tokenCreate: Command = {
     expires: { type: "string" },
   },
   help: {
-    scope:
-      "what it may do: ingest, read, operate, metrics, administer, client; several with commas",
-    name: "what people will know it by",
-    expires: "how long it is good for, such as 12h or 30d; for ever if left out",
+    scope: "comma-separated scopes: ingest, read, operate, metrics, administer, client",
+    name: "display name",
+    expires: "lifetime, such as 12h or 30d (default: never expires)",
   },
   run: async (invocation) => {
     const { appendAudit, createApiToken, TOKEN_SCOPES } = await import("@sagascope/core/postgres");
@@ -49,9 +48,10 @@ export const tokenCreate: Command = {
 
 /** `sagascope token list` */
 export const tokenList: Command = {
-  summary: "List API tokens; never the tokens themselves.",
+  summary: "List API tokens, without their secret values.",
   usage: "[--limit N]",
   options: { limit: { type: "string" } },
+  help: { limit: `maximum number of rows (default: ${LIST_LIMIT})` },
   run: async (invocation) => {
     const { listApiTokens } = await import("@sagascope/core/postgres");
     const { withDatabase } = await import("../open-database.ts");
@@ -64,7 +64,7 @@ export const tokenList: Command = {
 
 /** `sagascope token revoke` */
 export const tokenRevoke: Command = {
-  summary: "Make an API token good for nothing from now on.",
+  summary: "Revoke an API token.",
   usage: "ID",
   options: {},
   run: async (invocation) => {

@@ -23,13 +23,13 @@ const HELP = {
 /** `sagascope up`, which is also `npm start` */
 export const up: Command = {
   summary:
-    "Bring up the console, a worker and, unless DATABASE_URL is set, a database; stop with Ctrl-C.",
+    "Start the console, a worker and, unless DATABASE_URL is set, a database; stop with Ctrl-C.",
   usage: "[--port N] [--data DIR] [--project FILE] [--no-demo | --no-traffic]",
   options: { ...OPTIONS, "no-demo": { type: "boolean" }, "no-traffic": { type: "boolean" } },
   help: {
     ...HELP,
-    "no-demo": "leave out the example's outside services and customers",
-    "no-traffic": "leave out the example's customers, and let nothing go wrong by chance",
+    "no-demo": "do not run the example's simulated services and customers",
+    "no-traffic": "do not run the example's simulated customers or inject random failures",
   },
   run: async (invocation) => runStack(invocation, readSettings(invocation)),
 };
@@ -113,8 +113,8 @@ function readDemo(options: Invocation["options"]): Demo {
 }
 
 const DEMO_TEXT: Readonly<Record<Exclude<Demo, "none">, string>> = {
-  "calm world": "The example's outside services are running, its customers are not.",
-  "world and traffic": "The example's traffic is running (--no-demo leaves it out).",
+  "calm world": "The example's simulated services are running, without customer traffic.",
+  "world and traffic": "The example's traffic is running (--no-demo disables it).",
 };
 
 function readyText({ url, welcomeUrl, demo }: ReadyHouse, project: string): string {

@@ -8,7 +8,7 @@ import { tableText } from "../table-text.ts";
 
 /** `sagascope workers list` */
 export const workersList: Command = {
-  summary: "List workers: what they hold, and when they were last heard of.",
+  summary: "List workers with their leases and last heartbeat.",
   usage: "",
   options: {},
   run: async (invocation) => {
@@ -22,12 +22,12 @@ export const workersList: Command = {
 
 /** `sagascope workers hand-back` */
 export const workersHandBack: Command = {
-  summary: "Take from a dead worker what it holds, so that others go on with it at once.",
+  summary: "Release a dead worker's leases so other workers take over immediately.",
   usage: "WORKER [--reason TEXT --yes]",
   options: { reason: { type: "string" }, yes: { type: "boolean" } },
   help: {
-    reason: "why; kept in the audit",
-    yes: "really do it; without it, what would be handed back is only said",
+    reason: "reason for the audit log",
+    yes: "confirm (default: dry run)",
   },
   run: async (invocation) => {
     const { handBackLeases } = await import("@sagascope/core/postgres");
@@ -36,14 +36,15 @@ export const workersHandBack: Command = {
     const { WORKER: workerId } = argumentsOf(positionals, ["WORKER"]);
     const dryRun = options.yes !== true;
     const reason = textOf(options, "reason") ?? "";
-    if (!dryRun && reason.trim() === "") throw new UsageError("--reason is required: it is kept");
+    if (!dryRun && reason.trim() === "")
+      throw new UsageError("--reason is required for the audit log");
     const held = await withDatabase(invocation, (sql) =>
       handBackLeases(sql, { workerId, dryRun, reason, actor: currentActor() }),
     );
     const { shards, deliveries, calls } = held;
     output.result(
       { workerId, dryRun, ...held },
-      `${dryRun ? "WOULD hand back" : "handed back"} ${shards} shards, ${deliveries} deliveries, ${calls} service calls`,
+      `${dryRun ? "WOULD release" : "released"} ${shards} shards, ${deliveries} deliveries, ${calls} service calls`,
     );
   },
 };

@@ -52,7 +52,7 @@ export function consoleApi(base: string, token: string): ConsoleApi {
 
 function errorOf(url: URL, status: number, { error }: Reply): Error {
   const said = error?.json?.message;
-  if (status === 401) return new UsageError("the console does not know the token");
+  if (status === 401) return new UsageError("the console rejected the token");
   if (said === undefined) return new CommandFailedError(`${url.origin} answered ${status}`);
   const message = inputProblem(said) ?? said;
   return isRefusal(status) ? new UsageError(message) : new CommandFailedError(message);

@@ -31,6 +31,6 @@ export async function followCommand<Report>(
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     answer = await api.query(path, { id: answer.commandId });
   }
-  if (answer.report === undefined) throw new CommandFailedError("the answer holds no report");
+  if (answer.report === undefined) throw new CommandFailedError("the response contains no report");
   return answer.report;
 }

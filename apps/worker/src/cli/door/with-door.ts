@@ -8,7 +8,7 @@ import type { OperatorDoor } from "./operator-door.ts";
 /** Option of every command that works on the database or on a console. */
 export const DOOR_OPTIONS = { console: { type: "string" } } as const;
 export const DOOR_HELP = {
-  console: "ask this console with SAGASCOPE_TOKEN, instead of the database",
+  console: "use this console's API with SAGASCOPE_TOKEN instead of the database",
 };
 
 /**

@@ -102,7 +102,7 @@ describe("checkBroker", () => {
 describe("judgeBrokerError", () => {
   const refused = Object.assign(new Error(`redis://me:${PASSWORD}@x`), { code: "ECONNREFUSED" });
   it.each([
-    [new BrokerDeniedError("r", PASSWORD), "does not let the project in", "rights"],
+    [new BrokerDeniedError("r", PASSWORD), "does not let the project in", "permissions"],
     [
       new BrokerUnavailableError("r", PASSWORD, { cause: refused }),
       "cannot be reached (ECONNREFUSED)",
@@ -165,7 +165,7 @@ describe("checkBrokers", () => {
     );
     const limits = { ...LIMITS, loadMs: 1 };
     expect(await checkBrokers(file, limits)).toMatchObject([
-      { found: expect.stringContaining("is not loaded within") },
+      { found: expect.stringContaining("did not load within") },
     ]);
   });
 });

@@ -26,13 +26,13 @@ export async function checkBrokers(
 }
 
 async function loaded(file: string, { loadMs }: BrokerCheckLimits): Promise<Project | Finding> {
-  const mend = `run the doctor with the settings and packages that the worker has; 'sagascope worker' tells more`;
+  const mend = `run doctor with the same settings and packages as the worker; 'sagascope worker' prints the full error`;
   try {
     const project = await within(loadProject(file), loadMs);
     return project === LATE
       ? problem(
           "project",
-          `is not loaded within ${loadMs / 1_000} s: its brokers were not asked`,
+          `did not load within ${loadMs / 1_000} s: its brokers were not checked`,
           mend,
         )
       : project;
@@ -40,7 +40,7 @@ async function loaded(file: string, { loadMs }: BrokerCheckLimits): Promise<Proj
     // What a project's code throws may hold anything: its class and code alone are told.
     return problem(
       "project",
-      `cannot be loaded (${nameOf(error)}): its brokers were not asked`,
+      `cannot be loaded (${nameOf(error)}): its brokers were not checked`,
       mend,
     );
   }
@@ -80,9 +80,9 @@ async function pingWithRetry(ping: () => Promise<void>, answerMs: number): Promi
 }
 
 const MEND_REACH =
-  "see that it runs, that no firewall stands between, and that the project's code has the right address";
+  "check that the broker is running, that no firewall blocks it, and that the project has the correct address";
 const MEND_RIGHTS =
-  "mend the user, password or certificate that the project's code gives, or the rights at the broker";
+  "fix the project's user, password or certificate, or its permissions on the broker";
 
 /** What is wrong, by the code of the error; what a broker or driver said may hold a password, and is not told. */
 export function judgeBrokerError(what: string, error: unknown): Finding {
@@ -97,7 +97,7 @@ export function judgeBrokerError(what: string, error: unknown): Finding {
       return problem(
         what,
         `refuses to answer (${nameOf(error)})`,
-        "see its own log, and that the project's code names a broker of this kind",
+        "check the broker's log, and that the project configures the right broker type",
       );
   }
 }

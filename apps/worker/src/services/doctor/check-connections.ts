@@ -72,7 +72,7 @@ async function checkListening(sql: Sql, connectionString: string): Promise<Findi
     client = await new ConfiguredClient({ connectionString, query_timeout: ANSWER_MS }).connect();
     const [expected] = await sql.query<{ identity: string }>("identify database", IDENTITY);
     if ((await client.query(IDENTITY)).rows[0]?.identity !== expected?.identity) {
-      return problem(what, "the direct URL leads to another database than DATABASE_URL", fix);
+      return problem(what, "the direct URL points to a different database than DATABASE_URL", fix);
     }
     if (!(await canListen(client, connectionString))) {
       return warning(what, "the pooler is in transaction mode, so workers and consoles poll", fix);

@@ -4,7 +4,7 @@ import { type Finding, ok, problem, warning } from "./finding.ts";
 /** Whether a console answers, and what it says of itself. */
 export async function checkConsole(address: string): Promise<Finding> {
   const what = "console";
-  const mend = "see that it runs, and that the address is right";
+  const mend = "check that the console is running and the address is correct";
   try {
     const url = new URL("/api/health", address);
     const answer = await askAddress(url);

@@ -17,7 +17,7 @@ export async function checkDatabaseState(
   try {
     await checkDatabase(databaseUrl);
   } catch (error) {
-    const mend = "see that the server runs, and that DATABASE_URL is right";
+    const mend = "check that PostgreSQL is running and DATABASE_URL is correct";
     return [problem("database", (error as Error).message, mend)];
   }
   const pool = openPool(databaseUrl, CONSOLE_POOL);
@@ -62,12 +62,12 @@ export function judgeClock(databaseMs: number, askedAtMs: number, answeredAtMs: 
   const tooEarlyMs = Math.max(0, askedAtMs - databaseMs);
   const tooLateMs = Math.max(0, databaseMs - answeredAtMs);
   const offMs = Math.round(Math.max(tooEarlyMs, tooLateMs));
-  const found = `${offMs} ms from the database's at least`;
-  const mend = "keep both in step with a time server (NTP)";
+  const found = `at least ${offMs} ms off the database clock`;
+  const mend = "synchronize both clocks with NTP";
   if (offMs >= CLOCK_PROBLEM_MS) return problem("clock", found, mend);
   return offMs >= CLOCK_WARN_MS
     ? warning("clock", found, mend)
-    : ok("clock", "in step with the database's");
+    : ok("clock", "in sync with the database clock");
 }
 
 async function checkTables(pool: pg.Pool): Promise<Finding> {
@@ -85,11 +85,11 @@ async function checkTables(pool: pg.Pool): Promise<Finding> {
   if (differences.length > 0) {
     return warning(
       "schema",
-      `not what this version makes: ${named(differences)}`,
-      "if a newer version migrated it, update this one; if somebody changed it by hand, change it back",
+      `differs from this version's migrations: ${named(differences)}`,
+      "if a newer version migrated the database, upgrade Sagascope; if the schema was changed manually, revert the change",
     );
   }
-  return ok("schema", "as this version makes it");
+  return ok("schema", "matches this version's migrations");
 }
 
 async function checkPeople(pool: pg.Pool): Promise<readonly Finding[]> {
@@ -105,7 +105,7 @@ async function checkPeople(pool: pg.Pool): Promise<readonly Finding[]> {
       ? ok("workers", `${workers} alive`)
       : warning(
           "workers",
-          "none is alive: events wait",
+          "no worker is running: events are not being processed",
           "start one: 'sagascope worker' or 'sagascope up'",
         ),
     admins > 0
@@ -116,10 +116,10 @@ async function checkPeople(pool: pg.Pool): Promise<readonly Finding[]> {
           "open the one-time link that the console prints when it starts",
         ),
     endless === 0
-      ? ok("tokens", "none that may administer for ever")
+      ? ok("tokens", "no non-expiring token has the administer scope")
       : warning(
           "tokens",
-          `${endless} may administer and never expire`,
+          `${endless} token(s) with the administer scope never expire`,
           "replace them: 'sagascope token list'",
         ),
   ];

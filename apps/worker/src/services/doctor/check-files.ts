@@ -10,7 +10,13 @@ export function checkFiles(dir: string): readonly Finding[] {
   const folder = dataFolderAt(dir);
   if (modeOf(dir) === undefined) return [ok("data folder", `none at '${dir}'`)];
   if (path.sep !== "/")
-    return [warning("data folder", "rights cannot be told here", "see who may read it")];
+    return [
+      warning(
+        "data folder",
+        "file permissions cannot be checked on this platform",
+        "check who can read it",
+      ),
+    ];
   const secrets = [
     folder.sealKeysFile,
     folder.authSecretFile,
@@ -22,15 +28,15 @@ export function checkFiles(dir: string): readonly Finding[] {
   const openLogs = ((modeOf(logs) ?? 0) & OTHERS) !== 0 ? filesIn(logs).filter(isOpen) : [];
   return [
     open.length === 0
-      ? ok("secret files", "readable by their owner alone")
+      ? ok("secret files", "readable only by their owner")
       : problem(
           "secret files",
-          `others may read ${open.join(", ")}`,
+          `other users can read ${open.join(", ")}`,
           `chmod 600 ${open.join(" ")}`,
         ),
     openLogs.length === 0
-      ? ok("logs", "readable by their owner alone")
-      : warning("logs", `others may read ${openLogs.length} in ${logs}`, `chmod 700 ${logs}`),
+      ? ok("logs", "readable only by their owner")
+      : warning("logs", `other users can read ${openLogs.length} in ${logs}`, `chmod 700 ${logs}`),
   ];
 }
 
@@ -38,9 +44,9 @@ export function checkFiles(dir: string): readonly Finding[] {
 export function checkSecretFile(name: string, file: string): Finding {
   const mode = modeOf(file);
   if (mode === undefined)
-    return problem(name, `'${file}' cannot be read`, `make it, or unset ${name}`);
-  if ((mode & 0o007) === 0) return ok(name, "a file that not everybody may read");
-  return warning(name, `everybody on this machine may read '${file}'`, `chmod 600 ${file}`);
+    return problem(name, `'${file}' cannot be read`, `create the file, or unset ${name}`);
+  if ((mode & 0o007) === 0) return ok(name, "the file is not world-readable");
+  return warning(name, `'${file}' is world-readable`, `chmod 600 ${file}`);
 }
 
 function isOpen(file: string): boolean {

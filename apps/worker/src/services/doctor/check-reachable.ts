@@ -5,7 +5,7 @@ const BODY_CHARS_MAX = 1_000_000;
 
 /** An address as it may be shown: what stands before its host may be a password, and what follows it a token. */
 export function shownAddress(address: string): string {
-  return URL.canParse(address) ? new URL(address).origin : "the address that is set";
+  return URL.canParse(address) ? new URL(address).origin : "the configured address";
 }
 
 /**
@@ -30,7 +30,8 @@ export function askAddress(address: URL, init: RequestInit = {}): Promise<Respon
 export async function checkIssuer(issuer: string): Promise<Finding> {
   const what = "OIDC issuer";
   const shown = shownAddress(issuer);
-  const mend = "see that it runs, and that SAGASCOPE_OIDC_ISSUER is its address to the letter";
+  const mend =
+    "check that the provider is running and SAGASCOPE_OIDC_ISSUER matches its issuer URL exactly";
   try {
     const at = new URL(`${issuer.replace(/\/$/, "")}/.well-known/openid-configuration`);
     const answer = await askAddress(at);
@@ -41,9 +42,13 @@ export async function checkIssuer(issuer: string): Promise<Finding> {
       typeof told === "string" && told.replace(/\/$/, "") === issuer.replace(/\/$/, "");
     return isSame
       ? ok(what, `${shown} answers`)
-      : problem(what, `${shown} says that it is another issuer`, mend);
+      : problem(what, `${shown} reports a different issuer`, mend);
   } catch {
-    return problem(what, `${shown} does not answer as an issuer: nobody can sign in by it`, mend);
+    return problem(
+      what,
+      `${shown} does not respond as an OIDC issuer: single sign-on will fail`,
+      mend,
+    );
   }
 }
 
@@ -55,7 +60,11 @@ export async function checkCollector(endpoint: string): Promise<Finding> {
     await askAddress(new URL(endpoint));
     return ok(what, `${shown} answers`);
   } catch {
-    const mend = "see that it runs, and that OTEL_EXPORTER_OTLP_ENDPOINT is right";
-    return warning(what, `${shown} does not answer: traces are lost, nothing else`, mend);
+    const mend = "check that the collector is running and OTEL_EXPORTER_OTLP_ENDPOINT is correct";
+    return warning(
+      what,
+      `${shown} does not answer: traces are lost; processing is not affected`,
+      mend,
+    );
   }
 }

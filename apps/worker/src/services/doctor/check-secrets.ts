@@ -9,15 +9,15 @@ export function checkSealKeys(text: string | undefined): Finding {
   if (text === undefined) {
     return warning(
       what,
-      "none: originals of dead letters are not kept, so they cannot be replayed as they were sent",
-      "set SAGASCOPE_SEAL_KEYS to what 'sagascope seal-keys new' prints",
+      "none: original payloads of dead letters are not stored, so they cannot be replayed unredacted",
+      "set SAGASCOPE_SEAL_KEYS to the output of 'sagascope seal-keys new'",
     );
   }
   try {
     const { keyIds, currentKeyId } = parseSealKeys(text);
     return ok(what, `${keyIds.length}, of which '${currentKeyId}' seals`);
   } catch (error) {
-    return problem(what, (error as Error).message, "make one with 'sagascope seal-keys new'");
+    return problem(what, (error as Error).message, "generate one with 'sagascope seal-keys new'");
   }
 }
 
@@ -27,13 +27,14 @@ export function checkAuthSecret(secret: string | undefined): Finding {
   if (secret === undefined) {
     return ok(
       what,
-      "not set here; 'sagascope up' makes one, a console by itself needs BETTER_AUTH_SECRET",
+      "not set; 'sagascope up' generates one, but a standalone console needs BETTER_AUTH_SECRET",
     );
   }
-  const mend = "set BETTER_AUTH_SECRET to 32 or more random characters; everybody signs in anew";
+  const mend =
+    "set BETTER_AUTH_SECRET to 32 or more random characters; all users must then sign in again";
   if (secret.length < SECRET_LENGTH_MIN)
     return problem(what, `only ${secret.length} characters`, mend);
-  if (new Set(secret).size < 12) return warning(what, "few different characters", mend);
+  if (new Set(secret).size < 12) return warning(what, "too few distinct characters", mend);
   return ok(what, `${secret.length} characters`);
 }
 
@@ -46,11 +47,11 @@ export function checkPublicUrl(url: string | undefined, host: string): Finding {
     return warning(
       what,
       `the console listens on ${host}, without https`,
-      "put a proxy with https in front and set SAGASCOPE_PUBLIC_URL to its address",
+      "put an HTTPS reverse proxy in front and set SAGASCOPE_PUBLIC_URL to its address",
     );
   }
-  if (url.startsWith("https:")) return ok(what, "https, so cookies go over it alone");
+  if (url.startsWith("https:")) return ok(what, "https; cookies are sent only over TLS");
   const { hostname } = new URL(url);
   if (hostname === "localhost" || hostname === "127.0.0.1") return ok(what, "this machine");
-  return warning(what, "http: passwords and cookies can be read on the way", "use https");
+  return warning(what, "http: passwords and cookies can be read in transit", "use https");
 }

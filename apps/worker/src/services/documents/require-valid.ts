@@ -30,6 +30,8 @@ async function problemsOf(document: JsonObject, validate: Validate) {
     return await validate(document);
   } catch (error) {
     if (!(error instanceof SagascopeError)) throw error;
-    throw new UsageError(`--validate needs more: ${error.message}`, { cause: error });
+    throw new UsageError(`--validate needs an optional package: ${error.message}`, {
+      cause: error,
+    });
   }
 }

@@ -36,7 +36,9 @@ export async function findLeftover(dataDir: string): Promise<PostmasterPid | und
     if (found.status === "ready") return found;
     await delay(POLL_MS);
   }
-  throw new EmbeddedPostgresError(`an earlier server in '${dataDir}' neither starts nor stops`);
+  throw new EmbeddedPostgresError(
+    `an earlier server in '${dataDir}' is stuck starting or stopping`,
+  );
 }
 
 function disownPid(file: string): void {

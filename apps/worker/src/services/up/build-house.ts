@@ -114,7 +114,7 @@ async function startDatabase(house: House, folder: DataFolder): Promise<string> 
     firstUrl ??= server.url;
     if (server.url === firstUrl) return server;
     await server.stop(); // the other parts know it by its address
-    throw new CannotStartError("the port of the database was taken while it was down");
+    throw new CannotStartError("the database port was taken by another process during the restart");
   });
   return ensureDatabase(url, DATABASE_NAME);
 }

@@ -16,8 +16,8 @@ export class PartEndedError extends SagascopeError {
   constructor(part: string, how: string, deaths: number) {
     super(
       deaths === 1
-        ? `${part} ended by itself: ${how}`
-        : `${part} ended by itself ${deaths} times within a minute and is given up: ${how}`,
+        ? `${part} exited unexpectedly: ${how}`
+        : `${part} exited unexpectedly ${deaths} times within a minute and will not be restarted: ${how}`,
     );
     this.part = part;
   }

@@ -59,7 +59,7 @@ export function keepRunning(first: RunningPart, options: KeepOptions): KeptPart 
     } catch (error) {
       return error instanceof Error ? error.message : String(error);
     }
-    if (!signal.aborted) note(`${name} was started again`);
+    if (!signal.aborted) note(`${name} was restarted`);
     return part.ended;
   };
   const keep = async (): Promise<GivenUp | undefined> => {
@@ -69,7 +69,7 @@ export function keepRunning(first: RunningPart, options: KeepOptions): KeptPart 
       const deaths = deathsAtMs.length;
       if (!mayRestart() || deaths >= DEATHS_MAX) return { how, deaths };
       const waitMs = Math.min(AGAIN_MAX_MS, AGAIN_MIN_MS * 2 ** (deaths - 1));
-      note(`${name} ended by itself (${how}) and is started again in ${waitMs / 1_000} s`);
+      note(`${name} exited unexpectedly (${how}) and will restart in ${waitMs / 1_000} s`);
       await delay(waitMs, undefined, { signal }).catch(() => undefined);
       if (signal.aborted) break;
     }

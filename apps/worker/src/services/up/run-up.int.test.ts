@@ -83,7 +83,7 @@ describe("sagascope up", () => {
       const before = pidsOf(PARTS);
       sendSignal(getPid(part), "SIGKILL");
 
-      await expect.poll(() => house.told(), WAIT).toContain(`${part} was started again`);
+      await expect.poll(() => house.told(), WAIT).toContain(`${part} was restarted`);
       await expect.poll(() => pidOf(part), WAIT).not.toBe(before.get(part)); // it says so itself, a moment later
       await expect.poll(runningParts, WAIT).toHaveLength(5);
       await expect.poll(() => answers(url), WAIT).toBe(true);
@@ -92,7 +92,7 @@ describe("sagascope up", () => {
 
       const { code, stderr } = await house.stop();
       expect(code).toBe(0);
-      expect(stderr).toMatch(new RegExp(`${part} ended by itself \\(.*SIGKILL.*0\\.5 s`));
+      expect(stderr).toMatch(new RegExp(`${part} exited unexpectedly \\(.*SIGKILL.*0\\.5 s`));
       expect(runningParts()).toEqual([]);
     },
   );
@@ -112,7 +112,8 @@ describe("sagascope up", () => {
     expect(JSON.parse(stderr.trim().split("\n").at(-1) ?? "")).toEqual({
       error: {
         code: "PART_ENDED",
-        message: "worker ended by itself 5 times within a minute and is given up: signal SIGKILL",
+        message:
+          "worker exited unexpectedly 5 times within a minute and will not be restarted: signal SIGKILL",
       },
     });
     expect(runningParts()).toEqual([]);

@@ -158,7 +158,7 @@ describe("supervise", () => {
 
     expect(outcome).toEqual({ kind: "stopped" });
     expect(log).toEqual([
-      "worker ended by itself (exit code 7) and is started again in 0.5 s",
+      "worker exited unexpectedly (exit code 7) and will restart in 0.5 s",
       "second worker down",
     ]);
   });

@@ -85,7 +85,7 @@ it.skipIf(!isInstalled).each(["session", "transaction"] as const)(
     await ledger.verify();
     expect((await fetch(`http://127.0.0.1:${port}/readyz`)).status).toBe(200);
     expect(await problemsOf(pooler.url, url)).toBe("");
-    expect(worker.output()).not.toMatch(/could not|outage|not what the migrations/);
+    expect(worker.output()).not.toMatch(/could not|outage|differs from the migrations/);
     expect(worker.output().includes("polling instead")).toBe(mode === "transaction");
     worker.terminate();
     expect(await worker.ended).toBe(0);
@@ -105,7 +105,7 @@ it("every table has a replica identity, and doctor finds what would stop a worke
 
   expect(await problemsOf(url)).toBe("");
   expect(await problemsOf(urlOf("stranger", "examined"))).toContain("does not own");
-  expect(await problemsOf(url, cluster.url)).toContain("another database");
+  expect(await problemsOf(url, cluster.url)).toContain("a different database");
   expect(await problemsOf(url, urlOf("app", "absent"))).toContain("does not exist");
   await registerProject(fromPgPool(pool), CONTRACT_PROJECT);
   await publish(pool, "commands", "order.place", "o-1");

@@ -108,7 +108,7 @@ async function prepare({ project, logger, workerIds }: WorkerContext, pools: Eng
     workerIds.delete(workerId);
   }
   for (const difference of await checkSchema(pools.work)) {
-    logger.warn("the database is not what the migrations make", { ...difference });
+    logger.warn("the database schema differs from the migrations", { ...difference });
   }
 }
 

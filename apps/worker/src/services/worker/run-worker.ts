@@ -56,7 +56,8 @@ async function work(env: WorkerEnv, signal: AbortSignal, state: WorkerState): Pr
   const keys = env.sealKeys === undefined ? undefined : parseSealKeys(env.sealKeys);
   await checkDatabase(env.databaseUrl);
   if (env.directDatabaseUrl !== undefined) await checkDatabase(env.directDatabaseUrl);
-  if (keys === undefined) logger.warn("no seal keys: originals of dead letters are not kept");
+  if (keys === undefined)
+    logger.warn("no seal keys: original payloads of dead letters are not stored");
   const stopTracing = await startTracing(env.otlpEndpoint, { protocol: env.otlpProtocol, logger });
   try {
     await runEngines(state, {
