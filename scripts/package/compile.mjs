@@ -49,6 +49,7 @@ export function compile(dist, targets, programs = []) {
       absWorkingDir: ROOT,
       bundle: true,
       format: "cjs",
+      platform: "node", // lists the exports, so that ESM can import them by name
       outfile: vendored(name),
     });
   }

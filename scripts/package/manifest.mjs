@@ -2,8 +2,11 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { ROOT } from "../steps/paths.mjs";
 
-/** Dependencies that `require` cannot load. The package holds a CommonJS copy of each. */
-export const VENDORED = ["canonicalize"];
+/** The package holds a CommonJS copy of these instead of depending on them. */
+export const VENDORED = [
+  "canonicalize", // `require` cannot load it
+  "@trpc/client", // its peer dependency would dictate the user's TypeScript version
+];
 
 /** The package.json of a folder, absolute or relative to the repository. */
 export function readManifest(folder) {

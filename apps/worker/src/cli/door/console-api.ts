@@ -1,5 +1,6 @@
 import { ODD_KEYS_NAME, oddKeys } from "@sagascope/core/odd-keys";
-import superjson, { type SuperJSONResult } from "superjson";
+import { createTRPCUntypedClient, httpLink, isTRPCClientError } from "@trpc/client";
+import superjson from "superjson";
 import { CommandFailedError, UsageError } from "../errors.ts";
 
 superjson.registerCustom(oddKeys, ODD_KEYS_NAME); // as the console does
@@ -13,48 +14,45 @@ export interface ConsoleApi {
   mutate<Answer>(path: string, input?: unknown): Promise<Answer>;
 }
 
-/** What tRPC answers over HTTP: https://trpc.io/docs/rpc */
-interface Reply {
-  readonly result?: { readonly data: SuperJSONResult };
-  readonly error?: { readonly json?: { readonly message?: string } };
-}
-
 /** Statuses that say that the request, not the console, is at fault. */
 const isRefusal = (status: number) =>
   status >= 400 && status < 500 && status !== 408 && status !== 429;
 
 export function consoleApi(base: string, token: string): ConsoleApi {
-  const call = async <Answer>(url: URL, init: RequestInit): Promise<Answer> => {
-    const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
-    const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
-    const response = await fetch(url, { ...init, headers, signal, redirect: "error" }).catch(
-      (cause) => {
-        throw new CommandFailedError(`the console at ${url.origin} cannot be reached`, { cause });
+  const url = new URL("/api/trpc", base);
+  const call = async <Answer>(kind: "query" | "mutation", path: string, input: unknown) => {
+    let status: number | undefined; // tRPC's error lacks it when the body is cut short
+    const link = httpLink({
+      url,
+      transformer: superjson,
+      headers: { authorization: `Bearer ${token}` },
+      fetch: async (to, init) => {
+        const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
+        const response = await fetch(to, { ...(init as RequestInit), signal, redirect: "error" });
+        status = response.status;
+        return response;
       },
-    );
-    const reply = (await response.json().catch(() => ({}))) as Reply;
-    if (response.ok && reply.result !== undefined) {
-      return superjson.deserialize<Answer>(reply.result.data);
+    });
+    try {
+      return (await createTRPCUntypedClient({ links: [link] })[kind](path, input)) as Answer;
+    } catch (error) {
+      throw isTRPCClientError(error) ? errorOf(url, status, error) : error;
     }
-    throw errorOf(url, response.status, reply);
   };
-  const urlOf = (path: string) => new URL(`/api/trpc/${path}`, base);
-  const body = (input: unknown) => JSON.stringify(superjson.serialize(input));
   return {
-    query: (path, input) => {
-      const url = urlOf(path);
-      if (input !== undefined) url.searchParams.set("input", body(input));
-      return call(url, { method: "GET" });
-    },
-    mutate: (path, input) => call(urlOf(path), { method: "POST", body: body(input) }),
+    query: (path, input) => call("query", path, input),
+    mutate: (path, input) => call("mutation", path, input),
   };
 }
 
-function errorOf(url: URL, status: number, { error }: Reply): Error {
-  const said = error?.json?.message;
+function errorOf(url: URL, status: number | undefined, error: Error & { shape?: unknown }): Error {
+  if (status === undefined) {
+    const { cause } = error;
+    return new CommandFailedError(`the console at ${url.origin} cannot be reached`, { cause });
+  }
   if (status === 401) return new UsageError("the console rejected the token");
-  if (said === undefined) return new CommandFailedError(`${url.origin} answered ${status}`);
-  const message = inputProblem(said) ?? said;
+  if (!error.shape) return new CommandFailedError(`${url.origin} answered ${status}`);
+  const message = inputProblem(error.message) ?? error.message;
   return isRefusal(status) ? new UsageError(message) : new CommandFailedError(message);
 }
 
