@@ -19,16 +19,15 @@ const exceptions = JSON.parse(readFileSync(fromRoot("scripts/audit-exceptions.js
 const verdict = judgeAudit(parse(stdout), exceptions, new Date().toISOString().slice(0, 10));
 
 if (verdict.kind === "unanswered") {
-  console.error("audit    the registry did not answer: nothing is known");
+  console.error("audit    the registry did not answer: no audit result");
   process.exit(UNANSWERED);
 }
-for (const { url } of verdict.stale)
-  console.log(`an exception that nothing needs any more: ${url}`);
+for (const { url } of verdict.stale) console.log(`an unused exception: ${url}`);
 for (const { package: name, severity, title, url } of verdict.unargued) {
   console.log(`${severity}: ${name}: ${title} ${url}`);
 }
 console.log(
-  `audit    ${verdict.unargued.length} not argued, ${verdict.serious.length} of high level or more`,
+  `audit    ${verdict.unargued.length} without an exception, ${verdict.serious.length} of high severity or above`,
 );
 process.exit(verdict.unargued.length === 0 ? 0 : 1);
 

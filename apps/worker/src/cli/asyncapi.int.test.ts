@@ -119,7 +119,7 @@ describe("sagascope asyncapi on what is registered", () => {
       "asyncapi: 3.0.0\ninfo: {title: '<b>', version: '1'}\nchannels: {}\n",
     );
     expect((await run("import", "named.yaml")).stderr).toContain(
-      "info.title is no name for a service",
+      "info.title is not a valid service name",
     );
   });
 });

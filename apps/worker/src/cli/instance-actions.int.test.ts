@@ -148,12 +148,12 @@ describe("sagascope instances send", () => {
     await parcelIn("p-3", "packed");
     expect(await run("send", "parcel/p-3", "done.invoke.charge", ...REAL)).toMatchObject({
       code: 2,
-      stderr:
-        "sagascope: refused: 'done.invoke.charge' is an event of the engine and cannot be sent",
+      stderr: "sagascope: refused: 'done.invoke.charge' is a reserved event and cannot be sent",
     });
     expect(await run("send", "parcel/p-3", "SEND", "--if-revision", "1")).toMatchObject({
       code: 2,
-      stderr: "sagascope: refused: the instance is at revision 2 by now, not at 1: look again",
+      stderr:
+        "sagascope: refused: the instance is now at revision 2, not 1: check its state and try again",
     });
     expect(await run("send", "parcel/p-3", "GO", ...REAL)).toMatchObject({
       code: 1,

@@ -18,14 +18,14 @@ export function selectionText(selection: LetterSelection): string {
 /** How far a job has come. */
 export function jobText(job: ReplayJobView): string {
   return fieldsText([
-    [job.dryRun ? "rehearsal" : "replay job", job.id],
+    [job.dryRun ? "dry run" : "replay job", job.id],
     ["state", job.why === null || job.state === "done" ? job.state : `${job.state}, ${job.why}`],
     ["letters", `${job.letters} of ${job.subjects} subject(s)`],
     ["succeeded", String(job.succeeded)],
     ["failed", String(job.failed)],
     ["held back", String(job.held)],
-    ["passed over", String(job.skipped)],
-    ["under way", String(job.open)],
+    ["skipped", String(job.skipped)],
+    ["in flight", String(job.open)],
     ["waiting", String(job.waiting)],
     ["outcomes", countsText(job.outcomes) || "-"],
     ["by", job.actor],
@@ -35,7 +35,7 @@ export function jobText(job: ReplayJobView): string {
 
 export function jobsText(jobs: readonly ReplayJobView[]): string {
   return tableText(
-    ["JOB", "STATE", "KIND", "LETTERS", "CAME THROUGH", "FAILED", "WAITING", "BY", "CREATED"],
+    ["JOB", "STATE", "KIND", "LETTERS", "SUCCEEDED", "FAILED", "WAITING", "BY", "CREATED"],
     jobs.map((job) => [
       job.id,
       job.state,

@@ -89,7 +89,7 @@ describe("sagascope dlq unseal", () => {
     expect(await cli(OLD, "dlq", "unseal", letterId, "--reason", "r")).toMatchObject({ code: 2 });
     for (const [keys, why] of [
       [NEW, "seal key 'k1' is not in the key ring"],
-      [undefined, "there are no seal keys here"],
+      [undefined, "no seal keys are configured"],
     ] as const) {
       const run = await cli(keys, "dlq", "unseal", letterId, ...WHY);
       expect(run).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(why) });

@@ -129,9 +129,9 @@ describe("a sink without an outbox", () => {
     await add(1);
     await add(2);
     expect(told).toEqual([{ seen: [1] }, { seen: [1, 2] }]);
-    expect(lines.filter(({ message }) => message === "an event is not announced")).toMatchObject([
-      { level: "warn", fields: { topic: "events", why: "the function threw" } },
-    ]);
+    expect(
+      lines.filter(({ message }) => message === "an event was not delivered to a direct sink"),
+    ).toMatchObject([{ level: "warn", fields: { topic: "events", why: "the function threw" } }]);
     expect(relayed).toHaveLength(2);
   });
 
@@ -213,9 +213,9 @@ describe("a sink that a project declares", () => {
     await engine.handle(command("ADD", 1));
     await engine.advance(ANY_WAIT_MS);
     expect(told).toEqual([{ seen: [1] }]);
-    expect(lines.filter(({ message }) => message === "an event is not announced")).toMatchObject([
-      { fields: { sink: "broken", topic: "events", why: "the function threw" } },
-    ]);
+    expect(
+      lines.filter(({ message }) => message === "an event was not delivered to a direct sink"),
+    ).toMatchObject([{ fields: { sink: "broken", topic: "events", why: "the function threw" } }]);
   });
 
   const publish = () => undefined;

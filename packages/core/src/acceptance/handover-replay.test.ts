@@ -109,7 +109,7 @@ describe.each([
 
     const again = await ask(REAL);
     expect(again).toMatchObject({ outcome: "refused" });
-    expect(again.refusals[0]).toContain("the letter is resolved");
+    expect(again.refusals[0]).toContain("the dead letter is resolved");
     expect(far.taken).toEqual([handed]);
     expect(await ask({ ...REAL, force: true })).toMatchObject({ outcome: "processed" });
     expect(far.taken).toEqual([handed, handed]);

@@ -49,7 +49,7 @@ describe("a transition on a partial wildcard", () => {
     const send = (type: string) =>
       operate(engine, { kind: "send", event: type }, { machineId: "notes", subject: "n-1" });
     expect((await send("orders.lost")).refusals).toEqual([
-      "the chart takes 'orders.lost' nowhere; it knows CLEAR, order.*",
+      "the chart has no transition on 'orders.lost'; its events are CLEAR, order.*",
     ]);
     expect(await send("order.cancelled")).toMatchObject({ outcome: "processed" });
     expect((await engine.findInstance("notes", "n-1"))?.states).toEqual(["full"]);

@@ -81,7 +81,9 @@ async function tellAll(
   const told = await Promise.allSettled(notices.map((notice) => tell(options, notice)));
   for (const each of told) {
     if (each.status === "fulfilled") continue;
-    options.logger.warn("what became of a notice could not be noted", { error: each.reason });
+    options.logger.warn("could not record the result of an alert notification", {
+      error: each.reason,
+    });
   }
 }
 
@@ -89,7 +91,7 @@ async function tell(options: AlertWatchOptions, notice: ClaimedNotice): Promise<
   const outcome = await tryToTell(options, notice);
   const { id, channelId, attempts } = notice;
   if (outcome.kind !== "sent") {
-    options.logger.warn("an alert could not be told", {
+    options.logger.warn("could not send an alert notification", {
       ...{ notice: id, channel: channelId, attempts, outcome: outcome.kind, reason: outcome.error },
     });
   }

@@ -55,7 +55,7 @@ export function createConnectionWatch(
     try {
       hook();
     } catch (error) {
-      log().warn("a hook of a broker's connection threw", { broker, error: nameOf(error) });
+      log().warn("a broker connection hook threw", { broker, error: nameOf(error) });
     }
   };
   const reached = (): void => {
@@ -86,7 +86,7 @@ export function createConnectionWatch(
         worked() {
           reached();
           if (!refusals.delete(part) || [...refusals.values()].some(isOfTopic)) return;
-          log().info("a broker does again what it had refused", { broker, topic });
+          log().info("a broker accepts previously refused operations again", { broker, topic });
         },
         failed(error) {
           if (isOutage(error)) return missed(error);
@@ -96,7 +96,7 @@ export function createConnectionWatch(
           );
           refusals.set(part, refusal);
           if (isKnown) return; // a topic's shards are refused together, and their words may differ each time
-          log().error("a broker cannot be used as asked", { broker, ...refusal });
+          log().error("a broker refused an operation", { broker, ...refusal });
           call(() => hooks.onRefused?.(error));
         },
         end: () => void refusals.delete(part),

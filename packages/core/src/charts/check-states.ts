@@ -55,7 +55,10 @@ function checkHistory(index: StateIndex, state: IndexedState, problems: ChartPro
     const parent = state.parent;
     if (found.kind === "history" || parent === undefined || !ancestorsOf(found).includes(parent)) {
       const place = joinPath(state.place, "target");
-      problems.add(place, `${shown(target)} must be a state inside '${parent?.path}', no history`);
+      problems.add(
+        place,
+        `${shown(target)} must be a state inside '${parent?.path}' and not a history state`,
+      );
     }
   }
 }

@@ -66,7 +66,7 @@ describe("parseChart", () => {
     [
       "a default of a history state outside its parent",
       withA({ initial: "x", states: { x: {}, h: { history: "deep", target: "#m.b" } } }),
-      "states.a.states.h.target: '#m.b' must be a state inside 'a', no history",
+      "states.a.states.h.target: '#m.b' must be a state inside 'a' and not a history state",
     ],
     [
       "a history state that leads to another",

@@ -54,7 +54,7 @@ function parseSource(value: unknown, place: Place): string | undefined {
   if (isObject) refuseUnknownKeys(value, new Set(["type"]), place);
   const src = parseName(isObject ? value.type : value, place);
   if (src?.startsWith("xstate.") === true) {
-    place.problems.add(place.path, `${shown(src)} is a name of the engine`);
+    place.problems.add(place.path, `${shown(src)} is a reserved name`);
   }
   return src;
 }

@@ -66,7 +66,7 @@ export function parseActions(value: unknown, place: Place): ChartAction[] {
 
 function parseGuard(value: Record<string, unknown>, place: Place): ChartGuard | undefined {
   if (value.guard !== undefined && value.cond !== undefined) {
-    place.problems.add(placeOf(place, "cond").path, "cannot stand beside guard");
+    place.problems.add(placeOf(place, "cond").path, "cannot be combined with guard");
   }
   const key = value.guard === undefined ? "cond" : "guard";
   const guard = value[key];
@@ -87,7 +87,7 @@ function parseReference(value: unknown, kind: string, place: Place): ChartAction
   const type = parseName(source.type, typeof value === "string" ? place : placeOf(place, "type"));
   if (type === undefined) return undefined;
   if (ENGINE_NAME.test(type)) {
-    place.problems.add(place.path, `${shown(type)} is a name of the engine`);
+    place.problems.add(place.path, `${shown(type)} is a reserved name`);
   }
   return source.params === undefined ? { type } : { type, params: copyJson(source.params) };
 }

@@ -191,7 +191,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     try {
       await offers.offer(deliveries);
     } catch (error) {
-      failed("a relay could not begin", error);
+      failed("a relay could not start", error);
       for (const delivery of deliveries) {
         lanes.putBack({ kind: "delivery", delivery }, nowMs() + HOLD_MS);
       }
@@ -215,7 +215,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     nextCall: () => effects?.nextSuspect(),
     tryAlone: (suspect) => tryAlone({ store, claim, offers, logger, handle: commitAlone }, suspect),
     onFailure: (work, error) => {
-      failed(`a ${work.kind} could not be tried by itself`, error);
+      failed(`a ${work.kind} could not be retried in isolation`, error);
       lanes.putBack(work, nowMs() + HOLD_MS);
     },
     onEnd: pump,

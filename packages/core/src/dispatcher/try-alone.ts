@@ -22,12 +22,15 @@ export interface TryAloneDependencies {
  */
 export function tryAlone(deps: TryAloneDependencies, suspect: Suspect): Promise<void> {
   const { deliveries, attempts } = suspect.kind === "timer" ? suspect.timer : suspect.delivery;
-  deps.logger.warn(`a ${suspect.kind} is tried by itself, since a worker died with it`, {
-    lane: laneOf(suspect),
-    work: workKey(suspect),
-    deliveries,
-    attempts,
-  });
+  deps.logger.warn(
+    `retrying a ${suspect.kind} in isolation because a worker crashed while processing it`,
+    {
+      lane: laneOf(suspect),
+      work: workKey(suspect),
+      deliveries,
+      attempts,
+    },
+  );
   const handle = () => deps.handle(suspect);
   if (suspect.kind === "timer") return timerAlone(deps.store, suspect.timer, handle);
   const { delivery } = suspect;

@@ -48,7 +48,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     if (effects.length === 0) return;
     const task = deps.store
       .releaseEffects(effects.map(({ id }) => id))
-      .catch((error: unknown) => deps.logger.warn("calls could not be given back", { error }))
+      .catch((error: unknown) => deps.logger.warn("service calls could not be released", { error }))
       .finally(() => released.delete(task));
     released.add(task);
   };

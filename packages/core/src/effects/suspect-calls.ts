@@ -81,7 +81,10 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
       if (!waiting.delete(effect.id) || !isHeld) return;
       const { src, machineId, subject, deaths, attempts } = effect;
       const facts = { service: src, machineId, subject, deaths, attempts };
-      logger.warn("a call is tried by itself, since workers died with it", facts);
+      logger.warn(
+        "retrying a service call in isolation because workers crashed while running it",
+        facts,
+      );
       await settlesWithin(aloneMs(effect, deps.timeoutMsOf(effect)), deps.launch(effect));
     } finally {
       // Not before the store knows may anything else begin: it would be on this call's account.
@@ -98,7 +101,10 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
       waitMs = QUIET_WAIT_MS;
       await runAlone(effect);
     } catch (error) {
-      logger.warn("a call could not be tried by itself", { effectId: effect.id, error });
+      logger.warn("a service call could not be retried in isolation", {
+        effectId: effect.id,
+        error,
+      });
       putOff();
     } finally {
       isAlone = false;

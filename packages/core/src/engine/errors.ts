@@ -17,7 +17,7 @@ export class LeasesNotHandedBackError extends SagascopeError {
   readonly workerId: string;
 
   constructor(workerId: string, why: string, options?: ErrorOptions) {
-    super(`leases of worker '${workerId}' were not handed back: ${why}`, options);
+    super(`leases of worker '${workerId}' were not released: ${why}`, options);
     this.workerId = workerId;
   }
 }

@@ -118,7 +118,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       const refused = first?.status === "rejected" ? first : second;
       expect([first?.status, second?.status].sort()).toEqual(["fulfilled", "rejected"]);
       expect(refused).toMatchObject({
-        reason: { message: expect.stringMatching(/is being worked on already by mara, as job /) },
+        reason: { message: expect.stringMatching(/is already being processed by mara, as job /) },
       });
     });
 

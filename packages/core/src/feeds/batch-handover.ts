@@ -93,7 +93,7 @@ export function createBatchHandover(options: BatchHandoverOptions): BatchHandove
     tally.skipped();
     onSkipped(error);
     const { id, position: at } = record;
-    logger.error("a feed left an event out", { ...partition, id, at, letterId: letter.id, error });
+    logger.error("a feed skipped an event", { ...partition, id, at, letterId: letter.id, error });
     return true;
   };
 

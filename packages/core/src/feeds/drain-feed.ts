@@ -83,7 +83,7 @@ async function readPage(
   const page = await source.readPage({ ...partition, after, limit: batchSize, types });
   const { gone } = page;
   if (gone > 0) {
-    logger.error("events were gone before a feed could hand them on", { ...partition, gone });
+    logger.error("events were deleted before a feed could deliver them", { ...partition, gone });
   }
   return page;
 }

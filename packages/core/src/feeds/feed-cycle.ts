@@ -121,6 +121,6 @@ function requireSource({ source, name }: FeedStores, feed: string): FeedSource {
   if (source !== undefined) return source;
   throw new InvalidConfigError(
     "stores",
-    `of feed '${feed}': store '${name}' cannot number its events, which a feed needs`,
+    `of feed '${feed}': store '${name}' cannot sequence its events, which a feed needs`,
   );
 }

@@ -154,7 +154,9 @@ describe("the feeds of a project", () => {
     await settle();
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: 1n }]);
     expect(asked).toBe(1);
-    expect(scene.lines).toEqual(["feeds are not told of what is published: they poll"]);
+    expect(scene.lines).toEqual([
+      "feeds cannot listen for new-event notifications; falling back to polling",
+    ]);
     await deaf.stop(STOP_MS);
   });
 
@@ -166,7 +168,7 @@ describe("the feeds of a project", () => {
     scene.clock.advance(10 * POLL_MS);
     await settle();
     expect(scene.lines).toEqual([
-      "a feed runs without a lease: two workers would both hand it on",
+      "a feed runs without a lease: two workers would deliver duplicates",
       "feeds poll",
     ]);
     await runner.stop(STOP_MS);

@@ -85,7 +85,7 @@ export function createFeedRunner(options: FeedRunnerOptions): FeedRunner {
   return {
     async start() {
       for (const { name } of feeds.filter((feed) => feed.requireLease === false)) {
-        logger.warn("a feed runs without a lease: two workers would both hand it on", {
+        logger.warn("a feed runs without a lease: two workers would deliver duplicates", {
           feed: name,
         });
       }
@@ -119,7 +119,10 @@ async function listen(
   try {
     return await hints?.listen(onHint);
   } catch (error) {
-    logger.warn("feeds are not told of what is published: they poll", { error, everyMs });
+    logger.warn("feeds cannot listen for new-event notifications; falling back to polling", {
+      error,
+      everyMs,
+    });
     return undefined;
   }
 }

@@ -63,7 +63,10 @@ export function createLeaseKeeper(options: LeaseKeeperOptions): LeaseKeeper {
         fence = undefined;
       } catch (error) {
         heldSinceMs = Number.NEGATIVE_INFINITY; // still ours, perhaps: ask before the next batch
-        logger.warn("a feed's lease could not be released: it runs out", { error, ...partition });
+        logger.warn("a feed's lease could not be released: it will expire", {
+          error,
+          ...partition,
+        });
       }
     },
     drop() {
@@ -99,6 +102,6 @@ export function requireLeases(
   if (leases !== undefined) return leases;
   throw new InvalidConfigError(
     "requireLease",
-    `of feed '${feed}' needs leases, which store '${store}' has not: set it to false to run without`,
+    `of feed '${feed}' needs leases, which store '${store}' does not support: set it to false to run without them`,
   );
 }

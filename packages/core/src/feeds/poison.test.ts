@@ -156,7 +156,7 @@ describe("a batch that the sink refuses", () => {
     const original = unseal(TEST_SEAL_KEYS, letter?.sealed ?? new Uint8Array(), letter?.id ?? "");
     expect(JSON.parse(original.toString("utf8"))).toMatchObject({ id: "s-1-1", data: { n: 1 } });
     expect(scene.log).toMatchObject([
-      { level: "error", message: "a feed left an event out", fields: { letterId: letter?.id } },
+      { level: "error", message: "a feed skipped an event", fields: { letterId: letter?.id } },
     ]);
   });
 

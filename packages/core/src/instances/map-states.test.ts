@@ -54,21 +54,21 @@ describe("moving a snapshot to another chart", () => {
   });
 
   it.each<[readonly string[], Readonly<Record<string, string>>, string]>([
-    [["gone"], {}, "state 'gone' does not exist there: say which state takes its place"],
-    [["a"], { a: "gone" }, "state 'gone' does not exist there, where 'a' was to go"],
-    [["a"], { b: "deep" }, "the instance is not in state 'b', which the mapping names"],
-    [["a"], { a: "end" }, "state 'end' is an end: send the event that leads there, or cancel"],
+    [["gone"], {}, "state 'gone' does not exist in the target version: map it to another state"],
     [
       ["a"],
-      { a: "past.memory" },
-      "state 'past.memory' is a history state: nothing can stand in it",
+      { a: "gone" },
+      "state 'gone' does not exist in the target version, so 'a' cannot be mapped to it",
     ],
+    [["a"], { b: "deep" }, "the instance is not in state 'b', which the mapping names"],
+    [["a"], { a: "end" }, "state 'end' is final: send the event that leads there, or cancel"],
+    [["a"], { a: "past.memory" }, "state 'past.memory' is a history state: it cannot be active"],
     [
       ["both.left.l1", "x"],
       { x: "both.left.l2" },
-      "states 'both.left.l1' and 'both.left.l2' cannot be active at once there",
+      "states 'both.left.l1' and 'both.left.l2' cannot be active at once in the target version",
     ],
-    [["a", "deep.x"], {}, "states 'a' and 'deep.x' cannot be active at once there"],
+    [["a", "deep.x"], {}, "states 'a' and 'deep.x' cannot be active at once in the target version"],
     [["a", "b"], { b: "a" }, "two active states would both become 'a'"],
   ])("refuses %j by %j", (states, mapping, problem) => {
     expect(move(states, mapping)).toEqual({ kind: "refused", problems: [problem] });

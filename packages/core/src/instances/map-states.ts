@@ -81,14 +81,13 @@ function problemOf(index: StateIndex, from: string, to: string): readonly string
   if (state === undefined || to === "") {
     return [
       from === to
-        ? `state '${from}' does not exist there: say which state takes its place`
-        : `state '${to}' does not exist there, where '${from}' was to go`,
+        ? `state '${from}' does not exist in the target version: map it to another state`
+        : `state '${to}' does not exist in the target version, so '${from}' cannot be mapped to it`,
     ];
   }
-  if (state.kind === "history")
-    return [`state '${to}' is a history state: nothing can stand in it`];
+  if (state.kind === "history") return [`state '${to}' is a history state: it cannot be active`];
   const isEnd = state.kind === "final" && state.parent === index.root;
-  return isEnd ? [`state '${to}' is an end: send the event that leads there, or cancel`] : [];
+  return isEnd ? [`state '${to}' is final: send the event that leads there, or cancel`] : [];
 }
 
 /** Two states can only be active together if they first part in a parallel state. */
@@ -97,7 +96,7 @@ function clashOf(states: readonly IndexedState[]): string | undefined {
     for (const other of states.slice(at + 1)) {
       if (one.path === other.path) return `two active states would both become '${one.path}'`;
       if (!canBothBeActive(one, other)) {
-        return `states '${one.path}' and '${other.path}' cannot be active at once there`;
+        return `states '${one.path}' and '${other.path}' cannot be active at once in the target version`;
       }
     }
   }

@@ -41,16 +41,12 @@ function checkReason({ command }: Question): Finding | undefined {
 
 function checkOriginal({ letter, original }: Question): Finding {
   if (original.kind === "original")
-    return finding("Original", "fine", "the original can be opened");
+    return finding("Original", "fine", "the original can be decrypted");
   if (original.kind === "none") return finding("Original", "refusal", original.why);
   if (letter.redactedPaths.length === 0) {
-    return finding("Original", "fine", "nothing of it was redacted");
+    return finding("Original", "fine", "nothing was redacted");
   }
-  return finding(
-    "Original",
-    "forcible",
-    `${original.why}; what was redacted would be sent as "***"`,
-  );
+  return finding("Original", "forcible", `${original.why}; redacted fields would be sent as "***"`);
 }
 
 function checkMachine(env: PlanEnvironment, { target }: Question): Finding {
@@ -86,7 +82,7 @@ function checkChart(env: PlanEnvironment, question: Question): readonly Finding[
       : finding(
           "Version",
           "forcible",
-          `version moved from ${letter.machineVersion} to ${version}${sameStructure ? ", same structure" : ""}`,
+          `version changed from ${letter.machineVersion} to ${version}${sameStructure ? ", same structure" : ""}`,
         ),
   ];
 }
@@ -105,11 +101,15 @@ function checkInstance({ instance, letter }: Question): Finding {
     return finding("Instance", "fine", `'${letter.subject}' would be started`);
   return instance.status === "active"
     ? finding("Instance", "fine", "the instance is not done")
-    : finding("Instance", "warning", `the instance is ${instance.status}: it takes no more events`);
+    : finding(
+        "Instance",
+        "warning",
+        `the instance is ${instance.status}: it accepts no more events`,
+      );
 }
 
 function checkResolved({ letter }: Question): Finding | undefined {
   return letter.resolvedAt === undefined
     ? undefined
-    : finding("Letter", "warning", "the letter is resolved already");
+    : finding("Letter", "warning", "the dead letter is resolved already");
 }

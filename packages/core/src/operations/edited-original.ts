@@ -36,7 +36,7 @@ export function editedOriginal(
   if (letter.resolvedAt !== undefined) {
     return {
       kind: "refused",
-      why: "the letter is resolved already: an edit would be a second event",
+      why: "the dead letter is resolved already: an edit would create a second event",
     };
   }
   try {
@@ -70,5 +70,5 @@ function schemaProblem(
   const { type } = envelope;
   const mismatch = env.declaredCheck(machine, type)?.(roundedDataOf(envelope) ?? {});
   if (mismatch === undefined) return undefined;
-  return `the edited data does not fit the schema of '${type}': ${mismatch.field} ${mismatch.problem}`;
+  return `the edited data does not match the schema of '${type}': ${mismatch.field} ${mismatch.problem}`;
 }

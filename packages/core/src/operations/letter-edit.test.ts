@@ -115,7 +115,7 @@ describe("a replay with other data", () => {
     await replay(scene, GENUINE);
     expect(await replay(scene, GENUINE)).toMatchObject({
       outcome: "refused",
-      refusals: ["the letter is resolved already: an edit would be a second event"],
+      refusals: ["the dead letter is resolved already: an edit would create a second event"],
     });
     expect((await scene.engine.findInstance("till", "p-1"))?.context).toEqual({ coins: [7] });
   });
@@ -128,7 +128,7 @@ describe("a replay with other data", () => {
     const negative = [{ op: "replace", path: "/data/n", value: -1 }];
     expect(await replay(scene, negative)).toMatchObject({
       outcome: "refused",
-      refusals: ["the edited data does not fit the schema of 'pay': data.n must be >= 1"],
+      refusals: ["the edited data does not match the schema of 'pay': data.n must be >= 1"],
     });
     const nowhere = [{ op: "remove", path: "/data/none" }];
     expect(await replay(scene, nowhere)).toMatchObject({ outcome: "refused" });

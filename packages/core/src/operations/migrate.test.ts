@@ -98,11 +98,14 @@ describe("migrating an instance", () => {
       },
     });
     expect((await operate(next, { kind: "migrate" })).refusals).toEqual([
-      "state 'shipping' does not exist there: say which state takes its place",
+      "state 'shipping' does not exist in the target version: map it to another state",
     ]);
     for (const [states, refusal] of [
-      [{ shipping: "nowhere" }, "state 'nowhere' does not exist there, where 'shipping' was to go"],
-      [{ shipping: "done" }, "state 'done' is an end: send the event that leads there, or cancel"],
+      [
+        { shipping: "nowhere" },
+        "state 'nowhere' does not exist in the target version, so 'shipping' cannot be mapped to it",
+      ],
+      [{ shipping: "done" }, "state 'done' is final: send the event that leads there, or cancel"],
       [{ paying: "paying" }, "the instance is not in state 'paying', which the mapping names"],
     ] as const) {
       const { refusals } = await operate(next, { kind: "migrate", states }, { dryRun: true });
@@ -165,10 +168,10 @@ describe("migrating an instance", () => {
     const next = await deploy(version2({}));
     await operate(next, { kind: "migrate" });
     expect((await operate(next, { kind: "migrate" })).refusals).toEqual([
-      "the instance runs on version 2 already",
+      "the instance already runs on version 2",
     ]);
     expect((await operate(next, { kind: "migrate", version: "3" })).refusals).toEqual([
-      "machine 'order' has no version '3': only registered ones can be moved to",
+      "machine 'order' has no version '3': the target version must be registered",
     ]);
     await operate(next, { kind: "migrate", version: "1" });
     expect(await next.findInstance("order", "o-1")).toMatchObject({ chartId: 1, revision: 4 });

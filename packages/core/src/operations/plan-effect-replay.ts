@@ -94,7 +94,7 @@ function checksOf({ command, effect, instance }: EffectReplay): readonly ReplayC
     check(
       "Service call",
       waits,
-      `'${effect?.src}' gave up and still waits`,
+      `'${effect?.src}' has stopped retrying and is still open`,
       effect === undefined ? "the service call is gone" : `the service call is ${effect.status}`,
     ),
     check(

@@ -75,11 +75,13 @@ function lookAt(command: CommandRecord, letter: LetterRecord, far: FarSide): rea
       : finding(
           name,
           "fine",
-          far.detail ?? `goes to ${far.name}, which is asked by a real replay only`,
+          far.detail ?? `goes to ${far.name}, which a dry run does not contact`,
         ),
     ...(letter.resolvedAt === undefined
       ? []
-      : [finding("Letter", "forcible", "the letter is resolved: it would be handed on once more")]),
+      : [
+          finding("Letter", "forcible", "the dead letter is resolved: it would be delivered again"),
+        ]),
   ];
 }
 

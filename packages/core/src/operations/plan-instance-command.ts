@@ -113,7 +113,7 @@ async function loadStep(
     return {
       revision,
       calls: [],
-      lookup: { kind: "missing", why: `revision ${wanted} is not kept` },
+      lookup: { kind: "missing", why: `revision ${wanted} is not stored` },
     };
   }
   await prepareCharts([revision.chartId]);
@@ -145,7 +145,7 @@ async function lookUp(
   record: ChartRecord | undefined,
 ): Promise<MachineLookup> {
   if (record === undefined) {
-    const why = `machine '${machineId}' has no version '${version}': only registered ones can be moved to`;
+    const why = `machine '${machineId}' has no version '${version}': the target version must be registered`;
     return { kind: "missing", why };
   }
   await prepareCharts([record.id]);

@@ -198,7 +198,7 @@ function targetOf(letter: LetterRecord, deps: OperationDependencies): ReplayTarg
     const names = routes.map(({ machine }) => `'${machine}'`).join(", ");
     return {
       kind: "none",
-      why: `machines ${names} take type '${letter.eventType}' now: publish it again instead`,
+      why: `machines ${names} handle type '${letter.eventType}' now: publish it again instead`,
     };
   }
   return { kind: "machine", machine: only.machine, event: only.event };

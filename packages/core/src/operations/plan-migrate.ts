@@ -109,7 +109,7 @@ function targetFinding({ instance }: Situation, target: MachineLookup): Finding 
   if (target.kind === "missing") return versionFinding(target);
   const { chartId, version } = target.runtime;
   return chartId === instance.chartId
-    ? finding("Version", "refusal", `the instance runs on version ${version} already`)
+    ? finding("Version", "refusal", `the instance already runs on version ${version}`)
     : finding("Version", "fine", `to version ${version}`);
 }
 
@@ -196,7 +196,8 @@ function warningsOf({ compiled }: MachineRuntime, standing: StandingWork): reado
       (field) => `the instance's context has no '${field}', which the version expects`,
     ),
     ...waiting.map(
-      ({ path }) => `state '${path}' leaves by itself: that is looked at with its next event`,
+      ({ path }) =>
+        `state '${path}' has an eventless transition, which is evaluated on the next event`,
     ),
   ];
 }

@@ -60,7 +60,7 @@ function planCallAgain(situation: Resume, { call }: TargetOf<"call">): InstanceP
     ...commonFindings(situation),
     ...(call.kind === "action" ? [] : [activeFinding(situation)]),
     versionFinding(lookup),
-    finding("Service call", "fine", `'${call.src}' gave up and is called again`),
+    finding("Service call", "fine", `'${call.src}' had stopped retrying and is called again`),
   ]);
   if (base.refusals.length > 0 || lookup.kind === "missing") return refusedPlan(command, base);
   const { kind, src, ref, idempotencyKey } = call;
@@ -112,7 +112,7 @@ function planReturn(
   try {
     const standing = standingWorkOf(runtime.compiled, record.snapshot);
     if (standing.status === "done") {
-      const why = `revision ${wanted} is an end: nothing goes on from there`;
+      const why = `revision ${wanted} is final: the instance cannot resume from it`;
       return refusedPlan(command, { ...base, refusals: [why] });
     }
     const target = { revision: wanted, standing, earlier: earlier?.calls ?? [] };
@@ -155,8 +155,8 @@ function planTimerAgain(situation: Resume, { letter, ref }: TargetOf<"timer">): 
     if (timer === undefined || work.timers.some((open) => open.ref === ref)) {
       const why =
         timer === undefined
-          ? `the state that set timer '${letter.eventType}' was left since`
-          : `timer '${letter.eventType}' was set again since`;
+          ? `the state that set timer '${letter.eventType}' has since been exited`
+          : `timer '${letter.eventType}' has since been set again`;
       return refusedPlan(command, { ...base, refusals: [why] });
     }
     const restoration = {

@@ -75,11 +75,11 @@ export function revisionFinding(
 ): Finding {
   const refuse = (why: string) => finding("Step", "refusal", why);
   if (wanted >= instance.revision) {
-    return refuse(`the instance is at revision ${instance.revision}: name an earlier one`);
+    return refuse(`the instance is at revision ${instance.revision}: choose an earlier one`);
   }
   if (record === undefined) return refuse(`revision ${wanted} is no longer kept`);
   if (record.phase === "cancelled") {
-    return refuse(`the instance was cancelled at revision ${wanted}: name an earlier one`);
+    return refuse(`the instance was cancelled at revision ${wanted}: choose an earlier one`);
   }
   return finding("Step", "fine", `back to revision ${wanted}, in '${record.states.join("', '")}'`);
 }
@@ -87,7 +87,7 @@ export function revisionFinding(
 /** Why an earlier step cannot be gone back to: one of its calls could not be made again. */
 export function unknownCall(ref: string): { readonly refusals: readonly string[] } {
   return {
-    refusals: [`call '${ref}' was started by an action, and what it was given is no longer kept`],
+    refusals: [`call '${ref}' was started by an action, and its input is no longer stored`],
   };
 }
 

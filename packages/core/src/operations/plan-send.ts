@@ -65,14 +65,14 @@ export function planSend(situation: Situation<SendAction>): InstancePlan {
 
 function eventFindings(event: string, runtime: MachineRuntime | undefined): readonly Finding[] {
   if (isReservedEventName(event)) {
-    const why = `'${event}' is an event of the engine and cannot be sent`;
+    const why = `'${event}' is a reserved event and cannot be sent`;
     return [finding("Event", "refusal", why)];
   }
   if (runtime === undefined) return [];
   if (takesEvent(runtime, event)) {
-    return [finding("Event", "fine", `the chart takes '${event}'`)];
+    return [finding("Event", "fine", `the chart accepts '${event}'`)];
   }
   const known = runtime.eventKeys.length === 0 ? "none" : runtime.eventKeys.join(", ");
-  const why = `the chart takes '${event}' nowhere; it knows ${known}`;
+  const why = `the chart has no transition on '${event}'; its events are ${known}`;
   return [finding("Event", "refusal", why)];
 }

@@ -52,7 +52,7 @@ export function planSkip(situation: Situation<SkipAction>): InstancePlan {
       ...report,
       ...story,
       outcome: "processed" as const,
-      warnings: step.transitions.length > 0 ? [] : ["the chart takes no path on this answer"],
+      warnings: step.transitions.length > 0 ? [] : ["the chart has no transition for this result"],
       ended: { ...others, calls: [{ src: call.src, ref: call.ref }, ...others.calls] },
       resolves: cut.letters,
     };
@@ -78,7 +78,7 @@ function chooseCall(
   if (ref === undefined) {
     const [only, ...others] = waited;
     if (others.length === 0) return { call: only, why: "" };
-    return { why: `the instance waits for ${names}: say which` };
+    return { why: `the instance waits for ${names}: choose one` };
   }
   const call = waited.find((one) => one.ref === ref);
   return { call, why: `the instance does not wait for '${ref}', but for ${names}` };

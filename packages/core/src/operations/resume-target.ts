@@ -23,12 +23,12 @@ export function resumeTarget(situation: Situation<ResumeAction>): ResumeTarget {
   }
   if (ref !== undefined) {
     if (letterId !== undefined || revision !== undefined) {
-      return none("name a call, or a letter or revision, not both");
+      return none("specify a call, or a dead letter or revision, not both");
     }
     return targetOfCall(work.calls, ref);
   }
   const letter = work.letters.find(({ id }) => id === letterId);
-  if (letter === undefined) return none(`the instance has no open letter '${letterId}'`);
+  if (letter === undefined) return none(`the instance has no open dead letter '${letterId}'`);
   return targetOfLetter(situation, letter);
 }
 
@@ -41,8 +41,9 @@ function onlyFailure(situation: Situation<ResumeAction>): ResumeTarget {
     ...dead.map(({ ref }) => `call '${ref}'`),
     ...stuck.map(({ id }) => `letter '${id}'`),
   ];
-  if (names.length === 0) return none("nothing of the instance has failed: name a revision");
-  if (names.length > 1) return none(`several things failed, name one: ${names.join(", ")}`);
+  if (names.length === 0)
+    return none("the instance has no failure to resume from: specify a revision");
+  if (names.length > 1) return none(`there are several failures, choose one: ${names.join(", ")}`);
   const [call] = dead;
   if (call !== undefined) return { kind: "call", call };
   const [letter] = stuck;
@@ -55,7 +56,7 @@ function targetOfCall(calls: readonly OpenCall[], ref: string): ResumeTarget {
   if (dead !== undefined) return { kind: "call", call: dead };
   return none(
     open.length > 0
-      ? `call '${ref}' has not given up: it is under way`
+      ? `call '${ref}' has not failed: it is still in flight`
       : `the instance has no open call '${ref}'`,
   );
 }
@@ -67,19 +68,19 @@ function targetOfLetter(
   const { id, source, revision: captured = 0 } = letter;
   if (source === "effect") {
     const call = work.calls.find((one) => one.id === letter.effectId && one.status === "dead");
-    if (call === undefined) return none(`the call of letter '${id}' is not open any more`);
+    if (call === undefined) return none(`the call of dead letter '${id}' is no longer open`);
     return { kind: "call", call };
   }
-  if (source !== "state") return none(`letter '${id}' holds an envelope: replay it instead`);
+  if (source !== "state") return none(`dead letter '${id}' holds an envelope: replay it instead`);
   if (action.revision !== undefined) return { kind: "revision", revision: action.revision, letter };
   const ref = failedTimerOf(letter);
   if (ref !== undefined) return { kind: "timer", letter, ref };
   if (captured !== instance.revision) {
     return none(
-      `the instance moved on to revision ${instance.revision} since it failed at ${captured}: name the revision to go back to`,
+      `the instance moved on to revision ${instance.revision} since it failed at ${captured}: specify the revision to go back to`,
     );
   }
-  if (captured < 2) return none("it failed at its first step: there is nothing before it");
+  if (captured < 2) return none("it failed at its first step: there is no earlier revision");
   return { kind: "revision", revision: captured - 1, letter };
 }
 

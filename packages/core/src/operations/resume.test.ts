@@ -53,13 +53,13 @@ describe("resuming a call that gave up", () => {
     shop.services.chargeCard = () => clock.sleep(HOUR_MS).then(() => "tx");
     await engine.handle(orderEvent("PLACE"));
     expect((await operate(engine, { kind: "resume" })).refusals).toEqual([
-      "nothing of the instance has failed: name a revision",
+      "the instance has no failure to resume from: specify a revision",
     ]);
     expect((await operate(engine, { kind: "resume", call: "charge" })).refusals).toEqual([
-      "call 'charge' has not given up: it is under way",
+      "call 'charge' has not failed: it is still in flight",
     ]);
     expect((await operate(engine, { kind: "resume", letterId: "l-9" })).refusals).toEqual([
-      "the instance has no open letter 'l-9'",
+      "the instance has no open dead letter 'l-9'",
     ]);
   });
 
@@ -105,7 +105,7 @@ describe("resuming a state that left a dead letter", () => {
     await engine.handle(orderEvent("RESCUE"));
     const { id: letterId } = await onlyLetter(engine);
     expect((await operate(engine, { kind: "resume", letterId })).refusals).toEqual([
-      "the instance moved on to revision 4 since it failed at 3: name the revision to go back to",
+      "the instance moved on to revision 4 since it failed at 3: specify the revision to go back to",
     ]);
     await operate(engine, { kind: "resume", letterId, revision: 1 });
     expect(shop.calls).toEqual(Array(2).fill("chargeCard order/o-1/charge/1"));

@@ -124,7 +124,7 @@ describe("rewinding an instance", () => {
     expect(await find()).toMatchObject({ status: "active", phase: "running", revision: 5 });
     expect((await engine.inspect.letters())[0]).toMatchObject({ resolution: "rewound" });
     expect((await operate(engine, { kind: "rewind", revision: 4 })).refusals).toEqual([
-      "the instance was cancelled at revision 4: name an earlier one",
+      "the instance was cancelled at revision 4: choose an earlier one",
     ]);
   });
 
@@ -132,7 +132,7 @@ describe("rewinding an instance", () => {
     const { engine } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     expect((await operate(engine, { kind: "rewind", revision: 2 })).refusals).toEqual([
-      "the instance is at revision 2: name an earlier one",
+      "the instance is at revision 2: choose an earlier one",
     ]);
   });
 

@@ -69,12 +69,12 @@ describe("sending an event to an instance", () => {
     for (const event of ["done.invoke.charge", "xstate.done.actor.charge", "after.60000", "*"]) {
       expect(await operate(engine, { kind: "send", event }, { dryRun: true })).toMatchObject({
         outcome: "refused",
-        refusals: [expect.stringContaining("event of the engine")],
+        refusals: [expect.stringContaining("reserved event")],
       });
     }
     const unknown = await operate(engine, { kind: "send", event: "SHIPT" }, { dryRun: true });
     expect(unknown.refusals).toEqual([
-      "the chart takes 'SHIPT' nowhere; it knows BREAK, PLACE, RESCUE, SHIPPED",
+      "the chart has no transition on 'SHIPT'; its events are BREAK, PLACE, RESCUE, SHIPPED",
     ]);
     expect(await operate(engine, { kind: "send", event: "SHIPT" })).toMatchObject({
       outcome: "refused",
@@ -110,7 +110,7 @@ describe("sending an event to an instance", () => {
     await engine.handle(orderEvent("PLACE"));
     const stale = { kind: "send", event: "SHIPPED", ifRevision: 1 } as const;
     expect((await operate(engine, stale)).refusals).toEqual([
-      "the instance is at revision 2 by now, not at 1: look again",
+      "the instance is now at revision 2, not 1: check its state and try again",
     ]);
     await engine.handle(orderEvent("SHIPPED"));
     const send = { kind: "send", event: "SHIPPED" } as const;
@@ -201,7 +201,7 @@ describe("skipping a step", () => {
     const engine = createMemoryEngine(orderProject(shop, orderMachine(shop, chart)), { clock });
     await engine.handle(orderEvent("PLACE"));
     expect((await operate(engine, { kind: "skip" })).refusals).toEqual([
-      "the instance waits for 'charge', 'ask': say which",
+      "the instance waits for 'charge', 'ask': choose one",
     ]);
     await operate(engine, { kind: "skip", call: "ask" });
     expect((await engine.findInstance("order", "o-1"))?.states).toEqual([

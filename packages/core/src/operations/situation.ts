@@ -43,7 +43,7 @@ export function commonFindings({ command, action, instance }: Situation): readon
           finding(
             "Revision",
             "refusal",
-            `the instance is at revision ${instance.revision} by now, not at ${ifRevision}: look again`,
+            `the instance is now at revision ${instance.revision}, not ${ifRevision}: check its state and try again`,
           ),
         ]),
   ];

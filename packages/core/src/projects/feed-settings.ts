@@ -83,7 +83,7 @@ function* problemsOf(settings: FeedSettings): Generator<Problem> {
   }
   if (timeoutMs > leaseMs - renewMs) {
     const leftMs = leaseMs - renewMs;
-    yield ["timeoutMs", `must be at most ${leftMs}, what is left of a lease, got ${timeoutMs}`];
+    yield ["timeoutMs", `must be at most ${leftMs}, the remaining lease time, got ${timeoutMs}`];
   }
   yield* poisonProblem(settings.onPoison);
   yield* startProblem(settings.startAt);
@@ -113,7 +113,7 @@ function* startProblem(start: FeedStart): Generator<Problem> {
   if (start === "earliest" || start === "latest") return;
   if (typeof start === "object" && "time" in start) {
     if (start.time instanceof Date && !Number.isNaN(start.time.getTime())) return;
-    yield ["startAt", "has a time that is no valid date"];
+    yield ["startAt", "has an invalid date"];
   } else if (!(typeof start === "object" && POSITION.test(String(start.position)))) {
     yield ["startAt", "must be 'earliest', 'latest', a position or a time"];
   }

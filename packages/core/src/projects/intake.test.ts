@@ -20,7 +20,7 @@ describe("intakes of a project", () => {
       { broker, from: "x", topic: "in" },
       { broker, from: "x", topic: "events" },
     ];
-    expect(() => projectOf(twice)).toThrow(/taken in twice/);
+    expect(() => projectOf(twice)).toThrow(/consumed twice/);
     expect(brokersOf(projectOf([{ broker: other, from: "in" }]))).toEqual([other, broker]);
   });
 

@@ -62,7 +62,7 @@ describe("a project with observers", () => {
     [
       "two that cannot be told apart",
       [carrier, { ...carrier, name: "courier" }],
-      "observers[1].source must tell 'courier' from 'carrier'",
+      "observers[1].source must distinguish 'courier' from 'carrier'",
     ],
   ])("is refused with %s", (_what, observers, message) => {
     expect(() => shop(observers)).toThrow(message);
@@ -70,7 +70,7 @@ describe("a project with observers", () => {
 
   it("is refused if the same topic is to give up what no route takes", () => {
     const topics = [{ name: "parcels", onUnknown: "dead_letter" as const }, "commands", "events"];
-    expect(() => shop([carrier], { topics })).toThrow("leave its onUnknown out");
+    expect(() => shop([carrier], { topics })).toThrow("remove its onUnknown");
   });
 });
 

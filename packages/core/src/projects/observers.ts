@@ -45,7 +45,7 @@ export function requireObservers(
       throw new InvalidProjectError(`${field}.source`, "must not be empty");
     }
     if (refusing.has(observer.topic)) {
-      const problem = `'${observer.topic}' gives up what no route takes: leave its onUnknown out`;
+      const problem = `'${observer.topic}' dead-letters unrouted events: remove its onUnknown`;
       throw new InvalidProjectError(`${field}.topic`, problem);
     }
     requireToldApart(field, observer, observers.slice(0, index));
@@ -54,7 +54,7 @@ export function requireObservers(
 
 function requireTypes(field: string, types: readonly string[] | undefined): void {
   if (types?.length === 0) {
-    throw new InvalidProjectError(field, "must name a type, or be left out for any");
+    throw new InvalidProjectError(field, "must name a type, or be omitted to match any");
   }
   for (const type of types ?? []) {
     if (type !== "" && type !== "*") continue;
@@ -73,7 +73,7 @@ function requireToldApart(
       throw new InvalidProjectError(`${field}.name`, `'${name}' observes '${topic}' twice`);
     }
     if (other.source === source) {
-      const problem = `must tell '${name}' from '${other.name}', which is on the same topic`;
+      const problem = `must distinguish '${name}' from '${other.name}', which is on the same topic`;
       throw new InvalidProjectError(`${field}.source`, problem);
     }
   }

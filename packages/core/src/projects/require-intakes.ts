@@ -24,7 +24,7 @@ export function requireIntakes(
     }
     const isSame = (other: IntakeDefinition) => other.broker === broker && other.from === from;
     if (intakes.findIndex(isSame) !== index) {
-      throw new InvalidProjectError(`${field}.from`, `'${from}' of this broker is taken in twice`);
+      throw new InvalidProjectError(`${field}.from`, `'${from}' of this broker is consumed twice`);
     }
     const back = relays.find(
       ({ publish, topic: sent }) =>

@@ -20,14 +20,17 @@ export function startAlertWatch(options: AlertWatchOptions): AlertWatch {
     telling.add(told);
     void told.finally(() => telling.delete(told));
   };
-  const looks = every(EVALUATE_MS, look, logger, "alerts could not be looked at");
+  const looks = every(EVALUATE_MS, look, logger, "alerts could not be evaluated");
   looks.start();
   return {
     async stop() {
       await looks.stop();
       await Promise.all(telling);
       await store.resign(owner).catch((error: unknown) => {
-        logger.warn("could not hand on the alerts: another process waits for the lease", { error });
+        logger.warn(
+          "could not release the alerts lease; another process takes over when it expires",
+          { error },
+        );
       });
     },
   };

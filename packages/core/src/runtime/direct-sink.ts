@@ -33,7 +33,13 @@ export function createDirectSink(options: DirectSinkOptions): DirectSink {
   let waiting = 0;
 
   const lose = ({ topic, envelope }: DirectEvent, why: string, error?: unknown): void =>
-    logger.warn("an event is not announced", { ...sink, topic, id: envelope.id, why, error });
+    logger.warn("an event was not delivered to a direct sink", {
+      ...sink,
+      topic,
+      id: envelope.id,
+      why,
+      error,
+    });
 
   const tell = async (event: DirectEvent): Promise<void> => {
     try {

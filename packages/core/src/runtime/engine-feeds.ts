@@ -33,7 +33,7 @@ export function createEngineFeeds(options: {
   if (stores === undefined) {
     throw new InvalidConfigError(
       "feeds",
-      `are declared by project '${project.name}': hand in their stores`,
+      `are declared by project '${project.name}': pass their stores`,
     );
   }
   const listeners = new Set<(topic?: string) => void>();

@@ -106,6 +106,6 @@ function warnOfCircles(project: Project, logger: Logger): void {
     (cycle) => cycle.isEndless,
   )) {
     const types = links.map(({ from, type }) => `${from} says ${type}`);
-    logger.warn("machines feed each other in a circle", { circle: types });
+    logger.warn("machines trigger each other in a cycle", { circle: types });
   }
 }

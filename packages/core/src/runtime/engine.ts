@@ -216,7 +216,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
       if ((await advanceJobs(stores.jobs)).some(hasMoved)) jobs.runIn(JOB_LOOK_MS);
     },
     logger,
-    "bulk replays could not be looked at",
+    "bulk replays could not be polled",
   );
   const upkeep = () => doUpkeep(stores.upkeep, options.project.letterRetention, logger);
   const fields: Repeated = every(
@@ -233,10 +233,15 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     promotions,
     every(timings.claimMs, () => commands.poll(), logger, "commands could not be read"),
     jobs,
-    every(TALLY_MS, () => stores.upkeep.foldTallies(), logger, "tallies could not be folded"),
+    every(TALLY_MS, () => stores.upkeep.foldTallies(), logger, "tallies could not be aggregated"),
     every(timings.upkeepMs, () => upkeep(), logger, "upkeep failed"),
-    every(FOLD_MS, () => stores.upkeep.foldCounts(), logger, "counts could not be added up"),
-    every(RECORD_MS, () => stores.upkeep.recordPipes(), logger, "pipes could not be recorded"),
+    every(FOLD_MS, () => stores.upkeep.foldCounts(), logger, "counts could not be aggregated"),
+    every(
+      RECORD_MS,
+      () => stores.upkeep.recordPipes(),
+      logger,
+      "queue statistics could not be recorded",
+    ),
     retentionOf(options.retention, timings.upkeepMs, logger, stopped.signal),
     claims,
   ];
@@ -316,7 +321,9 @@ async function leave({ workers }: EngineStores, logger: Logger): Promise<void> {
   try {
     await workers.leave();
   } catch (error) {
-    logger.warn("could not leave: others take over when the leases run out", { error });
+    logger.warn("could not deregister the worker; others take over when its leases expire", {
+      error,
+    });
   }
 }
 

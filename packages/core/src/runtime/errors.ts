@@ -8,7 +8,7 @@ export class NotQuietError extends SagascopeError {
   readonly rounds: number;
 
   constructor(rounds: number) {
-    super(`still not quiet after ${rounds} rounds: do machines feed each other in a circle?`);
+    super(`still not idle after ${rounds} rounds: do machines trigger each other in a cycle?`);
     this.rounds = rounds;
   }
 }

@@ -22,8 +22,8 @@ export function retentionOf(
     const { purged } = await retention.store.purge(policy, signal);
     for (const { what, kind, name, rows, kept, heldBy } of purged) {
       const fields = { what, kind, name, rows, kept };
-      if (heldBy === undefined) logger.info("retention took away what is over", fields);
-      else logger.warn("something stays although its time is over", { ...fields, heldBy });
+      if (heldBy === undefined) logger.info("retention deleted expired data", fields);
+      else logger.warn("retention could not delete some expired data", { ...fields, heldBy });
     }
   };
   return every(intervalMs, purge, logger, "retention failed");

@@ -152,7 +152,7 @@ describe("a refused saga", () => {
     );
     const saga = step("a", { compensate: "C", compensateRetry });
     expect(() => saga.step("b", { invoke: "B", compensate: "C" })).toThrow(
-      "steps 'a' and 'b' both undo by 'C': give both the same compensateRetry",
+      "steps 'a' and 'b' both compensate with 'C': give both the same compensateRetry",
     );
   });
 

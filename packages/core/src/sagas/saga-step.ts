@@ -119,7 +119,7 @@ function checkCollisions(step: SagaStep, before: readonly SagaStep[]): void {
     }
     if (step.compensate === other.compensate && step.compensateRetry !== other.compensateRetry) {
       throw new InvalidSagaError(
-        `steps '${other.name}' and '${step.name}' both undo by '${step.compensate}': give both the same compensateRetry`,
+        `steps '${other.name}' and '${step.name}' both compensate with '${step.compensate}': give both the same compensateRetry`,
       );
     }
     const haveRetry = step.retry !== undefined && other.retry !== undefined;

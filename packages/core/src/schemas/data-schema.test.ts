@@ -34,7 +34,7 @@ describe("toJsonSchema", () => {
       { properties: { a: { $ref: "https://example.com/a.json" } } },
       "schema: properties.a.$ref must refer to a part of the same schema",
     ],
-    ["what zod cannot say", z.bigint(), "schema cannot be said as JSON Schema"],
+    ["what zod cannot say", z.bigint(), "schema cannot be expressed as JSON Schema"],
     ["a circle", circle(), "schema is not JSON"],
   ])("refuses %s", (_name, source, problem) => {
     expect(() => toJsonSchema(source)).toThrow(InvalidSchemaError);

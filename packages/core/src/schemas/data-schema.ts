@@ -65,7 +65,7 @@ function convert(source: ConvertibleSchema): unknown {
     return source["~standard"].jsonSchema.input({ target: DIALECT });
   } catch (cause) {
     const problem = cause instanceof Error ? cause.message : String(cause);
-    throw new InvalidSchemaError("", `cannot be said as JSON Schema: ${problem}`, { cause });
+    throw new InvalidSchemaError("", `cannot be expressed as JSON Schema: ${problem}`, { cause });
   }
 }
 

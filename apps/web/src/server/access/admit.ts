@@ -39,7 +39,7 @@ export async function admitToken(
   headers: Headers,
 ): Promise<Admitted | Refusal> {
   const may = accessOf(path);
-  if (may?.kind !== "token") return refused(403, "no token opens this");
+  if (may?.kind !== "token") return refused(403, "API tokens cannot access this");
   const token = bearerOf(headers);
   if (token === undefined) return refused(401, "a bearer token is required");
   let check = await checkApiToken(sql, token, may.scope);

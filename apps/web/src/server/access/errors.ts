@@ -9,9 +9,7 @@ export class NotByMachineError extends SagascopeError {
   readonly fault = "caller";
 
   constructor(what: string) {
-    super(
-      `your role is limited to some machines, and this cannot be told apart by machine: ${what}`,
-    );
+    super(`your role is limited to some machines, and this cannot be filtered by machine: ${what}`);
   }
 }
 
@@ -33,7 +31,7 @@ export class TooManyRequestsError extends SagascopeError {
 
   constructor(retryAfterMs: number) {
     const seconds = Math.max(1, Math.ceil(retryAfterMs / 1_000));
-    super(`too many tries: wait ${seconds} s`);
+    super(`too many attempts: wait ${seconds} s`);
     this.retryAfterSeconds = seconds;
   }
 }

@@ -83,7 +83,7 @@ function requirePlain(headers: Headers): void {
   if (!encoding || encoding === "identity") return;
   throw new IngestRefusedError(
     415,
-    `content-encoding '${encoding.slice(0, 40)}' is not taken: send it plain`,
+    `content-encoding '${encoding.slice(0, 40)}' is not supported: send the body uncompressed`,
     {
       field: "content-encoding",
     },

@@ -49,7 +49,7 @@ export function refusalOf(error: unknown): Response {
     );
   }
   const requestId = crypto.randomUUID().slice(0, 8);
-  logError("events could not be taken", {
+  logError("events could not be ingested", {
     requestId,
     cause: error instanceof Error ? error.stack : String(error),
   });

@@ -71,7 +71,7 @@ describe("permits", () => {
     await database.pool.query(
       "INSERT INTO sagascope.rate_limit VALUES ('ingest:t', 100, clock_timestamp() + interval '1 hour')",
     );
-    await expect(takeIngest(database.pool, "t", 100)).rejects.toThrow("too many tries");
+    await expect(takeIngest(database.pool, "t", 100)).rejects.toThrow("too many attempts");
   });
 });
 

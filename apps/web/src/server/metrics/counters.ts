@@ -16,14 +16,14 @@ export const COUNTERS: readonly CounterSpec[] = [
   },
   {
     name: "sagascope_instances_ended_total",
-    help: "Instances that ended, by how",
+    help: "Finished instances, by outcome",
     counts: (["completed", "compensated", "failed", "cancelled"] as const).map(
       (outcome) => [outcome, { outcome }] as const,
     ),
   },
   {
     name: "sagascope_instances_retried_total",
-    help: "Completed instances of which a step had to be tried again",
+    help: "Completed instances in which a step was retried",
     counts: [["retriedRuns", {}]],
   },
   { name: "sagascope_steps_total", help: "Steps committed", counts: [["steps", {}]] },
@@ -34,23 +34,23 @@ export const COUNTERS: readonly CounterSpec[] = [
   },
   {
     name: "sagascope_deliveries_ended_total",
-    help: "Deliveries that are over, whatever came of them",
+    help: "Finished deliveries, with any outcome",
     counts: [["consumed", {}]],
   },
   {
     name: "sagascope_deliveries_retried_total",
-    help: "Deliveries put back for another try",
+    help: "Deliveries rescheduled for a retry",
     counts: [["retried", {}]],
   },
   {
     name: "sagascope_dead_letters_total",
-    help: "Dead letters written, those that came back included",
+    help: "Dead letters written, including repeat failures",
     counts: [["deadLettered", {}]],
   },
-  { name: "sagascope_calls_total", help: "Service calls asked for", counts: [["calls", {}]] },
+  { name: "sagascope_calls_total", help: "Service calls requested", counts: [["calls", {}]] },
   {
     name: "sagascope_calls_retried_total",
-    help: "Tries of service calls that failed and were followed by another",
+    help: "Failed service call attempts that were retried",
     counts: [["callsRetried", {}]],
   },
   {

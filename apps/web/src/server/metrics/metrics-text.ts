@@ -48,19 +48,19 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
   return [
     {
       name: "sagascope_deliveries_waiting",
-      help: "Deliveries that are still to be handled or handed on, of the oldest hundred thousand",
+      help: "Pending deliveries, counted up to the oldest 100,000",
       labels: ["project", "topic", "sink", "kind"],
       values: rows.map(([labels, { waiting }]) => [labels, waiting]),
     },
     {
       name: "sagascope_deliveries_retrying",
-      help: "Of those, tried before",
+      help: "Pending deliveries that were attempted before",
       labels: ["project", "topic", "sink", "kind"],
       values: rows.map(([labels, { retrying }]) => [labels, retrying]),
     },
     {
       name: "sagascope_oldest_delivery_seconds",
-      help: "Age of the oldest of them",
+      help: "Age of the oldest pending delivery",
       labels: ["project", "topic", "sink", "kind"],
       values: rows.map(([labels, { oldestAt }]) => [labels, ageOf(oldestAt)]),
     },
@@ -75,13 +75,13 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
     },
     {
       name: "sagascope_worker_up",
-      help: "1 for each worker that has not left",
+      help: "1 for each registered worker",
       labels: ["project", "worker", "version"],
       values: running.map(({ project, id, version }) => [{ project, worker: id, version }, 1]),
     },
     {
       name: "sagascope_worker_heartbeat_seconds",
-      help: "Since the worker was last heard of",
+      help: "Time since the worker's last heartbeat",
       labels: ["project", "worker"],
       values: running.map(({ project, id, heartbeatAt }) => [
         { project, worker: id },
@@ -96,7 +96,7 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
     },
     {
       name: "sagascope_calls_leased",
-      help: "Service calls under way",
+      help: "Service calls in flight",
       labels: ["project"],
       values: leasedCalls.map(({ project, calls }) => [{ project }, calls]),
     },
@@ -117,25 +117,25 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
     },
     {
       name: "sagascope_feed_behind_events",
-      help: "At most so many events are still to be handed on",
+      help: "Upper bound on the events a feed has yet to deliver",
       labels: ["project", "feed", "partition"],
       values: feeds.map((feed) => [labelsOf(feed), Number(feed.behind) + Number(feed.notNumbered)]),
     },
     {
       name: "sagascope_feed_oldest_seconds",
-      help: "Age of the oldest event that is still to be handed on",
+      help: "Age of the oldest event a feed has yet to deliver",
       labels: ["project", "feed", "partition"],
       values: feeds.map((feed) => [labelsOf(feed), ageOf(feed.oldestAt)]),
     },
     {
       name: "sagascope_compensations_stuck",
-      help: "Instances that are compensating and that no call and no timer will move",
+      help: "Compensating instances with no pending call or timer",
       labels: ["machine"],
       values: signal("stuck-compensation"),
     },
     {
       name: "sagascope_instances_overdue",
-      help: "Instances past a timer, or older than their chart's timeouts add up to",
+      help: "Instances with an overdue timer, or older than the sum of their chart's timeouts",
       labels: ["machine"],
       values: signal("overdue"),
     },

@@ -47,7 +47,7 @@ export async function saveView(
       select: { id: true, ownerId: true, query: true },
     });
     if (known && !mayChange(actor, known)) {
-      throw new SavedViewRefusedError(`somebody else shares a view called '${name}'`);
+      throw new SavedViewRefusedError(`another user shares a view called '${name}'`);
     }
     if (!known && !shared) await refuseTooMany(tx, actor, page);
     const owner = { ownerId: actor.id, ownerName: actor.name };

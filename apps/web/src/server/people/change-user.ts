@@ -68,14 +68,14 @@ async function applyChange(
   const isSelf = id === actor.id;
   switch (change.kind) {
     case "role": {
-      if (isSelf) throw new AccessRefusedError("your own role is for somebody else to change");
+      if (isSelf) throw new AccessRefusedError("you cannot change your own role");
       const grant = await findRole(tx, change.role);
       if (grant === undefined) throw new AccessRefusedError(`there is no role '${change.role}'`);
       await tx.user.update({ where: { id }, data: { role: change.role } });
       return requireAdmin(tx);
     }
     case "disable":
-      if (isSelf) throw new AccessRefusedError("you cannot shut yourself out");
+      if (isSelf) throw new AccessRefusedError("you cannot disable your own account");
       await tx.user.update({ where: { id }, data: { banned: true } });
       await tx.session.deleteMany({ where: { userId: id } });
       return requireAdmin(tx);
@@ -108,5 +108,5 @@ export async function requireAdmin(tx: Prisma.TransactionClient): Promise<void> 
       accounts: { some: {} },
     },
   });
-  if (admins === 0) throw new AccessRefusedError("nobody would be left who may administer");
+  if (admins === 0) throw new AccessRefusedError("at least one administrator must remain");
 }

@@ -52,7 +52,7 @@ export async function inviteUser(
       skipDuplicates: true,
     });
     if (count === 0)
-      throw new AccessRefusedError(`somebody with the address ${email} exists already`);
+      throw new AccessRefusedError(`a user with the address ${email} already exists`);
     const made = await makeLink(tx, id, "invitation");
     const detail = { email, role: person.role };
     return [made, { action: "user.invite", target: `user:${id}`, detail }];

@@ -90,7 +90,7 @@ describe("an invitation", () => {
   it("is refused for an address that somebody has, and for a role that nobody made", async () => {
     const { email } = await invited();
     const person = { name: "X", email: email.toUpperCase(), role: "viewer" };
-    await expect(inviteUser(database.prisma, ADA, person)).rejects.toThrow("exists already");
+    await expect(inviteUser(database.prisma, ADA, person)).rejects.toThrow("already exists");
     const other = { name: "X", email: "x@example.com", role: "emperor" };
     await expect(inviteUser(database.prisma, ADA, other)).rejects.toThrow("no role 'emperor'");
   });

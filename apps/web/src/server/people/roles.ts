@@ -20,10 +20,13 @@ const MACHINES_MAX = 200;
 export const roleInput = z.object({
   name: z
     .string()
-    .regex(/^[a-z][a-z0-9-]{0,39}$/, "small letters, digits and hyphens, beginning with a letter")
-    .refine((name) => !isRole(name), "the console has a role of this name"),
+    .regex(
+      /^[a-z][a-z0-9-]{0,39}$/,
+      "use lowercase letters, digits and hyphens, beginning with a letter",
+    )
+    .refine((name) => !isRole(name), "a built-in role has this name"),
   description: z.string().trim().max(200).default(""),
-  permissions: z.array(z.enum(PERMISSIONS)).min(1, "choose what it may do"),
+  permissions: z.array(z.enum(PERMISSIONS)).min(1, "choose at least one permission"),
   /** Empty: not limited. */
   machines: z.array(z.string().min(1).max(200)).max(MACHINES_MAX).default([]),
 });
@@ -80,7 +83,9 @@ export async function listRoles(prisma: PrismaClient): Promise<readonly RoleView
  */
 export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInput): Promise<void> {
   if (role.machines.length > 0 && role.permissions.includes("administer")) {
-    throw new AccessRefusedError("who may administer cannot be limited to machines");
+    throw new AccessRefusedError(
+      "a role with the administer permission cannot be limited to machines",
+    );
   }
   const { name, description, machines } = role;
   const permissions = [...knownPermissions(role.permissions)];

@@ -77,7 +77,7 @@ export const guardedProcedure = t.procedure
     if (field === undefined) return next();
     throw new TRPCError({
       code: "BAD_REQUEST",
-      message: `${field}: the character NUL is in no text`,
+      message: `${field}: must not contain the NUL character`,
     });
   });
 

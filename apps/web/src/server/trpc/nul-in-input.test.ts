@@ -29,7 +29,7 @@ describe("the character NUL in an input", () => {
 it("is refused by every procedure, which names the field, before a database is asked", async () => {
   const caller = callerAs("admin");
   await expect(caller.instances.get({ machineId: "order", subject: "4\u00002" })).rejects.toThrow(
-    "subject: the character NUL is in no text",
+    "subject: must not contain the NUL character",
   );
   await expect(
     caller.deadLetters.replay({ id: "a\u0000", reason: "why not" }),

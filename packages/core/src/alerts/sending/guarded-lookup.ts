@@ -26,7 +26,7 @@ export async function addressesOf(
   if (addresses.length === 0) throw new Error(`host '${host}' has no address`);
   if (!allowedHosts.has(name) && addresses.some(({ address }) => isPrivateAddress(address))) {
     throw new Error(
-      `host '${host}' is in a private network; SAGASCOPE_ALERT_HOSTS names those that are allowed`,
+      `host '${host}' is in a private network; list it in SAGASCOPE_ALERT_HOSTS to allow it`,
     );
   }
   return addresses;

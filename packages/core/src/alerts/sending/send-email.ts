@@ -43,7 +43,7 @@ export async function sendEmail(
     });
   } catch (error) {
     const code = error instanceof Error && "code" in error ? String(error.code) : "error";
-    throw new Error(`'${channel.host}' did not take the mail: ${code}`);
+    throw new Error(`'${channel.host}' rejected the email: ${code}`);
   } finally {
     transport.close();
   }

@@ -138,7 +138,7 @@ describe("a mail", () => {
   it("fails when the server does not take it, without repeating what the server said", async () => {
     const { port } = await startMailServer(true);
     const sending = createAlertSender(["127.0.0.1"])(channelTo(port), MESSAGE, "7");
-    await expect(sending).rejects.toThrow(/^'127\.0\.0\.1' did not take the mail: EENVELOPE$/);
+    await expect(sending).rejects.toThrow(/^'127\.0\.0\.1' rejected the email: EENVELOPE$/);
   });
 });
 

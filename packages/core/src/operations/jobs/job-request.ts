@@ -45,7 +45,7 @@ export function jobSettingsOf(request: JobRequest): JobSettings {
   requireWithin("canary", canary, 0, Number.MAX_SAFE_INTEGER);
   requirePace({ parallel, ratePerSecond });
   if (!(pauseShare >= 0 && pauseShare <= 1)) {
-    throw refused(`pauseShare must be within 0 and 1, got ${pauseShare}`);
+    throw refused(`pauseShare must be between 0 and 1, got ${pauseShare}`);
   }
   const rate = ratePerSecond === undefined ? {} : { ratePerSecond };
   return { dryRun, force, actor, canary, parallel, pauseShare, ...rate, ...reason };
@@ -64,7 +64,7 @@ export function requirePace({ parallel, ratePerSecond }: JobPace): void {
   if (parallel !== undefined) requireWithin("parallel", parallel, 1, PARALLEL_MAX);
   if (ratePerSecond === undefined || ratePerSecond === null) return;
   if (ratePerSecond >= RATE_MIN && ratePerSecond <= RATE_MAX) return;
-  throw refused(`ratePerSecond must be within ${RATE_MIN} and ${RATE_MAX}, got ${ratePerSecond}`);
+  throw refused(`ratePerSecond must be between ${RATE_MIN} and ${RATE_MAX}, got ${ratePerSecond}`);
 }
 
 /**
@@ -75,7 +75,9 @@ export function requirePace({ parallel, ratePerSecond }: JobPace): void {
 export function jobKindOf(purpose: SelectionPurpose, meant?: JobKind): JobKind {
   const isMeant = meant === undefined || meant === purpose;
   if (isMeant && (purpose === "replay" || purpose === "resolve")) return purpose;
-  throw refused(`the selection was frozen to ${purpose} its letters: preview it anew for a job`);
+  throw refused(
+    `the selection was frozen to ${purpose} its dead letters: preview it again for a job`,
+  );
 }
 
 /** The real job of a selection that is under way. */
@@ -87,7 +89,7 @@ export interface RunningJob {
 /** What whoever comes second is told. */
 export function alreadyProblem(other: RunningJob | undefined): string {
   const by = other === undefined ? "" : ` by ${other.actor}, as job ${other.id}`;
-  return `replay-job: this selection is being worked on already${by}`;
+  return `replay-job: this selection is already being processed${by}`;
 }
 
 /**

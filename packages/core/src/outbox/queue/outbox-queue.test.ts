@@ -118,7 +118,7 @@ describe("a queue", () => {
     await one.drain();
     expect(calls).toEqual([]);
     expect(outbox.rows()).toMatchObject([{ status: "delivered" }]);
-    expect(lines).toMatchObject([{ level: "error", message: "a message was given up" }]);
+    expect(lines).toMatchObject([{ level: "error", message: "stopped retrying a message" }]);
   });
 
   it("leaves a message to its handler's own word, of which the first counts [DSP-33]", async () => {

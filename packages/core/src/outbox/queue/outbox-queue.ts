@@ -124,7 +124,7 @@ export function createOutboxQueue(options: OutboxQueueOptions): OutboxQueue {
       );
       const abandoned = counts.reduce((sum, count) => sum + count, 0);
       if (abandoned > 0) {
-        logger.warn("the queue stopped before its handlers did: what they had is handed back", {
+        logger.warn("the queue stopped before its handlers finished; releasing their messages", {
           ...{ owner, abandoned },
         });
       }
@@ -172,7 +172,7 @@ async function listen(
   try {
     return await wakeUps?.listen(onWake);
   } catch (error) {
-    logger.warn("nobody tells of new messages: polling has to do", { error });
+    logger.warn("cannot listen for new-message notifications; falling back to polling", { error });
     return undefined;
   }
 }

@@ -101,12 +101,12 @@ export function queueSettingsOf(given: WithRetryPolicy<QueueSettings>): QueueSet
 
 function requireAckPolicy({ ackPolicy, onPoison }: QueueSettings): void {
   if ((ackPolicy as string) === "ack_first") {
-    const why = "would end the message before its handler ran, which a crash then loses";
+    const why = "would acknowledge the message before its handler runs, so a crash would lose it";
     throw new InvalidConfigError("ackPolicy", `'ack_first' ${why}`);
   }
   requireOneOf("ackPolicy", ackPolicy, ["nack_on_error", "reject_on_error", "manual"]);
   if (ackPolicy === "reject_on_error" && onPoison === "block") {
-    const why = "rejects at the first error, and onPoison 'block' keeps for ever what is rejected";
+    const why = "rejects on the first error, and onPoison 'block' keeps rejected messages forever";
     throw new InvalidConfigError("ackPolicy", `'reject_on_error' ${why}`);
   }
 }

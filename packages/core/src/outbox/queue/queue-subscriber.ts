@@ -108,7 +108,7 @@ export function createQueueSubscriber<Body>(
       if (run === undefined) break;
       const work = workRun(run, crew)
         .catch((error: unknown) => {
-          logger.error("messages could not be worked on", { owner, topics, error });
+          logger.error("messages could not be processed", { owner, topics, error });
           watch.remove(run); // they come again when their leases are over
         })
         .finally(() => {
@@ -243,6 +243,6 @@ function logEnd(outcome: Outcome, logger: Logger): void {
     logger.info("a message failed", { id, topic, attempts: attempts + 1, error: outcome.error });
   }
   if (outcome.kind === "dead" || outcome.kind === "dropped") {
-    logger.error("a message was given up", { id, topic, attempts, error: outcome.error });
+    logger.error("stopped retrying a message", { id, topic, attempts, error: outcome.error });
   }
 }

@@ -152,7 +152,7 @@ async function listen(
   try {
     return await wakeUps?.listen(onWake);
   } catch (error) {
-    logger.warn("nobody tells of new messages: polling has to do", {
+    logger.warn("cannot listen for new-message notifications; falling back to polling", {
       ...{ owner, error, everyMs: settings.poll.maxMs },
     });
     return undefined;

@@ -214,7 +214,7 @@ function logFailure(outcome: Outcome, logger: Logger): void {
     line("a message failed", { ...facts, attempts: row.attempts + 1, error: outcome.error });
   }
   if (outcome.kind === "dead" || outcome.kind === "dropped") {
-    logger.error("a message was given up", { ...facts, error: outcome.error });
+    logger.error("a message was dead-lettered", { ...facts, error: outcome.error });
   }
 }
 

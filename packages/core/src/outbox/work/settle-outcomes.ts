@@ -22,9 +22,12 @@ export function createSettler(
       const done = await write();
       if (done < count) onLost(phase, count - done);
     } catch (error) {
-      logger.error("messages could not be settled: they come again when their leases are over", {
-        ...{ phase, count, error },
-      });
+      logger.error(
+        "messages could not be settled: they will be redelivered when their leases expire",
+        {
+          ...{ phase, count, error },
+        },
+      );
     }
   };
   const of = <Kind extends Outcome["kind"]>(outcomes: readonly Outcome[], ...kinds: Kind[]) =>

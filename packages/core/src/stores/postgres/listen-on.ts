@@ -44,7 +44,7 @@ export async function listenOn(options: ListenOptions): Promise<{ close(): Promi
     clearTimeout(timer);
     timer = setTimeout(() => {
       open().catch((error: unknown) => {
-        logger.warn("cannot listen for wake-ups", { error });
+        logger.warn("cannot listen for notifications", { error });
         again();
       });
     }, reconnectMs);
@@ -55,7 +55,7 @@ export async function listenOn(options: ListenOptions): Promise<{ close(): Promi
     if (client !== lost || closed) return; // still opening, or already replaced
     client = undefined;
     void lost.end();
-    logger.warn("lost the connection for wake-ups", { error });
+    logger.warn("lost the notification connection", { error });
     options.onLost?.();
     again();
   };

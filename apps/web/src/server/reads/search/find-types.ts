@@ -40,7 +40,7 @@ async function findTaken(prisma: PrismaClient, text: string, limit: number): Pro
   return subscriptions.map(({ type, topic, sink }) =>
     toHit(text, type, {
       id: `${topic} ${type} ${sink}`,
-      subtitle: `${sink} takes it from ${topic}`,
+      subtitle: `${sink} consumes it from ${topic}`,
       href: paths.asyncapiOf(sink),
     }),
   );
@@ -80,7 +80,7 @@ async function findDocumented(prisma: PrismaClient, text: string): Promise<Searc
     types.filter(holds(text)).map((type) =>
       toHit(text, type, {
         id: `${topic} ${type} ${name}`,
-        subtitle: `${name} publishes it on ${topic}, as its document says`,
+        subtitle: `${name} publishes it on ${topic}, according to its AsyncAPI document`,
         href: paths.asyncapiDocument("import", name),
       }),
     ),

@@ -14,7 +14,7 @@ export const tokensRouter = router({
     .input(
       z.object({
         name: z.string().trim().min(1, "enter a name").max(100),
-        scopes: z.array(z.enum(TOKEN_SCOPES)).min(1, "choose what it may do"),
+        scopes: z.array(z.enum(TOKEN_SCOPES)).min(1, "choose at least one permission"),
         days: z.int().min(1).max(DAYS_MAX).optional(),
       }),
     )

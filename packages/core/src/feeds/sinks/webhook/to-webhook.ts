@@ -148,5 +148,5 @@ function reasonOf(error: unknown): string {
 function parseUrl(text: string): URL {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url !== undefined && /^https?:$/.test(url.protocol) && url.username === "") return url;
-  throw new InvalidConfigError("url", "must be http or https, without a user's name in it");
+  throw new InvalidConfigError("url", "must be http or https, without credentials");
 }

@@ -64,7 +64,7 @@ function getSelection(db: MemoryDatabase, { selectionId, hash }: JobRequest): Se
     throw new ReplayRefusedError(`replay-job: no selection with id '${selectionId}'`);
   }
   if (found.hash === hash) return found;
-  throw new ReplayRefusedError("replay-job: the selection's hash is another: preview it again");
+  throw new ReplayRefusedError("replay-job: the selection's hash does not match: preview it again");
 }
 
 function runningJobOf(db: MemoryDatabase, selectionId: string): JobRow | undefined {

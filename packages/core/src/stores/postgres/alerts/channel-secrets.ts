@@ -37,13 +37,13 @@ export function openChannel(
   const sealed = Buffer.from(row.sealed);
   const keyId = sealedKeyId(sealed);
   if (keys === undefined || keyId === undefined || !keys.keyIds.includes(keyId)) {
-    return { problem: `its secrets are sealed with key '${keyId}', which is not here` };
+    return { problem: `its secrets are sealed with key '${keyId}', which is not in the key ring` };
   }
   try {
     const secrets: object = JSON.parse(unseal(keys, sealed, aadOf(row.id)).toString("utf8"));
     return { channel: { ...(row.settings as object), ...secrets } as AlertChannel };
   } catch {
-    return { problem: "its secrets cannot be opened" };
+    return { problem: "its secrets cannot be decrypted" };
   }
 }
 

@@ -71,7 +71,7 @@ export function saveChannel(
       sealed: Uint8Array;
     }>("find channel", FIND_CHANNEL, [id]);
     if (draft.id !== undefined && before === undefined) {
-      throw new InvalidConfigError("channel", "was deleted meanwhile");
+      throw new InvalidConfigError("channel", "was deleted in the meantime");
     }
     await requireFreeName(sql, "alert_channel", draft.name, id);
     const kept = before === undefined ? undefined : openChannel(keys, before).channel;
@@ -114,7 +114,7 @@ export function testChannel(pool: SqlPool, id: string, actor: string): Promise<s
     const [notice] = await sql.query<{ id: string }>("test channel", TEST, [
       ...[id, JSON.stringify(message)],
     ]);
-    if (notice === undefined) throw new InvalidConfigError("channel", "is not there");
+    if (notice === undefined) throw new InvalidConfigError("channel", "does not exist");
     await note(sql, actor, "alerts.test", id, "requested", {});
     return notice.id;
   });

@@ -55,7 +55,9 @@ export async function archiveLetters(
   const reason = checkedReason(kind, request.reason, !dryRun);
   const ids = await idsOf(sql, kind, request);
   if (ids.length === 0 || ids.length > IDS_MAX) {
-    throw new OperationRefusedError(`${kind}: 1 to ${IDS_MAX} letters at once, got ${ids.length}`);
+    throw new OperationRefusedError(
+      `${kind}: 1 to ${IDS_MAX} dead letters at once, got ${ids.length}`,
+    );
   }
   if (dryRun) {
     const text = kind === "archive" ? WOULD_ARCHIVE : WOULD_RESTORE;
@@ -99,13 +101,13 @@ async function idsOf(
   }
   if (found.letters > IDS_MAX) {
     throw new OperationRefusedError(
-      `${kind}: at most ${IDS_MAX} letters at once, got ${found.letters}: narrow the filter`,
+      `${kind}: at most ${IDS_MAX} dead letters at once, got ${found.letters}: narrow the filter`,
     );
   }
   const ids = idsIn(await sql.query<{ id: string }>("list selection", LIST_LETTERS, [found.no]));
   if (ids.length !== found.letters) {
     throw new OperationRefusedError(
-      `${kind}: retention is taking the selection away: preview anew`,
+      `${kind}: retention is deleting the selection: preview it again`,
     );
   }
   return ids;

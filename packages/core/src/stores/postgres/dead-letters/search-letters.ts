@@ -89,7 +89,9 @@ export async function searchLetters(
 function parseCursor(cursor: string): readonly [string, string] {
   const [, micros, id] = /^(\d{1,18})\.(.+)$/s.exec(cursor) ?? [];
   if (micros === undefined || id === undefined) {
-    throw new OperationRefusedError(`cursor: '${cursor}' is none that a page of letters gave`);
+    throw new OperationRefusedError(
+      `cursor: '${cursor}' is invalid; use one returned with a page of dead letters`,
+    );
   }
   return [micros, id];
 }

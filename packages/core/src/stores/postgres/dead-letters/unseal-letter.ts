@@ -49,7 +49,7 @@ export async function unsealLetter(
   const reason = checkedReason("unseal", request.reason);
   const { id, actor, paths: asked } = request;
   const wrong = asked?.find((path) => !isPointer(path));
-  if (wrong !== undefined) throw refused(`'${wrong}' is no JSON Pointer, such as /data/card`);
+  if (wrong !== undefined) throw refused(`'${wrong}' is not a JSON Pointer, such as /data/card`);
   if ((asked?.length ?? 0) > PATHS_MAX) throw refused(`at most ${PATHS_MAX} fields at once`);
   const opened = await open(sql, keys, id);
   const fields = opened.kind === "opened" ? (asked ?? opened.redactedPaths) : [];
@@ -81,7 +81,7 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
   const [row] = await sql.query<Sealed>("find sealed original", FIND_SEALED, [id]);
   if (row === undefined) throw refused(`no dead letter with id '${id}'`);
   if (row.sealed === null) return { kind: "closed", why: "the original was not kept" };
-  if (keys === undefined) return { kind: "closed", why: "there are no seal keys here" };
+  if (keys === undefined) return { kind: "closed", why: "no seal keys are configured" };
   try {
     const text = unseal(keys, row.sealed, id).toString("utf8");
     const { keyId, redactedPaths } = row;

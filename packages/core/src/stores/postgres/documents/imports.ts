@@ -35,7 +35,7 @@ export async function importDocument(
   if (!NAME.test(name)) {
     throw new InvalidDocumentError(
       "info.title",
-      "is no name for a service: give one of 1 to 100 letters, digits, spaces, '_', '.' or '-'",
+      "is not a valid service name: use 1 to 100 letters, digits, spaces, '_', '.' or '-'",
     );
   }
   return pool.transaction("import document", async (sql) => {

@@ -248,7 +248,7 @@ describe("a feed that is registered otherwise", () => {
   it("is refused on another topic, and nothing is changed", async () => {
     await register({ name: "all" });
     await expect(register({ name: "all", topic: "other" })).rejects.toThrow(
-      /feeds\[0\].topic is another than feed 'all' was registered with/,
+      /feeds\[0\].topic differs from what feed 'all' was registered with/,
     );
     expect(await listFeeds(sql())).toMatchObject([{ topic: "events" }]);
   });
@@ -262,7 +262,7 @@ describe("a feed that is registered otherwise", () => {
   it("cannot be moved before its topic is numbered", async () => {
     await register({ name: "all" });
     const move = { ...operation("all"), to: "earliest" as const };
-    await expect(moveFeedCursor(sql(), move)).rejects.toThrow("still being numbered");
+    await expect(moveFeedCursor(sql(), move)).rejects.toThrow("still being sequenced");
   });
 
   it("says where its partitions stood when it is moved", async () => {

@@ -82,7 +82,7 @@ async function locate(
   await lockTopic(sql, topic);
   const stream = await findStream(sql, topic);
   if (stream?.state !== "open") {
-    throw new FeedOperationRefusedError(feed, `topic '${topic}' is still being numbered`);
+    throw new FeedOperationRefusedError(feed, `topic '${topic}' is still being sequenced`);
   }
   const position = await locateStart(sql, stream, to);
   if (position !== null && BigInt(position) > BigInt(stream.lastPosition)) {

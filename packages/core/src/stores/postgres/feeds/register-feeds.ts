@@ -87,7 +87,7 @@ async function registerFeed(
   if (row === undefined || stream === undefined) {
     throw new InvalidProjectError(
       `${field}.topic`,
-      `is another than feed '${feed.name}' was registered with: forget the feed, or give it another name`,
+      `differs from what feed '${feed.name}' was registered with: run 'sagascope feeds forget', or rename the feed`,
     );
   }
   await registerCursors(sql, row.id, stream, settings);

@@ -44,7 +44,7 @@ export async function setJobPace(
     const values = [id, parallel ?? null, ratePerSecond !== undefined, ratePerSecond ?? null];
     const [job] = await tx.query<Paced>("set pace", SET_PACE, values);
     if (job === undefined) {
-      throw new ReplayRefusedError(`replay-job: job '${id}' is not there, or has ended`);
+      throw new ReplayRefusedError(`replay-job: job '${id}' does not exist or has ended`);
     }
     const detail = { ratePerSecond: job.rate, parallel: job.parallel };
     const entry = jobAudit({ id }, { actor, ...why, outcome: "paced" }, detail);

@@ -18,7 +18,7 @@ import { LONG_STATEMENT } from "./long-statement.ts";
 const FIND_SELECTION =
   "SELECT project, purpose, letters, hash FROM sagascope.letter_selection WHERE id = $1";
 /** Retention, too, changes the hash of a selection that it begins to take away. */
-const ANOTHER_HASH = "replay-job: the selection's hash is another: preview it again";
+const ANOTHER_HASH = "replay-job: the selection's hash does not match: preview it again";
 /** Of a selection, the real one that is under way. */
 const FIND_RUNNING = `
   SELECT j.id, j.actor FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no

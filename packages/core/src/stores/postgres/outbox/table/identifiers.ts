@@ -17,7 +17,7 @@ export function quoteIdentifier(setting: string, name: string): string {
   }
   const bytes = Buffer.byteLength(name);
   if (bytes > IDENTIFIER_BYTES_MAX) {
-    const rule = `must be at most ${IDENTIFIER_BYTES_MAX} bytes, which Postgres would cut off`;
+    const rule = `must be at most ${IDENTIFIER_BYTES_MAX} bytes, or Postgres would truncate it`;
     throw new InvalidConfigError(setting, `${rule}, got ${bytes}: '${name}'`);
   }
   return `"${name}"`;

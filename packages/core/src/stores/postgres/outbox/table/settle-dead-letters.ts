@@ -44,7 +44,10 @@ export async function resolveDeadLetters(
 function requeueStatement(outbox: OutboxTable): string {
   const { table, deadLetterTable, columns: c, idType } = outbox;
   if (idType === "uuid" || idType === "text") {
-    throw new InvalidConfigError("idType", `'${idType}' gives no new number: publish them anew`);
+    throw new InvalidConfigError(
+      "idType",
+      `'${idType}' cannot generate new ids: publish the messages again`,
+    );
   }
   const kept = [c.topic, c.key, c.payload, c.headers];
   const from = deadLetterTable ?? table;
