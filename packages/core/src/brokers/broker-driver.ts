@@ -3,22 +3,22 @@ import type { BrokerCapabilities } from "./broker.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
- * What one kind of broker has to say for itself; `createBroker` makes a `Broker` of it. A driver moves bytes, and knows neither
- * envelopes nor whose turn it is.
+ * The transport for one kind of broker; `createBroker` turns it into a `Broker`. A driver moves bytes and knows nothing
+ * about envelopes or ordering.
  */
 export interface BrokerDriver {
   readonly name: string;
   readonly capabilities: BrokerCapabilities;
   /**
-   * Resolves once the broker has it for good.
+   * Resolves once the broker has stored the message durably.
    *
-   * @throws {BrokerUnavailableError} if it cannot be reached or does not answer; any other error: it does not take this
+   * @throws {BrokerUnavailableError} if it cannot be reached or does not answer; any other error: it rejects this message
    */
   publish(message: OutgoingMessage): Promise<void>;
-  /** Begin to bring what a topic has, until closed, reconnecting by itself. */
+  /** Start consuming a topic until closed, reconnecting automatically. */
   open(topic: string, inflow: Inflow): BrokerSource;
   createTopics(topics: readonly string[]): Promise<void>;
-  /** Ask the server something that makes and takes nothing. Absent where there is no server to ask. */
+  /** Check the server without side effects. Absent if there is no server. */
   ping?(): Promise<void>;
   /** The names used for a topic on the server, for AsyncAPI bindings. Does not connect. */
   readonly layoutOf?: (topic: string) => TopicLayout;

@@ -11,10 +11,10 @@ import { sqsBroker } from "./sqs/sqs-broker.ts";
 const KINDS = "redis, rediss, nats, tls, amqp, amqps, kafka, kafkas, sqs or memory";
 
 /**
- * The broker that a URL names, with the defaults of its kind: one setting for all. `sqs://eu-central-1` has the region as host, and
- * `?endpoint=http://…` for another server that speaks SQS.
+ * Create a broker from a URL, with default settings. `sqs://eu-central-1` has the region as host, and `?endpoint=http://…`
+ * for another server that speaks SQS.
  *
- * @throws {InvalidConfigError} if it names none; the URL is not quoted, since it may hold a password
+ * @throws {InvalidConfigError} if the URL names no supported broker; the URL is not quoted, since it may hold a password
  */
 export function brokerOfUrl(url: string, options: BrokerOptions = {}): Broker {
   if (!URL.canParse(url)) throw new InvalidConfigError("broker", "must be a URL");

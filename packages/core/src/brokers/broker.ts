@@ -4,73 +4,74 @@ import type { Logger } from "../kernel/logger.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
- * Where envelopes come from and go to outside the database. Every implementation passes `brokerContract`.
+ * An external message broker. Every implementation passes `brokerContract`.
  *
- * Order: envelopes of one subject are handed out one after the other, each only once the one before it is settled, whoever
- * consumes; nothing is promised across subjects. At least once: what is not acknowledged comes again, under the same id, and
- * the inbox of whoever handles it tells it from a new one.
+ * Envelopes of one subject are dispatched in order, each after the previous one is settled, across all consumers; there is
+ * no order across subjects. Delivery is at least once: an unacknowledged envelope is redelivered with the same id, and the
+ * consumer's inbox deduplicates it.
  */
 export interface Broker {
-  /** The kind, for people and logs: `redis-streams`. */
+  /** The kind, for display and logs: `redis-streams`. */
   readonly name: string;
   readonly capabilities: BrokerCapabilities;
   /** Largest message that is published or decoded; default 1 MiB. */
   readonly maxBytes?: number;
   /**
-   * Hand over one envelope. Text is sent as it is, once it was found to be an envelope.
+   * Publish one envelope. Text is validated, then sent unchanged.
    *
-   * @throws {BrokerUnavailableError} if the broker cannot be reached or does not answer in time: then it may have it or not
+   * @throws {BrokerUnavailableError} if the broker cannot be reached or does not answer in time: the message may or may not
+   *   be stored
    * @throws {BrokerNotReadyError | BrokerDeniedError} if it rejects the call for a reason other than the message
-   * @throws {BrokerRefusedError} if it does not take this one
-   * @throws {EnvelopeTooLargeError | EnvelopeCorruptError} if it is too large or no envelope
+   * @throws {BrokerRefusedError} if it rejects this message
+   * @throws {EnvelopeTooLargeError | EnvelopeCorruptError} if it is too large or not an envelope
    */
   publish(topic: string, envelope: Envelope | string): Promise<void>;
   /** Begin to consume a topic. Subscriptions of any number of brokers and processes share its envelopes. */
   subscribe(topic: string, options?: SubscribeOptions): BrokerSubscription;
   /**
-   * It was handled: it never comes again. A delivery that is settled already, or not this broker's, is left alone.
+   * Acknowledge a delivery. Does nothing if it is already settled or belongs to another broker.
    *
-   * @throws {BrokerUnavailableError} if the broker did not take note: the envelope will come again
+   * @throws {BrokerUnavailableError} if the acknowledgement failed: the envelope will be redelivered
    */
   ack(delivery: BrokerDelivery): Promise<void>;
-  /** It was not handled: by default it comes again, before anything of its subject that came after it. Otherwise as `ack`. */
+  /** Reject a delivery. By default it is redelivered before later envelopes of its subject. Otherwise like `ack`. */
   nack(delivery: BrokerDelivery, options?: NackOptions): Promise<void>;
-  /** Make what the topics need at the broker. May be repeated. */
+  /** Create the topics' resources on the broker. Idempotent. */
   createTopics(topics: readonly string[]): Promise<void>;
-  /** What is known from calls so far: of a broker that nobody has called yet, nothing. */
+  /** Health as observed by earlier calls; does not contact the broker. */
   health(): BrokerHealth;
   /**
-   * Ask the broker whether it is there and lets us in. Nothing is made, consumed or sent. Absent where there is no server to ask.
+   * Check connectivity and credentials without side effects. Absent if there is no server.
    *
    * @throws {BrokerUnavailableError} if it cannot be reached or does not answer in time
-   * @throws {BrokerDeniedError} if it does not let us in
+   * @throws {BrokerDeniedError} if it denies access
    */
   ping?(): Promise<void>;
   /** The names used for a topic on the server, for AsyncAPI bindings. Does not connect. */
   readonly layoutOf?: (topic: string) => TopicLayout;
-  /** Envelopes that were received and wait here to be handed out. */
+  /** Envelopes received and buffered, not yet dispatched. */
   held(topic: string): number;
   /**
-   * Hand back what is held, wait until what was handed out is settled, but no longer than this, and disconnect. What is unsettled
-   * then comes again. May be repeated.
+   * Release buffered envelopes, wait up to `drainMs` for those in flight, and disconnect. Unsettled envelopes are
+   * redelivered. Idempotent.
    *
    * @param options.drainMs - default 5,000
    */
   close(options?: { readonly drainMs?: number }): Promise<void>;
 }
 
-/** One envelope in a consumer's hands, until it is settled. */
+/** One envelope dispatched to a consumer, until it is settled. */
 export interface BrokerDelivery {
   readonly topic: string;
-  /** Its `xsmattempt` is ours: how often it was handed out before, or absent the first time. A sender's own is not trusted. */
+  /** Its `xsmattempt` is the number of earlier deliveries, absent on the first. A value set by the sender is ignored. */
   readonly envelope: Envelope;
-  /** The message's bytes as they came. */
+  /** The message's bytes as received. */
   readonly body: Uint8Array;
   /** Whether `body` is the whole envelope, not only its data. */
   readonly isStructured?: boolean;
   /** The message with its headers, for a consumer that has to dead-letter it. */
   raw?(): RawMessage;
-  /** Times it was handed out before this one, as far as the broker knows. */
+  /** Number of earlier deliveries, as far as the broker knows. */
   readonly attempt: number;
   ack(): Promise<void>;
   nack(options?: NackOptions): Promise<void>;
@@ -84,12 +85,12 @@ export interface NackOptions {
 }
 
 export interface SubscribeOptions {
-  /** End after so long without a delivery; 0: once nothing is there. Undefined: never. */
+  /** End after this long without a delivery; 0: as soon as the topic is empty. Undefined: never. */
   readonly idleMs?: number;
   /** Most envelopes held and unsettled at once; default 256. */
   readonly windowMax?: number;
   readonly decode?: DecodeMessage;
-  /** In place of the broker's own, for this topic. */
+  /** Overrides the broker's handler for this topic. */
   readonly onUndecodable?: OnUndecodable;
   /** Where the broker reports, if it was given no logger of its own. */
   readonly logger?: Logger;
@@ -112,11 +113,11 @@ export interface UndecodableMessage {
 export type OnUndecodable = (message: UndecodableMessage, raw?: RawMessage) => Promise<void> | void;
 
 /**
- * What a topic brings. Ending it, by `break` or by `close`, hands back what is held; what was handed out stays the consumer's
- * and can still be settled.
+ * The deliveries of a topic. Ending it, by `break` or `close`, releases buffered envelopes; dispatched ones can still be
+ * settled.
  */
 export interface BrokerSubscription extends AsyncIterable<BrokerDelivery> {
-  /** All that can be handed out now, up to so many; waits for the first. Empty once the subscription is over. */
+  /** The deliveries available now, up to the limit; waits for the first. Empty once the subscription has ended. */
   take(max: number): Promise<readonly BrokerDelivery[]>;
   close(): Promise<void>;
 }

@@ -12,13 +12,13 @@ import { STRUCTURED_CONTENT_TYPE } from "./read-arrival.ts";
 import { createSubscription, type SubscriptionInUse } from "./subscription.ts";
 import { withinMs } from "./within-ms.ts";
 
-/** What every broker can be told. */
+/** Options common to all brokers. */
 export interface BrokerOptions extends ConnectionHooks {
-  /** Largest envelope that is published or taken, in bytes; default 1 MiB. */
+  /** Largest envelope that is published or consumed, in bytes; default 1 MiB. */
   readonly maxBytes?: number;
   /** Default: the message stays with the broker, and `health()` and the log report it. */
   readonly onUndecodable?: OnUndecodable;
-  /** Default: that of the engine whose project consumes; or else nothing is written. */
+  /** Default: the logger of the consuming engine, if any. */
   readonly logger?: Logger;
 }
 
@@ -33,9 +33,9 @@ const SYSTEM: BrokerClock = { nowMs: () => performance.now(), timers: systemTime
 const DEFAULT_DRAIN_MS = 5_000;
 
 /**
- * A broker of a driver: order per subject, settling once, counts, hooks, and what cannot be read are the same for all kinds.
+ * Create a broker from a driver, adding per-subject order, settlement, counters, hooks and handling of undecodable messages.
  *
- * @throws {InvalidConfigError} if `maxBytes` is no limit
+ * @throws {InvalidConfigError} if `maxBytes` is invalid
  */
 export function createBroker(
   driver: BrokerDriver,

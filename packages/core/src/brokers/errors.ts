@@ -10,10 +10,7 @@ export class BrokerUnavailableError extends SagascopeError {
   }
 }
 
-/**
- * A broker does not let us in, or not do this: user, password, rights. For a person to mend there or in the settings, and never
- * counted against an envelope, as an outage.
- */
+/** A broker denied access: wrong credentials or missing permissions. Treated as an outage, so never counted against an envelope. */
 export class BrokerDeniedError extends SagascopeError {
   readonly code = "BROKER_DENIED";
   readonly fault = "infrastructure";

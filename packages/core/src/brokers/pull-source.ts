@@ -18,7 +18,7 @@ const AGAIN_MAX_MS = 2_000;
 /** Between looks for room that nobody told of. */
 const FULL_MS = 60_000;
 
-/** Pulls while there is room. */
+/** Create a source that fetches messages while the consumer has capacity. */
 export function createPullSource(inflow: Inflow, source: PullSource): BrokerSource {
   const stopped = new AbortController();
   const { signal } = stopped;

@@ -13,7 +13,7 @@ const PROBLEMS_SHOWN_MAX = 10;
 export class InvalidChartError extends SagascopeError {
   readonly code = "INVALID_CHART";
   readonly fault = "caller";
-  /** Place of the first problem. */
+  /** Path of the first problem. */
   readonly path: string;
   /** Everything that is wrong, in document order. */
   readonly problems: readonly ChartProblem[];

@@ -2,7 +2,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Revival } from "../kernel/stored-value.ts";
 import type { LoadedMachine } from "./xstate/loaded-machine.ts";
 
-/** What a service is called with. */
+/** The arguments of a service call. */
 export interface ServiceCall {
   readonly machineId: string;
   /** Business key of the instance: `order-42`. */
@@ -11,11 +11,11 @@ export interface ServiceCall {
   readonly input: JsonValue;
   /** Context of the instance as committed by the step that asked for this call. */
   readonly context: JsonObject;
-  /** The event that led here, under the chart's own name. */
+  /** The triggering event, under its name in the chart. */
   readonly event: { readonly type: string; readonly payload?: JsonValue };
   /** `params` of the action in the chart. */
   readonly params?: JsonValue;
-  /** The same on every attempt of one effect; hand it to whatever is called. */
+  /** Stable across all attempts of one call; pass it to the downstream service. */
   readonly idempotencyKey: string;
   /** 1 on the first attempt. */
   readonly attempt: number;
@@ -23,7 +23,7 @@ export interface ServiceCall {
   readonly signal: AbortSignal;
 }
 
-/** Code with effects. Runs outside any transaction, at least once; what it returns becomes `event.output`. */
+/** Code with side effects. Runs outside any transaction, at least once; what it returns becomes `event.output`. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a service that returns nothing is written without a return.
 export type Service = (call: ServiceCall) => Promise<JsonValue | void>;
 
@@ -49,8 +49,8 @@ export interface ActorCall {
 }
 
 /**
- * What pure logic sees. `event` is `{type, payload}` from outside, XState's own with `output` or `error` otherwise.
- * Untyped, since only the author of a chart knows the shapes in it.
+ * The arguments of guards, delays and assigners. `event` is `{type, payload}` for an external event, otherwise XState's own
+ * with `output` or `error`. Untyped, since the shapes depend on the chart.
  */
 export interface LogicArgs {
   // biome-ignore lint/suspicious/noExplicitAny: see above
@@ -67,12 +67,12 @@ interface PureLogic<Result> {
 /** A synchronous, pure predicate. */
 export type Guard = PureLogic<boolean>["call"];
 
-/** Milliseconds, or a synchronous pure function that gives them. */
+/** Milliseconds, or a synchronous pure function that returns them. */
 export type Delay = number | PureLogic<number>["call"];
 
-/** How often a call is tried before its chart hears that it failed, and how long is waited in between. */
+/** How often a call is attempted before the chart receives its error, and the backoff between attempts. */
 export interface CallRetries {
-  /** Tries in all, the first included. */
+  /** Total attempts, including the first. */
   readonly maxAttempts: number;
   /** Milliseconds to wait after the failed attempt, which counts from 1. */
   delayMs(
@@ -81,19 +81,19 @@ export interface CallRetries {
   ): number;
 }
 
-/** A wait that is waited for again and again, up to a bound. */
+/** A delay that repeats, such as a retry backoff, up to a bound. */
 export interface RepeatedWait {
   readonly timesMax: number;
-  /** All of them together, at the longest. */
+  /** Upper bound on the sum of all repetitions. */
   readonly totalMs: number;
 }
 
 /**
- * What a user gives for the names in a chart.
+ * Implementations for the names used in a chart.
  *
- * `actions` are of two kinds. What XState builds (`assign`, `raise`, `enqueueActions`, `cancel`, `spawnChild`,
- * `stopChild`) is pure and resolved inside the step. A plain function is a side effect: a `Service` that is run later, as
- * a durable effect of its own.
+ * `actions` are of two kinds. An XState built-in (`assign`, `raise`, `enqueueActions`, `cancel`, `spawnChild`, `stopChild`)
+ * is pure and resolved inside the step. A plain function is a side effect: a `Service` that is run later, as a durable
+ * effect of its own.
  */
 export interface MachineLogic {
   readonly actions?: Readonly<Record<string, unknown>>;
@@ -101,16 +101,16 @@ export interface MachineLogic {
   readonly delays?: Readonly<Record<string, Delay>>;
   /** By `invoke.src`. */
   readonly services?: Readonly<Record<string, Service>>;
-  /** By `invoke.src`, for services that are to be tried again by the engine; what a project declares goes before. */
+  /** Retry policies by `invoke.src`, applied by the engine. The machine's `services` setting takes precedence. */
   readonly retries?: Readonly<Record<string, CallRetries>>;
-  /** By `invoke.src`, milliseconds a call may take in place of the default; what a project declares goes before. */
+  /** Call timeouts in milliseconds by `invoke.src`. The machine's `services` setting takes precedence. */
   readonly timeouts?: Readonly<Record<string, number>>;
-  /** By name of a delay: the bound of one that separates tries. Without it nobody can tell when an instance is late. */
+  /** Bounds of retry delays, by delay name. Needed to detect overdue instances. */
   readonly waits?: Readonly<Record<string, RepeatedWait>>;
   /** The context of a new instance, in place of the chart's. Needed for an editor export whose context is `"{{code}}"`. */
   readonly context?: JsonObject | (() => JsonObject);
   /** The event that `client.start` sends, with the input as its payload. Default: the input goes to `context.input`. */
   readonly startEvent?: string;
-  /** Set by `fromXState`: the machine object that makes the steps. */
+  /** Set by `fromXState`: the machine object that computes the transitions. */
   readonly xstate?: LoadedMachine;
 }

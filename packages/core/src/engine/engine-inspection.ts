@@ -5,16 +5,16 @@ import type { InstanceRecord } from "./records.ts";
 import type { HistoryWrite } from "./step-commit.ts";
 import type { WorkCounts } from "./work-counts.ts";
 
-/** A look at everything an engine's stores hold, for contracts and unit tests; never for planning, and not paged. */
+/** A read-only view of an engine's stores, for contract and unit tests. Not paginated. */
 export interface EngineInspection {
-  /** What waits, in id order. */
+  /** Pending deliveries, in id order. */
   deliveries(): Promise<readonly WaitingDelivery[]>;
   /** Every envelope that was published or received, in the order it was recorded. */
   events(): Promise<readonly RecordedEvent[]>;
   instances(): Promise<readonly InstanceRecord[]>;
   /** An instance's steps in order. */
   history(key: InstanceKey): Promise<readonly HistoryWrite[]>;
-  /** Service calls and side-effect actions, ended ones included, in the order they were asked for. */
+  /** Service calls and side-effect actions, including finished ones, in the order they were requested. */
   effects(): Promise<readonly EffectState[]>;
   timers(): Promise<readonly WaitingTimer[]>;
   /** Dead letters, oldest first, resolved ones included. */
@@ -43,7 +43,7 @@ export interface RecordedEvent {
   readonly id: string;
   readonly type: string;
   readonly subject: string;
-  /** The step that published it; absent from outside. */
+  /** The step that published it; absent for an external event. */
   readonly revision?: number;
   /** The envelope as it was sent. */
   readonly envelope: string;

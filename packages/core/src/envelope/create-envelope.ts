@@ -7,7 +7,7 @@ import type { Envelope, ExtensionValue } from "./envelope.ts";
 import { ATTEMPT_EXTENSION, DEFAULT_SOURCE, SPECVERSION } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 
-/** What an envelope is made from; what is absent is filled in or left out. */
+/** The input of `createEnvelope`; omitted attributes get a default or stay unset. */
 export interface NewEnvelope {
   readonly type: string;
   readonly subject?: string;
@@ -34,9 +34,9 @@ export interface EnvelopeSources {
 }
 
 /**
- * Make an envelope; a missing id and time are filled in.
+ * Create an envelope; a missing id and time are filled in.
  *
- * @throws {EnvelopeCorruptError} naming the attribute that does not hold
+ * @throws {EnvelopeCorruptError} naming the invalid attribute
  */
 export function createEnvelope(fields: NewEnvelope, sources: EnvelopeSources = {}): Envelope {
   const { clock = systemClock, mintId = newId } = sources;

@@ -16,7 +16,7 @@ export interface EncodeOptions {
 /**
  * Write an envelope as compact JSON. Received data is written exactly as it was sent.
  *
- * @throws {EnvelopeCorruptError} if the envelope was made by hand and does not hold
+ * @throws {EnvelopeCorruptError} if the envelope was built manually and is invalid
  * @throws {EnvelopeTooLargeError} if the text is larger than `maxBytes`
  */
 export function encodeEnvelope(envelope: Envelope, options: EncodeOptions = {}): string {

@@ -25,10 +25,10 @@ export const DEFAULT_SOURCE = "xsm";
 export type ExtensionValue = string | number | boolean;
 
 /**
- * A CloudEvents 1.0 event. Frozen through and through, and it shares nothing with what it was made from.
+ * A CloudEvents 1.0 event. Deeply frozen, and shares no references with its input.
  *
- * `id` is the idempotency key; `subject` is the key of the instance and the unit of order. Extensions stand apart
- * here and flat on the wire. Data that is bytes is held as `{ data_base64: "…" }`, so that it stays JSON.
+ * `id` is the idempotency key; `subject` is the key of the instance and the unit of order. Extensions are nested here and
+ * flat on the wire. Binary data is held as `{ data_base64: "…" }`, so that it stays JSON.
  */
 export interface Envelope {
   readonly specversion: typeof SPECVERSION;
@@ -36,7 +36,7 @@ export interface Envelope {
   readonly type: string;
   readonly source: string;
   readonly subject?: string;
-  /** RFC 3339 by agreement; any text unless decoded with `time: "strict"`. */
+  /** RFC 3339 by convention; any text unless decoded with `time: "strict"`. */
   readonly time?: string;
   readonly datacontenttype: string;
   /** Absent when the event has none; never `null`. */

@@ -1,13 +1,13 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
 /**
- * The far side took only the front of a batch. The feed goes on behind what was taken, and counts the failure against the
- * first event that was not. Whose fault it is, and so whether it is counted, is the cause's to say.
+ * The sink accepted only the start of a batch. The feed continues after the accepted events and attributes the failure to
+ * the next one. The cause decides whether the failure counts as an attempt.
  */
 export class BatchRefusedError extends SagascopeError {
   readonly code = "BATCH_REFUSED";
   readonly fault = "message";
-  /** How many events from the front of the batch were taken. */
+  /** How many events from the start of the batch were accepted. */
   readonly accepted: number;
 
   constructor(accepted: number, cause: unknown) {

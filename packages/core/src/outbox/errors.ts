@@ -10,7 +10,7 @@ export class DeliveriesSpentError extends SagascopeError {
   }
 }
 
-/** A handler said that a message is not to be tried again. */
+/** A handler rejected a message, so it is not retried. */
 export class MessageRejectedError extends SagascopeError {
   readonly code = "MESSAGE_REJECTED";
   readonly fault = "message";

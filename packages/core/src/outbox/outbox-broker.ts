@@ -26,10 +26,10 @@ const POLL_MS = 100;
 const OWNER = "broker";
 
 /**
- * A broker on a table of messages, in a database that is there anyway: for whoever needs no other, and for tests. Its claims in
- * strict order keep each subject in one pair of hands.
+ * A broker backed by an outbox table, for applications that need no separate broker, and for tests. Strictly ordered claims
+ * keep each subject with one consumer at a time.
  *
- * @throws {InvalidConfigError} if a setting cannot be used
+ * @throws {InvalidConfigError} if a setting is invalid
  */
 export function outboxBroker(options: OutboxBrokerOptions): Broker {
   const { storage, publish, leaseMs = LEASE_MS, pollMs = POLL_MS } = options;

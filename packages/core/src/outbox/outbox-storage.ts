@@ -87,27 +87,27 @@ export interface OutboxStats {
 }
 
 /**
- * Any table that messages wait in. Every implementation passes `outboxStorageContract`, which says in cases what is said here.
+ * Storage for an outbox table. Every implementation passes `outboxStorageContract`.
  *
- * All times are by the store's clock. Whatever ends a claim does so only under its token: it returns for how many messages it
- * did, and the others belong to somebody else by now. Empty lists are answered with 0 and no round trip.
+ * All times use the store's clock. A method that ends a claim requires its token and returns how many messages it affected;
+ * the others have been claimed by another consumer. An empty list returns 0 without a round trip.
  */
 export interface OutboxStorage {
   /**
-   * Lease messages that are due, oldest first, and count one more delivery of each. May return fewer than there are. Any number
-   * of callers at once: none gets what another holds, and with strict order no two hold messages of one key. Each call has one
-   * new token.
+   * Lease messages that are due, oldest first, and count one more delivery of each. May return fewer than there are. Safe
+   * for concurrent callers: no two get the same message, and with strict order no two hold messages of one key. Each call
+   * has one new token.
    */
   claim(request: ClaimRequest): Promise<readonly ClaimedRow[]>;
-  /** Begin leases anew. @returns those still held; the others are lost */
+  /** Extend leases. @returns those still held; the others are lost */
   renew(receipts: readonly Receipt[], leaseMs: number): Promise<readonly Receipt[]>;
   /** Delivered: never claimed again. */
   complete(receipts: readonly Receipt[]): Promise<number>;
-  /** Not tried: due again after the delay, as if it had not been claimed. */
+  /** Release without an attempt: due again after the delay, as if never claimed. */
   handBack(receipts: readonly Receipt[], delayMs: number): Promise<number>;
-  /** Tried in vain: due again after the delay. A try that does not count leaves no delivery counted either. */
+  /** Record a failed attempt: due again after the delay. An uncounted attempt does not count as a delivery either. */
   retry(failures: readonly FailedTry[]): Promise<number>;
-  /** Take messages out and leave dead letters, both or neither. */
+  /** Atomically replace messages with dead letters. */
   deadLetter(letters: readonly GivenUp[]): Promise<number>;
   /** @param topics - default all */
   stats(topics?: readonly string[]): Promise<OutboxStats>;

@@ -3,7 +3,7 @@ import type { QueueSettings } from "./queue/queue-settings.ts";
 import type { RelaySettings } from "./relay/relay-settings.ts";
 import { exponentialRetry, noRetry } from "./retry/retry-strategies.ts";
 
-/** A relay as xstate-statemachine has it: what the broker refuses stays, uncounted, and ends the round. */
+/** Relay settings compatible with xstate-statemachine: a refused message stays, uses no attempt, and ends the round. */
 export const X_RELAY: RelaySettings = {
   batchSize: 100,
   concurrency: 1,
@@ -21,7 +21,7 @@ export const X_RELAY: RelaySettings = {
   reclaimsOwn: true,
 };
 
-/** A relay as txoutbox has it. */
+/** Relay settings compatible with txoutbox. */
 export const T_RELAY: RelaySettings = {
   batchSize: 50,
   concurrency: 10,
@@ -43,7 +43,7 @@ export const T_RELAY: RelaySettings = {
   reclaimsOwn: false,
 };
 
-/** A queue as faststream-outbox 0.1.0 has it: a message whose handler fails is gone. */
+/** Queue settings compatible with faststream-outbox 0.1.0: a message whose handler fails is dropped. */
 export const F_QUEUE: QueueSettings = {
   concurrency: 1,
   fetchBatchSize: 10,
@@ -60,7 +60,7 @@ export const F_QUEUE: QueueSettings = {
   visibilityDelayMs: 0,
 };
 
-/** A queue as later versions of faststream-outbox have it. */
+/** Queue settings compatible with later versions of faststream-outbox. */
 export const F_QUEUE_LATER: QueueSettings = {
   ...F_QUEUE,
   leaseMs: 60_000,
@@ -70,5 +70,8 @@ export const F_QUEUE_LATER: QueueSettings = {
   }),
 };
 
-/** Timers as later versions of faststream-outbox have them: while one waits or is worked on, another of its name is not written. */
+/**
+ * Timer settings compatible with later versions of faststream-outbox: a timer is not written while one with its name is
+ * pending or in flight.
+ */
 export const F_TIMERS: TimerOptions = { whereSet: "keep" };

@@ -12,9 +12,9 @@ export interface Stoppable {
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 
 /**
- * Stop at the first signal, after the work under way; give that up at the second. Listeners of others stay where they are.
+ * Stop gracefully on the first signal and abort in-flight work on the second. Other signal listeners are left in place.
  *
- * @returns takes the listeners away again; also done once everything has stopped
+ * @returns a function that removes the listeners; they are also removed once everything has stopped
  */
 export function stopOnSignals(source: SignalSource, ...running: readonly Stoppable[]): () => void {
   let heard = 0;

@@ -28,7 +28,7 @@ type Topic = TopicDefinition & Required<Pick<TopicDefinition, "onUnknown">>;
 
 /** A project whose names are checked and whose defaults are filled in. */
 export interface Project extends ProjectDefinition {
-  /** Those that observers name are among them. */
+  /** Includes the topics named by observers. */
   readonly topics: readonly Topic[];
   readonly observers: readonly ObserverDefinition[];
   /** As JSON Schema. */
@@ -38,7 +38,7 @@ export interface Project extends ProjectDefinition {
 /**
  * Check a project as far as it can be without compiling its charts, and fill in default topics and routes.
  *
- * @throws {InvalidProjectError} naming the field, if a name is unusable, doubled, or points at nothing
+ * @throws {InvalidProjectError} naming the field, if a name is invalid, duplicated or refers to nothing
  */
 export function defineProject(options: ProjectOptions): Project {
   const definition = withDefaults(options);

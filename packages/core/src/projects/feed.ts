@@ -1,4 +1,4 @@
-/** Hands what is published on a topic to a sink, in order, from a cursor that outlives the worker. */
+/** Delivers a topic's events to a sink in order, from a durable cursor. */
 export interface FeedDefinition {
   /** Unique among the project's feeds, relays and machines. */
   readonly name: string;
@@ -6,30 +6,30 @@ export interface FeedDefinition {
   readonly sink: FeedSink | FeedFunction;
   /** Exact envelope types; default all. */
   readonly types?: readonly string[];
-  /** Where a feed begins when it is registered for the first time; default `earliest`. Later it goes on where it stopped. */
+  /** Where a feed begins when it is registered for the first time; default `earliest`. Later it resumes from its cursor. */
   readonly startAt?: FeedStart;
   /**
    * How many workers can share the feed; default 1, at most 64. Each partition has a cursor and a leader of its own, and all
    * events of one subject are in one partition.
    */
   readonly partitions?: number;
-  /** Events handed over at once; default 100. */
+  /** Events per batch; default 100. */
   readonly batchSize?: number;
-  /** How long a leader is one without renewal: what others wait when it dies; default 30,000. */
+  /** The leader's lease, and so the failover delay after a crash; default 30,000. */
   readonly leaseMs?: number;
   /** Time between renewals, from the last one that succeeded; default a third of `leaseMs`. 0: before each batch. */
   readonly renewMs?: number;
-  /** Whether a store that cannot lease is refused; default true. Without a lease two workers may hand over the same events. */
+  /** Whether a store that cannot lease is refused; default true. Without a lease two workers may deliver the same events. */
   readonly requireLease?: boolean;
-  /** Longest wait for what no hint announced; default 1,000. */
+  /** Fallback polling interval for events that arrived without a notification; default 1,000. */
   readonly pollMs?: number;
-  /** Wait after the first failure in a row, doubled for each further one; default 1,000, or a quarter of a short lease. */
+  /** Initial backoff, doubled after each consecutive failure; default 1,000, or a quarter of a short lease. */
   readonly retryMinMs?: number;
-  /** Longest wait after a failure, below `leaseMs`; default 10,000, or half of a short lease. */
+  /** Maximum backoff, below `leaseMs`; default 10,000, or half of a short lease. */
   readonly retryMaxMs?: number;
-  /** A batch that takes longer has failed; default half of what a lease leaves after a renewal. */
+  /** Batch timeout; default half the lease time that remains when a renewal is due. */
   readonly timeoutMs?: number;
-  /** What becomes of events that the sink refuses again and again; default `block`. */
+  /** What to do with an event that the sink keeps rejecting; default `block`. */
   readonly onPoison?: FeedPoisonPolicy;
 }
 
@@ -53,9 +53,9 @@ export type FeedPoisonPolicy =
   | "block"
   | { readonly kind: "dead_letter" | "skip"; readonly afterFailures: number };
 
-/** One event as a feed hands it over. */
+/** One event as a feed delivers it. */
 export interface FeedRecord {
-  /** Place in the topic, as decimal digits: without gaps, and never reused. Beyond 2^53 some day, hence text. */
+  /** Position in the topic: gapless and never reused. A decimal string, because it can exceed 2^53. */
   readonly position: string;
   readonly topic: string;
   /** The envelope's `id`. */
@@ -64,7 +64,7 @@ export interface FeedRecord {
   readonly type: string;
   readonly subject: string;
   readonly recordedAt: Date;
-  /** The step of the machine that published it; absent from outside. */
+  /** The step of the machine that published it; absent for an external event. */
   readonly revision?: number;
   /** The envelope as it was sent: CloudEvents JSON. */
   readonly envelope: string;
@@ -100,9 +100,9 @@ export interface FeedSinkContext {
   readonly lineage: string;
 }
 
-/** Where a feed leads. The worker that runs the feed opens it once for each partition, and closes what it opened. */
+/** The destination of a feed. The worker that runs the feed opens it once for each partition, and closes what it opened. */
 export interface FeedSink {
-  /** Kind and place, for people; no secrets. */
+  /** Kind and address, for display; must not contain secrets. */
   readonly kind: string;
   readonly target?: string;
   /** @throws {MissingExtraError} if a package it needs is not installed */

@@ -1,7 +1,7 @@
 import type { Broker, DecodeMessage } from "../brokers/broker.ts";
 import type { RelayPublish } from "./project.ts";
 
-/** Records what a broker's topic brings on a topic of the project, as if it had been sent to the HTTP endpoint. */
+/** Consumes a broker topic into a project topic, as if its events had been sent to the HTTP endpoint. */
 export interface IntakeDefinition {
   readonly broker: Broker;
   /** The topic at the broker. */
@@ -19,9 +19,9 @@ export interface BrokerPublish extends RelayPublish {
 }
 
 /**
- * The far side of a relay that is a broker. An outage of it is never counted against an envelope; what it refuses is.
+ * A relay's `publish` function that sends to a broker. An outage never uses up an envelope's attempts; a rejection does.
  *
- * @param to - the topic there; default the same name
+ * @param to - the broker's topic; default the same name
  */
 export function toBroker(broker: Broker, to?: string): BrokerPublish {
   const publish: RelayPublish = ({ topic, envelope }) => broker.publish(to ?? topic, envelope);

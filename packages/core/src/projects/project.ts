@@ -18,34 +18,34 @@ export interface ProjectDefinition {
   readonly relays?: readonly RelayDefinition[];
   readonly observers?: readonly ObserverDefinition[];
   readonly feeds?: readonly FeedDefinition[];
-  /** Functions that are told what machines publish right after the commit, and may miss some of it. */
+  /** Functions called with published events right after the commit. Best effort: they may miss events. */
   readonly directSinks?: readonly DirectSinkDefinition[];
-  /** Topics of brokers that are recorded on topics of the project. */
+  /** Broker topics consumed into topics of the project. */
   readonly intakes?: readonly IntakeDefinition[];
   /** Topics whose dead letters are announced on `<topic>.dlq`, which must be among the topics. */
   readonly announceLetters?: readonly string[];
   /**
-   * What the data of envelopes looks like, by envelope type: JSON Schema, or a schema that converts itself to it, as zod's do.
-   * Documents show it, and routes that `validate` hold envelopes to it. A chart may carry its own in `meta.schemas`.
+   * Schemas of envelope data, by envelope type: JSON Schema, or a schema that converts to it, such as zod's. They appear in
+   * AsyncAPI documents and are enforced by routes with `validate`. A chart may declare its own in `meta.schemas`.
    */
   readonly schemas?: Readonly<Record<string, DataSchema>>;
-  /** What the AsyncAPI documents say besides. */
+  /** Additional settings for the AsyncAPI documents. */
   readonly documents?: DocumentSettings;
-  /** Chains of envelopes longer than this, each published because of the one before, are given up; default 100. */
+  /** Maximum length of a causation chain; an envelope beyond it is dead-lettered. Default 100. */
   readonly causationDepthMax?: number;
-  /** What is masked where people look; default credentials, payment data and personal identifiers. */
+  /** What is masked in displayed data; default credentials, payment data and personal identifiers. */
   readonly redaction?: RedactionSettings;
-  /** How long dead letters are kept; default for ever. */
+  /** How long dead letters are kept; default forever. */
   readonly letterRetention?: LetterRetention;
-  /** Names the cause of a dead letter; letters of one cause are one group. Default: the error's text without what varies. */
+  /** Names a dead letter's cause, which determines its group. Default: the error message with variable parts removed. */
   readonly cause?: CauseRule;
 }
 
-/** What AsyncAPI documents say of a project that its charts and routes do not. */
+/** AsyncAPI settings that cannot be derived from a project's charts and routes. */
 export interface DocumentSettings {
-  /** Of the AsyncAPI specification; default 3.0.0. */
+  /** AsyncAPI specification version; default 3.0.0. */
   readonly version?: AsyncapiVersion;
-  /** Of the system's document; default `<project> system`. */
+  /** Title of the system's document; default `<project> system`. */
   readonly title?: string;
   readonly description?: string;
   /** Version of the system's document; default `1.0.0`. */
@@ -57,20 +57,20 @@ export interface DocumentSettings {
   readonly servers?: Readonly<Record<string, AsyncapiServer>>;
 }
 
-/** What a machine's document says that its chart does not. */
+/** AsyncAPI settings that cannot be derived from a machine's chart. */
 export interface MachineDocumentSettings {
   /** Default: `<machine> events`. */
   readonly title?: string;
   readonly description?: string;
-  /** Leave the machine out of the system's document and of pages that are public. */
+  /** Exclude the machine from the system's document and from public pages. */
   readonly isHidden?: boolean;
 }
 
-/** When a worker deletes dead letters for good, each time with an entry in the audit. */
+/** When workers permanently delete dead letters. Each deletion is recorded in the audit log. */
 export interface LetterRetention {
-  /** Resolved ones, this long after they were resolved. */
+  /** Delete resolved dead letters this long after they were resolved. */
   readonly resolvedMs?: number;
-  /** Open ones, this long after they were seen last: nobody can replay them any more. */
+  /** Delete open dead letters this long after they were last seen; they can then no longer be replayed. */
   readonly unresolvedMs?: number;
 }
 
@@ -78,9 +78,9 @@ export interface LetterRetention {
 export interface TopicDefinition {
   readonly name: string;
   /**
-   * What becomes of an envelope whose type no route takes: a dead letter, or nothing: it is recorded and shows in
-   * conversations. The default is a dead letter; nothing on a topic that an observer names, or that a relay or feed takes
-   * whole and no route any of.
+   * What happens to an envelope whose type matches no route: it is dead-lettered, or ignored (still recorded and shown in
+   * conversations). The default is to dead-letter it, except on a topic that an observer names, or that has no routes and is
+   * consumed in full by a relay or feed.
    */
   readonly onUnknown?: "dead_letter" | "ignore";
   /**
@@ -90,16 +90,16 @@ export interface TopicDefinition {
   readonly keyFrom?: string;
 }
 
-/** Hands envelopes of one type on one topic to a machine. The subject names the instance. */
+/** Delivers envelopes of one type on one topic to a machine. The subject identifies the instance. */
 export interface Route {
   readonly topic: string;
   /** Exact envelope type. */
   readonly type: string;
   /** Machine id. */
   readonly machine: string;
-  /** The chart's event; the default is the type's own: `xsm.<machine>.<EVENT>` gives EVENT, others the whole type. */
+  /** The chart event to send. Default: EVENT for a type `xsm.<machine>.<EVENT>`, otherwise the whole type. */
   readonly event?: string;
-  /** Hold the data to the schema declared for the type: what does not fit is a dead letter that names the field. */
+  /** Validate the data against the type's schema; a mismatch becomes a dead letter that names the field. */
   readonly validate?: boolean;
   /** Like a topic's `keyFrom`, for this route only. The field is required: there is no fallback to the subject. */
   readonly keyFrom?: string;
@@ -107,22 +107,22 @@ export interface Route {
   readonly starts?: boolean;
 }
 
-/** A chart, the code behind its names, and how its work is run. */
+/** A chart, its implementation, and its execution settings. */
 export interface MachineDefinition {
   /** Chart JSON in XState v5 form or the older spellings. */
   readonly chart: unknown;
   readonly logic: MachineLogic;
   /** Earlier versions that still have running instances. Each instance runs on the code that is listed with its chart. */
   readonly previous?: readonly Pick<MachineDefinition, "chart" | "logic">[];
-  /** Topic of what the chart publishes; default `events`. */
+  /** Topic that the chart publishes to; default `events`. */
   readonly topic?: string;
   /** How services are called, by `invoke.src`. */
   readonly services?: Readonly<Record<string, ServicePolicy>>;
-  /** What makes an envelope a redelivery; default its id. */
+  /** The key that identifies duplicate envelopes; default the envelope's id. */
   readonly dedupKey?: DedupKey;
   /** The deduplication window; null never expires. Default `SAGASCOPE_KEEP_RECEIPTS`, or 7 days. */
   readonly receiptTtlMs?: number | null;
-  /** Tries of one envelope, or of a timer that workers die with, before it is a dead letter; default 5. */
+  /** Attempts before an envelope, or a timer that crashes workers, is dead-lettered; default 5. */
   readonly attemptsMax?: number;
   /** Key names whose values are masked besides the built-in ones. */
   readonly redactKeys?: readonly string[];
@@ -138,63 +138,63 @@ export interface MachineDefinition {
   readonly document?: MachineDocumentSettings;
 }
 
-/** How one service is called and tried again. A call that the chart itself handles on error is tried once by default. */
+/** Timeout, retry and concurrency settings of one service. A call whose error the chart handles is attempted once by default. */
 export interface ServicePolicy {
-  /** The call is aborted after this; default 30,000, for the service of a saga's step 30,000 more than the step's own limit. */
+  /** Call timeout; default 30,000, or for a saga step 30,000 more than the step's own timeout. */
   readonly timeoutMs?: number;
-  /** Tries by the engine before the error reaches the chart, or becomes a dead letter if the chart has no answer to it. */
+  /** Attempts before the error reaches the chart, or becomes a dead letter if the chart does not handle it. */
   readonly attemptsMax?: number;
-  /** Wait before the second try, doubled for each further one; default 500. */
+  /** Delay before the second attempt, doubled for each further one; default 500. */
   readonly backoffMs?: number;
-  /** Tries, waits and jitter all at once, in place of `attemptsMax` and `backoffMs`: a `RetryPolicy`. */
+  /** A `RetryPolicy` that sets attempts, backoff and jitter, instead of `attemptsMax` and `backoffMs`. */
   readonly retry?: CallRetries;
   /** Calls that may run at once, across all workers; the others wait, oldest first. Default no limit. */
   readonly concurrency?: number;
 }
 
-/** Sends what is published on a topic on to a broker or function, in order per subject. */
+/** Forwards a topic's envelopes to a broker or function, in order per subject. */
 export interface RelayDefinition {
   readonly name: string;
   readonly topic: string;
   /** Exact envelope types; default all. */
   readonly types?: readonly string[];
   readonly publish: RelayPublish;
-  /** Tries of one envelope before it is a dead letter; default 5. */
+  /** Attempts before an envelope is dead-lettered; default 5. */
   readonly attemptsMax?: number;
   /** Count timeouts and connection errors as attempts, for a destination that depends on the envelope; default false. */
   readonly countsNetworkErrors?: boolean;
   /** A publish that takes longer is aborted and retried as an outage; default 5,000. */
   readonly timeoutMs?: number;
-  /** Envelopes of different subjects offered at once by one worker; default 64. */
+  /** Envelopes of different subjects published concurrently by one worker; default 64. */
   readonly concurrency?: number;
 }
 
-/** One envelope on its way to the far side of a relay. */
+/** One envelope being delivered to a relay's destination. */
 export interface RelayDelivery {
   readonly topic: string;
-  /** As it was sent; `messageOf` makes of it what a broker takes. */
+  /** The envelope as it was sent; `messageOf` converts it to a broker message. */
   readonly envelope: string;
   readonly subject: string;
-  /** 1 on the first try. */
+  /** 1 on the first attempt. */
   readonly attempt: number;
-  /** Aborted when the far side takes too long. */
+  /** Aborted when the publish times out. */
   readonly signal: AbortSignal;
 }
 
 /**
- * A service that is not ours, whose envelopes are recorded so that they show in conversations. Routes and relays may take
- * some of them; what none takes has no delivery and is never a dead letter.
+ * An external service whose envelopes are recorded so that they appear in conversations. Routes and relays may consume some
+ * of them; the rest have no delivery and are never dead-lettered.
  */
 export interface ObserverDefinition {
-  /** What the console calls the service. */
+  /** The service's name in the console. */
   readonly name: string;
   /** Where its envelopes arrive; need not be among the topics. */
   readonly topic: string;
-  /** The source its envelopes carry; default any, but for those of other observers of the topic and of machines. */
+  /** The `source` of its envelopes. Default: any source except those of machines and of the topic's other observers. */
   readonly source?: string;
-  /** Exact types it is known to publish: the choreography takes them as said. Default any. */
+  /** Exact types it publishes, shown as declared in the choreography map. Default any. */
   readonly types?: readonly string[];
 }
 
-/** Hand one envelope to the far side; throwing means not accepted. */
+/** Send one envelope to the destination; throw if it was not accepted. */
 export type RelayPublish = (delivery: RelayDelivery) => Promise<void>;

@@ -1,6 +1,6 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** Machines kept feeding each other: there was still something to do after the last round that was allowed. */
+/** Work remained after the last allowed round, usually because machines trigger each other in a cycle. */
 export class NotQuietError extends SagascopeError {
   readonly code = "NOT_QUIET";
   readonly fault = "caller";

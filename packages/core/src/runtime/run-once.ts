@@ -56,36 +56,35 @@ export interface OnceRunnerOptions extends EnginePartsOptions {
 }
 
 /**
- * Drives an engine's work by hand: the same plans, lanes, commits and service calls as the worker's loop, but only when
- * asked to, and until what was asked for is done. For a task runner, a cron job, and unit tests.
+ * Runs an engine on demand, with the same plans, lanes, commits and service calls as the worker's loop. For task runners,
+ * cron jobs and unit tests.
  */
 export interface OnceRunner {
   /**
-   * Do what is due now: the envelopes that wait, service calls, timers, operators' commands, and what follows from them
-   * but for envelopes that they publish. Waits for the service calls, unless all of them wait for a simulated clock.
-   * Asked for while it runs, it runs again afterwards.
+   * Process everything due now: pending envelopes, service calls, timers, operator commands and their follow-up work, except
+   * envelopes they publish. Waits for service calls unless all of them are sleeping on a simulated clock. If called during a
+   * run, it runs again afterwards.
    *
-   * @throws {StoreUnavailableError} if not even the shards can be read; an outage later ends the run, nothing is counted
+   * @throws {StoreUnavailableError} if the shards cannot be read; a later outage ends the run without using attempts
    */
   runOnce(): Promise<RunResult>;
   /**
-   * Record one envelope, or a text that claims to be one, and run once. A text that is none, or an envelope that cannot be
-   * stored, is a dead letter. Its lane's order, inbox and leases hold as for any other: a lane that another worker holds is
-   * left to it.
+   * Record one envelope, or its JSON text, and run once. Invalid text, or an envelope that cannot be stored, becomes a dead
+   * letter. Lane order, deduplication and leases apply as usual: a lane held by another worker is left to that worker.
    *
-   * @param topic - default: the first topic on which a route takes its type, else the project's first
-   * @returns the least fortunate outcome if several take it
-   * @throws {StoreUnavailableError} if it could not be recorded; never on account of the envelope
+   * @param topic - default: the first topic with a route for its type, else the project's first
+   * @returns the worst outcome if it has several consumers
+   * @throws {StoreUnavailableError} if it could not be recorded; never because of the envelope itself
    */
   handle(envelope: Envelope | string, topic?: string): Promise<HandleOutcome>;
   /**
-   * Run again and again until a run finds nothing to do.
+   * Run repeatedly until a run finds nothing to do.
    *
    * @throws {NotQuietError} if there is still something to do after `maxRounds` runs
-   * @throws {InvalidConfigError} if `maxRounds` is no integer of at least 1
+   * @throws {InvalidConfigError} if `maxRounds` is not an integer of at least 1
    */
   runUntilQuiet(options?: { readonly maxRounds?: number }): Promise<RunResult>;
-  /** When work waits in the lanes until a time, that time; the stores know of more. */
+  /** When work waiting in the lanes is next due; the stores may hold other scheduled work. */
   nextDueMs(): number | undefined;
   /** Whether a `fromCallback` actor is running. It keeps running between runs. */
   hasCallbacks(): boolean;

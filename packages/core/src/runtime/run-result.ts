@@ -2,7 +2,7 @@ import type { BatchResult } from "../dispatcher/batch.ts";
 import { decodeForPlan } from "../dispatcher/delivery-work.ts";
 import type { DeliveryRecord } from "../engine/records.ts";
 
-/** What became of one envelope: `dead_lettered` with its reason. */
+/** The outcome of one envelope: `dead_lettered` with its reason. */
 export type EnvelopeOutcome =
   | "processed"
   | "duplicate"
@@ -21,13 +21,13 @@ export interface RunResult {
   readonly processed: number;
   readonly duplicates: number;
   readonly deadLettered: number;
-  /** Tried again later: it failed, or could not be run here or now. */
+  /** Will be retried: it failed, or could not run in this worker yet. */
   readonly retried: number;
-  /** Recorded on a shared topic, and nobody's business here. */
+  /** Recorded on a shared topic with no consumer in this project. */
   readonly ignored: number;
   /** Envelope id and outcome, in the order in which they were settled. */
   readonly ordered: readonly (readonly [envelopeId: string, outcome: EnvelopeOutcome])[];
-  /** Steps that no envelope brought: results of service calls and relays, timers, operators' commands. */
+  /** Steps not triggered by an envelope: results of service calls and relays, timers, operator commands. */
   readonly steps: number;
 }
 

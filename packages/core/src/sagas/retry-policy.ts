@@ -4,7 +4,7 @@ import { InvalidRetryPolicyError } from "./errors.ts";
 const JITTERS = ["none", "full", "equal", "decorrelated"] as const;
 
 /**
- * How chance spreads a delay `d`, so that callers who failed together do not come back together.
+ * How a delay `d` is randomized, so that callers that failed together do not retry together.
  *
  * - `none`: `d`
  * - `full`: 0 to `d`
@@ -15,17 +15,17 @@ export type Jitter = (typeof JITTERS)[number];
 
 /** Settings of a retry policy. */
 export interface RetryPolicyOptions {
-  /** Tries in all, the first included. Default 5. */
+  /** Total attempts, including the first. Default 5. */
   readonly maxAttempts?: number;
   /** Delay after the first failure. Default 200. */
   readonly baseMs?: number;
-  /** What each further failure multiplies the delay by. Default 2. */
+  /** Backoff multiplier per failure. Default 2. */
   readonly factor?: number;
-  /** No delay is longer. Default 30,000. */
+  /** Maximum delay. Default 30,000. */
   readonly maxMs?: number;
   /** Default `full`. */
   readonly jitter?: Jitter;
-  /** Source of chance, 0 to 1. Default: `Math.random`; in a saga a draw that follows from the instance's context. */
+  /** Random number generator, 0 to 1. Default: `Math.random`; in a saga, a value derived from the instance's context. */
   readonly rng?: () => number;
 }
 
@@ -33,11 +33,11 @@ export interface RetryPolicyOptions {
 export interface DelayCircumstances {
   /** The delay before this one, for `decorrelated`. Default: the base. */
   readonly previousMs?: number;
-  /** Used instead of the policy's own source when that has none. */
+  /** Used if the policy has no `rng` of its own. */
   readonly rng?: () => number;
 }
 
-/** Exponential back-off with jitter and a bounded number of tries. Immutable. */
+/** Exponential backoff with jitter and a bounded number of attempts. Immutable. */
 export class RetryPolicy {
   readonly maxAttempts: number;
   readonly baseMs: number;
@@ -58,7 +58,7 @@ export class RetryPolicy {
     Object.freeze(this);
   }
 
-  /** Whether another try is due after this many failures. */
+  /** Whether another attempt is allowed after this many failures. */
   canRetry(failures: number): boolean {
     return failures < this.maxAttempts;
   }
@@ -66,7 +66,7 @@ export class RetryPolicy {
   /**
    * Milliseconds to wait after the failed attempt, which counts from 1.
    *
-   * @throws {InvalidRetryPolicyError} if `attempt` is below 1, or the source of chance leaves 0 to 1
+   * @throws {InvalidRetryPolicyError} if `attempt` is below 1, or `rng` returns a value outside 0 to 1
    */
   delayMs(attempt: number, circumstances: DelayCircumstances = {}): number {
     if (!(attempt >= 1)) refuse(`attempt counts from 1, got ${attempt}`);
@@ -87,7 +87,7 @@ export class RetryPolicy {
     }
   }
 
-  /** The longest that is waited in all, after each of its tries. */
+  /** Upper bound on the sum of the delays after all attempts. */
   longestWaitsMs(): number {
     let sum = 0;
     let longest = this.jitter === "decorrelated" ? this.baseMs : 0;

@@ -42,10 +42,7 @@ export interface SagaMachine<Input, Event extends SagaEvent, Results> {
   };
 }
 
-/**
- * Declares a saga step by step. Each method returns the same builder; `build` and `logic` may be called as often as
- * wanted and give new objects each time.
- */
+/** Declares a saga step by step. Each method returns the same builder; `build` and `logic` return new objects on every call. */
 export interface SagaBuilder<
   Input = unknown,
   Event extends SagaEvent = AnyEvent,
@@ -54,7 +51,7 @@ export interface SagaBuilder<
   /**
    * Add a step, after those declared before.
    *
-   * @throws {InvalidSagaError} if the name or an option is refused, or clashes with a step before it
+   * @throws {InvalidSagaError} if the name or an option is invalid, or conflicts with an earlier step
    */
   step<Name extends string, Result = unknown>(
     name: Name,
@@ -91,7 +88,7 @@ export interface SagaBuilder<
     options: SagaWaitOptions<Type, Event["type"]>,
   ): SagaBuilder<Input, Event, Merged<Results & { readonly [Key in Name]: DataOf<Event, Type> }>>;
   /**
-   * Side-effect actions to run once the saga has failed and all that could be undone is undone.
+   * Side-effect actions to run once the saga has failed and compensation is complete.
    *
    * @throws {InvalidSagaError} if a name is blank
    */
@@ -117,12 +114,12 @@ export interface SagaBuilder<
 type AnyStepOptions = TypedStepOptions<unknown, unknown, string, unknown>;
 
 /**
- * Start declaring a saga: services called one after the other, and on failure undone in reverse.
+ * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *
  * @typeParam Input - the data that starts it
  * @typeParam Event - the events that it waits for, with their fields beside `type`
  * @param name machine id, and first part of the event types it publishes
- * @throws {InvalidSagaError} if the name is no identifier, or the start event could not be sent from outside
+ * @throws {InvalidSagaError} if the name is not an identifier, or the start event is not a valid external event name
  */
 export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>(
   name: string,

@@ -13,11 +13,11 @@ export interface SagaWaitOptions<Event extends string = string, Rejection extend
   readonly event: Event;
   /** Fails the step, so that the steps before it are compensated. */
   readonly rejectEvent?: Rejection;
-  /** The step fails after this. Default: it waits for ever. */
+  /** The step fails after this. Default: it waits forever. */
   readonly timeoutMs?: number;
 }
 
-/** One place in the sequence of a saga. */
+/** One stage in the sequence of a saga. */
 export type SagaStage =
   | { readonly kind: "step"; readonly name: string; readonly steps: readonly [SagaStep] }
   | { readonly kind: "parallel"; readonly name: string; readonly steps: readonly SagaStep[] }

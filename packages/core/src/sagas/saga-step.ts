@@ -2,22 +2,22 @@ import { isReservedEventName } from "../envelope/event-names.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 
-/** What a step does, and what undoes it. */
+/** A step's service and its compensation. */
 export interface SagaStepOptions {
-  /** Name of the service that does the step. */
+  /** Name of the service that performs the step. */
   readonly invoke: string;
-  /** Name of the service that undoes it when a later step fails for good. */
+  /** Name of the service that compensates this step when a later step fails permanently. */
   readonly compensate?: string | null;
   /**
-   * The step counts as failed after this; the call itself may still finish, and is then ignored. The call has as long, unless the
-   * machine's `services` say less.
+   * The step fails after this; a later result of the call is ignored. The call gets at least as long, unless the machine's
+   * `services` set a shorter timeout.
    */
   readonly timeoutMs?: number;
-  /** How often the step is tried before the saga undoes what was done: on the chart, where each try is to be seen. */
+  /** Retry policy for the step before the saga compensates. Each attempt is visible in the chart. */
   readonly retry?: RetryPolicy;
   /**
-   * How often its undoing is tried before the saga gives up in `compensationFailed`. The engine tries it, with fresh tries each
-   * time the instance is resumed; the chart stays as it is. `services` of the machine goes before.
+   * Retry policy for the compensation before the saga ends in `compensationFailed`. The engine applies it without changing
+   * the chart, and resets the attempts whenever the instance is resumed. The machine's `services` setting takes precedence.
    */
   readonly compensateRetry?: RetryPolicy;
 }

@@ -25,7 +25,7 @@ export interface SagaContext<Input, Results> {
   readonly error: SagaFailure | null;
 }
 
-/** What the function of a step is called with; `context.results` has the steps before it. */
+/** The arguments of a step's function; `context.results` holds the results of earlier steps. */
 export interface SagaCall<Input, Results> extends Omit<ServiceCall, "context"> {
   readonly context: SagaContext<Input, Results>;
 }

@@ -7,8 +7,8 @@ const DIALECT = "draft-07";
 const SCHEMA_DEPTH_MAX = 64;
 
 /**
- * What the data of an envelope looks like: a JSON Schema (draft 07), or the schema of a library that converts itself to
- * one by the Standard JSON Schema interface, as zod 4.2 does.
+ * The schema of an envelope's data: a JSON Schema (draft 07), or the schema of a library that converts itself to one by the
+ * Standard JSON Schema interface, as zod 4.2 does.
  */
 export type DataSchema = JsonObject | ConvertibleSchema;
 

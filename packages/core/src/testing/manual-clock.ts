@@ -1,6 +1,6 @@
 import type { CancelTimer, Clock, Timers } from "../kernel/clock.ts";
 
-/** A clock that moves when a test says so. */
+/** A clock that moves only when the test advances it. */
 export interface ManualClock extends Clock, Timers {
   /** Move forward, running the timers that fall due, each at its own time, in order. */
   advance(ms: number): void;
@@ -17,7 +17,7 @@ interface Timer {
   readonly run: () => void;
 }
 
-/** Make a clock that stands still at `start`. */
+/** Create a clock that is stopped at `start`. */
 export function manualClock(start: Date = new Date("2026-01-01T00:00:00.000Z")): ManualClock {
   let nowMs = start.getTime();
   const timers = new Set<Timer>();

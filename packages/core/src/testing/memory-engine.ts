@@ -46,21 +46,21 @@ const LEASE_MS = 10_000;
 const EFFECT_LEASE_MS = 15_000;
 
 export interface MemoryEngineOptions {
-  /** Moves when a test says so; the engine's own by default. */
+  /** Advanced by the test; default a new clock. */
   readonly clock?: SimulatedClock;
-  /** Seals the originals of dead letters; a fresh key by default. */
+  /** Encrypts the original payloads of dead letters; default a new key. */
   readonly keys?: SealKeyRing;
-  /** Shared by the engines of one project that are to work side by side; give each of them a `workerId`. */
+  /** Share one database to run several engines of a project concurrently; give each a `workerId`. */
   readonly database?: MemoryDatabase;
   readonly workerId?: string;
-  /** Service calls at once; default 16. */
+  /** Maximum concurrent service calls; default 16. */
   readonly concurrency?: number;
   /** Envelopes handled in one run; default 1,000. */
   readonly deliveriesMax?: number;
   readonly logger?: Logger;
-  /** Called before each single write of the engine's own database; throwing undoes the commit it belongs to. */
+  /** Called before each single write of the engine's own database; throwing rolls back that commit. */
   readonly onWrite?: () => void;
-  /** Puts something between engine and stores, to break them on purpose. */
+  /** Wraps the stores, for fault injection. */
   readonly wrapStores?: (stores: EngineStores) => EngineStores;
   readonly onResult?: (result: BatchResult) => void;
 }
@@ -71,8 +71,8 @@ export interface MemoryInstance extends InstanceRecord {
 }
 
 /**
- * A whole engine in process memory, driven by hand: what a project's unit tests need. It plans, commits and calls
- * services with the code that runs in production; only stores and clock are others, and waits between tries hold no chance.
+ * An in-memory engine for unit tests, run on demand. It plans, commits and calls services with the production code; only the
+ * stores and the clock are replaced, and retry backoff has no jitter.
  */
 export interface MemoryEngine {
   readonly project: Project;
@@ -81,49 +81,49 @@ export interface MemoryEngine {
   readonly inspect: EngineInspection;
   /** `start` and `send` only store the event; `result` runs the engine, and its timeout is simulated time. */
   readonly client: Client;
-  /** Put envelopes on a topic, as an application would; nothing is handled before a run. */
+  /** Publish envelopes to a topic, as an application would; nothing is handled before a run. */
   publish(topic: string, ...envelopes: readonly Envelope[]): Promise<PublishedCounts>;
-  /** Have envelopes published later: `advance` publishes each at its time. Set again under its key, one is replaced. */
+  /** Schedule envelopes; `advance` publishes each when due. Scheduling with an existing key replaces that event. */
   schedule(...events: readonly ScheduledEvent[]): Promise<{ readonly keys: readonly string[] }>;
-  /** @returns the keys of those that will not be published */
+  /** @returns the keys of the cancelled events */
   cancelScheduled(topic: string, ...keys: readonly string[]): Promise<readonly string[]>;
   /**
-   * See `OnceRunner`; but a text that is no envelope is left in the tables, as a foreign writer may leave one, and given up
-   * from there.
+   * Record one envelope, or its JSON text, and run once. Text that is not an envelope is stored as an external writer might
+   * store it, then dead-lettered.
    */
   handle(envelope: Envelope | string, topic?: string): Promise<HandleOutcome>;
-  /** See `OnceRunner`. */
+  /** Process everything due now: envelopes, service calls, timers and operator commands, but not the envelopes they publish. */
   runOnce(): Promise<RunResult>;
-  /** See `OnceRunner`. */
+  /** Run repeatedly until no work is left. @throws {NotQuietError} if work remains after `maxRounds` runs */
   runUntilQuiet(options?: { readonly maxRounds?: number }): Promise<RunResult>;
-  /** One cycle of each of the project's feeds, after which they have handed on all there is. */
+  /** Run one cycle of each feed, delivering all pending events. */
   runFeeds(): Promise<readonly FeedRun[]>;
   /** Run whenever there is something to do, until the signal aborts. */
   runForever(signal: AbortSignal): Promise<void>;
-  /** Let simulated time pass: whatever falls due on the way is done at its own time, in order. */
+  /** Advance simulated time, running work in order as it falls due. */
   advance(ms: number): Promise<RunResult>;
   findInstance(machineId: string, subject: string): Promise<MemoryInstance | undefined>;
   openLetters(): Promise<readonly LetterState[]>;
   /**
-   * Ask for what an operator can ask for, of a dead letter or of an instance; the next run performs it.
+   * Submit an operator command for a dead letter or an instance; the next run performs it.
    *
    * @returns the command's id
-   * @throws {ReplayRefusedError | OperationRefusedError} if a real request gives no reason, or is malformed
+   * @throws {ReplayRefusedError | OperationRefusedError} if the request is malformed, or has no reason and is not a dry run
    */
   request(request: MemoryRequest): string;
 }
 
 type Unaddressed = "project" | "actor" | "target";
 
-/** A request without what the engine knows by itself. */
+/** An operator request without the fields that the engine fills in. */
 export type MemoryRequest =
   | (Omit<LetterRequest, Unaddressed> & { readonly letterId: string })
   | (Omit<InstanceRequest, Unaddressed | "kind"> & InstanceRequest["target"]);
 
 /**
- * Make an engine in memory.
+ * Create an in-memory engine.
  *
- * @throws {InvalidChartError} if a chart is malformed or does not fit its logic
+ * @throws {InvalidChartError} if a chart is malformed or does not match its logic
  * @throws {InvalidConfigError} if a setting is out of bounds
  */
 export function createMemoryEngine(

@@ -7,7 +7,7 @@ export interface StepPlace {
   readonly revision: number;
 }
 
-/** Recorded steps that were taken again did not come to what was recorded. */
+/** Replaying recorded steps produced a different result. */
 export class ReplayDiffersError extends SagascopeError {
   readonly code = "REPLAY_DIFFERS";
   readonly fault = "caller";

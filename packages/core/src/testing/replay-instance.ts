@@ -19,12 +19,12 @@ import type { MachineDefinition } from "../projects/project.ts";
 import type { MemoryEngine } from "./memory-engine.ts";
 import { ReplayDiffersError } from "./replay-errors.ts";
 
-/** One recorded step, taken again. */
+/** One recorded step, replayed. */
 export interface ReplayedStep {
   readonly revision: number;
   /** The chart's event that led to it. */
   readonly event: string;
-  /** States and context as they came out this time. */
+  /** States and context produced by the replay. */
   readonly states: readonly string[];
   readonly context: JsonObject;
   /** What differs from the recorded snapshot, by path in the snapshot; empty when nothing does. */
@@ -35,12 +35,12 @@ const DELAYED_RAISE = "raise.";
 const FAILED_CALL = "error.platform.";
 
 /**
- * Take every recorded step of an instance again, from its beginning, each on what the one before it came to: on the chart it
- * started with, or on another `chart`, with `logic` as the project has it. A step is pure, so that without a change of either the
- * same must come out; where it does not, an assigner or guard reads a clock, chance or something outside.
+ * Replay an instance's recorded steps from the start, each on the result of the previous one, using its original chart or
+ * another `chart`, and the given `logic`. Steps are pure, so unchanged code must give the same result; a difference means
+ * that an assigner or guard reads a clock, a random number or external state.
  *
- * @throws {StepFailedError} if a step fails this time
- * @throws {ReplayDiffersError} if a step cannot be taken again, since no event led to it: an operator's command did
+ * @throws {StepFailedError} if a step fails during the replay
+ * @throws {ReplayDiffersError} if a step cannot be replayed because an operator command caused it, not an event
  */
 export async function replayInstance(
   engine: MemoryEngine,
@@ -76,9 +76,9 @@ export async function replayInstance(
 }
 
 /**
- * Hold that {@link replayInstance} comes to what was recorded, step by step.
+ * Assert that {@link replayInstance} reproduces every recorded step.
  *
- * @throws {ReplayDiffersError} naming the first step that differs, and in what
+ * @throws {ReplayDiffersError} naming the first step that differs, and how
  */
 export async function assertReplayConsistent(
   ...replay: Parameters<typeof replayInstance>

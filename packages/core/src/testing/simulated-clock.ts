@@ -1,21 +1,21 @@
 import type { Sleepers } from "../runtime/run-once.ts";
 import { type ManualClock, manualClock } from "./manual-clock.ts";
 
-/** A clock for tests of services that take their time: they sleep on it, and it moves when the test says so. */
+/** A clock for testing slow services: they sleep on it, and it moves only when the test advances it. */
 export interface SimulatedClock extends ManualClock, Sleepers {
   /**
-   * Wait for simulated time to pass. A fake service that sleeps lets the engine's run end without it; it goes on when the
-   * clock has moved.
+   * Wait for simulated time to pass. A fake service that sleeps lets the engine's run end without it; it resumes when the
+   * clock advances.
    *
-   * @param signal - the call's own: when it aborts, the sleep is over
+   * @param signal - the call's signal; aborting it ends the sleep
    * @throws the signal's reason, once it aborts
    */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
 }
 
 /**
- * Make a simulated clock that stands still at `start`, or shares the time of another clock: engines that work side by side
- * and are not to wait for each other's services each have one of their own.
+ * Create a simulated clock that is stopped at `start`, or that shares another clock's time. Give concurrent engines one
+ * each, so that they do not wait for each other's services.
  */
 export function simulatedClock(start?: Date | ManualClock): SimulatedClock {
   const clock = start === undefined || start instanceof Date ? manualClock(start) : start;

@@ -14,42 +14,42 @@ import { openProducer, type ProducerSession } from "./kafka-producer.ts";
 import { clientSettings, consumerSettings, producerSettings } from "./kafka-settings.ts";
 import { createKafkaSource } from "./kafka-source.ts";
 
-/** Apache Kafka, from 2.4 on, and what speaks its protocol. */
+/** Apache Kafka 2.4 or later, and compatible servers. */
 export interface KafkaOptions extends BrokerOptions {
   /**
    * `kafka://host:9092`, or `kafkas://user:password@host:9093?mechanism=SCRAM-SHA-512`; needs the package
    * `@confluentinc/kafka-javascript`.
    */
   readonly url: string;
-  /** Whatever else librdkafka can be told, by its names: `bootstrap.servers` with more of them, `ssl.ca.location`. */
+  /** Additional librdkafka properties, such as `bootstrap.servers` or `ssl.ca.location`. */
   readonly connection?: KafkaSettings;
-  /** Begins the names of topics at the server, with a dot; default: topics are named as they are here. */
+  /** Prefix for topic names on the server, followed by a dot; default none. */
   readonly prefix?: string;
   /** Consumer groups are `<group>.<topic>`; each group gets everything. Default `sagascope`. */
   readonly group?: string;
-  /** Partitions of topics that are made; default 16. */
+  /** Partitions of created topics; default 16. */
   readonly partitions?: number;
-  /** Copies of topics that are made; default: as the server has it. */
+  /** Replication factor of created topics; default the server's. */
   readonly replicas?: number;
   /**
-   * How consumers share a topic's partitions: `consumer`, where the server does it, from Kafka 4.0 on; default `classic`, which all
-   * servers know. The same for all consumers of a group.
+   * Rebalance protocol: `consumer` (server-side, Kafka 4.0 or later) or the default `classic`. Must be the same for all
+   * consumers of a group.
    */
   readonly groupProtocol?: "classic" | "consumer";
   /**
-   * After this without a sign of life from a consumer others get what it had; default 10,000. Servers allow 6,000 and more. With the
-   * protocol `consumer` the server has it (`group.consumer.session.timeout.ms`, 45,000).
+   * Session timeout, after which a silent consumer's partitions are reassigned; default 10,000. Servers allow 6,000 and
+   * more. With the `consumer` protocol the server sets it (`group.consumer.session.timeout.ms`, 45,000).
    */
   readonly leaseMs?: number;
-  /** How long a consumer may take to settle what it has in hand of a partition that another is to have; default 30,000. */
+  /** How long a consumer may take to settle in-flight messages of a revoked partition; default 30,000. */
   readonly handoverMs?: number;
-  /** Messages of a partition that are brought beyond one that stays unsettled; default 1,000. */
+  /** Messages of a partition fetched past an unsettled one; default 1,000. */
   readonly aheadMax?: number;
-  /** A call that takes longer has failed; default 5,000. */
+  /** Timeout of each call; default 5,000. */
   readonly timeoutMs?: number;
-  /** Whether topics that are missing are made; default true. */
+  /** Whether missing topics are created; default true. */
   readonly createsTopics?: boolean;
-  /** The package, where it is not to be looked for. */
+  /** The client package, instead of loading it automatically. */
   readonly client?: KafkaPackage;
 }
 
@@ -63,10 +63,10 @@ const TIMEOUT_MS = 5_000;
 const GRACE_MS = 1_000;
 
 /**
- * A broker on Kafka: the subject is the key, so that a subject is in one partition, and a partition belongs to one consumer of the group.
- * What is committed of a partition is what was settled without a gap [BRK-30].
+ * A Kafka broker. The subject is the message key, so each subject stays in one partition. Offsets are committed only up to
+ * the first unsettled message [BRK-30].
  *
- * @throws {InvalidConfigError} if a setting cannot be used
+ * @throws {InvalidConfigError} if a setting is invalid
  */
 export function kafkaBroker(options: KafkaOptions): Broker {
   const settings: Settings = {

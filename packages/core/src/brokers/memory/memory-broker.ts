@@ -46,7 +46,7 @@ export function createMemoryBrokerServer(): MemoryBrokerServer {
   };
 }
 
-/** A broker in process memory, for tests and for trying things out. What it holds is gone with the process. */
+/** An in-memory broker for tests and experiments. Messages are lost when the process exits. */
 export function memoryBroker(
   server: MemoryBrokerServer = createMemoryBrokerServer(),
   options: BrokerOptions = {},

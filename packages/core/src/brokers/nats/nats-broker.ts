@@ -19,19 +19,19 @@ import { checkNatsTopic, makeNatsTopic } from "./nats-topic.ts";
 export interface NatsOptions extends BrokerOptions {
   /** `nats://user:password@host:4222`, `nats://token@host:4222` or `tls://…`; needs `@nats-io/transport-node` and `@nats-io/jetstream`. */
   readonly url: string;
-  /** Whatever else the client can be told: `token`, `authenticator`, `tls` with certificates. */
+  /** Additional client options: `token`, `authenticator`, `tls` with certificates. */
   readonly connection?: Partial<NodeConnectionOptions>;
-  /** Begins the names of streams and subjects; default `sagascope`. */
+  /** Prefix for the names of streams and subjects; default `sagascope`. */
   readonly prefix?: string;
-  /** Subjects of a stream, each with one envelope in flight; default 16. The same for all who use the topic. */
+  /** Subjects of a stream, each with one envelope in flight; default 16. Must be the same for all clients of the topic. */
   readonly shards?: number;
   /** Copies that a cluster keeps of each stream; default 1. */
   readonly replicas?: number;
-  /** After this without a word from a consumer others get what it held; default 30,000. */
+  /** Lease after which a silent consumer's messages are redelivered; default 30,000. */
   readonly leaseMs?: number;
-  /** A call that takes longer has failed; default 5,000. */
+  /** Timeout of each call; default 5,000. */
   readonly timeoutMs?: number;
-  /** Whether streams and consumers that are missing are made; default true. */
+  /** Whether missing streams and consumers are created; default true. */
   readonly createsTopics?: boolean;
 }
 
@@ -46,9 +46,9 @@ export interface NatsParts {
 }
 
 /**
- * A broker on NATS JetStream: a stream a topic with work-queue retention, a subject and a durable consumer a shard. Of each
- * shard one envelope is in flight, whoever asks, so that consumers share it and its order holds. Messages carry no `Nats-Msg-Id`:
- * the server would drop an envelope that is published again on purpose.
+ * A broker on NATS JetStream: one work-queue stream per topic, and one subject and durable consumer per shard. Each shard
+ * has one envelope in flight across all consumers, which preserves its order. Messages carry no `Nats-Msg-Id`: the server
+ * would drop an envelope that is published again on purpose.
  *
  * @throws {InvalidConfigError} if a setting cannot be used
  */

@@ -19,15 +19,15 @@ import { makeRabbitTopic } from "./rabbitmq-topic.ts";
 export interface RabbitMqOptions extends BrokerOptions {
   /** `amqp://user:password@host:5672/vhost`, or `amqps://…`; needs the package `amqplib`. */
   readonly url: string;
-  /** Whatever the socket can be told besides: `ca`, `cert`, `key`. */
+  /** Additional socket options: `ca`, `cert`, `key`. */
   readonly socket?: object;
   /** Queues are `<prefix>.<topic>.<shard>`; default `sagascope`. */
   readonly prefix?: string;
-  /** Queues a topic, each with one envelope in flight; default 16. The same for all who use the topic. */
+  /** Queues per topic, each with one envelope in flight; default 16. Must be the same for all clients of the topic. */
   readonly shards?: number;
-  /** A call that takes longer has failed; default 5,000. */
+  /** Timeout of each call; default 5,000. */
   readonly timeoutMs?: number;
-  /** Whether queues that are missing are made; default true. */
+  /** Whether missing queues are created; default true. */
   readonly createsTopics?: boolean;
 }
 
@@ -35,8 +35,8 @@ const SHARDS = 16;
 const TIMEOUT_MS = 5_000;
 
 /**
- * A broker on RabbitMQ: a quorum queue a shard, with one active consumer that has one envelope of it in flight. Publishing waits
- * for the broker's confirm, and fails if there is no such queue.
+ * A broker on RabbitMQ: one quorum queue per shard, with a single active consumer and one envelope in flight. Publishing
+ * waits for the broker's confirm, and fails if there is no such queue.
  *
  * @throws {InvalidConfigError} if a setting cannot be used
  */

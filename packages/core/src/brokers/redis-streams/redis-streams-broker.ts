@@ -28,11 +28,11 @@ export interface RedisStreamsOptions extends BrokerOptions {
   readonly keyPrefix?: string;
   /** Consumers of one group share a topic, each group gets all of it; default `sagascope`. */
   readonly group?: string;
-  /** Streams a topic, so how many consumers can share it; default 8. The same for all who use the topic: others are refused. */
+  /** Streams per topic, which limits how many consumers can share it; default 8. A client with a different value is refused. */
   readonly shards?: number;
-  /** After this without a word from a consumer others take over what it held; default 15,000. */
+  /** Lease after which other consumers take over a silent consumer's messages; default 15,000. */
   readonly leaseMs?: number;
-  /** A call that takes longer has failed; default 5,000. */
+  /** Timeout of each call; default 5,000. */
   readonly timeoutMs?: number;
 }
 
@@ -53,8 +53,8 @@ const CLUSTER_HELP =
 const GONE = /NOGROUP/;
 
 /**
- * A broker on Redis Streams: a stream a shard, each owned by one consumer at a time. An entry is deleted once every group
- * has acknowledged it.
+ * A broker on Redis Streams: one stream per shard, each owned by one consumer at a time. An entry is deleted once every
+ * group has acknowledged it.
  *
  * @throws {InvalidConfigError} if a setting cannot be used
  */

@@ -14,17 +14,17 @@ import { createSqsSource, type SqsParts } from "./sqs-source.ts";
 /** Amazon SQS, FIFO queues. */
 export interface SqsOptions extends BrokerOptions {
   /**
-   * What the SDK's client is made with; needs `@aws-sdk/client-sqs`. Region and credentials come from the environment by default, as
-   * everywhere with this SDK; `endpoint` is for servers that speak SQS.
+   * Configuration of the SDK client; needs `@aws-sdk/client-sqs`. Region and credentials come from the environment by
+   * default, as everywhere with this SDK; `endpoint` is for servers that speak SQS.
    */
   readonly client?: SQSClientConfig;
   /** Queues are `<prefix>-<topic>.fifo`; default `sagascope`. */
   readonly prefix?: string;
-  /** The queues' visibility: after this without a word from a consumer others get what it held; default 30,000. */
+  /** The queues' visibility timeout; default 30,000. */
   readonly leaseMs?: number;
-  /** A call that takes longer has failed; default 5,000. */
+  /** Timeout of each call; default 5,000. */
   readonly timeoutMs?: number;
-  /** Whether queues that are missing are made; default true. */
+  /** Whether missing queues are created; default true. */
   readonly createsTopics?: boolean;
 }
 
@@ -33,8 +33,8 @@ const TIMEOUT_MS = 5_000;
 const QUEUE_NAME_MAX = 80;
 
 /**
- * A broker on SQS FIFO queues: a queue a topic, a message group a subject, whose order SQS itself keeps. Each publish has a
- * deduplication id of its own: under the envelope's, SQS would drop one that is published again on purpose within five minutes.
+ * A broker on SQS FIFO queues: one queue per topic and one message group per subject. Each publish has its own deduplication
+ * id: with the envelope's id, SQS would drop one that is published again on purpose within five minutes.
  *
  * @throws {InvalidConfigError} if a setting cannot be used
  */

@@ -21,10 +21,11 @@ interface HandedOut {
 }
 
 /**
- * The message to hand to a broker for an envelope: its data as payload, its subject as key, its attributes as `ce_` headers
- * (CloudEvents Kafka binding 1.0, binary mode), and the conversation as `correlation_id`.
+ * The broker message for an envelope: its data as payload, its subject as key, its attributes as `ce_` headers (CloudEvents
+ * Kafka binding 1.0, binary mode), and the conversation as `correlation_id`.
  *
- * @throws {EnvelopeCorruptError} if the text is no envelope, or its data is neither JSON, text nor bytes of its content type
+ * @throws {EnvelopeCorruptError} if the text is not an envelope, or its data is neither JSON, text nor bytes of its content
+ *   type
  */
 export function messageOf({ topic, envelope: text, subject, attempt }: HandedOut): Message {
   const envelope = readEnvelope(text);
@@ -43,11 +44,11 @@ export function messageOf({ topic, envelope: text, subject, attempt }: HandedOut
 }
 
 /**
- * Read a broker's message as an envelope, in structured or binary mode (see `readMessage`). Headers
- * that look credential-bearing are dropped.
+ * Read a broker's message as an envelope, in structured or binary mode (see `readMessage`). Headers that look
+ * credential-bearing are dropped.
  *
  * @throws {EnvelopeTooLargeError} if the payload is larger than `maxBytes`, before anything is read
- * @throws {EnvelopeCorruptError} naming the first attribute that does not hold
+ * @throws {EnvelopeCorruptError} naming the first invalid attribute
  */
 export function envelopeOfMessage(
   { headers, payload }: Pick<Message, "headers" | "payload">,

@@ -13,14 +13,14 @@ const CORRELATION_HEADER = "correlation_id";
 
 /** One message as a queue or broker carries it: bytes, headers of text, and the key that orders it. */
 export interface Message {
-  /** Opaque; the natural key for whoever must not handle a message twice. */
+  /** Opaque; use it as the deduplication key. */
   readonly id: string;
   readonly topic: string;
   /** Messages of one key stay in order; the subject of an envelope. */
   readonly key?: string;
   readonly payload: Uint8Array;
   readonly headers: Readonly<Record<string, string>>;
-  /** How often it was handed out, this time included; 0 for one that was not. */
+  /** Number of deliveries, including this one; 0 if it has not been dispatched. */
   readonly attempts: number;
   readonly createdAt?: Date;
   /**
@@ -37,13 +37,13 @@ export interface Message {
   json(): JsonValue;
 }
 
-/** What a message is made from. */
+/** The input of `createMessage`. */
 export interface NewMessage {
   readonly topic: string;
   /** Bytes, text, or anything that can be written as JSON; see `encodeBody`. */
   readonly body: unknown;
   readonly key?: string;
-  /** Merged with those that are set here, which give way. Names are compared without case. */
+  /** Override the generated headers. Names are case-insensitive. */
   readonly headers?: Readonly<Record<string, string>>;
   /** A new id by default. */
   readonly id?: string;
@@ -54,10 +54,10 @@ export interface NewMessage {
 }
 
 /**
- * Make a message: the body as bytes, with headers for its content type and its conversation.
+ * Create a message: the body as bytes, with headers for its content type and its conversation.
  *
  * @throws {InvalidJsonError} if the body cannot be written
- * @throws {EnvelopeCorruptError} naming a header that is no text
+ * @throws {EnvelopeCorruptError} naming a header that is not a string
  */
 export function createMessage(fields: NewMessage, mintId: MintId = newId): Message {
   const { topic, body, key, id = mintId(), attempts = 0, createdAt } = fields;
@@ -85,9 +85,9 @@ export function createMessage(fields: NewMessage, mintId: MintId = newId): Messa
 }
 
 /**
- * Messages of one topic, one a body: each with an id and, unless one is given, a conversation of its own.
+ * Create one message per body on a topic, each with its own id and, unless one is given, its own correlation id.
  *
- * @throws as {@link createMessage}; then none is made
+ * @throws as {@link createMessage}; then none is created
  */
 export function createMessages(
   bodies: readonly unknown[],

@@ -19,6 +19,6 @@ export interface RawMessage {
   readonly headers: Readonly<Record<string, string>>;
   /** All headers, message attributes or stream fields, with their types. */
   readonly rawHeaders: RawHeaders;
-  /** What the broker carries besides: AMQP properties, a Kafka key and offset, an SQS message group. */
+  /** Broker metadata: AMQP properties, a Kafka key and offset, an SQS message group. */
   readonly properties: Readonly<Record<string, HeaderValue | undefined>>;
 }

@@ -8,15 +8,15 @@ import type { Verdict } from "../work/work-run.ts";
 import { createSettlement, type MessageSettlement } from "./message-settlement.ts";
 import type { QueueSettings } from "./queue-settings.ts";
 
-/** One message in a handler's hands. */
+/** One message dispatched to a handler. */
 export interface QueueDelivery<Body> extends MessageSettlement {
   readonly message: Message;
   readonly body: Body;
-  /** Aborted when the message's time is over, or the queue stops for good. */
+  /** Aborted when the handler times out or the queue is forced to stop. */
   readonly signal: AbortSignal;
 }
 
-/** Works on one message. */
+/** Processes one message. */
 export type MessageHandler<Body> = (delivery: QueueDelivery<Body>) => Promise<unknown> | unknown;
 
 export interface HandleMessageOptions<Body> {
@@ -58,7 +58,7 @@ export async function handleMessage<Body>(
 }
 
 /**
- * A handler whose result goes on to somewhere else: a message is done once that took it, and tried again if it did not.
+ * Wrap a handler so that its result is published. The message is complete once publishing succeeds, and retried otherwise.
  *
  * @param publish - not called for `undefined`
  */

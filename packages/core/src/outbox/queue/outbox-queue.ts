@@ -16,7 +16,7 @@ import { createQueueSubscriber, type QueueSubscriber } from "./queue-subscriber.
 /** A table as a queue: handlers work on its messages directly, with no broker in between. */
 export interface OutboxQueue {
   /**
-   * Have messages of topics handled.
+   * Register a handler for topics.
    *
    * @throws {InvalidConfigError} if there is no topic, or a setting cannot be used
    */
@@ -27,26 +27,26 @@ export interface OutboxQueue {
   ): void;
   /** Run every subscriber until stopped; those that subscribe later run at once. */
   start(): Promise<void>;
-  /** There may be something to do: look now instead of at the end of the wait. */
+  /** Poll now instead of waiting for the next interval. */
   wake(): void;
   /** Handle what is due and return, instead of {@link start}. @returns how many messages were handled */
   drain(): Promise<number>;
   /**
-   * Take no more, finish what was taken, all subscribers side by side; what is not finished within its time is handed back. The
-   * store stays open: it is the caller's. May be repeated.
+   * Stop claiming and let all subscribers finish their claimed messages; those unfinished at the deadline are released. Does
+   * not close the store. Idempotent.
    *
    * @param deadlineMs - default each subscriber's `gracefulMs`
    */
   stop(deadlineMs?: number): Promise<void>;
-  /** False if the store does not answer, or a subscriber ended by itself. */
+  /** False if the store does not answer, or a subscriber stopped unexpectedly. */
   ping(): Promise<boolean>;
-  /** @throws {NotAQueueOperationError} always: nobody answers a message in a table */
+  /** @throws {NotAQueueOperationError} always: an outbox table does not support request/reply */
   request(): never;
-  /** @throws {NotAQueueOperationError} always: a message is taken under a lease, which somebody has to renew */
+  /** @throws {NotAQueueOperationError} always: messages are claimed under a lease that a subscriber must renew */
   getOne(): never;
 }
 
-/** What a subscriber may say about itself. */
+/** Options of one subscriber. */
 export interface SubscribeOptions<Body> extends WithRetryPolicy<QueueSettings> {
   /** Default: by the content type. */
   readonly decode?: DecodeBody<Body>;
@@ -54,17 +54,17 @@ export interface SubscribeOptions<Body> extends WithRetryPolicy<QueueSettings> {
 
 export interface OutboxQueueOptions {
   readonly storage: OutboxStorage;
-  /** Default host and chance. */
+  /** Default: the host name and a random suffix. */
   readonly owner?: string;
-  /** Stands before the name of each topic; default nothing. */
+  /** Prefix for every topic name; default none. */
   readonly topicPrefix?: string;
-  /** What subscribers do that say nothing themselves. */
+  /** Default settings for subscribers. */
   readonly defaults?: WithRetryPolicy<QueueSettings>;
   readonly wakeUps?: OutboxWakeUps;
   readonly hooks?: Omit<RelayHooks, "onRound">;
   readonly logger?: Logger;
   readonly timers?: Timers;
-  /** Monotonic time of this process in milliseconds, by which leases are believed in. */
+  /** Monotonic time of this process in milliseconds, used to track lease expiry. */
   readonly nowMs?: () => number;
 }
 

@@ -19,33 +19,33 @@ export type AckPolicy =
   /** The handler says so itself; where it does not, the message is given up. */
   | "manual";
 
-/** How a subscriber goes about its work. Durations are milliseconds. */
+/** Settings of a subscriber. Durations are milliseconds. */
 export interface QueueSettings {
-  /** Handlers at once. */
+  /** Maximum concurrent handlers. */
   readonly concurrency: number;
-  /** Messages that wait in this process for a handler. */
+  /** Messages prefetched into this process. */
   readonly fetchBatchSize: number;
   readonly order: OutboxOrder;
   /** Renewed while a message waits for its handler or is handled. */
   readonly leaseMs: number;
-  /** A handler that takes longer has failed; default it takes the time it takes. */
+  /** Handler timeout; default none. */
   readonly handlerTimeoutMs?: number;
   readonly retry: RetryStrategy;
-  /** Claims of one message, whatever came of them; `Infinity` for any number. */
+  /** Maximum claims of one message, whatever their outcome; `Infinity` for no limit. */
   readonly deliveriesMax: number;
   readonly onPoison: OutboxPoisonPolicy;
   readonly ackPolicy: AckPolicy;
   readonly poll: PollSettings;
-  /** Longest wait while the store fails: doubled each time, from a second on. */
+  /** Maximum backoff while the store fails; it starts at 1 second and doubles. */
   readonly storageErrorDelayMaxMs: number;
-  /** Messages that are done are settled so many in one statement; more repeat after a crash. */
+  /** Completed messages settled per statement; a larger value means more redeliveries after a crash. */
   readonly flushSize: number;
-  /** What a stop waits for handlers. */
+  /** How long `stop` waits for handlers. */
   readonly gracefulMs: number;
   readonly visibilityDelayMs: number;
 }
 
-/** The settings of a subscriber that says nothing. */
+/** Default subscriber settings. */
 export const QUEUE_DEFAULTS: QueueSettings = {
   concurrency: 4,
   fetchBatchSize: 20,

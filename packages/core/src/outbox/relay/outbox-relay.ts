@@ -12,29 +12,29 @@ import { createTeller, type RelayHooks } from "./relay-hooks.ts";
 import { createRelayRounds, type PublishMessage, type RelayRound } from "./relay-round.ts";
 import { type RelaySettings, relaySettingsOf, worstCaseRoundMs } from "./relay-settings.ts";
 
-/** Hands messages of a table on to a broker or a plain function. Any number may run over one table. */
+/** Forwards messages from an outbox table to a broker or function. Several relays may share one table. */
 export interface OutboxRelay {
   readonly owner: string;
   /** Run rounds until stopped. */
   start(): void;
   /**
-   * End after the round under way; once the deadline is over that one is given up: what was accepted is settled, the rest handed
-   * back. May be repeated, and then the shortest deadline counts.
+   * Stop after the current round. At the deadline the round is aborted: accepted messages are settled and the rest released.
+   * If called again, the shortest deadline applies.
    *
-   * @param deadlineMs - default none: the round takes the time it takes
+   * @param deadlineMs - default none
    */
   stop(deadlineMs?: number): Promise<void>;
-  /** There may be something to do: look now instead of at the end of the wait. Never lost, never harmful. */
+  /** Poll now instead of waiting for the next interval. Safe to call at any time; a call is never lost. */
   wake(): void;
   /**
-   * One round by hand, for cron jobs and tests, instead of {@link start}.
+   * Run one round, for cron jobs and tests, instead of {@link start}.
    *
-   * @throws what the store threw at the claim; with `onFailure: "stop"` also what the far side threw
+   * @throws what the store threw at the claim; with `onFailure: "stop"` also what the destination threw
    */
   runOnce(): Promise<RelayRound>;
-  /** Rounds by hand until nothing is due. @returns how much was published */
+  /** Run rounds until nothing is due. @returns how many messages were published */
   drain(): Promise<number>;
-  /** False once the loop ended by itself, or the store does not answer. */
+  /** False once the loop stopped unexpectedly, or the store does not answer. */
   isHealthy(): Promise<boolean>;
 }
 
@@ -43,13 +43,13 @@ export interface OutboxRelayOptions<Body> extends WithRetryPolicy<RelaySettings>
   readonly publish: PublishMessage<Body>;
   /** Default: by the content type. */
   readonly decode?: DecodeBody<Body>;
-  /** Unique among relays; default host and chance. */
+  /** Unique among relays; default the host name and a random suffix. */
   readonly owner?: string;
   readonly wakeUps?: OutboxWakeUps;
   readonly hooks?: RelayHooks;
   readonly logger?: Logger;
   readonly timers?: Timers;
-  /** Monotonic time of this process in milliseconds, by which leases are believed in. */
+  /** Monotonic time of this process in milliseconds, used to track lease expiry. */
   readonly nowMs?: () => number;
 }
 

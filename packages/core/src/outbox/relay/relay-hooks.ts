@@ -5,19 +5,19 @@ import type { LeasePhase } from "../work/lease-watch.ts";
 import type { Outcome } from "../work/outcome.ts";
 import type { RelayRound } from "./relay-round.ts";
 
-/** What a relay tells of its work, for metrics and logs. A hook that throws changes nothing. */
+/** Callbacks for metrics and logs. Errors thrown by a hook are ignored. */
 export interface RelayHooks {
   readonly onClaimed?: (rows: readonly ClaimedRow[]) => void;
-  /** A message goes to the far side, or to its handler. */
+  /** A message is sent to the destination, or to its handler. */
   readonly onOffered?: (message: Message) => void;
   readonly onPublished?: (message: Message) => void;
   readonly onRetry?: (row: ClaimedRow, failure: RelayRetry) => void;
   readonly onDeadLetter?: (row: ClaimedRow, letter: RelayLetter) => void;
-  /** A message waits, since one before it of its key is to be tried again. */
+  /** A message is blocked behind an earlier one with the same key that awaits a retry. */
   readonly onBlocked?: (row: ClaimedRow, head: ClaimedRow) => void;
-  /** Leases were over before their messages were renewed or settled: these come again, and others may have them by now. */
+  /** Leases expired before renewal or settlement: the messages will be redelivered and may already be claimed elsewhere. */
   readonly onLeaseLost?: (lost: LostLeases) => void;
-  /** A stop took longer than its deadline, and what was still in hand is given up and handed back. */
+  /** A stop exceeded its deadline; in-flight messages are aborted and released. */
   readonly onDrainTimeout?: () => void;
   readonly onRound?: (round: RelayRound, durationMs: number) => void;
 }

@@ -33,7 +33,7 @@ export interface RelayCall {
   readonly signal: AbortSignal;
 }
 
-/** Hand one message to the far side; throwing means that it is to be tried again. */
+/** Send one message to the destination; throw to have it retried. */
 export type PublishMessage<Body> = (
   message: Message & { readonly body: Body },
   call: RelayCall,

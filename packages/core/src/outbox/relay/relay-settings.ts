@@ -9,39 +9,42 @@ import type { RetryStrategy } from "../retry/retry-strategy.ts";
 import { createAdaptivePoll, type PollSettings } from "../work/adaptive-poll.ts";
 import type { OutboxPoisonPolicy } from "../work/decide-failure.ts";
 
-/** How a relay goes about its work. Durations are milliseconds. */
+/** Settings of a relay. Durations are milliseconds. */
 export interface RelaySettings {
   /** Exact topics; undefined for all. */
   readonly topics?: readonly string[];
-  /** Messages of one round. */
+  /** Messages per round. */
   readonly batchSize: number;
-  /** Keys on their way at once. */
+  /** Keys published concurrently. */
   readonly concurrency: number;
   readonly order: OutboxOrder;
-  /** Renewed while a round lasts: what counts is how long the messages of a relay that died have to wait. */
+  /** Renewed during a round, so it only determines how long a crashed relay's messages wait. */
   readonly leaseMs: number;
   /** Count timeouts and connection errors as attempts instead of treating them as outages; default false. */
   readonly countsNetworkErrors?: boolean;
   /** A publish that takes longer is aborted and retried. */
   readonly publishTimeoutMs: number;
   readonly retry: RetryStrategy;
-  /** Tries of one message; `Infinity` for as many as the strategy allows. */
+  /** Maximum attempts per message; `Infinity` for as many as the strategy allows. */
   readonly attemptsMax: number;
-  /** Claims of one message, which run ahead of its tries if whoever tries it dies; `Infinity` for any number. */
+  /** Maximum claims per message, which exceed attempts if a relay crashes on it; `Infinity` for no limit. */
   readonly deliveriesMax: number;
   readonly onPoison: OutboxPoisonPolicy;
-  /** Try a message again by itself, or end the round at its first failure, hand everything back and count nothing. */
+  /**
+   * Retry each failed message individually, or end the round at the first failure and release everything without counting an
+   * attempt.
+   */
   readonly onFailure: "retry" | "stop";
   readonly poll: PollSettings;
-  /** Wait after a round that the store, or with `onFailure: "stop"` the far side, made fail. */
+  /** Delay after a round that failed because of the store or, with `onFailure: "stop"`, the destination. */
   readonly storageErrorDelayMs: number;
-  /** Leave alone what was written less long ago than this. */
+  /** Skip messages younger than this. */
   readonly visibilityDelayMs: number;
-  /** A relay that starts anew under its old name takes up at once what it held. */
+  /** A relay restarted under the same owner name immediately reclaims its messages. */
   readonly reclaimsOwn: boolean;
 }
 
-/** The settings of a relay that says nothing. */
+/** Default relay settings. */
 export const RELAY_DEFAULTS: RelaySettings = {
   batchSize: 100,
   concurrency: 16,

@@ -78,18 +78,18 @@ export interface MemoryDatabase extends MemoryTables {
   next(sequence: Sequence): number;
   /** The number that {@link next} gave last; 0 before the first. */
   last(sequence: Sequence): number;
-  /** Do all of it or, if it throws, nothing. Synchronous: nobody sees the middle. */
+  /** Run atomically; rolls back if it throws. Synchronous, so no intermediate state is visible. */
   transaction<Result>(run: () => Result): Result;
-  /** Tell whoever listens for a project's work, once the transaction is over. */
+  /** Notify the project's listeners after the transaction commits. */
   wake(project: string): void;
-  /** @returns how to stop listening */
+  /** @returns a function that removes the listener */
   onWake(project: string, listener: () => void): () => void;
 }
 
 export interface MemoryDatabaseOptions {
   /** Decides what is due and what has expired. */
   readonly clock?: Clock;
-  /** Called before each single write; throwing undoes the transaction it belongs to. For tests that break things. */
+  /** Called before each single write; throwing rolls back its transaction. For fault injection. */
   readonly onWrite?: () => void;
 }
 

@@ -12,8 +12,8 @@ import { keyOf } from "./table.ts";
 import { memoryWorkerStore } from "./workers/memory-worker-store.ts";
 
 /**
- * All ports of an engine over a database in process memory, for one of its workers. They pass the contracts that the
- * Postgres stores pass; what they hold is gone with the process.
+ * An engine's stores for one worker, backed by an in-memory database. They pass the same contract tests as the Postgres
+ * stores; data is lost when the process exits.
  */
 export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): EngineStores {
   return {

@@ -1,4 +1,4 @@
-/** Whose stores these are, and for how long it holds what it takes. */
+/** The worker that owns these stores, and its lease durations. */
 export interface MemoryWorker {
   readonly project: string;
   /** Unique to this worker among those of the database. */

@@ -30,8 +30,8 @@ export interface RedisStreamOptions {
   /** The stream's key is `<keyPrefix>:<stream>`, and ends in `:<partition>/<partitions>` where there are several. Default the feed's name. */
   readonly stream?: string;
   /**
-   * Entries the stream keeps; default all. A stream that is trimmed loses what a slow reader has not read yet, and can no longer
-   * tell whether an event that comes again was there.
+   * Entries the stream keeps; default all. A stream that is trimmed loses what a slow reader has not read yet, and can no
+   * longer detect that a redelivered event is a duplicate.
    */
   readonly maxLength?: number;
   /** Let Redis keep a few more, which is much cheaper; default true. */
@@ -41,8 +41,8 @@ export interface RedisStreamOptions {
 }
 
 /**
- * Append events to a Redis Stream under ids made of their positions (`42-0`), so that an event that comes again is known and
- * not added twice. Needs Redis 5 or later, and the right to run scripts.
+ * Append events to a Redis Stream under ids made of their positions (`42-0`), so that a redelivered event is not added
+ * twice. Needs Redis 5 or later, and permission to run scripts.
  *
  * @throws {InvalidConfigError} if a setting cannot be used
  */

@@ -21,9 +21,9 @@ const REFUSAL_STATUSES: ReadonlySet<number> = new Set([400, 409, 412, 413, 415, 
 
 export interface WebhookOptions {
   readonly url: string;
-  /** `whsec_…` as the receiver has it; several while one is being replaced. */
+  /** `whsec_…` as the receiver has it; several during rotation. */
   readonly secret: string | readonly string[];
-  /** One request an event, or one for a whole batch as a JSON array; default one an event. */
+  /** One request per event (the default), or one per batch as a JSON array. */
   readonly requests?: "each" | "batch";
   /** Default CloudEvents. */
   readonly encoding?: FeedEncoding;
@@ -41,11 +41,11 @@ interface Message {
 }
 
 /**
- * Send events to a URL, signed by the Standard Webhooks specification. Any 2xx answer takes a message; redirects are not
- * followed. `webhook-id` is the same when the same events are sent again, so that receivers can tell.
+ * Send events to a URL, signed by the Standard Webhooks specification. Any 2xx response accepts a message; redirects are not
+ * followed. `webhook-id` is the same when the same events are sent again, so that receivers can deduplicate.
  *
- * Statuses 400, 409, 412, 413, 415, 422 and 500 count against the message, unless they carry `Retry-After`. Every other failure
- * is an outage.
+ * Statuses 400, 409, 412, 413, 415, 422 and 500 count against the message, unless they carry `Retry-After`. Every other
+ * failure is an outage.
  *
  * @throws {InvalidConfigError} if URL or secret cannot be used
  */

@@ -45,14 +45,14 @@ export type NewRow = Pick<Message, "topic" | "payload"> &
     readonly headers?: unknown;
   };
 
-/** A message, wherever it has come to. */
+/** A message in any status. */
 export interface MemoryOutboxRow {
   readonly id: string;
   readonly topic: string;
   readonly key: string | null;
   readonly payload: Uint8Array;
   readonly headers: unknown;
-  /** When it was written; of what came later, when it was due. */
+  /** When it was written; for a delayed message, when it was due. */
   readonly createdAtMs: number;
   readonly timerId?: string;
   status: "pending" | "delivered";
@@ -65,7 +65,7 @@ export interface MemoryOutboxRow {
   lastError: string | undefined;
 }
 
-/** A message that was given up. */
+/** A dead-lettered message. */
 export interface MemoryOutboxLetter {
   readonly message: MemoryOutboxRow;
   readonly reason: OutboxLetterReason;
