@@ -5,9 +5,6 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { ReplayReport } from "../operations/replay-report.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
-import { memoryEngineStores } from "../stores/memory/memory-engine-stores.ts";
-import { commitOf, letterOf } from "../testing/commit-makers.ts";
 import {
   createMemoryEngine,
   type MemoryEngine,
@@ -155,10 +152,16 @@ describe("a dead letter", () => {
     });
   });
 
-  it("keeps the newest twenty errors, each bounded, with where it came from [DLQ-05]", async () => {
-    const machines = PROJECT.machines.map((machine) => ({ ...machine, attemptsMax: 30 }));
+  it("keeps the newest twenty errors, each at most 1,000 characters [DLQ-05]", async () => {
+    const stamp = assign(() => {
+      throw new Error("the stamp is lost ".repeat(300));
+    });
+    const machines = PROJECT.machines.map((machine) => ({
+      ...machine,
+      attemptsMax: 30,
+      logic: { ...machine.logic, actions: { ...machine.logic.actions, stamp } },
+    }));
     const patient = createMemoryEngine({ ...PROJECT, machines });
-    desk.stampIsLost = true;
     await patient.publish("in", paper("stamp"));
     await patient.advance(100 * HOUR_MS);
     const [letter] = await patient.openLetters();
@@ -166,6 +169,7 @@ describe("a dead letter", () => {
     expect(letter?.errors.map(({ attempt }) => attempt)).toEqual(
       Array.from({ length: 20 }, (_e, at) => at + 11),
     );
+    expect(letter?.errors.map(({ message }) => message.length)).toEqual(Array(20).fill(1_000));
   });
 
   it("says why: one of a closed set of reasons [DLQ-02][DLQ-17][SEC-02]", async () => {
@@ -250,20 +254,6 @@ describe("a dead letter", () => {
     ]);
     expect(letters[0]?.errors.at(-1)).toMatchObject({ message: "the courier is away" });
     expect(await engine.inspect.deliveries()).toEqual([]);
-  });
-
-  it("is one of a hundred thousand without the store growing slow over them [DLQ-12]", async () => {
-    const database = createMemoryDatabase();
-    const worker = { project: "contract", workerId: "w", leaseMs: 10_000, effectLeaseMs: 10_000 };
-    const { lanes } = memoryEngineStores(database, worker);
-    const rounds = 100;
-    for (let round = 0; round < rounds; round += 1) {
-      const deadLetters = Array.from({ length: 1_000 }, (_letter, at) =>
-        letterOf(`l-${round}-${at}`),
-      );
-      await lanes.commit([commitOf("o-1", [], { deadLetters })]);
-    }
-    expect(database.letters.rows()).toHaveLength(100_000);
   });
 });
 

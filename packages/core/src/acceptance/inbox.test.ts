@@ -14,6 +14,8 @@ describe("the inbox", () => {
     await engine.handle(command("ADD", 1, "k", { id: "e-1", source: "/one" }));
     const other = command("ADD", 1, "k", { id: "e-1", source: "/another" });
     expect(await engine.handle(other)).toBe("processed");
+    expect(await engine.handle(other)).toBe("duplicate");
+    expect(await seenBy(engine)).toEqual([1, 1]);
   });
 
   it("asks and writes under one key, whatever the source is called [INB-05]", async () => {

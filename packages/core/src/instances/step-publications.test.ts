@@ -12,6 +12,7 @@ describe("publications", () => {
     runEvents(machineOf(chart(meta)), { type: "GO" }).publications;
 
   it("publishes what the chart declares and nothing else [OBX-01, OBX-09]", () => {
+    expect(published({ publish: "paid" }).map(({ type }) => type)).toEqual(["paid"]);
     expect(published({})).toEqual([]);
     expect(published({ publish: false })).toEqual([]);
   });

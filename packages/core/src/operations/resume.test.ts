@@ -70,7 +70,7 @@ describe("resuming a call that gave up", () => {
     await engine.handle(orderEvent("PLACE"));
     const { id } = await onlyLetter(engine);
     expect((await operate(engine, { kind: "resume", letterId: id })).refusals).toEqual([
-      `letter '${id}' holds an envelope: replay it instead`,
+      `dead letter '${id}' holds an envelope: replay it instead`,
     ]);
   });
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { readGolden } from "../../testing/golden.ts";
+import { queueBench } from "../../testing/queue-bench.ts";
 import {
   constantRetry,
   type ExponentialRetryOptions,
@@ -90,15 +91,42 @@ describe("retry strategies", () => {
     }
   });
 
-  it("hands the error to the strategy, which may try again only what can get better [RTY-08][EXA-10]", () => {
-    class Passing extends Error {}
-    const later = constantRetry({ delayMs: 5 });
-    const strategy: RetryStrategy = (failure) =>
-      failure.error instanceof Passing ? later(failure) : undefined;
-    const failed = (error: Error) => strategy({ attempts: 1, error, failingForMs: 0 });
+  it("receives the error a queue's handler threw, so it can retry only transient ones [RTY-08][EXA-10]", async () => {
+    class TransientError extends Error {}
+    const thrown = { transient: new TransientError("busy"), permanent: new TypeError("bad") };
+    const received: unknown[] = [];
+    const backoff = constantRetry({ delayMs: 5_000 });
+    const retry: RetryStrategy = (failure) => {
+      received.push(failure.error);
+      return failure.error instanceof TransientError ? backoff(failure) : undefined;
+    };
+    const { queue, add, clock, outbox, row } = queueBench();
+    const [transientId] = add(["transient", "permanent"]);
+    const handled: unknown[] = [];
+    const consumer = queue();
+    consumer.subscribe(
+      ["orders"],
+      ({ body }) => {
+        const isFirstAttempt = !handled.includes(body);
+        handled.push(body);
+        if (isFirstAttempt) throw body === "transient" ? thrown.transient : thrown.permanent;
+      },
+      { retry, concurrency: 1 },
+    );
 
-    expect(failed(new Passing())).toBe(5);
-    expect(failed(new TypeError())).toBeUndefined();
+    await consumer.drain();
+    expect(received).toHaveLength(2);
+    expect(received[0]).toBe(thrown.transient);
+    expect(received[1]).toBe(thrown.permanent);
+    expect(outbox.letters()).toMatchObject([{ error: "TypeError: bad" }]);
+
+    clock.advance(4_999);
+    expect(await consumer.drain()).toBe(0);
+    clock.advance(1);
+    await consumer.drain();
+    expect(handled).toEqual(["transient", "permanent", "transient"]);
+    expect(row(transientId)).toMatchObject({ status: "delivered" });
+    expect(outbox.letters()).toHaveLength(1);
   });
 
   it("takes a saga's policy", () => {
