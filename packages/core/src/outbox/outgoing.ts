@@ -61,6 +61,7 @@ export function planTimers(
 
 function refuseKey(key: string | null | undefined): void {
   if (key === undefined || key === null) return;
-  const why = "cannot be set on a delayed message: it would block all later messages with that key";
+  const why =
+    "must be left out of what is published later: what waits would hold up all of its key";
   throw new InvalidConfigError("key", `${why}, got '${key}'`);
 }
