@@ -5,6 +5,11 @@ const PURE_BUILTINS = new Set(
   ),
 );
 
+const OLDER_TYPES = new Map([
+  ["xsnapshot.sendTo", "xstate.sendTo"],
+  ["snapshot.spawnChild", "xstate.spawnChild"],
+]);
+
 interface BuiltinAction {
   readonly type: string;
   readonly assignment?: unknown;
@@ -16,6 +21,11 @@ interface BuiltinAction {
 /** Whether an action was made by XState (`assign(…)` and so on) rather than written as a plain function. */
 export function isBuiltinAction(action: unknown): action is BuiltinAction {
   return typeof action === "function" && "resolve" in action;
+}
+
+/** The type of a built-in action as XState names it today; 5.18 and earlier have `xsnapshot.sendTo` and `snapshot.spawnChild`. */
+export function builtinTypeOf({ type }: { readonly type: string }): string {
+  return OLDER_TYPES.get(type) ?? type;
 }
 
 /** Why an entry of `logic.actions` cannot be used; undefined when it can. */

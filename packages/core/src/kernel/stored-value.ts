@@ -152,14 +152,45 @@ function storeInstance(value: object, walk: Walk): JsonValue | undefined {
   if (value instanceof Error) return noted(walk, "error", errorData(value, walk));
   if (value instanceof Map) return refuse(walk, "a Map", "a plain object");
   if (value instanceof Set) return refuse(walk, "a Set", "an array");
+  if (value instanceof ArrayBuffer || ArrayBuffer.isView(value)) {
+    return refuse(walk, `an instance of ${value.constructor.name}`, "a Buffer or an array");
+  }
   if (!walk.isLenient) {
     return refuse(walk, `an instance of ${value.constructor?.name}`, "a plain object");
   }
   const { toJSON } = value as { readonly toJSON?: () => unknown };
-  const data = typeof toJSON === "function" ? toJSON.call(value) : value;
+  const data = typeof toJSON === "function" ? toJSON.call(value) : withGetters(value);
   return typeof data === "object" && data !== null && !Array.isArray(data)
     ? storeFields(data, walk)
     : storePart(data, walk);
+}
+
+/**
+ * The own fields of a class instance, and those of its getters that return a primitive. A fetch `Response` has no own fields at all:
+ * without its getters, `event.output.ok` would be undefined.
+ */
+function withGetters(value: object): object {
+  const fields: Record<string, JsonValue> = { ...value };
+  let prototype = Object.getPrototypeOf(value);
+  for (; prototype !== null; prototype = Object.getPrototypeOf(prototype)) {
+    for (const [key, { get }] of Object.entries(Object.getOwnPropertyDescriptors(prototype))) {
+      if (get === undefined || Object.hasOwn(fields, key)) continue;
+      const part = readGetter(value, key);
+      if (part !== undefined && Object(part) !== part) setProperty(fields, key, part as JsonValue);
+    }
+  }
+  return fields;
+}
+
+/** A getter may throw in the object's present state; the machine may never read it, so that must not fail the call. */
+function readGetter(value: object, key: string): unknown {
+  try {
+    const part: unknown = Reflect.get(value, key);
+    if (part instanceof Promise) part.catch(() => undefined); // not stored, and no one else awaits it
+    return part;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Errors of HTTP clients hold sockets and whole requests: only fields that are plain data are kept. */

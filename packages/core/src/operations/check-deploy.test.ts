@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createMachine, fromPromise, setup } from "xstate";
+import { createMachine, fromPromise, setup, spawnChild } from "xstate";
 import { defineProject } from "../projects/define-project.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { XStateMachine } from "../projects/machine-types.ts";
@@ -106,6 +106,36 @@ describe("a deploy with inline code", () => {
     expect(ran).toEqual(["mail", "bill"]);
   });
 
+  it("holds an instance whose inline actors were swapped, and not one whose actor was fixed", async () => {
+    const ran: string[] = [];
+    let isUp = false;
+    const mail = { src: fromPromise(async () => ran.push("mail")) };
+    const bill = { src: fromPromise(async () => ran.push(isUp ? "bill" : JSON.parse("down"))) };
+    const fixed = { src: fromPromise(async () => ran.push("fixed")) };
+    const invoking = (...invoke: (typeof mail)[]) => createMachine({ id: "m", invoke });
+    const first = await running(invoking(bill, mail));
+    isUp = true;
+    expect(problemsOf(deploy(fromXState(invoking(fixed, mail)), first))).toEqual([undefined]);
+
+    const swapped = deploy(fromXState(invoking(mail, bill)), first);
+    await swapped.advance(60_000);
+    expect([ran, problemsOf(swapped)]).toEqual([
+      ["mail"],
+      [expect.stringContaining("'inline@invoke[0]' has moved to 'inline@invoke[1]'")],
+    ]);
+
+    const previous = [invoking(bill, mail)];
+    await deploy(fromXState(invoking(mail, bill), { previous }), swapped).advance(120_000);
+    expect(ran).toEqual(["mail", "bill"]);
+  });
+
+  it("holds an instance whose spawned child machines were swapped", async () => {
+    const spawning = (...ids: string[]) =>
+      createMachine({ id: "m", entry: ids.map((id) => spawnChild(createMachine({}), { id })) });
+    const swapped = deploy(fromXState(spawning("b", "a")), await running(spawning("a", "b")));
+    expect(problemsOf(swapped)).toEqual([expect.stringContaining("its inline code belongs to")]);
+  });
+
   it("migrates a waiting instance, and refuses one whose inline actor runs", async () => {
     const ran: string[] = [];
     const edited = deploy(
@@ -153,6 +183,18 @@ describe("a deploy with named code only", () => {
     await edited.client.send("m", "s", { type: "GO" });
     await edited.client.result("m", "s");
     expect(ran).toEqual(["first, fixed"]);
+  });
+
+  it("holds it when an actor that only spawn() starts was renamed", async () => {
+    const spawning = (name: string) =>
+      setup({ actors: { [name]: fromPromise(async () => 1) } }).createMachine({
+        id: "m",
+        context: ({ spawn }) => ({ child: spawn(name) }),
+      });
+    const renamed = deploy(fromXState(spawning("bill")), await running(spawning("charge")));
+    expect(problemsOf(renamed)).toEqual([
+      expect.stringContaining("its actor 'charge' has no implementation"),
+    ]);
   });
 
   it("holds it when a name is gone or a child machine has changed", async () => {

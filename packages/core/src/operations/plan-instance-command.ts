@@ -2,6 +2,8 @@ import { parseChart } from "../charts/parse-chart.ts";
 import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
 import type { InstanceKey } from "../engine/engine-store.ts";
 import type { ChartRecord, CommandRecord } from "../engine/records.ts";
+import { standingActors } from "../instances/actors/standing-tree.ts";
+import { asTreeSnapshot } from "../instances/actors/tree-snapshot.ts";
 import { isJsonObject, type JsonObject } from "../kernel/json.ts";
 import { OperationRefusedError } from "./errors.ts";
 import {
@@ -122,7 +124,10 @@ async function loadStep(
   return { revision, lookup, calls: await commands.findCalls(instance, refs, wanted) };
 }
 
-function refsOf({ children }: JsonObject): readonly string[] {
+function refsOf(snapshot: JsonObject): readonly string[] {
+  const tree = asTreeSnapshot(snapshot);
+  if (tree !== undefined) return standingActors(undefined, tree).map(({ ref }) => ref);
+  const { children } = snapshot;
   return isJsonObject(children) ? Object.keys(children) : [];
 }
 

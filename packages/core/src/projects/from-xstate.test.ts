@@ -15,6 +15,7 @@ import {
   not,
   sendTo,
   setup,
+  spawnChild,
 } from "xstate";
 import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
 import { chartGraph } from "../charts/graph.ts";
@@ -124,6 +125,10 @@ describe("what cannot be durable", () => {
       one({}, { context: { seen: [new Set()] } }),
       "context.seen[0] of 'm' is a Set, which cannot be stored; use an array",
     ],
+    [
+      one({ invoke: { src: one({ meta: { defer: ["GO"] } }) } }),
+      "states.a.meta.defer: works only in the root machine",
+    ],
     [{ id: "m" }, "needs the result of createMachine()"],
   ])("is refused at load with its path: %#", (machine, message) => {
     expect(() => fromXState(machine as never)).toThrow(message);
@@ -187,6 +192,21 @@ describe("values", () => {
     );
     expect(await (await started(machine)).result()).toStrictEqual({ ...values, ...lookalike });
   });
+
+  it("keep what the getters of a result return, such as the status of a Response", async () => {
+    const src = fromPromise(async () => new Response("", { status: 201 }));
+    const actions = assign(({ event }) => ({ ok: event.output.ok, code: event.output.status }));
+    const run = await started(one({ invoke: { src, onDone: { actions } } }));
+    expect((await run.get())?.context).toEqual({ ok: true, code: 201 });
+  });
+
+  it.each([new ArrayBuffer(2), new Float32Array(2)])(
+    "are refused, not changed, where a result is binary data other than bytes: %o",
+    async (result) => {
+      const run = await started(one({ invoke: { src: fromPromise(async () => result) } }));
+      expect(await run.errors()).toEqual([expect.stringContaining("use a Buffer or an array")]);
+    },
+  );
 
   it("keep null and undefined results apart", async () => {
     for (const value of [null, undefined]) {
@@ -296,6 +316,21 @@ describe("promises", () => {
 });
 
 describe("other actors", () => {
+  it("are spawned and sent events by actions of XState 5.18, which have other type names", async () => {
+    const kid = createMachine({
+      id: "kid",
+      initial: "a",
+      states: { a: { on: { GO: "b" } }, b: { type: "final" } },
+    });
+    const entry = Object.assign(spawnChild(kid, { id: "kid" }), { type: "snapshot.spawnChild" });
+    const actions = Object.assign(sendTo("kid", { type: "GO" }), { type: "xsnapshot.sendTo" });
+    const run = await started(
+      one({ entry, on: { GO: { actions }, "xstate.done.actor.kid": "b" } }),
+    );
+    await run.send({ type: "GO" });
+    expect([await run.errors(), (await run.get())?.status]).toEqual([[], "done"]);
+  });
+
   it("are replaced when XState enters their state a second time through its history", async () => {
     const cleanup = vi.fn();
     const inner = { invoke: { src: fromCallback(() => () => cleanup()) }, on: { GO: "back" } };
@@ -432,6 +467,15 @@ describe("operators", () => {
       ["call 3", "log going", "call 3"],
       "done",
     ]);
+  });
+
+  it("rewind to a step whose call belongs to a child machine", async () => {
+    const inputs: unknown[] = [];
+    const src = fromPromise(async ({ input }) => inputs.push(input));
+    const kid = one({ invoke: { src, input: 7, onDone: "b" } });
+    const run = await started(one({ invoke: { src: kid, onDone: "b" } }));
+    const { refusals } = await operate(run.engine, "m", SUBJECT, { kind: "rewind", revision: 1 });
+    expect([refusals, inputs, (await run.get())?.status]).toEqual([[], [7, 7], "done"]);
   });
 });
 

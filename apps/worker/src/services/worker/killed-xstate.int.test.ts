@@ -68,4 +68,7 @@ it("project check fails for instances that a worker would then hold, and the wor
   const why = () =>
     client.result("bakery", "old-1", { timeoutMs: 0 }).catch((error: Error) => error.message);
   await eventually("the reason", async () => String(await why()).includes("it is held because"));
+  expect((await runInProcess(database.url, ["diagnose", "old-1"])).out).toMatch(
+    /^blocked: .* it is held because /,
+  );
 });

@@ -13,6 +13,13 @@ import type { LoadedMachine } from "./loaded-machine.ts";
  * @throws {InvalidChartError} if this code could bind an instance of that chart to a different function
  */
 export function bindVersion(chart: Chart, current: LoadedMachine): LoadedMachine {
+  const bound = bindStructure(chart, current);
+  refuseMissingActors(chart, current.chart);
+  refuseMovedActors(chart, current.chart);
+  return bound;
+}
+
+function bindStructure(chart: Chart, current: LoadedMachine): LoadedMachine {
   if (bindingOf(chart) === bindingOf(current.chart)) return current;
   const facts = derivedFactsOf(chart);
   if (facts === undefined)
@@ -28,6 +35,24 @@ export function bindVersion(chart: Chart, current: LoadedMachine): LoadedMachine
     }
   }
   return rebuilt;
+}
+
+/** An instance may have spawned any actor of its version. */
+function refuseMissingActors(stored: Chart, current: Chart): void {
+  const now = derivedFactsOf(current)?.actors ?? [];
+  const missing = derivedFactsOf(stored)?.actors.find((name) => !now.includes(name));
+  if (missing !== undefined) throw refusal(stored, `its actor '${missing}' has no implementation`);
+}
+
+/** Reordering inline actors leaves the structure as it was, yet a pending call would run the function that took its place. */
+function refuseMovedActors(stored: Chart, current: Chart): void {
+  const before = derivedFactsOf(stored)?.inlineSources ?? {};
+  const now = derivedFactsOf(current)?.inlineSources ?? {};
+  for (const [name, hash] of Object.entries(before)) {
+    if (now[name] === hash) continue;
+    const place = Object.keys(now).find((other) => now[other] === hash && before[other] !== hash);
+    if (place !== undefined) throw refusal(stored, `its actor '${name}' has moved to '${place}'`);
+  }
 }
 
 function bindingOf(chart: Chart): string {

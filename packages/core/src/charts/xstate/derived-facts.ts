@@ -16,11 +16,16 @@ export interface DerivedFacts {
   readonly emits: readonly DerivedEmit[];
   /** Only in the root machine: the chart of every child machine, by actor name (`oven`, `oven/tray`). */
   readonly children: Readonly<Record<string, Chart>>;
+  /** Only in the root machine: the name of all actor logic. The chart does not show what `spawn` starts. */
+  readonly actors: readonly string[];
+  /** Only in the root machine: the source hash of each inline promise and callback, by actor name, if there are several. */
+  readonly inlineSources: Readonly<Record<string, string>>;
 }
 
 /** Undefined for a chart that was written as JSON. */
 export function derivedFactsOf(chart: Pick<Chart, "meta">): DerivedFacts | undefined {
   const facts = chart.meta?.xstate as Partial<DerivedFacts> | null | undefined;
   if (typeof facts?.hasInlineCode !== "boolean" || !Array.isArray(facts.emits)) return undefined;
-  return { hasInlineCode: facts.hasInlineCode, emits: facts.emits, children: facts.children ?? {} };
+  const { hasInlineCode, emits, children = {}, actors = [], inlineSources = {} } = facts;
+  return { hasInlineCode, emits, children, actors, inlineSources };
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { AnyActorLogic, AnyStateMachine } from "xstate";
 import type { JsonValue } from "../../kernel/json.ts";
 import { NotDurableError, storeValue } from "../../kernel/stored-value.ts";
-import { isAsyncFunction, isBuiltinAction } from "../builtin-actions.ts";
+import { builtinTypeOf, isAsyncFunction, isBuiltinAction } from "../builtin-actions.ts";
 import type { ChartAction, ChartGuard } from "../chart.ts";
 import { type ChartProblems, shown } from "../chart-problems.ts";
 import type { DerivedEmit } from "./derived-facts.ts";
@@ -31,6 +31,7 @@ interface Builtin {
   readonly type: string;
   readonly event?: unknown;
   readonly src?: unknown;
+  readonly id?: unknown;
   readonly delay?: unknown;
   readonly assignment?: unknown;
   readonly collect?: unknown;
@@ -131,24 +132,26 @@ function describeNamedAction(code: CodeCollector, action: unknown, site: ActionS
 
 function describeBuiltin(code: CodeCollector, action: Builtin, site: ActionSite): string {
   const { place, state, event } = site;
-  const kind = action.type.replace(/^xstate\./, "");
+  const kind = builtinTypeOf(action).replace(/^xstate\./, "");
   if ([action.assignment, action.collect, action.event].some(isAsyncFunction)) {
     code.problems.add(place, `${kind}() must be synchronous; move the work into fromPromise()`);
   }
   checkDelay(code, action.delay, place);
-  if (kind === "spawnChild") collectSpawn(code, action.src, place);
+  if (kind === "spawnChild") collectSpawn(code, action, place);
   const type = (action.event as { readonly type?: unknown } | undefined)?.type;
   if (typeof type !== "string") return kind;
   if (kind === "emit") code.emits.push({ type, state, event });
   return `${kind}(${type})`;
 }
 
-function collectSpawn(code: CodeCollector, src: unknown, place: string): void {
+/** The id is part of the generated name, because the structure hash ignores the order of entry and exit actions. */
+function collectSpawn(code: CodeCollector, { src, id }: Builtin, place: string): void {
   const { actors } = code.implementations;
   if (typeof src === "string") {
     if (actors[src] === undefined) code.problems.add(place, missing("actor", src));
   } else if (![...Object.values(actors), ...code.inlineActors.values()].includes(src as never)) {
-    code.inlineActors.set(inlineName(place), src as AnyActorLogic);
+    const suffix = typeof id === "string" ? `(${id})` : "";
+    code.inlineActors.set(inlineName(place) + suffix, src as AnyActorLogic);
   }
 }
 
@@ -198,6 +201,7 @@ function isPlainFunction(action: unknown): action is PlainAction["run"] {
   return typeof action === "function" && !isBuiltinAction(action);
 }
 
-function sourceHashOf(run: PlainAction["run"]): string {
+/** Identifies a function by its source text. */
+export function sourceHashOf(run: unknown): string {
   return createHash("sha256").update(String(run)).digest("base64url").slice(0, 12);
 }

@@ -10,8 +10,8 @@ import { matchesEvent } from "../matches-event.ts";
 import { parseChart } from "../parse-chart.ts";
 import { actorKindOf } from "./actor-kind.ts";
 import { type Derivation, deriveState } from "./derive-states.ts";
-import { type DerivedEmit, derivedFactsOf } from "./derived-facts.ts";
-import type { CodeCollector } from "./describe-code.ts";
+import { type DerivedEmit, type DerivedFacts, derivedFactsOf } from "./derived-facts.ts";
+import { type CodeCollector, sourceHashOf } from "./describe-code.ts";
 import {
   type ActorSource,
   INLINE,
@@ -51,6 +51,7 @@ export function loadMachine(original: AnyStateMachine, options: LoadOptions): Lo
   const root = loadOne(original, "", options.id, []);
   const all = machinesOf(root);
   const below = all.slice(1);
+  const sources = all.flatMap(({ actors }) => [...actors.values()]);
   const elsewhere = [
     ...below.flatMap(({ chart }) => derivedFactsOf(chart)?.emits.map(({ type }) => type) ?? []),
     ...(options.emits ?? []),
@@ -63,9 +64,19 @@ export function loadMachine(original: AnyStateMachine, options: LoadOptions): Lo
       ...elsewhere.map((type): DerivedEmit => ({ type, state: "", event: null })),
     ],
     children: Object.fromEntries(below.map(({ name, chart }) => [name, chart])),
+    actors: sources.map(({ name }) => name).sort(),
+    ...inlineSourcesOf(sources),
   };
   const chart = parseChart({ ...root.chart, meta: { ...root.chart.meta, xstate } });
   return Object.assign(root, { chart });
+}
+
+/** A single inline actor cannot change places with another, so its chart stays independent of its source. */
+function inlineSourcesOf(actors: readonly ActorSource[]): Partial<DerivedFacts> {
+  const sources = actors
+    .filter(({ isInline, logic }) => isInline && typeof logic.config === "function")
+    .map(({ name, logic }) => [name, sourceHashOf(logic.config)]);
+  return sources.length > 1 ? { inlineSources: Object.fromEntries(sources) } : {};
 }
 
 function loadOne(
@@ -89,7 +100,7 @@ function loadOne(
     transitions: new Map(),
   };
   const body = deriveState(derivation, machine.root);
-  if (name !== "") refuseDeadLetterStates(machine, problems);
+  if (name !== "") refuseRootFeatures(machine, problems);
   problems.throwIfAny(name || chartId);
   const xstate = { hasInlineCode: code.hasInlineCode, emits: code.emits };
   const { version } = machine;
@@ -161,13 +172,21 @@ function namedActions(name: string, machine: AnyStateMachine): Map<string, Plain
   return new Map(plain.map(([key, run]) => [qualified(name, key), { run } as PlainAction]));
 }
 
-function refuseDeadLetterStates(machine: AnyStateMachine, problems: ChartProblems): void {
-  for (const { path, tags } of nodesOf(machine.root)) {
-    if (!tags.includes(DEAD_LETTER_TAG)) continue;
-    problems.add(
-      joinPath(path.map((key) => `states.${key}`).join("."), "tags"),
-      `'${DEAD_LETTER_TAG}' works only in the root machine; report the failure to the parent`,
-    );
+function refuseRootFeatures(machine: AnyStateMachine, problems: ChartProblems): void {
+  for (const { path, tags, meta } of nodesOf(machine.root)) {
+    const place = path.map((key) => `states.${key}`).join(".");
+    if (tags.includes(DEAD_LETTER_TAG)) {
+      problems.add(
+        joinPath(place, "tags"),
+        `'${DEAD_LETTER_TAG}' works only in the root machine; report the failure to the parent`,
+      );
+    }
+    if (meta?.defer !== undefined) {
+      problems.add(
+        joinPath(joinPath(place, "meta"), "defer"),
+        "works only in the root machine; defer the event there, and forward it once the child is ready",
+      );
+    }
   }
 }
 

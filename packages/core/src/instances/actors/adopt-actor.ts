@@ -36,9 +36,18 @@ export function adoptActor(run: TreeRun, actor: LiveActor): void {
   if (parent === undefined) adoptSystem(run, actor);
   actor.logic = logicOf(run, node);
   const scope = actor._actorScope;
-  const execute = scope.actionExecutor;
+  const execute = scope.actionExecutor ?? olderExecutor(actor);
   scope.actionExecutor = (action) => executeAction(run, node, action as never, execute as never);
   scope.emit = (event) => guarded(run, () => recordEmit(run, node, event));
+}
+
+/** `spawn` and `spawnChild` of XState 5.18 and earlier create actors of their own version, which have no action executor. */
+function olderExecutor(actor: LiveActor): LiveActor["_actorScope"]["actionExecutor"] {
+  return ({ exec, info, params }) => {
+    const execute = () => exec?.(info, params);
+    if (actor._processingStatus === 1) execute();
+    else actor._actorScope.defer(execute);
+  };
 }
 
 function sourceOf(run: TreeRun, parent: TreeNode, { src }: LiveActor): ActorSource | undefined {

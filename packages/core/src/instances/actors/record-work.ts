@@ -1,4 +1,5 @@
 import type { AnyEventObject } from "xstate";
+import { builtinTypeOf } from "../../charts/builtin-actions.ts";
 import type { ActorCall } from "../../charts/logic.ts";
 import { markOf } from "../../charts/markers.ts";
 import { matchesEvent } from "../../charts/matches-event.ts";
@@ -31,7 +32,7 @@ export function executeAction(
   execute: (action: ExecutedAction) => void,
 ): void {
   if (markOf(action.exec) !== undefined) recordAction(node.record, action);
-  else if (INTERNAL_ACTIONS.has(action.type)) execute(action);
+  else if (INTERNAL_ACTIONS.has(builtinTypeOf(action))) execute(action);
   else execute({ ...action, exec: () => guarded(run, () => recordSideEffect(run, node, action)) });
 }
 

@@ -124,6 +124,15 @@ describe("diagnose", () => {
     ]);
   });
 
+  it("reports a held producer as blocked, although its call is pending", () => {
+    const calls = [{ ...DEAD, isDead: false, attempts: 0, error: undefined }];
+    const held = at("payment", "capturing", { calls, heldBecause: "its code is missing" });
+    expect(diagnosed([PAYING, held]).diagnosis).toMatchObject({
+      status: "blocked",
+      summary: `${WAITS} payment cannot publish it: it is held because its code is missing.`,
+    });
+  });
+
   it("follows a chain through a machine that only waits", () => {
     const instances = [at("order", "packing"), FAILED, at("warehouse", "announced")];
     expect(diagnosed(instances, { letters: [LETTER] }).diagnosis?.summary).toBe(

@@ -39,7 +39,13 @@ export function ownCauses(
     ...(isOver ? [] : facts.deliveries.filter(isOwn)).map(deliveryCause),
   ];
   const hasWorker = facts.machines.find((one) => one.machineId === at.machineId)?.hasWorker ?? true;
-  return hasWorker ? causes : causes.map(withoutWorker);
+  if (!hasWorker) return causes.map(withoutWorker);
+  if (instance?.heldBecause === undefined) return causes;
+  const clause = `it is held because ${instance.heldBecause}`;
+  return [
+    { status: "blocked", clause, root: `version ${at.machineId} ${instance.version}` },
+    ...causes.filter(({ status }) => status === "blocked"),
+  ];
 }
 
 /** A dead letter as a clause. */

@@ -23,6 +23,8 @@ export interface InstanceFacts extends Position {
   readonly timers: readonly string[];
   /** Ids of the events that caused a transition; undefined if part of its history has expired. */
   readonly consumed: readonly string[] | undefined;
+  /** Why the worker that owns it has no code for its version. */
+  readonly heldBecause?: string | undefined;
 }
 
 /** A service call that has not returned. */

@@ -81,6 +81,7 @@ export async function readSubjectFacts(
         startedAt: new Date(instance.startedAt),
         updatedAt: new Date(instance.updatedAt),
         consumed: instance.consumed ?? undefined,
+        heldBecause: instance.heldBecause ?? undefined,
         calls: instance.calls.map(({ errors, call, ...rest }) => ({
           ...rest,
           error: lastError(errors, redaction.of(instance.machineId), call),

@@ -1,3 +1,5 @@
+import { heldBecause } from "../workers/missing-versions.ts";
+
 const INSTANCES_MAX = 200;
 const RELATED_MAX = 50;
 const ROWS_MAX = 100;
@@ -20,7 +22,7 @@ const STEPS = `
 const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
-         ${list(CALLS)} AS calls,
+         ${list(CALLS)} AS calls, ${heldBecause("i")} AS "heldBecause",
          ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
          CASE WHEN i.status = 'active' AND i.revision <= ${EVENTS_MAX} AND EXISTS (SELECT ${STEPS} AND h.revision = 1)
@@ -57,7 +59,7 @@ const VERSIONS = `
   WHERE id IN (SELECT chart_id FROM involved UNION SELECT chart_id FROM sagascope.machine)`;
 
 const COLUMNS =
-  "machine_id, subject, chart_id, status, phase, states, revision, correlation_id, started_at, updated_at";
+  "machine_id, subject, project, chart_id, status, phase, states, revision, correlation_id, started_at, updated_at";
 
 /** One statement, so one snapshot: otherwise an event that is processed between two reads would look lost. $1 is the subject. */
 export const READ_SUBJECT = `
