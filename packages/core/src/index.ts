@@ -78,6 +78,7 @@ export type {
   SubscribeOptions as BrokerSubscribeOptions,
   UndecodableMessage,
 } from "./brokers/broker.ts";
+export type { BrokerAddress } from "./brokers/broker-address.ts";
 export type {
   Arrival,
   BrokerDriver,
@@ -87,28 +88,53 @@ export type {
   Requeued,
 } from "./brokers/broker-driver.ts";
 export { brokerOfUrl } from "./brokers/broker-of-url.ts";
-export { type BrokerOptions, createBroker } from "./brokers/create-broker.ts";
 export {
+  type BullMqDeadLetterOptions,
+  bullMqDeadLetters,
+} from "./brokers/bullmq/bullmq-dead-letters.ts";
+export { type BrokerOptions, createBroker } from "./brokers/create-broker.ts";
+export type {
+  DeadLetterAdapter,
+  DeadLetterQueue,
+  DeadLetterReader,
+  FailedMessage,
+  Redelivery,
+} from "./brokers/dead-letter-queue.ts";
+export {
+  BrokerAddressMissingError,
   BrokerDeniedError,
   BrokerNotReadyError,
   BrokerRefusedError,
   BrokerUnavailableError,
 } from "./brokers/errors.ts";
+export type { EncodeMessage } from "./brokers/existing-endpoints.ts";
+export { decodeJson, encodeJson, type JsonMapping } from "./brokers/json-mapping.ts";
 export { type KafkaOptions, kafkaBroker } from "./brokers/kafka/kafka-broker.ts";
 export type { KafkaPackage, KafkaSettings } from "./brokers/kafka/kafka-client.ts";
+export {
+  type KafkaDeadLetterOptions,
+  kafkaDeadLetters,
+} from "./brokers/kafka/kafka-dead-letters.ts";
 export {
   createMemoryBrokerServer,
   type MemoryBrokerServer,
   memoryBroker,
 } from "./brokers/memory/memory-broker.ts";
+export type { MessageField } from "./brokers/message-field.ts";
 export { type NatsOptions, natsBroker } from "./brokers/nats/nats-broker.ts";
+export { type NatsDeadLetterOptions, natsDeadLetters } from "./brokers/nats/nats-dead-letters.ts";
 export { createPullSource, type PullSource } from "./brokers/pull-source.ts";
 export { type RabbitMqOptions, rabbitMqBroker } from "./brokers/rabbitmq/rabbitmq-broker.ts";
+export {
+  type RabbitMqDeadLetterOptions,
+  rabbitMqDeadLetters,
+} from "./brokers/rabbitmq/rabbitmq-dead-letters.ts";
 export {
   type RedisStreamsOptions,
   redisStreamsBroker,
 } from "./brokers/redis-streams/redis-streams-broker.ts";
 export { type SqsOptions, sqsBroker } from "./brokers/sqs/sqs-broker.ts";
+export { type SqsDeadLetterOptions, sqsDeadLetters } from "./brokers/sqs/sqs-dead-letters.ts";
 export type { Chart } from "./charts/chart.ts";
 export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
 export { consumedEventsOf } from "./charts/consumed-events.ts";
@@ -339,6 +365,8 @@ export type { OutboxPoisonPolicy } from "./outbox/work/decide-failure.ts";
 export type { LeasePhase } from "./outbox/work/lease-watch.ts";
 export type { CauseFacts, CauseRule, RuledCause } from "./projects/cause-rule.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
+export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";
+export type { DeadLetterSourceDefinition } from "./projects/dead-letter-source.ts";
 export { defineMachine } from "./projects/define-machine.ts";
 export { defineProject, type Project } from "./projects/define-project.ts";
 export type { DirectEvent, DirectSinkDefinition } from "./projects/direct-sink.ts";

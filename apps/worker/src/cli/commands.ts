@@ -10,6 +10,7 @@ import { dlqList, dlqReplay, dlqResolve, dlqShow } from "./commands/dlq.ts";
 import { dlqArchive, dlqRestore } from "./commands/dlq-archive.ts";
 import { dlqGroup, dlqGroups } from "./commands/dlq-groups.ts";
 import { dlqPurge } from "./commands/dlq-purge.ts";
+import { dlqPutBack } from "./commands/dlq-put-back.ts";
 import { dlqUnseal } from "./commands/dlq-unseal.ts";
 import { docs } from "./commands/docs.ts";
 import { doctor } from "./commands/doctor.ts";
@@ -68,6 +69,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "dlq show": dlqShow,
   "dlq replay": dlqReplay,
   "dlq resolve": dlqResolve,
+  "dlq put-back": dlqPutBack,
   "dlq purge": dlqPurge,
   "dlq archive": dlqArchive,
   "dlq restore": dlqRestore,

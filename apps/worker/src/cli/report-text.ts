@@ -5,8 +5,23 @@ import { fieldsText } from "./table-text.ts";
 type Field = readonly [name: string, value: string];
 
 /** What a replay would do or did, for a person at a terminal. */
-export function reportText(kind: "replay" | "resolve", report: ReplayReport): string {
-  return fieldsText(fieldsOf(kind, report));
+export function reportText(kind: string, report: ReplayReport): string {
+  return fieldsText([...fieldsOf(kind, report), ...deliveryFields(report)]);
+}
+
+function deliveryFields({ delivery }: ReplayReport): readonly Field[] {
+  if (delivery === undefined) return [];
+  const { kind, destination, consumers, bytes, sha256, removedHeaders, message } = delivery;
+  return [
+    ["destination", destination],
+    ["consumers", String(consumers ?? "not reported by the broker")],
+    ["body", `${bytes} bytes, SHA-256 ${sha256}`],
+    ["headers removed", removedHeaders.join(", ") || "none"],
+    ...(message === undefined ? [] : [["message (masked)", stringifyTagged(message)] as const]),
+    ...(kind === "replay"
+      ? [["note", "what the other service's handler does with it cannot be predicted"] as const]
+      : []),
+  ];
 }
 
 /** What an action on an instance would do or did, for a person at a terminal. */

@@ -120,6 +120,7 @@ function endpointObject({
 }
 
 function sqsQueue(name: string): JsonObject {
+  if (!name.endsWith(".fifo")) return { name, fifoQueue: false };
   return {
     name,
     fifoQueue: true,

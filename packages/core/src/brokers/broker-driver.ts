@@ -1,5 +1,6 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { BrokerCapabilities } from "./broker.ts";
+import type { ExistingDriver } from "./existing-endpoints.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
@@ -22,6 +23,7 @@ export interface BrokerDriver {
   ping?(): Promise<void>;
   /** The names used for a topic on the server, for AsyncAPI bindings. Does not connect. */
   readonly layoutOf?: (topic: string) => TopicLayout;
+  readonly existing?: ExistingDriver;
   close(): Promise<void>;
 }
 

@@ -6,7 +6,7 @@ import { memoryBroker } from "./memory/memory-broker.ts";
 import { natsBroker } from "./nats/nats-broker.ts";
 import { rabbitMqBroker } from "./rabbitmq/rabbitmq-broker.ts";
 import { redisStreamsBroker } from "./redis-streams/redis-streams-broker.ts";
-import { sqsBroker } from "./sqs/sqs-broker.ts";
+import { type SqsOptions, sqsBroker } from "./sqs/sqs-broker.ts";
 
 const KINDS = "redis, rediss, nats, tls, amqp, amqps, kafka, kafkas, sqs or memory";
 
@@ -18,7 +18,7 @@ const KINDS = "redis, rediss, nats, tls, amqp, amqps, kafka, kafkas, sqs or memo
  */
 export function brokerOfUrl(url: string, options: BrokerOptions = {}): Broker {
   if (!URL.canParse(url)) throw new InvalidConfigError("broker", "must be a URL");
-  const { protocol, hostname, searchParams } = new URL(url);
+  const { protocol } = new URL(url);
   switch (protocol) {
     case "redis:":
     case "rediss:":
@@ -32,16 +32,19 @@ export function brokerOfUrl(url: string, options: BrokerOptions = {}): Broker {
     case "kafka:":
     case "kafkas:":
       return kafkaBroker({ ...options, url });
-    case "sqs:": {
-      const endpoint = searchParams.get("endpoint");
-      const client = { region: hostname, ...serverAt(endpoint) };
-      return sqsBroker({ ...options, client });
-    }
+    case "sqs:":
+      return sqsBroker({ ...options, client: sqsClientOfUrl(url) });
     case "memory:":
       return memoryBroker(undefined, options);
     default:
       throw new InvalidConfigError("broker", `must begin with ${KINDS}, got '${protocol}'`);
   }
+}
+
+/** The SDK's settings for `sqs://<region>`. */
+export function sqsClientOfUrl(url: string): SqsOptions["client"] {
+  const { hostname, searchParams } = new URL(url);
+  return { region: hostname, ...serverAt(searchParams.get("endpoint")) };
 }
 
 /** Such a server need not know under which name it is reached, so the names of its queues are no addresses. */

@@ -1,6 +1,8 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { BrokerAddress } from "./broker-address.ts";
+import type { BrokerInput, BrokerOutput } from "./existing-endpoints.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
@@ -49,6 +51,17 @@ export interface Broker {
   ping?(): Promise<void>;
   /** The names used for a topic on the server, for AsyncAPI bindings. Does not connect. */
   readonly layoutOf?: (topic: string) => TopicLayout;
+  /**
+   * An existing queue, stream or topic to read from. Does not connect. Absent on brokers that have none.
+   *
+   * @param group - names the consumer group, durable consumer or queue that the input needs for itself
+   * @throws {InvalidConfigError} if the address does not fit this kind of broker
+   */
+  input?(address: BrokerAddress, group: string): BrokerInput;
+  /** The same to publish to. */
+  output?(address: BrokerAddress): BrokerOutput;
+  /** An existing queue or stream with exactly a topic's name, which `subscribe` and `publish` do not use. */
+  findNamesake?(topic: string): Promise<BrokerAddress | undefined>;
   /** Envelopes received and buffered, not yet dispatched. */
   held(topic: string): number;
   /**

@@ -5,9 +5,12 @@ import { systemTimers, type Timers } from "../kernel/clock.ts";
 import { isDestinationOutage } from "../kernel/destination-outage.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { checkByteLimit } from "../kernel/parse-json.ts";
-import type { Broker, BrokerDelivery, OnUndecodable } from "./broker.ts";
+import type { Broker, BrokerDelivery, OnUndecodable, SubscribeOptions } from "./broker.ts";
+import { addressName } from "./broker-address.ts";
 import type { BrokerDriver, OutgoingMessage } from "./broker-driver.ts";
 import { type ConnectionHooks, createConnectionWatch } from "./connection-watch.ts";
+import { BrokerAddressMissingError } from "./errors.ts";
+import { addressedMessage, type ExistingDriver } from "./existing-endpoints.ts";
 import { STRUCTURED_CONTENT_TYPE } from "./read-arrival.ts";
 import { createSubscription, type SubscriptionInUse } from "./subscription.ts";
 import { withinMs } from "./within-ms.ts";
@@ -72,33 +75,71 @@ export function createBroker(
   };
   const askDriver = driver.ping?.bind(driver);
 
+  const watchPublish = async (publish: () => Promise<void>): Promise<void> => {
+    try {
+      await publish();
+      publishing.worked();
+    } catch (error) {
+      // What it does not take is its sender's to know.
+      if (isDestinationOutage(error)) publishing.failed(error);
+      throw error;
+    }
+  };
+
+  const subscribe = (from: BrokerDriver, topic: string, settings: SubscribeOptions = {}) => {
+    const onUndecodable = settings.onUndecodable ?? options.onUndecodable;
+    if (settings.logger !== undefined) watch.logTo(settings.logger);
+    const subscription: SubscriptionInUse = createSubscription({
+      ...{ driver: from, topic, settings, maxBytes, watch, clock },
+      ...(onUndecodable === undefined ? {} : { onUndecodable }),
+      onHandedOut: (delivery) => settledBy.set(delivery, subscription),
+      onEnd: () => subscriptions.delete(subscription),
+    });
+    subscriptions.add(subscription);
+    return subscription;
+  };
+
+  const endpointsOf = (
+    existing: ExistingDriver,
+  ): Pick<Broker, "input" | "output" | "findNamesake"> => ({
+    input(address, group) {
+      const { open, ...input } = existing.input(address, group);
+      const from: BrokerDriver = { ...driver, open: (_, inflow) => open(inflow) };
+      return { ...input, subscribe: (settings) => subscribe(from, addressName(address), settings) };
+    },
+    output(address) {
+      const output = existing.output(address);
+      return {
+        ...output,
+        async publish(envelope, encode) {
+          const message = addressedMessage(envelope, encode, maxBytes);
+          await watchPublish(() => output.publish(message));
+        },
+      };
+    },
+    async findNamesake(topic) {
+      const address = existing.namesake?.(topic);
+      try {
+        if (address !== undefined)
+          await existing.input({ ...address, dedicated: true }, "").check();
+        return address;
+      } catch (error) {
+        if (error instanceof BrokerAddressMissingError) return undefined;
+        throw error;
+      }
+    },
+  });
+
   return {
     name: driver.name,
     capabilities: driver.capabilities,
     maxBytes,
     async publish(topic, envelope) {
       const message = toMessage(topic, envelope, maxBytes);
-      try {
-        await driver.publish(message);
-        publishing.worked();
-      } catch (error) {
-        // What it does not take is its sender's to know.
-        if (isDestinationOutage(error)) publishing.failed(error);
-        throw error;
-      }
+      await watchPublish(() => driver.publish(message));
     },
-    subscribe(topic, settings = {}) {
-      const onUndecodable = settings.onUndecodable ?? options.onUndecodable;
-      if (settings.logger !== undefined) watch.logTo(settings.logger);
-      const subscription: SubscriptionInUse = createSubscription({
-        ...{ driver, topic, settings, maxBytes, watch, clock },
-        ...(onUndecodable === undefined ? {} : { onUndecodable }),
-        onHandedOut: (delivery) => settledBy.set(delivery, subscription),
-        onEnd: () => subscriptions.delete(subscription),
-      });
-      subscriptions.add(subscription);
-      return subscription;
-    },
+    subscribe: (topic, settings) => subscribe(driver, topic, settings),
+    ...(driver.existing === undefined ? {} : endpointsOf(driver.existing)),
     async ack(delivery) {
       await settledBy.get(delivery)?.settle(delivery, { kind: "ack" });
     },

@@ -33,6 +33,17 @@ export class BrokerNotReadyError extends SagascopeError {
   }
 }
 
+/** A queue, exchange, stream or topic that Sagascope does not create is not there. Never counted against an envelope. */
+export class BrokerAddressMissingError extends SagascopeError {
+  readonly code = "BROKER_ADDRESS_MISSING";
+  readonly fault = "infrastructure";
+
+  /** @param what - such as `queue 'orders'` */
+  constructor(broker: string, what: string) {
+    super(`${broker}: ${what} does not exist`);
+  }
+}
+
 /** A broker rejects this particular message, for example because of its size. */
 export class BrokerRefusedError extends SagascopeError {
   readonly code = "BROKER_REFUSED";
@@ -46,6 +57,7 @@ export class BrokerRefusedError extends SagascopeError {
 /** Whether an error says that the broker was not reached, rather than what it answered. */
 export function isOutage(error: unknown): boolean {
   if (error instanceof BrokerDeniedError || error instanceof BrokerNotReadyError) return false;
+  if (error instanceof BrokerAddressMissingError) return false;
   return error instanceof SagascopeError && error.fault === "infrastructure";
 }
 

@@ -35,8 +35,20 @@ export function readArrival(content: Content, { maxBytes, decode }: ReadSettings
   } catch (error) {
     const mapped =
       decode && error instanceof EnvelopeCorruptError ? mapMessage(content, decode) : undefined;
-    return mapped ?? { kind: "undecodable", error };
+    return mapped ?? { kind: "undecodable", error: missingBody(content) ?? error };
   }
+}
+
+/** A Redis entry need not have the field that holds the body, and is not empty without it. */
+function missingBody(content: Content): EnvelopeCorruptError | undefined {
+  if (content.body.byteLength > 0) return undefined;
+  const { rawHeaders, properties } = rawMessageOf(content);
+  if (properties.missingField === undefined) return undefined;
+  const names = rawHeaders.map(([name]) => `'${name}'`).join(", ");
+  return new EnvelopeCorruptError(
+    undefined,
+    `not found: the entry has no field ${properties.missingField}, only ${names}: set the intake's 'field' or 'decode'`,
+  );
 }
 
 function mapMessage(content: Content, decode: DecodeMessage): ReadArrival | undefined {

@@ -10,10 +10,18 @@ export type DeadLetterReason =
   | "idempotency_mismatch"
   | "dead_letter_state"
   | "causation_depth"
-  | "missing_machine";
+  | "missing_machine"
+  | "imported";
 
-/** What kind of work it was: an envelope, a service call, a chart that entered a dead-letter state, a relay's publish, a feed's, or a broker's message that an intake could not record. */
-export type DeadLetterSource = "envelope" | "effect" | "state" | "relay" | "feed" | "intake";
+/** What kind of work it was: an envelope, a service call, a chart that entered a dead-letter state, a relay's publish, a feed's, a broker's message that an intake could not record, or a message imported from another service's dead-letter queue. */
+export type DeadLetterSource =
+  | "envelope"
+  | "effect"
+  | "state"
+  | "relay"
+  | "feed"
+  | "intake"
+  | "external";
 
 /** One error of a chain, oldest first. */
 export interface ErrorRecord {
@@ -58,4 +66,6 @@ export interface NewDeadLetter {
   readonly snapshot?: JsonValue;
   readonly sealed?: Uint8Array;
   readonly sealKeyId?: string;
+  /** Of an imported message. A delivery that the dead letter already lists changes nothing, unless it is known to be a first one. */
+  readonly delivery?: { readonly id: string; readonly isFirst: boolean };
 }

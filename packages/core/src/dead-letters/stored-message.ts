@@ -7,6 +7,8 @@ export interface MessageOrigin {
   readonly broker: string;
   /** The topic or queue. */
   readonly from: string;
+  /** Of an imported dead letter: the queue, topic or subject where it failed. */
+  readonly failedIn?: string;
 }
 
 type StoredBytes = { readonly utf8: string } | { readonly base64: string };
@@ -53,7 +55,7 @@ export function unpackMessage(packed: Uint8Array): {
 } {
   const stored = JSON.parse(Buffer.from(packed).toString("utf8")) as StoredMessage;
   return {
-    origin: { broker: stored.broker, from: stored.from },
+    origin: { broker: stored.broker, from: stored.from, failedIn: stored.failedIn },
     message: {
       body: unpackBytes(stored.body),
       headers: stored.headers,

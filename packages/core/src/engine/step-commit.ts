@@ -69,7 +69,13 @@ export type Settlement =
       readonly replay: ReplayOrigin;
     }
   | { readonly kind: "command-concluded"; readonly commandId: string; readonly outcome: string }
-  | { readonly kind: "letter-resolved"; readonly letterId: string; readonly resolution: string }
+  | {
+      readonly kind: "letter-resolved";
+      readonly letterId: string;
+      readonly resolution: string;
+      /** Leave the dead letter open if it has more occurrences than this by now. */
+      readonly occurrences?: number;
+    }
   | {
       readonly kind: "letters-of-effect-resolved";
       readonly effectId: string;

@@ -1,4 +1,9 @@
-import type { Broker, BrokerDelivery, BrokerSubscription } from "../brokers/broker.ts";
+import type {
+  Broker,
+  BrokerDelivery,
+  BrokerSubscription,
+  SubscribeOptions,
+} from "../brokers/broker.ts";
 import { rawMessageOf } from "../brokers/read-arrival.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-letter.ts";
@@ -11,7 +16,7 @@ import { watchDestination } from "../kernel/destination-outage.ts";
 import { InvalidConfigError, SagascopeError } from "../kernel/errors.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { Logger } from "../kernel/logger.ts";
-import type { IntakeDefinition } from "../projects/intake.ts";
+import { fromName, type IntakeDefinition, inputOf, intakeTopic } from "../projects/intake.ts";
 import { receivedEventOf } from "./received-event.ts";
 
 /** Envelopes recorded in one statement: more would hold up others, fewer cost more of them. */
@@ -45,7 +50,8 @@ export interface IntakeOptions {
  */
 export function createIntake(options: IntakeOptions): Intake {
   const { intake, store, lanes, logger } = options;
-  const { broker, from, topic = from } = intake;
+  const { broker } = intake;
+  const [from, topic] = [fromName(intake), intakeTopic(intake)];
   const about = { broker: broker.name, topic: from };
   let subscription: BrokerSubscription | undefined;
   let running: Promise<void> | undefined;
@@ -127,9 +133,14 @@ export function createIntake(options: IntakeOptions): Intake {
     }
   };
 
+  const subscribe = (settings: SubscribeOptions): BrokerSubscription =>
+    typeof intake.from === "string"
+      ? broker.subscribe(intake.from, settings)
+      : inputOf(options.project, { ...intake, from: intake.from }).subscribe(settings);
+
   return {
     start() {
-      subscription ??= broker.subscribe(from, {
+      subscription ??= subscribe({
         ...{ windowMax: BATCH_MAX, logger },
         decode: intake.decode,
         onUndecodable: ({ error }, raw) => deadLetter(error, raw),
@@ -146,7 +157,7 @@ export function createIntake(options: IntakeOptions): Intake {
 
 /** Intakes of one broker are its subscriptions; this is what people see of it. */
 export function intakeName({ broker, from }: Pick<IntakeDefinition, "from"> & { broker: Broker }) {
-  return `${broker.name} ${from}`;
+  return `${broker.name} ${fromName({ from })}`;
 }
 
 async function settleAll(

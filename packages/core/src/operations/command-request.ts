@@ -24,7 +24,7 @@ interface Request {
 
 /** What an operator asks for about a dead letter. */
 export interface LetterRequest extends Request {
-  readonly kind: "replay" | "resolve";
+  readonly kind: "replay" | "resolve" | "put-back";
   readonly target: { readonly letterId: string };
   /** Go on although structure or version changed, or only the redacted form is left. */
   readonly force?: boolean;

@@ -3,6 +3,7 @@ import type { ChartStore, CommandStore, LaneStore } from "../engine/engine-store
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { Route } from "../projects/project.ts";
 import type { FarSides } from "./far-side.ts";
+import type { OpenSource } from "./plan-external-replay.ts";
 
 /** What it takes to carry out operators' requests. */
 export interface OperationDependencies {
@@ -13,6 +14,8 @@ export interface OperationDependencies {
   readonly routes: readonly Route[];
   /** For letters of relays and feeds. */
   readonly farSides: FarSides;
+  /** For imported dead letters. */
+  readonly findSource?: (name: string) => OpenSource | undefined;
   readonly keys: SealKeyRing | undefined;
   /** Make chart versions known to the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;

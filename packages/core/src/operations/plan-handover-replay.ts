@@ -51,7 +51,7 @@ export async function planHandoverReplay(
 }
 
 /** Of many letters, one that somebody else dealt with meanwhile is not handed on once more, forced or not. */
-function dealtWith(
+export function dealtWith(
   { env }: Pick<OperationDependencies, "env">,
   command: CommandRecord,
   letter: LetterRecord,

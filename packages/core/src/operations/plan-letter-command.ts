@@ -12,6 +12,7 @@ import type { ReplayOriginal } from "./check-replay.ts";
 import { editedOriginal } from "./edited-original.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
+import { planExternalReplay } from "./plan-external-replay.ts";
 import { planHandoverReplay } from "./plan-handover-replay.ts";
 import {
   auditEntry,
@@ -88,6 +89,8 @@ async function planReplay(
   command: CommandRecord,
   letter: LetterRecord,
 ): Promise<ReplayPlan> {
+  if (command.kind === "put-back" && letter.source !== "external")
+    return refuse(deps, command, letter, "only an imported dead letter can be put back");
   if (letter.source === "effect") {
     if (command.parameters.edit !== undefined) {
       return refuse(deps, command, letter, "a service call has no envelope of its own to edit");
@@ -99,7 +102,7 @@ async function planReplay(
     await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
     return planEffectReplay(deps.env, { command, letter, effect, instance });
   }
-  if (letter.source === "relay" || letter.source === "feed" || letter.source === "intake") {
+  if (["relay", "feed", "intake", "external"].includes(letter.source)) {
     if (command.parameters.edit !== undefined) {
       return refuse(
         deps,
@@ -108,7 +111,8 @@ async function planReplay(
         `dead letters of source '${letter.source}' cannot be edited`,
       );
     }
-    return planHandoverReplay(deps, command, letter);
+    const plan = letter.source === "external" ? planExternalReplay : planHandoverReplay;
+    return plan(deps, command, letter);
   }
   const kept = openOriginal(letter, deps.keys);
   const target = targetOf(letter, deps);

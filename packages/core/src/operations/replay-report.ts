@@ -67,10 +67,26 @@ export interface OperationReport {
   readonly error?: { readonly name: string; readonly message: string };
 }
 
+/** What is sent for an imported dead letter, and where. */
+export interface ReportedDelivery {
+  readonly kind: "replay" | "put-back";
+  readonly destination: string;
+  /** Absent if the broker does not report them. */
+  readonly consumers?: number;
+  /** The size and digest of the body. */
+  readonly bytes: number;
+  readonly sha256: string;
+  /** Headers of the stored message that are not sent. */
+  readonly removedHeaders: readonly string[];
+  /** Body, headers and properties, masked; only in the dry run of a single dead letter. */
+  readonly message?: JsonValue;
+}
+
 /** The whole story of a replay. */
 export interface ReplayReport extends OperationReport {
   readonly letterId: string;
   readonly outcome: ReplayOutcome;
+  readonly delivery?: ReportedDelivery;
   /** The new envelope, and what is different in it; masked. */
   readonly edit?: { readonly envelopeId: string; readonly changes: readonly EditChange[] };
 }

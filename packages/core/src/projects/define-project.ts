@@ -1,6 +1,7 @@
 import type { JsonObject } from "../kernel/json.ts";
 import { problemOfRedaction } from "../kernel/redaction/redaction-settings.ts";
 import { declaredDataSchemas, requireRouteSchemas } from "./data-schemas.ts";
+import { requireDeadLetterSources } from "./dead-letter-source.ts";
 import { requireDirectSinks } from "./direct-sink.ts";
 import { requireDocumentSettings } from "./document-settings.ts";
 import { InvalidProjectError } from "./errors.ts";
@@ -63,11 +64,8 @@ export function defineProject(options: ProjectOptions): Project {
   requireRelays(definition, new Set(topics.map((topic) => topic.name)));
   requireFeeds(definition, new Set(topics.map((topic) => topic.name)));
   requireAnnouncements(definition, new Set(topics.map((topic) => topic.name)));
-  requireIntakes(
-    definition.intakes ?? [],
-    definition.relays ?? [],
-    new Set(topics.map((topic) => topic.name)),
-  );
+  requireIntakes(definition, new Set(topics.map((topic) => topic.name)));
+  requireDeadLetterSources(definition.deadLetterSources ?? []);
   requireDirectSinks(definition.directSinks ?? [], new Set(topics.map((topic) => topic.name)));
   requireDocumentSettings(definition);
   const schemas = declaredDataSchemas(definition);

@@ -1,12 +1,15 @@
 import type { Broker, DecodeMessage } from "../brokers/broker.ts";
+import { addressName, type BrokerAddress } from "../brokers/broker-address.ts";
+import type { BrokerInput, BrokerOutput, EncodeMessage } from "../brokers/existing-endpoints.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
 import type { RelayPublish } from "./project.ts";
 
 /** Consumes a broker topic into a project topic, as if its events had been sent to the HTTP endpoint. */
 export interface IntakeDefinition {
   readonly broker: Broker;
-  /** The topic at the broker. */
-  readonly from: string;
-  /** The project's topic; default the same name. */
+  /** A name for Sagascope's own sharded topic at the broker, or the address of something that exists there. */
+  readonly from: string | BrokerAddress;
+  /** The project's topic; default the name in `from`. Required with an address. */
   readonly topic?: string;
   /** Maps messages that are not CloudEvents, on arrival and on replay. Derive the id from the message, so that redeliveries are recognised. */
   readonly decode?: DecodeMessage;
@@ -16,16 +19,57 @@ export interface IntakeDefinition {
 export interface BrokerPublish extends RelayPublish {
   readonly broker: Broker;
   readonly to: string | undefined;
+  /** Set instead of `to` for an existing address. */
+  readonly existing?: { readonly address: BrokerAddress; readonly output: BrokerOutput };
 }
 
 /**
  * A relay's `publish` function that sends to a broker. An outage never uses up an envelope's attempts; a rejection does.
  *
- * @param to - the broker's topic; default the same name
+ * @param to - a name for Sagascope's own sharded topic, by default that of the relay's; or an existing address
+ * @param options.encode - for an existing address whose consumers do not read CloudEvents
+ * @throws {InvalidConfigError} if the address does not fit the broker
  */
-export function toBroker(broker: Broker, to?: string): BrokerPublish {
+export function toBroker(
+  broker: Broker,
+  to?: string | BrokerAddress,
+  { encode }: { readonly encode?: EncodeMessage } = {},
+): BrokerPublish {
+  if (typeof to === "object") {
+    const output = broker.output?.(to) ?? noAddresses(broker);
+    const publish: RelayPublish = ({ envelope }) => output.publish(envelope, encode);
+    return Object.assign(publish, { broker, to: undefined, existing: { address: to, output } });
+  }
+  if (encode !== undefined)
+    throw new InvalidConfigError("encode", "needs an existing address, such as { queue }");
   const publish: RelayPublish = ({ topic, envelope }) => broker.publish(to ?? topic, envelope);
   return Object.assign(publish, { broker, to });
+}
+
+/** What an intake reads, as text. */
+export function fromName({ from }: Pick<IntakeDefinition, "from">): string {
+  return typeof from === "string" ? from : addressName(from);
+}
+
+/** The project's topic that an intake records on. */
+export function intakeTopic(intake: IntakeDefinition): string {
+  return intake.topic ?? fromName(intake);
+}
+
+/**
+ * The input of an intake from an existing address.
+ *
+ * @throws {InvalidConfigError} if the address does not fit the broker
+ */
+export function inputOf(
+  project: string,
+  { broker, from, topic }: IntakeDefinition & { readonly from: BrokerAddress },
+): BrokerInput {
+  return broker.input?.(from, `sagascope.${project}.${topic}`) ?? noAddresses(broker);
+}
+
+function noAddresses({ name }: Broker): never {
+  throw new InvalidConfigError("address", `is not supported by broker ${name}: name a topic`);
 }
 
 /** The brokers that a project's intakes and relays use, each once. */
@@ -51,7 +95,11 @@ export function brokerUsesOf(project: Parameters<typeof brokersOf>[0]): readonly
   return brokersOf(project).map((broker) => ({
     broker,
     by: [
-      ...intakes.filter((each) => each.broker === broker).map(({ from }) => `intake '${from}'`),
+      ...intakes
+        .filter((each) => each.broker === broker)
+        .map(({ from }) =>
+          typeof from === "string" ? `intake '${from}'` : `intake from ${addressName(from)}`,
+        ),
       ...relays
         .filter(({ publish }) => isBrokerPublish(publish) && publish.broker === broker)
         .map(({ name }) => `relay '${name}'`),

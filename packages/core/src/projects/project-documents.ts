@@ -6,7 +6,7 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { defaultEventName } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { machineIdOf, outboundTopicOf, type Project } from "./define-project.ts";
-import { isBrokerPublish } from "./intake.ts";
+import { inputOf, intakeTopic, isBrokerPublish } from "./intake.ts";
 import type { MachineDefinition } from "./project.ts";
 
 /** The broker of a project that names none: the tables of the database, which carry everything themselves. */
@@ -78,13 +78,19 @@ function sharedOptions(project: Project) {
   };
 }
 
-function endpointsOf({ intakes = [], relays = [] }: Project): BrokerEndpoint[] {
-  const received = intakes.flatMap(({ broker, from, topic = from }): BrokerEndpoint[] => {
-    const layout = broker.layoutOf?.(from);
-    return layout ? [{ action: "receive", topic, ...layout }] : [];
+function endpointsOf({ name, intakes = [], relays = [] }: Project): BrokerEndpoint[] {
+  const received = intakes.flatMap((intake): BrokerEndpoint[] => {
+    const { broker, from } = intake;
+    const layout =
+      typeof from === "string"
+        ? broker.layoutOf?.(from)
+        : inputOf(name, { ...intake, from }).layout;
+    return layout ? [{ action: "receive", topic: intakeTopic(intake), ...layout }] : [];
   });
   const sent = relays.flatMap(({ publish, topic, types }): BrokerEndpoint[] => {
-    const layout = isBrokerPublish(publish) && publish.broker.layoutOf?.(publish.to ?? topic);
+    if (!isBrokerPublish(publish)) return [];
+    const { broker, to = topic, existing } = publish;
+    const layout = existing === undefined ? broker.layoutOf?.(to) : existing.output.layout;
     return layout ? [{ action: "send", topic, ...layout, ...(types && { types }) }] : [];
   });
   return [...received, ...sent];

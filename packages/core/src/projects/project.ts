@@ -4,6 +4,7 @@ import type { DedupKey } from "../inbox/dedup-key.ts";
 import type { RedactionSettings } from "../kernel/redaction/redaction-settings.ts";
 import type { DataSchema } from "../schemas/data-schema.ts";
 import type { CauseRule } from "./cause-rule.ts";
+import type { DeadLetterSourceDefinition } from "./dead-letter-source.ts";
 import type { DirectSinkDefinition } from "./direct-sink.ts";
 import type { FeedDefinition } from "./feed.ts";
 import type { IntakeDefinition } from "./intake.ts";
@@ -22,6 +23,8 @@ export interface ProjectDefinition {
   readonly directSinks?: readonly DirectSinkDefinition[];
   /** Broker topics consumed into topics of the project. */
   readonly intakes?: readonly IntakeDefinition[];
+  /** Other services' dead-letter queues, whose messages are imported as dead letters. */
+  readonly deadLetterSources?: readonly DeadLetterSourceDefinition[];
   /** Topics whose dead letters are announced on `<topic>.dlq`, which must be among the topics. */
   readonly announceLetters?: readonly string[];
   /**

@@ -17,7 +17,7 @@ interface Consumer {
  * @throws {InvalidProjectError} naming the second of two that share a name
  */
 export function requireConsumerNames(
-  { name, relays = [], feeds = [] }: ProjectDefinition,
+  { name, relays = [], feeds = [], deadLetterSources = [] }: ProjectDefinition,
   machineIds: readonly string[],
 ): void {
   const consumers: readonly Consumer[] = [
@@ -36,6 +36,11 @@ export function requireConsumerNames(
       field: `feeds[${index}].name`,
       name: feed.name,
       what: `feeds[${index}]`,
+    })),
+    ...deadLetterSources.map((source, index) => ({
+      field: `deadLetterSources[${index}].name`,
+      name: source.name ?? "",
+      what: `deadLetterSources[${index}]`,
     })),
   ];
   const takenBy = new Map<string, string>();

@@ -1,42 +1,79 @@
+import type { BrokerAddress } from "../brokers/broker-address.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
 import { InvalidProjectError } from "./errors.ts";
-import { type IntakeDefinition, isBrokerPublish } from "./intake.ts";
-import type { RelayDefinition } from "./project.ts";
+import {
+  fromName,
+  type IntakeDefinition,
+  inputOf,
+  intakeTopic,
+  isBrokerPublish,
+} from "./intake.ts";
+import type { ProjectDefinition, RelayDefinition } from "./project.ts";
 import { requireName } from "./require-name.ts";
 
 /**
  * @throws {InvalidProjectError} if an intake leads to no topic, is there twice, or brings back what a relay sends, which would go
  *   round for ever
  */
-export function requireIntakes(
-  intakes: readonly IntakeDefinition[],
-  relays: readonly RelayDefinition[],
-  topics: ReadonlySet<string>,
-): void {
+export function requireIntakes(project: ProjectDefinition, topics: ReadonlySet<string>): void {
+  const { intakes = [], relays = [] } = project;
   for (const [index, intake] of intakes.entries()) {
-    const { broker, from, topic = from } = intake;
+    const { broker, from } = intake;
     const field = `intakes[${index}]`;
-    requireName(`${field}.from`, from);
+    if (typeof from === "object") requireAddress(field, project, { ...intake, from });
+    else requireName(`${field}.from`, from);
+    const topic = intakeTopic(intake);
+    const name = typeof from === "string" ? `'${from}'` : fromName(intake);
     if (intake.decode !== undefined && typeof intake.decode !== "function") {
       throw new InvalidProjectError(`${field}.decode`, "must be a function");
     }
     if (!topics.has(topic)) {
       throw new InvalidProjectError(`${field}.topic`, `'${topic}' is not among the topics`);
     }
-    const isSame = (other: IntakeDefinition) => other.broker === broker && other.from === from;
+    const isSame = (other: IntakeDefinition) =>
+      other.broker === broker && fromName(other) === fromName(intake);
     if (intakes.findIndex(isSame) !== index) {
-      throw new InvalidProjectError(`${field}.from`, `'${from}' of this broker is consumed twice`);
+      throw new InvalidProjectError(`${field}.from`, `${name} of this broker is consumed twice`);
     }
-    const back = relays.find(
-      ({ publish, topic: sent }) =>
-        isBrokerPublish(publish) &&
-        publish.broker === broker &&
-        (publish.to ?? sent) === from &&
-        sent === topic,
-    );
+    const back = relays.find((relay) => relay.topic === topic && feeds(relay, intake));
     if (back === undefined) continue;
     throw new InvalidProjectError(
       `${field}.from`,
-      `'${from}' is where relay '${back.name}' sends topic '${topic}': an envelope would go round for ever`,
+      `${name} is where relay '${back.name}' sends topic '${topic}': an envelope would go round for ever`,
     );
   }
+}
+
+function requireAddress(
+  field: string,
+  { name, observers = [] }: ProjectDefinition,
+  intake: IntakeDefinition & { readonly from: BrokerAddress },
+): void {
+  const { from, topic } = intake;
+  try {
+    inputOf(name, intake);
+  } catch (error) {
+    if (!(error instanceof InvalidConfigError)) throw error;
+    throw new InvalidProjectError(`${field}.from`, error.message);
+  }
+  if (topic === undefined)
+    throw new InvalidProjectError(`${field}.topic`, "is required when 'from' is an address");
+  const observer = observers.find((one) => one.topic === topic);
+  if (observer === undefined || from.dedicated || (from.queue ?? from.group) === undefined) return;
+  throw new InvalidProjectError(
+    `${field}.from`,
+    `would take messages from the consumers of observed service '${observer.name}': read an exchange or leave 'group' out, or set 'dedicated: true' if no other service needs them`,
+  );
+}
+
+/** As far as names show it: bindings and a stream's subjects are known only to the server. */
+function feeds({ publish, topic }: RelayDefinition, { broker, from }: IntakeDefinition): boolean {
+  if (!isBrokerPublish(publish) || publish.broker !== broker) return false;
+  const to = publish.existing?.address ?? publish.to ?? topic;
+  if (typeof to === "string" || typeof from === "string") return to === from;
+  const isSame = (key: keyof BrokerAddress) => to[key] !== undefined && to[key] === from[key];
+  return (
+    (["queue", "stream", "subject", "topic"] as const).some(isSame) ||
+    (isSame("exchange") && (isSame("routingKey") || from.routingKey === "#"))
+  );
 }

@@ -20,6 +20,7 @@ import type { Project } from "../projects/define-project.ts";
 import { mayStartOf } from "../projects/instance-starts.ts";
 import type { RelayDefinition } from "../projects/project.ts";
 import { createFarSides } from "./far-sides.ts";
+import { createProjectSources, type ProjectSources } from "./project-sources.ts";
 
 /** What an engine is made of, whoever drives it. */
 export interface EnginePartsOptions {
@@ -51,6 +52,8 @@ export interface EngineParts {
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly operations: OperationDependencies;
   readonly relays: ReadonlyMap<string, RelayDefinition>;
+  /** Whoever drives the engine closes them. */
+  readonly sources: ProjectSources;
 }
 
 /**
@@ -89,12 +92,15 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const { lanes, commands, charts } = stores;
   const { feeds, timers = systemTimers } = options;
   const farSides = createFarSides({ project, lanes, feeds, keys, timers, intake: stores.intake });
+  const sources = createProjectSources(project);
   return {
+    sources,
     env,
     prepareCharts,
     operations: {
       ...{ env, lanes, commands, charts, farSides, keys, prepareCharts },
       routes: project.routes,
+      findSource: sources.find,
     },
     relays,
   };

@@ -24,6 +24,7 @@ import { createEngineParts } from "./engine-parts.ts";
 import { changesLimited, claimLimitedCalls } from "./limited-calls.ts";
 import { createProjectSinks } from "./project-sinks.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
+import { requireConnections } from "./require-connections.ts";
 import { type EngineRetention, retentionOf } from "./retention-of.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
 import { watchStore } from "./store-watch.ts";
@@ -160,6 +161,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const intakes = createEngineIntakes({
     ...{ project: options.project, stores, capture: env.capture, logger },
     clock: env.clock,
+    sources: parts.sources,
   });
   const shards = createShardKeeper(stores.workers, dispatcher, { watch, stallMs, logger });
   let renewedAtMs = performance.now();
@@ -269,10 +271,12 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     await Promise.race([sinks.settled(), deadline.reached]);
     await bounded(feedsStopped);
     await Promise.race([intakesStopped, deadline.reached]);
+    await bounded(parts.sources.close());
     await Promise.race([Promise.all([quiet, renewals.stop()]), deadline.reached]);
   };
 
   const begin = async (): Promise<void> => {
+    await requireConnections(options.project, options.keys, logger);
     await registration.register();
     dispatcher.start(effects);
     listening = await stores.wakeUps.listen(

@@ -9,6 +9,7 @@ import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { FarSide } from "../operations/far-side.ts";
 import type { Project } from "../projects/define-project.ts";
+import { fromName, intakeTopic } from "../projects/intake.ts";
 
 /** What the replay of an intake's dead letter needs. */
 export interface IntakeReplayParts {
@@ -48,16 +49,15 @@ export function findIntakeReplay(
 function decodeAgain(project: Project, letter: LetterRecord, packed: Uint8Array): ReceivedEvent {
   const { origin, message } = unpackMessage(packed);
   const candidates = (project.intakes ?? []).filter(
-    ({ broker, from }) => broker.name === origin.broker && from === origin.from,
+    ({ broker, from }) => broker.name === origin.broker && fromName({ from }) === origin.from,
   );
-  const intake =
-    candidates.find(({ from, topic = from }) => topic === letter.topic) ?? candidates[0];
+  const intake = candidates.find((one) => intakeTopic(one) === letter.topic) ?? candidates[0];
   const read = readArrival(
     { ...message, details: () => message },
     { maxBytes: intake?.broker.maxBytes, decode: intake?.decode },
   );
   if (read.kind === "undecodable") throw read.error;
-  return receivedEventOf(intake?.topic ?? intake?.from ?? letter.topic ?? "", {
+  return receivedEventOf(intake ? intakeTopic(intake) : (letter.topic ?? ""), {
     ...read,
     body: message.body,
   });

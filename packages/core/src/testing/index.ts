@@ -5,6 +5,10 @@ export {
   type FaultAbilities,
 } from "../brokers/broker-faults.contract.ts";
 export type { BrokerContractOptions, BrokerUnderTest } from "../brokers/contract/contract-bench.ts";
+export {
+  deadLetterQueueContract,
+  type FailingService,
+} from "../brokers/dead-letter-queue.contract.ts";
 export { commandStoreContract } from "../engine/command-store.contract.ts";
 export { effectStoreContract } from "../engine/effect-store.contract.ts";
 export { engineStoresContract } from "../engine/engine-stores.contract.ts";

@@ -107,6 +107,7 @@ function commandLine(command: Folded): HistoryLine {
 }
 
 function whatWords({ kind, dryRun, force, times }: Folded): string {
+  if (kind === "put-back") return dryRun ? "ran a dry run of a put-back" : "put it back";
   if (dryRun) return times === 1 ? "ran a dry run" : `ran ${times} dry runs`;
   if (kind === "resolve") return "resolved it without a replay";
   return force ? "replayed it, forced" : "replayed it";
@@ -132,7 +133,7 @@ const REAL_ENDS: Readonly<Record<string, string>> = {
 function endWords({ kind, status, outcome, dryRun }: Command): string {
   if (status === "waiting") return "waits for a worker";
   if (status === "failed") return "could not be done";
-  if (kind === "resolve") return status === "done" ? "done" : status;
+  if (kind === "resolve" || kind === "put-back") return status === "done" ? "done" : status;
   if (status === "running" && outcome === null) return "under way";
   return (dryRun ? DRY_ENDS : REAL_ENDS)[outcome ?? ""] ?? outcome ?? status;
 }

@@ -22,8 +22,9 @@ import { ReplayCard } from "./components/replay-card.tsx";
 import { ResumeCard } from "./components/resume-card.tsx";
 import { WhatWentWrong } from "./components/what-went-wrong.tsx";
 import { WhereItFailed } from "./components/where-it-failed.tsx";
+import { correlationPath } from "./correlation-path.ts";
 import type { LetterChart } from "./letter-chart.ts";
-import { machineWords, titleOf } from "./letter-words.ts";
+import { isBrokerMessage, machineWords, titleOf } from "./letter-words.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
@@ -62,9 +63,7 @@ function Shown(props: {
       <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_380px] wide:grid-cols-[minmax(0,1fr)_440px]">
         <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
           <WhatWentWrong letter={letter} />
-          {letter.source !== "intake" && (
-            <WhereItFailed letter={letter} renderChart={renderChart} />
-          )}
+          {!isBrokerMessage(letter) && <WhereItFailed letter={letter} renderChart={renderChart} />}
           <div className="grid min-h-56 flex-[5] grid-cols-1 gap-3.5 narrow:grid-cols-2">
             <EnvelopeCard letter={letter} mayUnseal={permissions?.includes("unseal") ?? false} />
             <div className="flex min-h-0 flex-col gap-3.5">
@@ -99,8 +98,8 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
         <>
           {mayArchive && <ArchiveButton letter={letter} />}
           {correlationId && (
-            <ButtonLink glyph="conversation" href={paths.conversation(correlationId)}>
-              Conversation
+            <ButtonLink glyph="conversation" href={correlationPath(letter, correlationId)}>
+              {letter.source === "external" ? "Same correlation id" : "Conversation"}
             </ButtonLink>
           )}
         </>
@@ -121,8 +120,8 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
         </Chip>
       )}
       <span className="text-ink-2">
-        machine {machineWords(letter)}, <Time at={capturedAt} />,{" "}
-        <Time at={capturedAt} show="age" />
+        {letter.source === "external" ? "source" : "machine"} {machineWords(letter)},{" "}
+        <Time at={capturedAt} />, <Time at={capturedAt} show="age" />
       </span>
     </PageTitle>
   );

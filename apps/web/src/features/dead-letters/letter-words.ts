@@ -8,6 +8,7 @@ const REASONS: Readonly<Record<string, string>> = {
   no_instance: "its instance was never started",
   idempotency_mismatch: "its id was used before, for something else",
   dead_letter_state: "the chart gave up",
+  imported: "another service dead-lettered it",
   missing_machine: "its machine is not there",
 };
 
@@ -55,4 +56,9 @@ export function splitTitle(title: string): {
   const match = /^([A-Za-z_][\w.]*): (.+)$/s.exec(title);
   const text = match?.[2] ?? title;
   return { name: match?.[1], text: sentence(text) };
+}
+
+/** Whether a dead letter holds a broker's raw message instead of an envelope. */
+export function isBrokerMessage({ source }: { readonly source: string }): boolean {
+  return source === "intake" || source === "external";
 }

@@ -2,7 +2,7 @@ import type { DryRun } from "./use-dry-run.ts";
 
 /** Why the button cannot be pressed yet, as a short sentence; undefined if it can. */
 export function replayObstacle(form: {
-  readonly way: "replay" | "resolve";
+  readonly way: "replay" | "resolve" | "put-back";
   readonly reason: string;
   readonly dryRun: Pick<DryRun, "answer" | "isRunning">;
   readonly isUnderWay: boolean;

@@ -11,6 +11,7 @@ export type Report = NonNullable<CommandAnswer["report"]>;
 export function verdictOf(report: Report): Verdict {
   const { dryRun, outcome } = report;
   const say = (dry: string, real: string) => (dryRun ? dry : real);
+  if (outcome === "processed" && report.delivery) return sentVerdict(dryRun, report.delivery);
   switch (outcome) {
     case "processed":
       return {
@@ -73,6 +74,27 @@ export function verdictOf(report: Report): Verdict {
         glyph: "st-unreachable",
       };
   }
+}
+
+/** A broker confirms that it has a message, not that the other service handled it. */
+function sentVerdict(
+  dryRun: boolean,
+  { kind, destination }: NonNullable<Report["delivery"]>,
+): Verdict {
+  const sent = { tone: "green", glyph: "st-done" } as const;
+  if (kind === "put-back")
+    return { ...sent, title: "Put back", detail: `The message is in ${destination} again.` };
+  return dryRun
+    ? {
+        ...sent,
+        title: "Would be sent",
+        detail: "The dry run cannot predict what the other service’s handler will do.",
+      }
+    : {
+        ...sent,
+        title: "Sent",
+        detail: `The broker confirmed the message for ${destination}. If it fails again, it is imported again.`,
+      };
 }
 
 function callWords({ effects }: Report): string {

@@ -76,6 +76,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "deadLetters.list": "view",
   "deadLetters.note": "resolve",
   "deadLetters.purge": "administer",
+  "deadLetters.putBack": "replay",
   "deadLetters.replay": "replay",
   "deadLetters.resolve": "resolve",
   "deadLetters.schema": "view",

@@ -26,7 +26,7 @@ export const dlqList: Command = {
   help: {
     ...DOOR_HELP,
     all: "include resolved dead letters",
-    machine: "filter by machine",
+    machine: "filter by machine or dead-letter source",
     cause: "filter by cause fingerprint (see dlq groups)",
     archived: "list archived dead letters instead",
     limit: `maximum number of rows (default: ${LIST_LIMIT})`,
@@ -127,7 +127,7 @@ function lettersText(letters: readonly LetterSummary[]): string {
     letters.map((letter) => [
       letter.id,
       letter.reason,
-      letter.machineId ?? "-",
+      letter.machineId ?? (letter.source === "external" ? letter.consumer : "-"),
       letter.subject,
       letter.eventType,
       String(letter.attempts),
@@ -143,7 +143,9 @@ function letterText(letter: LetterView): string {
     ["id", letter.id],
     ["reason", letter.reason],
     ["cause", letter.causeTitle],
-    ["machine", `${letter.machineId ?? "-"} ${letter.machineVersion ?? ""}`.trim()],
+    letter.source === "external"
+      ? ["source", letter.consumer]
+      : ["machine", `${letter.machineId ?? "-"} ${letter.machineVersion ?? ""}`.trim()],
     ["subject", letter.subject],
     ["event", letter.eventType],
     ["states", letter.states.join(", ") || "-"],

@@ -76,11 +76,11 @@ async function performAct(
     throw new UsageError("resolve has no dry run at a console: add --no-dry-run --yes --reason");
   }
   const own = kind === "resolve" ? "resolve" : dryRun ? "dryRun" : "replay";
-  const path = edit === undefined ? own : "editAndReplay";
+  const path = kind === "put-back" ? "putBack" : edit === undefined ? own : "editAndReplay";
   const input =
     kind === "resolve"
       ? { id, reason }
-      : { id, force, reason, ...(edit === undefined ? {} : { edit, dryRun }) };
+      : { id, force, reason, ...(path === own ? {} : { edit, dryRun }) };
   const asked = await api.mutate<CommandReply<ReplayReport>>(`deadLetters.${path}`, input);
   return followCommand(api, "deadLetters.command", asked, timeoutMs);
 }

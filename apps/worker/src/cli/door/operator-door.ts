@@ -30,7 +30,7 @@ export interface LetterListFilter {
 
 /** What is asked of one letter. */
 export interface LetterAct {
-  readonly kind: "replay" | "resolve";
+  readonly kind: "replay" | "resolve" | "put-back";
   readonly letterId: string;
   readonly dryRun: boolean;
   readonly force: boolean;

@@ -1,6 +1,12 @@
-import { type BrokerUse, brokerUsesOf, type Project } from "@sagascope/core";
+import {
+  type BrokerUse,
+  brokerUsesOf,
+  type ConnectionCheck,
+  connectionChecksOf,
+  type Project,
+} from "@sagascope/core";
 import { loadProject } from "../worker/load-project.ts";
-import { type Finding, ok, problem } from "./finding.ts";
+import { type Finding, ok, problem, warning } from "./finding.ts";
 
 /** How long each step may take. */
 export interface BrokerCheckLimits {
@@ -13,7 +19,7 @@ const USES_SHOWN = 3;
 const LATE = Symbol("late");
 
 /**
- * Ask each broker of a project's intakes and relays whether it is there and lets us in. The project's code is loaded as a worker
+ * Ask each broker of a project's intakes and relays whether it is there and lets us in, and whether the queues it names exist. The project's code is loaded as a worker
  * would load it; nothing of it is run, and nothing is made at a broker, consumed or sent.
  */
 export async function checkBrokers(
@@ -22,7 +28,27 @@ export async function checkBrokers(
 ): Promise<readonly Finding[]> {
   const project = await loaded(file, limits);
   if (isFinding(project)) return [project];
-  return Promise.all(brokerUsesOf(project).map((use) => checkBroker(use, limits)));
+  const named = await Promise.all(
+    connectionChecksOf(project).map((check) => runCheck(check, limits)),
+  );
+  const brokers = await Promise.all(brokerUsesOf(project).map((use) => checkBroker(use, limits)));
+  return [...brokers, ...named.flat()];
+}
+
+async function runCheck(
+  { what, mustExist, run }: ConnectionCheck,
+  { answerMs }: BrokerCheckLimits,
+): Promise<readonly Finding[]> {
+  try {
+    const result = await (mustExist ? withRetry(run, answerMs) : within(run(), answerMs));
+    if (result === LATE)
+      return mustExist ? [problem(what, `no answer within ${answerMs / 1_000} s`, MEND_REACH)] : [];
+    if (result === undefined) return [];
+    const { found, advice } = result;
+    return [advice === undefined ? ok(what, found) : warning(what, found, advice)];
+  } catch (error) {
+    return mustExist ? [judgeBrokerError(what, error)] : [];
+  }
 }
 
 async function loaded(file: string, { loadMs }: BrokerCheckLimits): Promise<Project | Finding> {
@@ -37,6 +63,8 @@ async function loaded(file: string, { loadMs }: BrokerCheckLimits): Promise<Proj
         )
       : project;
   } catch (error) {
+    if (codeOf(error) === "INVALID_PROJECT")
+      return problem("project", messageOf(error), "correct the project's settings");
     // What a project's code throws may hold anything: its class and code alone are told.
     return problem(
       "project",
@@ -58,7 +86,7 @@ export async function checkBroker(
   const what = `broker ${broker.name} (${usesText(by)})`;
   try {
     if (broker.ping === undefined) return judgeUnasked(what, broker.health());
-    const answer = await pingWithRetry(broker.ping.bind(broker), answerMs);
+    const answer = await withRetry(broker.ping.bind(broker), answerMs);
     return answer === LATE
       ? problem(what, `does not answer within ${answerMs / 1_000} s`, MEND_REACH)
       : ok(what, "answers, and lets the project in");
@@ -70,9 +98,13 @@ export async function checkBroker(
 }
 
 /** The first ping also loads the broker's client package. With little CPU, that alone can outlast the limit or a handshake. */
-async function pingWithRetry(ping: () => Promise<void>, answerMs: number): Promise<unknown> {
+async function withRetry<Result>(
+  ping: () => Promise<Result>,
+  answerMs: number,
+): Promise<Result | typeof LATE> {
   try {
-    if ((await within(ping(), answerMs)) !== LATE) return undefined;
+    const answer = await within(ping(), answerMs);
+    if (answer !== LATE) return answer;
   } catch (error) {
     if (codeOf(error) !== "BROKER_UNAVAILABLE") throw error;
   }
@@ -89,6 +121,14 @@ export function judgeBrokerError(what: string, error: unknown): Finding {
   switch (codeOf(error)) {
     case "BROKER_DENIED":
       return problem(what, "does not let the project in", MEND_RIGHTS);
+    case "BROKER_ADDRESS_MISSING":
+      return problem(
+        what,
+        messageOf(error),
+        "create it or correct its name; Sagascope never creates it",
+      );
+    case "INVALID_CONFIG":
+      return problem(what, messageOf(error), "correct the project's settings");
     case "MISSING_EXTRA":
       return problem(what, messageOf(error), "install the package beside the project");
     case "BROKER_UNAVAILABLE":

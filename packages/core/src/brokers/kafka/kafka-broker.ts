@@ -1,18 +1,14 @@
 import { DEFAULT_MAX_BYTES } from "../../envelope/envelope.ts";
-import { withinTime } from "../../kernel/within-time.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { type BrokerOptions, createBroker } from "../create-broker.ts";
-import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
+import { BrokerNotReadyError } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
-import { createReconnecting } from "../reconnecting.ts";
-import { type KafkaPackage, type KafkaSettings, loadKafka } from "./kafka-client.ts";
-import { openConsumer } from "./kafka-consumer.ts";
-import { blame, CODES, NAME } from "./kafka-errors.ts";
-import { openProducer, type ProducerSession } from "./kafka-producer.ts";
-import { clientSettings, consumerSettings, producerSettings } from "./kafka-settings.ts";
-import { createKafkaSource } from "./kafka-source.ts";
+import type { KafkaPackage, KafkaSettings } from "./kafka-client.ts";
+import { kafkaConnection } from "./kafka-connection.ts";
+import { NAME } from "./kafka-errors.ts";
+import { kafkaExisting } from "./kafka-existing.ts";
 
 /** Apache Kafka 2.4 or later, and compatible servers. */
 export interface KafkaOptions extends BrokerOptions {
@@ -59,8 +55,6 @@ const LEASE_MS = 10_000;
 const HANDOVER_MS = 30_000;
 const AHEAD_MAX = 1_000;
 const TIMEOUT_MS = 5_000;
-/** The library keeps the time of a publish itself; ours is there in case it does not. */
-const GRACE_MS = 1_000;
 
 /**
  * A Kafka broker. The subject is the message key, so each subject stays in one partition. Offsets are committed only up to
@@ -69,7 +63,16 @@ const GRACE_MS = 1_000;
  * @throws {InvalidConfigError} if a setting is invalid
  */
 export function kafkaBroker(options: KafkaOptions): Broker {
-  const settings: Settings = {
+  return createBroker(kafkaDriver(kafkaSettingsOf(options)), options);
+}
+
+/**
+ * The options with their defaults.
+ *
+ * @throws {InvalidConfigError} if a setting cannot be used
+ */
+export function kafkaSettingsOf(options: KafkaOptions): KafkaSettingsInUse {
+  const settings: KafkaSettingsInUse = {
     ...{ partitions: PARTITIONS, leaseMs: LEASE_MS, handoverMs: HANDOVER_MS },
     ...{ aheadMax: AHEAD_MAX, timeoutMs: TIMEOUT_MS, maxBytes: DEFAULT_MAX_BYTES, group: GROUP },
     ...options,
@@ -80,7 +83,7 @@ export function kafkaBroker(options: KafkaOptions): Broker {
   checkWhole("handoverMs", settings.handoverMs, 0, 240_000);
   checkWhole("aheadMax", settings.aheadMax, 1, 1_000_000);
   checkWhole("timeoutMs", settings.timeoutMs, 100, 600_000);
-  return createBroker(kafkaDriver(settings), options);
+  return settings;
 }
 
 type Defaulted =
@@ -91,31 +94,14 @@ type Defaulted =
   | "aheadMax"
   | "timeoutMs"
   | "maxBytes";
-type Settings = KafkaOptions & Required<Pick<KafkaOptions, Defaulted>>;
 
-function kafkaDriver(options: Settings): BrokerDriver {
-  const { timeoutMs, handoverMs, aheadMax, group, connection = {} } = options;
-  const client = { url: options.url, timeoutMs, connection };
-  const load = async () => options.client ?? (await loadKafka());
-  const producers = createReconnecting<ProducerSession>({
-    broker: NAME,
-    open: async () =>
-      openProducer(await load(), {
-        settings: producerSettings(client, options.maxBytes),
-        adminSettings: clientSettings(client),
-        timeoutMs,
-      }),
-    close: (producer) => producer.close(),
-    isAnswer: isSound,
-    isDenied: (error) => blame(error) instanceof BrokerDeniedError,
-  });
-  const use = async <Result>(act: (producer: ProducerSession) => Promise<Result>) => {
-    try {
-      return await producers.use(act);
-    } catch (error) {
-      throw blame(error);
-    }
-  };
+/** See {@link kafkaSettingsOf}. */
+export type KafkaSettingsInUse = KafkaOptions & Required<Pick<KafkaOptions, Defaulted>>;
+
+function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
+  const { group } = options;
+  const kafka = kafkaConnection(options);
+  const { use } = kafka;
   const nameOf = (topic: string) =>
     options.prefix === undefined ? topic : `${options.prefix}.${topic}`;
   const groupOf = (topic: string) => `${group}.${nameOf(topic)}`;
@@ -138,41 +124,27 @@ function kafkaDriver(options: Settings): BrokerDriver {
     async publish(message) {
       await topics.ensure(message.topic);
       try {
-        await use((producer) =>
-          withinTime({ timeoutMs: timeoutMs + GRACE_MS }, () =>
-            producer.publish(nameOf(message.topic), message),
-          ),
-        );
+        await kafka.produce(nameOf(message.topic), {
+          ...{ key: message.subject, value: Buffer.from(message.body) },
+          headers: [{ "content-type": message.contentType }],
+        });
       } catch (error) {
         if (error instanceof BrokerNotReadyError) topics.forget(message.topic);
         throw error;
       }
     },
     open: (topic, inflow) =>
-      createKafkaSource(inflow, {
-        ...{ timeoutMs, handoverMs, aheadMax },
+      kafka.consume(inflow, {
+        ...{ topic: nameOf(topic), group: groupOf(topic) },
         ensure: () => topics.ensure(topic),
         onMissing: () => topics.forget(topic),
-        open: async (events) => {
-          const settings = consumerSettings(client, {
-            group: groupOf(topic),
-            leaseMs: options.leaseMs,
-            protocol: options.groupProtocol ?? "classic",
-          });
-          return openConsumer(await load(), { topic: nameOf(topic), settings, timeoutMs }, events);
-        },
       }),
+    existing: kafkaExisting(kafka),
     layoutOf: (topic) => ({ protocol: "kafka", addresses: [nameOf(topic)], group: groupOf(topic) }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },
     ping: () => use((producer) => producer.ping()),
-    close: () => producers.close(),
+    close: kafka.close,
   };
-}
-
-/** Whether a producer that says this can be used on: it reconnects by itself, and gives up for good only after a fatal error. */
-function isSound(error: unknown): boolean {
-  const { code } = (error ?? {}) as { readonly code?: unknown };
-  return typeof code === "number" && code !== CODES.fatal && !(error instanceof DOMException);
 }

@@ -28,6 +28,7 @@ export interface KafkaOffset extends KafkaPartition {
 export interface KafkaMessage extends KafkaOffset {
   readonly key?: Buffer | string | null;
   readonly value: Buffer | null;
+  readonly timestamp?: number;
   readonly headers?: readonly Readonly<Record<string, Buffer | string>>[];
 }
 
@@ -56,12 +57,12 @@ export interface KafkaMetadata {
 export interface KafkaProducer extends KafkaHandle {
   produce(
     topic: string,
-    partition: null,
-    value: Buffer,
-    key: string,
+    partition: number | null,
+    value: Buffer | null,
+    key: Buffer | string | null,
     timestamp: null,
     opaque: unknown,
-    headers: readonly Readonly<Record<string, string>>[],
+    headers: readonly Readonly<Record<string, Buffer | string>>[],
   ): unknown;
   setPollInBackground(does: boolean): unknown;
   /** Hands over what waits first, within this time. */

@@ -36,7 +36,8 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
   const all = new Map<number, Owned>();
   const changes = createBroadcast();
 
-  const toArrival = (owned: Owned, { key, value, offset, headers = [] }: KafkaMessage): Arrival => {
+  const toArrival = (owned: Owned, message: KafkaMessage): Arrival => {
+    const { topic, partition, offset, timestamp, key, value, headers = [] } = message;
     let redeliveries = 0;
     /** Whether it was still ours to settle. */
     const done = (): boolean => {
@@ -49,7 +50,7 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
       headers: Object.fromEntries(headers.flatMap(Object.entries).map(toText)),
       details: () => ({
         rawHeaders: headers.flatMap(Object.entries),
-        properties: { key, partition: owned.partition, offset, isTombstone: value === null },
+        properties: { key, topic, partition, offset, timestamp, isTombstone: value === null },
       }),
       redeliveries: undefined,
       async ack() {

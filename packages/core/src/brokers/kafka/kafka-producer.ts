@@ -1,5 +1,4 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { OutgoingMessage } from "../broker-driver.ts";
 import type {
   KafkaError,
   KafkaMetadata,
@@ -12,12 +11,23 @@ import { CODES, hasCode } from "./kafka-errors.ts";
 /** A producer, connected. It reconnects by itself. */
 export interface ProducerSession {
   /** @throws {KafkaError} unless the server has it */
-  publish(topic: string, message: OutgoingMessage): Promise<void>;
+  produce(topic: string, record: KafkaRecord): Promise<void>;
+  /** 0 if the topic does not exist. Lists all topics, because asking for one may create it. */
+  countPartitions(topic: string): Promise<number>;
   /** Make a topic, unless it is there. A server that does not let us, or knows no such request, may have it all the same. */
   createTopic(topic: NewTopic): Promise<void>;
   /** Ask for the servers, and for no topic: one that is asked for may be made. */
   ping(): Promise<void>;
   close(): Promise<void>;
+}
+
+/** What is produced. A null value is a tombstone. */
+export interface KafkaRecord {
+  /** Default: by the key. */
+  readonly partition?: number;
+  readonly key: Buffer | string | null;
+  readonly value: Buffer | null;
+  readonly headers: readonly Readonly<Record<string, Buffer | string>>[];
 }
 
 export interface NewTopic {
@@ -54,7 +64,7 @@ export async function openProducer(
   producer.setPollInBackground(true);
 
   return {
-    publish: (topic, { subject, body, contentType }) =>
+    produce: (topic, { partition, key, value, headers }) =>
       new Promise((resolve, reject) => {
         const settle: Settle = (error) => {
           pending.delete(settle);
@@ -63,13 +73,18 @@ export async function openProducer(
         };
         pending.add(settle);
         try {
-          const headers = [{ "content-type": contentType }];
-          producer.produce(topic, null, Buffer.from(body), subject, null, settle, headers);
+          producer.produce(topic, partition ?? null, value, key, null, settle, headers);
         } catch (error) {
           pending.delete(settle);
           throw error;
         }
       }),
+    async countPartitions(topic) {
+      const { topics } = await ask<KafkaMetadata>((answer) =>
+        producer.getMetadata({ allTopics: true, timeout: timeoutMs }, answer),
+      );
+      return topics.find(({ name }) => name === topic)?.partitions.length ?? 0;
+    },
     async createTopic(topic) {
       // Not made from the producer: that copies the producer's lock, which blocks for ever if it is held just then.
       const admin = AdminClient.create(adminSettings);

@@ -1,6 +1,5 @@
-import type { NatsConnection, NodeConnectionOptions } from "@nats-io/transport-node";
+import type { NodeConnectionOptions } from "@nats-io/transport-node";
 import { InvalidConfigError } from "../../kernel/errors.ts";
-import { loadExtra } from "../../kernel/load-extra.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
@@ -8,12 +7,14 @@ import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { type BrokerOptions, createBroker } from "../create-broker.ts";
 import { isOutage } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
-import { createReconnecting } from "../reconnecting.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
 import { perShard } from "../topic-layout.ts";
-import { blame, isDenied, isStreamMissing, NAME } from "./nats-errors.ts";
+import { jetStreamConnection, natsName } from "./nats-connection.ts";
+import { isStreamMissing, NAME } from "./nats-errors.ts";
+import { natsExisting } from "./nats-existing.ts";
 import { createNatsSource } from "./nats-source.ts";
 import { checkNatsTopic, makeNatsTopic } from "./nats-topic.ts";
+import { moveStrayMessages } from "./stray-messages.ts";
 
 /** NATS JetStream, from server 2.9 on. */
 export interface NatsOptions extends BrokerOptions {
@@ -39,12 +40,6 @@ const SHARDS = 16;
 const LEASE_MS = 30_000;
 const TIMEOUT_MS = 5_000;
 
-/** The two packages, and a connection. */
-export interface NatsParts {
-  readonly connection: NatsConnection;
-  readonly jetstream: typeof import("@nats-io/jetstream");
-}
-
 /**
  * A broker on NATS JetStream: one work-queue stream per topic, and one subject and durable consumer per shard. Each shard
  * has one envelope in flight across all consumers, which preserves its order. Messages carry no `Nats-Msg-Id`: the server
@@ -65,21 +60,10 @@ type Settings = NatsOptions & Required<Pick<NatsOptions, "shards" | "leaseMs" | 
 
 function natsDriver(options: Settings): BrokerDriver {
   const { shards, leaseMs, timeoutMs, prefix = "sagascope" } = options;
-  const connection = createReconnecting<NatsParts>({
-    broker: NAME,
-    open: () => connect(options),
-    close: ({ connection: opened }) => opened.close(),
-    isAnswer: (error) => !isClosed(error), // it reconnects by itself, and keeps what was subscribed
-    isDenied,
-  });
-  const use = async <Result>(act: (parts: NatsParts) => Promise<Result>): Promise<Result> => {
-    try {
-      return await connection.use(act);
-    } catch (error) {
-      throw blame(error);
-    }
-  };
-  const streamOf = (topic: string) => `${prefix}_${topic.replace(/[^A-Za-z0-9_-]/g, hexOf)}`;
+  const nats = jetStreamConnection(options);
+  const { use } = nats;
+  const streamOf = (topic: string) => `${prefix}_${natsName(topic)}`;
+  const consumers = perShard(shards, (shard) => `shard-${shard}`);
   const subjectOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
 
   const topics = createMadeTopics((topic, isRepair) =>
@@ -106,14 +90,8 @@ function natsDriver(options: Settings): BrokerDriver {
 
   const publish: BrokerDriver["publish"] = async ({ topic, subject, body, contentType }) => {
     await topics.ensure(topic);
-    await use(async ({ connection: opened, jetstream }) => {
-      const { headers } = await import("@nats-io/transport-node");
-      const told = headers();
-      told.set("content-type", contentType);
-      const target = subjectOf(topic, shardOfSubject(subject, shards));
-      const client = jetstream.jetstream(opened, { timeout: timeoutMs });
-      await client.publish(target, body, { headers: told, timeout: timeoutMs, retries: 1 });
-    });
+    const target = subjectOf(topic, shardOfSubject(subject, shards));
+    await nats.publish(target, body, [["content-type", contentType]]);
   };
 
   return {
@@ -133,56 +111,38 @@ function natsDriver(options: Settings): BrokerDriver {
         await publish(message);
       }
     },
-    open: (topic, inflow) =>
-      createNatsSource(inflow, {
-        ...{ use, shards, leaseMs, timeoutMs, stream: streamOf(topic) },
+    open(topic, inflow) {
+      const stream = streamOf(topic);
+      const closed = new AbortController();
+      const source = createNatsSource(inflow, {
+        ...{ use, consumers, leaseMs, timeoutMs, stream },
         ensure: () => topics.ensure(topic),
         onMissing: () => topics.forget(topic),
-      }),
+      });
+      void moveStrayMessages(
+        nats,
+        { stream, shards, subjectPrefix: `${prefix}.${topic}` },
+        closed.signal,
+      );
+      return {
+        ...source,
+        close() {
+          closed.abort();
+          return source.close();
+        },
+      };
+    },
+    existing: natsExisting(nats, options),
     layoutOf: (topic) => ({
       protocol: "nats",
       addresses: perShard(shards, (shard) => subjectOf(topic, shard)),
       stream: streamOf(topic),
-      consumers: perShard(shards, (shard) => `shard-${shard}`),
+      consumers,
     }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },
     ping: () => use(({ connection: opened }) => withinTime({ timeoutMs }, () => opened.flush())),
-    close: () => connection.close(),
+    close: nats.close,
   };
-}
-
-async function connect(options: Settings): Promise<NatsParts> {
-  const transport = await loadExtra(
-    "@nats-io/transport-node",
-    () => import("@nats-io/transport-node"),
-  );
-  const jetstream = await loadExtra("@nats-io/jetstream", () => import("@nats-io/jetstream"));
-  const url = new URL(options.url);
-  const open = (login: Partial<NodeConnectionOptions>) =>
-    transport.connect({
-      servers: url.host,
-      ...login,
-      ...(url.protocol === "tls:" ? { tls: {} } : {}),
-      ...{ timeout: options.timeoutMs, maxReconnectAttempts: -1, reconnectTimeWait: 250 },
-      ...{ pingInterval: 5_000, maxPingOut: 2 },
-      ...options.connection,
-    });
-  const [user, pass] = [url.username, url.password].map(decodeURIComponent);
-  if (!user || pass) return { connection: await open(user ? { user, pass } : {}), jetstream };
-  // NATS clients read a lone name as a token, but it can also be a user without a password.
-  const connection = await open({ token: user }).catch((error: unknown) => {
-    if (!isDenied(error)) throw error;
-    return open({ user });
-  });
-  return { connection, jetstream };
-}
-
-function isClosed(error: unknown): boolean {
-  return error instanceof Error && /Closed|Draining/.test(error.name);
-}
-
-function hexOf(character: string): string {
-  return `=${character.charCodeAt(0).toString(16)}`;
 }

@@ -21,6 +21,14 @@ export function isDenied(error: unknown): boolean {
   return error instanceof Error && (names.includes(error.name) || isDenied(error.cause));
 }
 
+/** JetStream API codes: no such consumer, message or stream. */
+const NOT_FOUND: ReadonlySet<unknown> = new Set([10_014, 10_037, 10_059]);
+
+/** Whether the server says that a stream, consumer or message does not exist. */
+export function isNotFound(error: unknown): boolean {
+  return error instanceof Error && "code" in error && NOT_FOUND.has(error.code);
+}
+
 /** Whether no stream listens on a publish's subject, which the client reports as JetStream being disabled. */
 export function isStreamMissing(error: unknown): boolean {
   return (

@@ -1,12 +1,13 @@
 import type { JsMsg } from "@nats-io/jetstream";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
 import { createPullSource } from "../pull-source.ts";
-import type { NatsParts } from "./nats-broker.ts";
+import { type NatsParts, rawHeadersOf } from "./nats-connection.ts";
 
 export interface NatsSourceParts {
   readonly use: <Result>(act: (parts: NatsParts) => Promise<Result>) => Promise<Result>;
   readonly stream: string;
-  readonly shards: number;
+  /** The durable consumers to read, one per shard. */
+  readonly consumers: readonly string[];
   readonly leaseMs: number;
   readonly timeoutMs: number;
   readonly ensure: () => Promise<void>;
@@ -34,10 +35,13 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
       body: message.data,
       headers: headersOf(message),
       details: () => ({
-        rawHeaders: [...(message.headers ?? [])].flatMap(([name, values]) =>
-          values.map((value) => [name, value] as const),
-        ),
-        properties: { subject: message.subject, stream, sequence: message.seq },
+        rawHeaders: rawHeadersOf(message.headers),
+        properties: {
+          subject: message.subject,
+          stream,
+          sequence: message.seq,
+          timestamp: message.info.timestampNanos,
+        },
       }),
       redeliveries: deliveryCount - 1,
       async ack() {
@@ -59,11 +63,11 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     return arrival;
   };
 
-  const pullNext = async (shard: number, signal: AbortSignal): Promise<readonly Arrival[]> => {
+  const pullNext = async (name: string, signal: AbortSignal): Promise<readonly Arrival[]> => {
     await ensure();
     const message = await use(async ({ connection, jetstream }) => {
       const client = jetstream.jetstream(connection, { timeout: timeoutMs });
-      const consumer = await client.consumers.get(stream, `shard-${shard}`);
+      const consumer = await client.consumers.get(stream, name);
       return consumer.next({ expires: WAIT_MS });
     }).catch((error: unknown) => {
       parts.onMissing();
@@ -75,12 +79,12 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     return [];
   };
 
-  const sources = Array.from({ length: parts.shards }, (_, shard) =>
+  const sources = parts.consumers.map((name) =>
     createPullSource(
       { ...inflow, ...inflow.apart() },
       {
         ...{ leaseMs, idleMs: 0 },
-        pull: (_max, signal) => pullNext(shard, signal),
+        pull: (_max, signal) => pullNext(name, signal),
         close: async () => undefined,
       },
     ),
@@ -92,7 +96,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     return use(async ({ connection, jetstream }) => {
       const manager = await jetstream.jetstreamManager(connection, { timeout: timeoutMs });
       const infos = await Promise.all(
-        sources.map((_, shard) => manager.consumers.info(stream, `shard-${shard}`)),
+        parts.consumers.map((name) => manager.consumers.info(stream, name)),
       );
       return {
         isWaiting: infos.some((info) => info.num_pending > 0 && info.num_ack_pending === 0),

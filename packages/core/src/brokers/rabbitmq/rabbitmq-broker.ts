@@ -1,17 +1,16 @@
-import querystring from "node:querystring";
 import { newId } from "../../kernel/ids.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { type BrokerOptions, createBroker } from "../create-broker.ts";
-import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
+import { BrokerNotReadyError } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
-import { createReconnecting } from "../reconnecting.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
 import { perShard } from "../topic-layout.ts";
-import { blame, isRefusal, NAME } from "./rabbitmq-errors.ts";
-import { openSession, type RabbitSession } from "./rabbitmq-session.ts";
+import { rabbitConnection, vhostOf } from "./rabbitmq-connection.ts";
+import { NAME } from "./rabbitmq-errors.ts";
+import { rabbitExisting } from "./rabbitmq-existing.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";
 import { makeRabbitTopic } from "./rabbitmq-topic.ts";
 
@@ -53,7 +52,8 @@ type Settings = RabbitMqOptions & Required<Pick<RabbitMqOptions, "shards" | "tim
 function rabbitMqDriver(options: Settings): BrokerDriver {
   const { shards, timeoutMs, prefix = "sagascope" } = options;
   // A resource alarm blocks a connection that publishes; consumers must go on acknowledging.
-  const [publishing, consuming] = [connectionOf(options), connectionOf(options)];
+  const [publishing, consuming] = [rabbitConnection(options), rabbitConnection(options)];
+  const vhost = vhostOf(options.url);
   const queueOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
   const topics = createMadeTopics((topic, isRepair) =>
     consuming.use(({ openChannel }) => {
@@ -99,8 +99,9 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
     layoutOf: (topic) => ({
       protocol: "amqp",
       addresses: perShard(shards, (shard) => queueOf(topic, shard)),
-      vhost: querystring.unescape(new URL(options.url).pathname.slice(1)) || "/",
+      vhost,
     }),
+    existing: rabbitExisting(publishing, consuming, vhost),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },
@@ -113,22 +114,5 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
         }),
       ),
     close: async () => void (await Promise.all([publishing.close(), consuming.close()])),
-  };
-}
-
-function connectionOf(options: Settings) {
-  const sessions = createReconnecting<RabbitSession>({
-    broker: NAME,
-    open: () => openSession(options, (session) => sessions.drop(session)),
-    close: (session) => session.close(),
-    isAnswer: isRefusal,
-    isDenied: (error) => blame(error) instanceof BrokerDeniedError,
-  });
-  return {
-    use: <Result>(act: (session: RabbitSession) => Promise<Result>) =>
-      sessions.use(act).catch((error: unknown) => {
-        throw blame(error);
-      }),
-    close: sessions.close,
   };
 }

@@ -2,17 +2,19 @@ import type { Channel, ChannelModel, Message, Options } from "amqplib";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import { BrokerNotReadyError, BrokerRefusedError, BrokerUnavailableError } from "../errors.ts";
+import { keepHeaderBytes } from "./exact-headers.ts";
 import { blame, NAME } from "./rabbitmq-errors.ts";
 
 const HEARTBEAT_S = 10;
 
 /** A connection and its confirm channel. Every call has a time limit. */
 export interface RabbitSession {
-  /** @returns false if there is no such queue */
+  /** @returns false if no queue takes it; on the default exchange, the routing key is the queue's name */
   publish(
-    queue: string,
+    routingKey: string,
     body: Buffer,
-    properties: Options.Publish & { readonly correlationId: string },
+    properties: Options.Publish,
+    exchange?: string,
   ): Promise<boolean>;
   openChannel(): Promise<Channel>;
   close(): Promise<void>;
@@ -24,7 +26,13 @@ export async function openSession(
     url,
     socket = {},
     timeoutMs,
-  }: { readonly url: string; readonly socket?: object; readonly timeoutMs: number },
+    keepsHeaderBytes = false,
+  }: {
+    readonly url: string;
+    readonly socket?: object;
+    readonly timeoutMs: number;
+    readonly keepsHeaderBytes?: boolean;
+  },
   onLost: (session: RabbitSession) => void,
 ): Promise<RabbitSession> {
   const { connect } = await loadExtra("amqplib", () => import("amqplib"));
@@ -35,7 +43,15 @@ export async function openSession(
   const destroy = new AbortController();
   const socketOptions = { timeout: timeoutMs, noDelay: true, signal: destroy.signal, ...socket };
   const model = await connect(withHeartbeat.href, socketOptions);
+  if (keepsHeaderBytes) keepHeaderBytes(model);
   return startSession(model, { timeoutMs, onLost, destroy: () => destroy.abort() });
+}
+
+interface Unconfirmed {
+  readonly exchange: string;
+  readonly routingKey: string;
+  readonly body: Buffer;
+  isReturned: boolean;
 }
 
 interface SessionParts {
@@ -58,7 +74,7 @@ export async function startSession(
       throw error;
     },
   );
-  const returned = new Set<string>();
+  const unconfirmed = new Set<Unconfirmed>();
   let alarm: BrokerNotReadyError | undefined;
   let channelError: Error | undefined;
   model.on("blocked", (reason: string) => {
@@ -67,19 +83,35 @@ export async function startSession(
   model.on("unblocked", () => {
     alarm = undefined;
   });
-  channel.on("return", ({ properties }: Message) => returned.add(String(properties.correlationId)));
+  // A return does not say which publish it answers, so all equal ones count as returned.
+  channel.on("return", ({ fields, content }: Message) => {
+    for (const sent of unconfirmed) {
+      const isSameRoute =
+        sent.exchange === fields.exchange && sent.routingKey === fields.routingKey;
+      sent.isReturned ||= isSameRoute && sent.body.equals(content);
+    }
+  });
   channel.on("error", (error: Error) => {
     channelError = error;
   });
 
-  const confirmed: RabbitSession["publish"] = (queue, body, properties) =>
+  const confirmed: RabbitSession["publish"] = (routingKey, body, properties, exchange = "") =>
     new Promise((resolve, reject) => {
-      channel.publish("", queue, body, { ...properties, mandatory: true }, (error: unknown) => {
-        // An unroutable message is returned first, then confirmed.
-        if (returned.delete(properties.correlationId)) resolve(false);
-        else if (error) reject(whyUnconfirmed(error, channelError, body.byteLength));
-        else resolve(true);
-      });
+      const sent = { exchange, routingKey, body, isReturned: false };
+      const options = { ...properties, mandatory: true };
+      try {
+        channel.publish(exchange, routingKey, body, options, (error: unknown) => {
+          unconfirmed.delete(sent);
+          // An unroutable message is returned first, then confirmed.
+          if (sent.isReturned) resolve(false);
+          else if (error) reject(whyUnconfirmed(error, channelError, body.byteLength));
+          else resolve(true);
+        });
+        unconfirmed.add(sent);
+      } catch (error) {
+        const isUnencodable = error instanceof RangeError || error instanceof TypeError;
+        reject(isUnencodable ? new BrokerRefusedError(NAME, error.message) : error);
+      }
     });
 
   const session: RabbitSession = {

@@ -6,7 +6,8 @@ import { codeOf, isRefusal } from "./rabbitmq-errors.ts";
 /** Without a limit what is handed back goes to the end of its queue; the broker is never to be the one that gives up. */
 const DELIVERY_LIMIT = 1_000_000_000;
 
-const QUEUE: Options.AssertQueue = {
+/** The settings of every queue that Sagascope creates. */
+export const QUEUE: Options.AssertQueue = {
   durable: true,
   arguments: {
     "x-queue-type": "quorum",

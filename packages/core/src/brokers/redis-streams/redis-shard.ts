@@ -18,10 +18,15 @@ export interface RedisShardParts {
   readonly group: string;
   readonly consumer: string;
   readonly leaseMs: number;
+  /** The field that holds the body; default `event`, or xstate-statemachine's `ce`. */
+  readonly field?: string;
+  /** Acknowledge without deleting: the stream belongs to another service. */
+  readonly keepsEntries?: boolean;
 }
 
 export function createRedisShard(parts: RedisShardParts): RedisShard {
   const { send, key, group, consumer, leaseMs } = parts;
+  const bodyFields = parts.field === undefined ? ["event", "ce"] : [parts.field];
   const held = new Set<string>();
   const run = (script: string, ...args: readonly string[]) =>
     send(["EVAL", script, "1", key, group, consumer, ...args]);
@@ -33,18 +38,20 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
     let claims = redeliveries;
     held.add(name);
     const all = fieldsOf(fields);
-    const body = all.find(([field]) => field === "event") ?? all.find(([field]) => field === "ce"); // xstate-statemachine's
+    const [body] = bodyFields.flatMap((name) => all.filter(([field]) => field === name));
+    const missingField = body ? undefined : bodyFields.map((one) => `'${one}'`).join(" or ");
     const others = all.filter((field) => field !== body);
     return {
       body: body?.[1] ?? Buffer.alloc(0),
       headers: headersOf(others),
       details: () => ({
         rawHeaders: others,
-        properties: { stream: key, id: name, bodyField: body?.[0] },
+        properties: { stream: key, id: name, bodyField: body?.[0], missingField },
       }),
       redeliveries,
       async ack() {
-        await run(SETTLE, name).finally(() => held.delete(name));
+        const settled = parts.keepsEntries ? send(["XACK", key, group, name]) : run(SETTLE, name);
+        await settled.finally(() => held.delete(name));
       },
       async requeue() {
         await send(["XCLAIM", key, group, consumer, "0", name]);

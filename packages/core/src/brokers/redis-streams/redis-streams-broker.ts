@@ -1,20 +1,15 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
-import { withinTime } from "../../kernel/within-time.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
 import { checkUrl, checkWhole, shardMismatch } from "../check-broker-options.ts";
 import { type BrokerOptions, createBroker } from "../create-broker.ts";
-import {
-  BrokerDeniedError,
-  BrokerNotReadyError,
-  BrokerRefusedError,
-  BrokerUnavailableError,
-} from "../errors.ts";
+import { BrokerNotReadyError } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
-import { createReconnecting } from "../reconnecting.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
 import { perShard } from "../topic-layout.ts";
-import { borrowRedis, connectRedis, type RedisClient } from "./redis-connection.ts";
+import { CLUSTER_HELP, NAME, redisCommands } from "./redis-commands.ts";
+import type { RedisClient } from "./redis-connection.ts";
+import { redisExisting } from "./redis-existing.ts";
 import type { SendRedis } from "./redis-shard.ts";
 import { createRedisSource, type RedisSettings } from "./redis-source.ts";
 
@@ -36,19 +31,9 @@ export interface RedisStreamsOptions extends BrokerOptions {
   readonly timeoutMs?: number;
 }
 
-const NAME = "redis-streams";
 const SHARDS = 8;
 const LEASE_MS = 15_000;
 const TIMEOUT_MS = 5_000;
-/** Answers that say: not now. */
-const NOT_NOW = /^(LOADING|READONLY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|BUSY |OOM|MISCONF|NOREPLICAS)/;
-/** Answers to who may not: no password or a wrong one, no right to the command, the key or the channel. */
-const DENIED = /^(NOAUTH|WRONGPASS|NOPERM)/;
-/** The only replies that a message itself causes. */
-const TOO_LARGE = /invalid bulk length|exceeds maximum allowed size|too large to be stored/;
-const REDIRECTED = /^(MOVED|ASK) /;
-const CLUSTER_HELP =
-  "the server is part of a Redis Cluster; pass a cluster client of redis or ioredis as `client`";
 /** The server lost what it had; it is made again. */
 const GONE = /NOGROUP/;
 
@@ -67,25 +52,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
   checkOptions(options);
   const { keyPrefix = "sagascope", group = "sagascope", shards = SHARDS } = options;
   const { leaseMs = LEASE_MS, timeoutMs = TIMEOUT_MS, url = "", client } = options;
-  const connection = createReconnecting({
-    broker: NAME,
-    open: async () =>
-      client === undefined ? connectRedis(url, undefined, timeoutMs) : borrowRedis(client),
-    close: (opened) => opened.close(),
-    // After a failover, only a new connection reaches the new primary.
-    isAnswer: (error) => isReply(error) && !String(error).includes("READONLY"),
-    isDenied,
-  });
-  const send: SendRedis = async (command) => {
-    try {
-      // The packages' own limits end with the sending: a server that hangs would hold the call for ever.
-      return await connection.use((opened) =>
-        withinTime({ timeoutMs }, () => opened.sendForBytes(command)),
-      );
-    } catch (error) {
-      throw blame(error);
-    }
-  };
+  const { send, close } = redisCommands({ url, client, timeoutMs });
   const settings: RedisSettings = { keyPrefix, group, shards, leaseMs };
   const keyOf = (topic: string, shard: number) => `${keyPrefix}:${topic}:${shard}`;
   const topics = createMadeTopics((topic) => makeTopic(send, settings, topic));
@@ -126,7 +93,8 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
       if (Number(/cluster_size:(\d+)/.exec(String(cluster))?.[1]) > 1)
         throw new BrokerNotReadyError(NAME, CLUSTER_HELP);
     },
-    close: () => connection.close(),
+    existing: redisExisting(send, leaseMs),
+    close,
   };
 }
 
@@ -145,32 +113,6 @@ async function makeTopic(send: SendRedis, settings: RedisSettings, topic: string
       if (!(error instanceof Error && error.message.includes("BUSYGROUP"))) throw error;
     });
   }
-}
-
-/** Both packages name a server's answer so. */
-function isReply(error: unknown): boolean {
-  return error instanceof Error && (error.name === "ReplyError" || isSimpleError(error));
-}
-
-function isSimpleError(error: Error): boolean {
-  const names = ["SimpleError", "BlobError", "ErrorReply"];
-  return names.includes(error.constructor.name) || names.includes(error.name);
-}
-
-function isDenied(error: unknown): boolean {
-  return error instanceof Error && DENIED.test(error.message);
-}
-
-function blame(error: unknown): unknown {
-  if (!isReply(error)) return error;
-  const { message } = error as Error;
-  if (isDenied(error)) return new BrokerDeniedError(NAME, message, { cause: error });
-  if (TOO_LARGE.test(message)) return new BrokerRefusedError(NAME, message, { cause: error });
-  if (REDIRECTED.test(message))
-    return new BrokerNotReadyError(NAME, `${message}: ${CLUSTER_HELP}`, { cause: error });
-  return NOT_NOW.test(message)
-    ? new BrokerUnavailableError(NAME, message, { cause: error })
-    : new BrokerNotReadyError(NAME, message, { cause: error });
 }
 
 function checkOptions({ url, client, shards = SHARDS, leaseMs = LEASE_MS }: RedisStreamsOptions) {

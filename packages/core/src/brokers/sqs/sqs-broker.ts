@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
-import type { SQSClient, SQSClientConfig } from "@aws-sdk/client-sqs";
+import type { SQSClientConfig } from "@aws-sdk/client-sqs";
 import { newId } from "../../kernel/ids.ts";
-import { loadExtra } from "../../kernel/load-extra.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
 import { checkWhole } from "../check-broker-options.ts";
 import { type BrokerOptions, createBroker } from "../create-broker.ts";
-import { createReconnecting } from "../reconnecting.ts";
-import { blame, isQueueMissing, NAME } from "./sqs-errors.ts";
+import { sqsConnection } from "./sqs-connection.ts";
+import { isQueueMissing, NAME } from "./sqs-errors.ts";
+import { sqsExisting } from "./sqs-existing.ts";
 import { ensureQueue } from "./sqs-queue.ts";
 import { createSqsSource, type SqsParts } from "./sqs-source.ts";
 
@@ -49,19 +49,13 @@ type Settings = SqsOptions & Required<Pick<SqsOptions, "leaseMs" | "timeoutMs">>
 
 function sqsDriver(options: Settings): BrokerDriver {
   const { leaseMs, timeoutMs, prefix = "sagascope" } = options;
-  const clients = createReconnecting<SqsParts>({
-    broker: NAME,
-    open: () => openClient(options),
-    close: async ({ client }) => client.destroy(),
-    isAnswer: () => true, // the client has no connection that could break
-    isDenied: () => false, // nobody is asked before the first call
-  });
+  const sqs = sqsConnection(options.client, timeoutMs);
   const use = async <Result>(act: (parts: SqsParts) => Promise<Result>): Promise<Result> => {
     try {
-      return await clients.use(act);
+      return await sqs.use(act);
     } catch (error) {
       if (isQueueMissing(error)) urls.clear(); // the next call creates it again
-      throw blame(error);
+      throw error;
     }
   };
   const urls = new Map<string, Promise<string>>();
@@ -111,18 +105,9 @@ function sqsDriver(options: Settings): BrokerDriver {
         if (!isQueueMissing(error)) throw error; // that there is no such queue is an answer
       }
     },
-    close: () => clients.close(),
+    existing: sqsExisting(sqs, options),
+    close: sqs.close,
   };
-}
-
-async function openClient({ client: settings = {}, timeoutMs }: Settings): Promise<SqsParts> {
-  const sdk = await loadExtra("@aws-sdk/client-sqs", () => import("@aws-sdk/client-sqs"));
-  const client: SQSClient = new sdk.SQSClient({
-    maxAttempts: 2,
-    requestHandler: { connectionTimeout: timeoutMs },
-    ...settings,
-  });
-  return { sdk, client };
 }
 
 /** Letters, digits, `-` and `_`, 80 of them at most, the ending included. */

@@ -1,4 +1,5 @@
 import type { Message, SQSClient } from "@aws-sdk/client-sqs";
+import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
 import { BrokerNotReadyError } from "../errors.ts";
 import { createPullSource } from "../pull-source.ts";
@@ -143,14 +144,20 @@ function bodyOf({ Body = "", MessageAttributes = {} }: Message): Uint8Array {
   return decoded.toString("base64") === Body.replace(/\s/g, "") ? decoded : Buffer.from(Body);
 }
 
-function headersOf({ MessageAttributes = {} }: Message): Readonly<Record<string, string>> {
+/** The message attributes that are text. */
+export function headersOf({ MessageAttributes = {} }: Message): Readonly<Record<string, string>> {
   const entries = Object.entries(MessageAttributes).flatMap(([name, { StringValue }]) =>
     StringValue === undefined || name === "encoding" ? [] : [[name, StringValue] as const],
   );
   return Object.fromEntries(entries);
 }
 
-function detailsOf({ MessageId, Attributes, MessageAttributes = {} }: Message) {
+/** The message attributes with their types, and the system attributes. */
+export function detailsOf({
+  MessageId,
+  Attributes,
+  MessageAttributes = {},
+}: Message): Pick<RawMessage, "rawHeaders" | "properties"> {
   const rawHeaders = Object.entries(MessageAttributes).map(
     ([name, { DataType = "String", StringValue, BinaryValue }]) =>
       [name, { type: DataType, value: StringValue ?? BinaryValue ?? null }] as const,

@@ -155,6 +155,7 @@ export interface ClaimRow {
 }
 
 export interface LetterRow extends NewDeadLetter {
+  readonly deliveryIds?: readonly string[];
   readonly capturedAtMs: number;
   readonly lastSeenAtMs: number;
   readonly occurrences: number;

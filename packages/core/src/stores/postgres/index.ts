@@ -144,6 +144,7 @@ export {
   type OutboxLetterFilter,
   type OutboxLetterView,
 } from "./outbox/table/list-dead-letters.ts";
+export { outboxDeadLetters } from "./outbox/table/outbox-dead-letters.ts";
 export {
   DEFAULT_OUTBOX_TABLE,
   defineOutboxTable,

@@ -6,6 +6,7 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button, IconButton } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
+import { isBrokerMessage } from "../letter-words.ts";
 import { Redacted } from "./letter-preview.tsx";
 import { UnsealDialog } from "./unseal-dialog.tsx";
 
@@ -16,7 +17,7 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
   const { letter, mayUnseal } = props;
   const [isUnsealing, setIsUnsealing] = useState(false);
   const { envelope, envelopeBytes, redacted, snapshot, revision, source } = letter;
-  const isRaw = source === "intake";
+  const isRaw = isBrokerMessage(letter);
   const title = isRaw ? "Message" : "Envelope";
   return (
     <Card label={title} className="flex min-h-0 flex-col overflow-hidden">
@@ -41,7 +42,13 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
       )}
       <div className="min-h-0 flex-1 overflow-y-auto max-narrow:max-h-96">
         <div className="px-3.5 py-2.5">
-          {isRaw && (
+          {source === "external" && (
+            <p className="mb-2 text-12 text-ink-3">
+              The original bytes and headers are sealed. Only a JSON body can be masked field by
+              field; any other is shown when it is unsealed.
+            </p>
+          )}
+          {source === "intake" && (
             <p className="mb-2 text-12 text-ink-3">
               The body and headers are sealed. A replay decodes them again with the intake’s current{" "}
               <code>decode</code> and <code>maxBytes</code>.

@@ -11,7 +11,8 @@ import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
-import { machineWords, reasonWords } from "../letter-words.ts";
+import { correlationPath } from "../correlation-path.ts";
+import { isBrokerMessage, machineWords, reasonWords } from "../letter-words.ts";
 import type { LetterRow } from "./letter-table.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -42,10 +43,9 @@ export function LetterPreview({ row }: { readonly row: LetterRow }) {
 
 function Preview({ letter }: { readonly letter: Letter }) {
   const error = letter.errors.at(-1);
-  const data =
-    letter.source === "intake"
-      ? letter.envelope
-      : (letter.envelope as { readonly data?: unknown } | null)?.data;
+  const data = isBrokerMessage(letter)
+    ? letter.envelope
+    : (letter.envelope as { readonly data?: unknown } | null)?.data;
   return (
     <div className="min-h-0 flex-1 overflow-y-auto">
       <Pane>
@@ -55,7 +55,7 @@ function Preview({ letter }: { readonly letter: Letter }) {
         <KeyValues entries={factsOf(letter)} />
       </Pane>
       <Pane
-        title={letter.source === "intake" ? "Message" : "Data"}
+        title={isBrokerMessage(letter) ? "Message" : "Data"}
         aside={letter.redacted > 0 && <Redacted count={letter.redacted} />}
       >
         {letter.envelope === null ? (
@@ -81,7 +81,10 @@ function factsOf(letter: Letter): (readonly [string, ReactNode])[] {
   const { machineVersion, attempts, correlationId, machineId, subject, instance } = letter;
   const machine = machineWords(letter);
   return [
-    ["machine", machineVersion ? `${machine} v${machineVersion}` : machine],
+    [
+      letter.source === "external" ? "source" : "machine",
+      machineVersion ? `${machine} v${machineVersion}` : machine,
+    ],
     ["reason", reasonWords(letter.reason)],
     ["attempts", String(attempts)],
     ...(letter.states.length > 0
@@ -98,7 +101,7 @@ function factsOf(letter: Letter): (readonly [string, ReactNode])[] {
       ? [
           [
             "chain",
-            <Link key="c" href={paths.conversation(correlationId)} className="link">
+            <Link key="c" href={correlationPath(letter, correlationId)} className="link">
               <IdText id={correlationId} copy={false} />
             </Link>,
           ] as const,

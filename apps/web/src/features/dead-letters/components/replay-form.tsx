@@ -22,6 +22,20 @@ const WAYS = [
   { value: "resolve", label: "Resolve without a replay" },
 ] as const;
 
+const IMPORTED_WAYS = [
+  { value: "replay", label: "Replay" },
+  { value: "resolve", label: "Resolve" },
+  { value: "put-back", label: "Put back" },
+] as const;
+
+type Way = (typeof IMPORTED_WAYS)[number]["value"];
+
+const IMPORTED_HINTS = {
+  replay: "Sends the original bytes. A second replay would send them again.",
+  resolve: "Nothing is sent. The dead letter is closed.",
+  "put-back": "Returns the message to its dead-letter queue. The source must be paused.",
+} satisfies Record<Way, string>;
+
 /** A reason, and the button that cannot be taken back. Enter never confirms. */
 export function ReplayForm(props: {
   readonly letter: Letter;
@@ -31,13 +45,15 @@ export function ReplayForm(props: {
 }) {
   const { letter, dryRun, mayResolve, reasonRef } = props;
   const trpc = useTRPC();
-  const [way, setWay] = useState<"replay" | "resolve">("replay");
+  const [way, setWay] = useState<Way>("replay");
   const [reason, setReason] = useState("");
   const [outcome, focusOutcome] = useFocusPlace();
   const replay = useMutation(trpc.deadLetters.replay.mutationOptions());
   const resolve = useMutation(trpc.deadLetters.resolve.mutationOptions());
+  const putBack = useMutation(trpc.deadLetters.putBack.mutationOptions());
+  const isImported = letter.source === "external";
   const [asked, setAsked] = useState(way); // what was had done last, whatever is looked at since
-  const last = asked === "replay" ? replay : resolve;
+  const last = { replay, resolve, "put-back": putBack }[asked];
   const answer = useCommand(letter.id, last.data);
   const isUnderWay = last.isPending || (answer !== undefined && !hasEnded(answer));
   const isOpen = letter.resolvedAt === null && !closesLetter(answer);
@@ -46,6 +62,7 @@ export function ReplayForm(props: {
     focusOutcome();
     setAsked(way);
     if (way === "replay") replay.mutate({ id: letter.id, reason, force: dryRun.force });
+    else if (way === "put-back") putBack.mutate({ id: letter.id, reason, dryRun: false });
     else resolve.mutate({ id: letter.id, reason });
   };
   if (!isOpen && !isUnderWay && answer === undefined && last.error === null) return null;
@@ -62,7 +79,7 @@ export function ReplayForm(props: {
             <Segmented
               label="What to do"
               value={way}
-              options={WAYS}
+              options={isImported ? IMPORTED_WAYS : WAYS}
               onChange={setWay}
               fill
               className="mb-2.5"
@@ -82,11 +99,12 @@ export function ReplayForm(props: {
               </Button>
             ) : (
               <Button glyph="check" disabled={obstacle !== undefined} onClick={start}>
-                Resolve 1 letter
+                {way === "put-back" ? "Put back" : "Resolve"} 1 letter
               </Button>
             )}
             <span className="text-12 leading-4 text-ink-3">
               {obstacle ??
+                (isImported ? IMPORTED_HINTS[way] : undefined) ??
                 (way === "replay"
                   ? "Original bytes, same id: a second replay changes nothing."
                   : "Nothing is sent. The letter is closed.")}

@@ -15,6 +15,7 @@ import {
   type Report,
   stateChangeOf,
 } from "../report-words.ts";
+import { DeliveryView } from "./delivery-view.tsx";
 
 /** The story of a replay: what changes, what would be called and published, what was looked at. */
 export function ReportView(props: { readonly report: Report; readonly waiting: number }) {
@@ -62,6 +63,7 @@ export function ReportView(props: { readonly report: Report; readonly waiting: n
         </Section>
       )}
       <Checks report={report} waiting={waiting} />
+      {report.delivery && <DeliveryView delivery={report.delivery} />}
     </>
   );
 }

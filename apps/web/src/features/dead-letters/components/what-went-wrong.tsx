@@ -121,6 +121,8 @@ function EarlierErrors({ errors }: { readonly errors: readonly LetterError[] }) 
 
 function Attempts({ letter }: { readonly letter: Letter }) {
   const { attempts, errors } = letter;
+  if (letter.source === "external" && attempts <= 1)
+    return <p className="text-12 text-ink-3">Its headers record no retries.</p>;
   if (attempts === 0) return <p className="text-12 text-ink-3">It was never tried.</p>;
   const first = errors[0]?.at;
   const last = errors.at(-1)?.at;

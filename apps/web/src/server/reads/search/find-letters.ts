@@ -21,7 +21,10 @@ const SELECT = {
   resolvedAt: true,
 } as const;
 
-/** Dead letters by their id, their envelope's id or their subject, open ones first; then open ones by the words of their errors. */
+/**
+ * Dead letters by their id, their envelope's id or their subject, open ones first; then open ones by the words of their errors.
+ * An imported one is in no conversation, so its correlation id finds it too.
+ */
 export async function findLetters(
   prisma: PrismaClient,
   text: string,
@@ -31,7 +34,14 @@ export async function findLetters(
   const [redaction, named, byError] = await Promise.all([
     readRedaction(prisma),
     prisma.deadLetter.findMany({
-      where: { OR: [{ id: text }, { envelopeId: text }, { subject: { in: [...patterns.exact] } }] },
+      where: {
+        OR: [
+          { id: text },
+          { envelopeId: text },
+          { source: "external", correlationId: text },
+          { subject: { in: [...patterns.exact] } },
+        ],
+      },
       select: SELECT,
       orderBy: [{ resolvedAt: { sort: "asc", nulls: "first" } }, { lastSeenAt: "desc" }],
       take: limit,

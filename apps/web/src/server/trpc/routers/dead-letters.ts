@@ -113,6 +113,19 @@ export const deadLettersRouter = router({
       }),
     ),
 
+  /** Return an imported message to the queue it came from. A dry run by default. */
+  putBack: protectedProcedure("replay")
+    .input(
+      idInput.extend({
+        dryRun: z.boolean().default(true),
+        reason: z.string().trim().max(REASON_MAX).optional(),
+        force: z.boolean().default(false),
+      }),
+    )
+    .mutation(({ ctx, input: { id: letterId, ...request } }) =>
+      runLetterCommand(ctx, ctx.actor, { kind: "put-back", letterId, ...request }),
+    ),
+
   /** Causes with who looks after them, the one that was seen last first. */
   groups: readProcedure()
     .input(

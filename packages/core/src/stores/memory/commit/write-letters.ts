@@ -13,8 +13,12 @@ export function letterKey(letter: Pick<LetterRow, "project" | "consumer" | "work
 export function writeLetter(db: MemoryDatabase, letter: NewDeadLetter): void {
   const key = letterKey(letter);
   const before = db.letters.get(key);
+  const { delivery } = letter;
+  const known = before?.deliveryIds ?? [];
+  if (delivery?.isFirst === false && known.includes(delivery.id)) return;
   const errors = errorsOf(db, letter);
   const seen = {
+    ...(delivery && { deliveryIds: [delivery.id, ...known] }),
     errors,
     lastSeenAtMs: db.nowMs(),
     resolvedAtMs: undefined,
@@ -70,9 +74,18 @@ function errorsOf(db: MemoryDatabase, letter: NewDeadLetter): readonly ErrorReco
 /** Close a letter whose replay came through, or that somebody dealt with. */
 export function resolveLetter(
   db: MemoryDatabase,
-  resolved: { readonly letterId: string; readonly resolution: string },
+  resolved: {
+    readonly letterId: string;
+    readonly resolution: string;
+    readonly occurrences?: number;
+  },
 ): void {
-  resolveOpen(db, resolved.resolution, ({ id }) => id === resolved.letterId);
+  resolveOpen(
+    db,
+    resolved.resolution,
+    ({ id, occurrences }) =>
+      id === resolved.letterId && occurrences === (resolved.occurrences ?? occurrences),
+  );
 }
 
 /** Close the letter of a service call that was tried again and answered, or ended by an operator. */

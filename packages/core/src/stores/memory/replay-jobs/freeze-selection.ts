@@ -57,9 +57,10 @@ function isFor(purpose: SelectionPurpose, { resolvedAtMs }: LetterRow): boolean 
 
 function itemsOf(letters: readonly LetterRow[]): readonly SelectionItem[] {
   const turns = new Map<string, number>();
-  return letters.map(({ id, subject }, index) => {
-    const turn = (turns.get(subject) ?? 0) + 1;
-    turns.set(subject, turn);
+  return letters.map(({ id, subject, source }, index) => {
+    const isAlone = source === "external" && subject === "";
+    const turn = isAlone ? 1 : (turns.get(subject) ?? 0) + 1;
+    if (!isAlone) turns.set(subject, turn);
     return { ordinal: index + 1, letterId: id, subject, turn };
   });
 }

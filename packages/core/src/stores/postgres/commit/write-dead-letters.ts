@@ -3,6 +3,9 @@ import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
 import type { Settlement } from "../../../engine/step-commit.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
 
+/** A redelivery is of a recent failure. */
+const DELIVERY_IDS_MAX = 100;
+
 /**
  * The same work given up again is one more occurrence of its letter, which opens again. A letter of a chart state carries
  * the errors of every service call of the instance that failed, oldest first: what led there, then what stopped it.
@@ -12,7 +15,7 @@ const WRITE_LETTER = `
   INSERT INTO sagascope.dead_letter AS l
     (id, project, consumer, work_key, source, reason, machine_id, subject, chart_id, machine_version, structure_hash,
      revision, states, topic, event_type, envelope_id, correlation_id, effect_id, attempts, errors, fingerprint,
-     cause_title, envelope, redacted_paths, snapshot, sealed, seal_key_id)
+     cause_title, envelope, redacted_paths, snapshot, sealed, seal_key_id, delivery_ids)
   VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13::text[], $14, $15, $16, $17, $18, $19,
     CASE WHEN $5 = 'state' THEN coalesce(
       (SELECT json_agg(newest.error ORDER BY newest.id, newest.n) FROM (
@@ -21,21 +24,23 @@ const WRITE_LETTER = `
          WHERE e.machine_id = $7 AND e.subject = $8 AND e.status = 'failed'
          ORDER BY e.id DESC, x.n DESC LIMIT ${LETTER_ERRORS_MAX}) newest), $20::json)
     ELSE $20::json END,
-    $21, $22, $23::json, $24::json, $25::json, $26, $27)
+    $21, $22, $23::json, $24::json, $25::json, $26, $27, $28::text[])
   ON CONFLICT (work_key, project, consumer) DO UPDATE
     SET reason = excluded.reason, chart_id = excluded.chart_id, machine_version = excluded.machine_version,
         structure_hash = excluded.structure_hash, revision = excluded.revision, states = excluded.states,
         attempts = excluded.attempts, errors = excluded.errors, fingerprint = excluded.fingerprint,
         cause_title = excluded.cause_title, snapshot = excluded.snapshot, last_seen_at = clock_timestamp(),
-        occurrences = l.occurrences + 1, resolved_at = NULL, resolution = NULL, archived_at = NULL
+        occurrences = l.occurrences + 1, resolved_at = NULL, resolution = NULL, archived_at = NULL,
+        delivery_ids = (excluded.delivery_ids || l.delivery_ids)[1:${DELIVERY_IDS_MAX}]
+    WHERE $29::boolean OR (l.delivery_ids @> excluded.delivery_ids) IS NOT TRUE
   RETURNING id, occurrences, errors)
   INSERT INTO sagascope.dead_letter_occurrence (letter_id, number, reason, attempts, errors)
   SELECT id, occurrences, $6, $19::int, errors FROM letter`;
 
 const RESOLVE_LETTERS = `
   UPDATE sagascope.dead_letter SET resolved_at = clock_timestamp(), resolution = s.resolution
-  FROM unnest($1::text[], $2::text[]) AS s (id, resolution)
-  WHERE dead_letter.id = s.id AND resolved_at IS NULL`;
+  FROM unnest($1::text[], $2::text[], $3::int[]) AS s (id, resolution, occurrences)
+  WHERE dead_letter.id = s.id AND resolved_at IS NULL AND s.occurrences IN (0, dead_letter.occurrences)`;
 
 const RESOLVE_LETTERS_OF_EFFECTS = `
   UPDATE sagascope.dead_letter l SET resolved_at = clock_timestamp(), resolution = s.resolution
@@ -81,6 +86,8 @@ function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
     json(letter.snapshot),
     letter.sealed ?? null,
     letter.sealKeyId ?? null,
+    letter.delivery === undefined ? null : toArrayLiteral([letter.delivery.id]),
+    letter.delivery?.isFirst ?? true,
   ];
 }
 
@@ -92,6 +99,7 @@ export function resolveLetters(resolved: readonly Of<"letter-resolved">[]): read
   const values = [
     resolved.map((settlement) => settlement.letterId),
     resolved.map((settlement) => settlement.resolution),
+    resolved.map((settlement) => settlement.occurrences ?? 0),
   ];
   return [{ operation: "resolve dead letters", text: RESOLVE_LETTERS, values }];
 }

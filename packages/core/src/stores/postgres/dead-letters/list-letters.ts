@@ -10,7 +10,7 @@ export const SUMMARY_COLUMNS = `
 
 const LIST_LETTERS = `
   SELECT ${SUMMARY_COLUMNS} FROM sagascope.dead_letter
-  WHERE ($1 OR resolved_at IS NULL) AND ($2::text IS NULL OR machine_id = $2)
+  WHERE ($1 OR resolved_at IS NULL) AND ($2::text IS NULL OR machine_id = $2 OR (source = 'external' AND consumer = $2))
     AND (archived_at IS NOT NULL) = $4 AND ($5::text IS NULL OR fingerprint = $5)
   ORDER BY captured_at, id LIMIT $3`;
 

@@ -1,3 +1,5 @@
+import { messageView } from "../../../dead-letters/message-view.ts";
+import { unpackMessage } from "../../../dead-letters/stored-message.ts";
 import type { JsonObject, JsonValue } from "../../../kernel/json.ts";
 import { isPointer, valueAt } from "../../../kernel/json-pointer.ts";
 import { parseTagged } from "../../../kernel/json-text.ts";
@@ -9,7 +11,7 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
 const FIND_SEALED = `
-  SELECT sealed, seal_key_id AS "keyId", redacted_paths AS "redactedPaths" FROM sagascope.dead_letter WHERE id = $1`;
+  SELECT source, sealed, seal_key_id AS "keyId", redacted_paths AS "redactedPaths" FROM sagascope.dead_letter WHERE id = $1`;
 const HINT = `SELECT pg_notify('sagascope_change', '{"a":1}')`;
 const PATHS_MAX = 100;
 
@@ -30,6 +32,7 @@ export interface UnsealedField {
 }
 
 interface Sealed {
+  readonly source: string;
   readonly sealed: Uint8Array | null;
   readonly keyId: string | null;
   readonly redactedPaths: readonly string[];
@@ -83,9 +86,13 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
   if (row.sealed === null) return { kind: "closed", why: "the original was not kept" };
   if (keys === undefined) return { kind: "closed", why: "no seal keys are configured" };
   try {
-    const text = unseal(keys, row.sealed, id).toString("utf8");
+    const bytes = unseal(keys, row.sealed, id);
+    const envelope =
+      row.source === "external"
+        ? messageView(unpackMessage(bytes).message)
+        : parsed(bytes.toString("utf8"));
     const { keyId, redactedPaths } = row;
-    return { kind: "opened", envelope: parsed(text), keyId: keyId ?? "", redactedPaths };
+    return { kind: "opened", envelope, keyId: keyId ?? "", redactedPaths };
   } catch (error) {
     return { kind: "closed", why: error instanceof Error ? error.message : String(error) };
   }

@@ -10,11 +10,13 @@ import { LONG_STATEMENT } from "./long-statement.ts";
 
 /**
  * One statement, so one view of the letters: count, hash and ids are of the same set. `captured_at` is compared as well, since
- * a letter may have been captured before this statement began and be seen only later: then it is simply not in.
+ * a letter may have been captured before this statement began and be seen only later: then it is simply not in. Imported
+ * messages without a subject are unrelated, so each has a lane of its own.
  */
 const FREEZE = `
   WITH found AS MATERIALIZED (
-    SELECT id, subject, source, captured_at FROM sagascope.dead_letter
+    SELECT id, subject, source, captured_at, CASE WHEN source = 'external' AND subject = '' THEN id END AS alone
+    FROM sagascope.dead_letter
     WHERE project = $2 AND captured_at <= statement_timestamp()
       AND CASE $13::text WHEN 'archive' THEN resolved_at IS NOT NULL AND archived_at IS NULL
                          WHEN 'restore' THEN archived_at IS NOT NULL ELSE resolved_at IS NULL END
@@ -25,8 +27,8 @@ const FREEZE = `
       AND ($11::text[] IS NULL OR id = ANY ($11)) AND ($14::text[] IS NULL OR id <> ALL ($14))
   ), ranked AS MATERIALIZED (
     SELECT id, row_number() OVER (ORDER BY captured_at, id)::int AS ordinal,
-           dense_rank() OVER (ORDER BY subject)::int AS lane,
-           row_number() OVER (PARTITION BY subject ORDER BY captured_at, id)::int AS turn
+           dense_rank() OVER (ORDER BY subject, alone)::int AS lane,
+           row_number() OVER (PARTITION BY subject, alone ORDER BY captured_at, id)::int AS turn
     FROM found WHERE source <> 'state' OR $13 <> 'replay'
   ), made AS (
     INSERT INTO sagascope.letter_selection

@@ -224,6 +224,8 @@ describe("a dead letter", () => {
 describe.each([
   ["in a table of their own", table],
   ["that stay in the table", defineOutboxTable({ table: "public.marked" })],
+  ["with uuid ids", defineOutboxTable({ table: "public.by_uuid", idType: "uuid" })],
+  ["with text ids", defineOutboxTable({ table: "public.by_text", idType: "text" })],
 ])("dead letters %s", (_where, where) => {
   const own = () => postgresOutbox(fromPgPool(database.pool), where);
   const bury = async (...bodies: readonly string[]) => {

@@ -1,6 +1,7 @@
-import { InvalidConfigError } from "../../../../kernel/errors.ts";
+import { newId } from "../../../../kernel/ids.ts";
 import type { Sql } from "../../sql.ts";
 import type { OutboxTable } from "./outbox-table.ts";
+import { hasMintedIds } from "./publish-messages.ts";
 
 /**
  * Have dead letters tried once more, as if they were new: behind what waits of their key by now, with all their tries.
@@ -14,7 +15,11 @@ export async function requeueDeadLetters(
   ids: readonly string[],
 ): Promise<number> {
   if (ids.length === 0) return 0;
-  const rows = await sql.query("requeue dead letters", requeueStatement(outbox), [ids]);
+  const rows = await sql.query(
+    "requeue dead letters",
+    requeueStatement(outbox),
+    hasMintedIds(outbox) ? [ids, ids.map(() => newId())] : [ids],
+  );
   return rows.length;
 }
 
@@ -43,12 +48,9 @@ export async function resolveDeadLetters(
 /** A number that is used again would stand before what was written since: the message gets a new one. */
 function requeueStatement(outbox: OutboxTable): string {
   const { table, deadLetterTable, columns: c, idType } = outbox;
-  if (idType === "uuid" || idType === "text") {
-    throw new InvalidConfigError(
-      "idType",
-      `'${idType}' cannot generate new ids: publish the messages again`,
-    );
-  }
+  const [idColumn, idValue] = hasMintedIds(outbox)
+    ? [`${c.id}, `, `($2::text[])[(row_number() OVER (ORDER BY ${c.id}))::int]::${idType}, `]
+    : ["", ""];
   const kept = [c.topic, c.key, c.payload, c.headers];
   const from = deadLetterTable ?? table;
   const isDead = deadLetterTable === undefined ? ` AND ${c.status} = 'dead'` : "";
@@ -56,6 +58,6 @@ function requeueStatement(outbox: OutboxTable): string {
     WITH gone AS (
       DELETE FROM ${from} WHERE ${c.id} = ANY ($1::${idType}[])${isDead} RETURNING ${c.id}, ${kept.join(", ")}
     )
-    INSERT INTO ${table} (${kept.join(", ")})
-    SELECT ${kept.join(", ")} FROM gone ORDER BY ${c.id} RETURNING 1 AS done`;
+    INSERT INTO ${table} (${idColumn}${kept.join(", ")})
+    SELECT ${idValue}${kept.join(", ")} FROM gone ORDER BY gone.${c.id} RETURNING 1 AS done`;
 }

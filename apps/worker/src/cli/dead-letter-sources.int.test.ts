@@ -1,0 +1,93 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { defineProject } from "@sagascope/core";
+import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { startRabbitService } from "../../../../packages/core/src/testing/failing-services/rabbitmq-service.ts";
+import {
+  isServerMissing,
+  TEST_RABBITMQ_URL as url,
+} from "../../../../packages/core/src/testing/test-servers.ts";
+import { checkBrokers } from "../services/doctor/check-brokers.ts";
+import { runHere } from "./testing/run-here.ts";
+
+const CORE = new URL("../../../../packages/core/src/index.ts", import.meta.url).href;
+
+async function serviceWithTwoFailures() {
+  const service = await startRabbitService();
+  onTestFinished(() => service.close());
+  for (const body of service.bodies.slice(0, 2)) {
+    await service.publish(body);
+    await service.consume("fail");
+  }
+  const waiting = async () => (await service.channel.checkQueue(service.dlq)).messageCount;
+  await eventually("two dead letters", async () => (await waiting()) === 2);
+  return { ...service, waiting };
+}
+
+describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue", () => {
+  it("doctor says that importing removes messages, finds missing queues and namesakes, and takes nothing", async () => {
+    const { dlq, origin, waiting } = await serviceWithTwoFailures();
+    const folder = mkdtempSync(path.join(os.tmpdir(), "sagascope-sources-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const file = path.join(folder, "project.mjs");
+    writeFileSync(
+      file,
+      `import { defineProject, rabbitMqBroker } from ${JSON.stringify(CORE)};
+      const url = ${JSON.stringify(url)}, broker = rabbitMqBroker({ url });
+      export default defineProject({
+        name: "ops",
+        topics: ["in"],
+        deadLetterSources: [{ name: "billing", url, queue: "${dlq}" }, { name: "typo", url, queue: "${dlq}x" }],
+        intakes: [{ broker, from: "${origin}", topic: "in" }, { broker, from: { queue: "${origin}x" }, topic: "in" }],
+      });`,
+    );
+    const findings = await checkBrokers(file, { loadMs: 60_000, answerMs: 30_000 });
+    expect(findings.slice(1).map(({ state, found }) => `${state}: ${found}`)).toEqual([
+      `ok: rabbitmq '${dlq}' exists with 2 message(s); importing removes messages from the queue`,
+      `problem: rabbitmq: queue '${dlq}x' does not exist`,
+      `warning: uses its own 'sagascope.${origin}.0', not the existing queue '${origin}'`,
+      `problem: rabbitmq: queue '${origin}x' does not exist`,
+    ]);
+    expect(await waiting()).toBe(2);
+  });
+
+  it("dlq replay shows the delivery, and dlq put-back returns a whole source", async () => {
+    const database = await createTestDatabase();
+    onTestFinished(() => database.drop());
+    const { dlq: queue, origin, waiting } = await serviceWithTwoFailures();
+    const start = async (paused: boolean) => {
+      const deadLetterSources = [{ name: "billing", url, queue, paused }];
+      const engine = await startTestEngine(
+        database,
+        defineProject({ name: "ops", deadLetterSources }),
+      );
+      onTestFinished(() => engine.stop(0));
+      return engine;
+    };
+    const dlq = (...args: string[]) => runHere({ DATABASE_URL: database.url }, ["dlq", ...args]);
+    const importing = await start(false);
+    const { dead_letters: letters } = await eventually("the import", async () => {
+      const listed = JSON.parse((await dlq("list", "--machine", "billing", "--json")).stdout);
+      return listed.count === 2 && listed;
+    });
+    const { stdout } = await dlq("replay", letters[0].id);
+    for (const text of [`queue '${origin}'`, "cannot be predicted", '"password":"***"'])
+      expect(stdout).toContain(text);
+    const putBack = ["put-back", "--source", "billing"];
+    expect(await dlq(...putBack)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("paused"),
+    });
+    await importing.stop();
+
+    await start(true);
+    expect((await dlq(...putBack)).stdout).toBe("would put back 2 dead letter(s)");
+    expect(await waiting()).toBe(0);
+    expect((await dlq(...putBack, "--no-dry-run", "--yes", "--reason", "undo")).stdout).toBe(
+      "put back 2 dead letter(s)",
+    );
+    expect(await waiting()).toBe(2);
+  });
+});

@@ -1,0 +1,17 @@
+import { defineProject } from "@sagascope/core";
+
+const { AMQP_URL = "amqp://127.0.0.1", BILLING_QUEUE = "billing" } = process.env;
+
+export default defineProject({
+  name: "ops",
+  deadLetterSources: [
+    {
+      name: "billing",
+      url: AMQP_URL,
+      queue: `${BILLING_QUEUE}.dlq`,
+      subjectFrom: "/orderId",
+      subjectPrefix: "order-",
+      allowedDestinations: [BILLING_QUEUE],
+    },
+  ],
+});

@@ -1,0 +1,81 @@
+import { InvalidConfigError } from "../kernel/errors.ts";
+
+/**
+ * A queue, exchange, stream, subject or topic that exists already, under its own name. It is never created.
+ *
+ * | Broker | Input | Output |
+ * |---|---|---|
+ * | RabbitMQ | `queue`, or `exchange` and `routingKey` | the same |
+ * | NATS | `stream`, optionally `subject` | `subject` |
+ * | Redis | `stream`, optionally `field` | the same |
+ * | Kafka | `topic` | the same |
+ * | SQS | `queue` | the same |
+ */
+export interface BrokerAddress {
+  readonly queue?: string;
+  readonly exchange?: string;
+  /** An input's binding key. In an output, `{type}` and `{subject}` stand for those of each event. */
+  readonly routingKey?: string;
+  readonly stream?: string;
+  /** An input's filter. In an output, `{type}` and `{subject}` stand for those of each event. */
+  readonly subject?: string;
+  readonly topic?: string;
+  /** The field of a Redis entry that holds the body; default `event`, and `ce` as well on input. */
+  readonly field?: string;
+  /** The consumer group, or NATS durable consumer, of an input; default `sagascope.<project>.<topic>`. */
+  readonly group?: string;
+  /** States that no other service needs this input's messages. Required to observe a queue, or to read a NATS work queue. */
+  readonly dedicated?: boolean;
+  /** Whether an event that an exchange routes to no queue fails; default true. */
+  readonly mandatory?: boolean;
+}
+
+type Key = keyof BrokerAddress;
+
+/** One way to write an address: its required keys, then its optional ones. */
+export type AddressForm = readonly [required: readonly Key[], optional?: readonly Key[]];
+
+const NAMING = ["queue", "exchange", "routingKey", "stream", "subject", "topic"] as const;
+const FLAGS: readonly string[] = ["dedicated", "mandatory"];
+
+/** For people: `exchange 'shop', routingKey 'order.*'`. */
+export function addressName(address: BrokerAddress): string {
+  return NAMING.flatMap((key) =>
+    address[key] === undefined ? [] : [`${key} '${address[key]}'`],
+  ).join(", ");
+}
+
+/** @throws {InvalidConfigError} unless the address has one of the broker's forms */
+export function checkAddress(
+  broker: string,
+  address: BrokerAddress,
+  forms: readonly AddressForm[],
+): void {
+  const entries = Object.entries(address).filter(([, value]) => value !== undefined);
+  const keys = entries.map(([key]) => key as Key);
+  const fits = ([required, optional = []]: AddressForm) =>
+    required.every((key) => keys.includes(key)) &&
+    keys.every((key) => required.includes(key) || optional.includes(key));
+  if (!forms.some(fits)) {
+    const written = forms.map(
+      ([required, optional = []]) =>
+        `{ ${[...required, ...optional.map((key) => `${key}?`)].join(", ")} }`,
+    );
+    const problem = `on ${broker} must be ${written.join(" or ")}, got { ${keys.join(", ")} }`;
+    throw new InvalidConfigError("address", problem);
+  }
+  for (const [key, value] of entries) {
+    const isFlag = FLAGS.includes(key);
+    const isText = typeof value === "string" && (value !== "" || key === "routingKey");
+    if (isFlag ? typeof value === "boolean" : isText) continue;
+    throw new InvalidConfigError(key, `must be ${isFlag ? "true or false" : "a non-empty string"}`);
+  }
+}
+
+/** Replace `{type}` and `{subject}` in a routing key or subject. */
+export function fillTemplate(
+  template: string,
+  values: { readonly type: string; readonly subject: string },
+): string {
+  return template.replace(/\{(type|subject)\}/g, (_, name: "type" | "subject") => values[name]);
+}

@@ -1,0 +1,139 @@
+import { describe, expect, it } from "vitest";
+import {
+  type DeadLetterAdapter,
+  type DeadLetterReader,
+  type FailedMessage,
+  MARKER_HEADER,
+} from "./dead-letter-queue.ts";
+
+/** A service with a dead-letter queue, driven through the broker's ordinary client. */
+export interface FailingService {
+  readonly adapter: DeadLetterAdapter;
+  /** An adapter for a queue that does not exist. */
+  readonly missing: DeadLetterAdapter;
+  /** Where the service consumes. */
+  readonly origin: string;
+  /** Bodies that the system can carry. */
+  readonly bodies: readonly [Buffer, ...Buffer[]];
+  /** Publish to the service, with the header `tenant: acme` where there are headers. */
+  publish(body: Buffer): Promise<void>;
+  /** Wait for the service's next message, and have it succeed or be dead-lettered. */
+  consume(
+    outcome: "succeed" | "fail",
+  ): Promise<{ readonly body: Buffer; readonly tenant: unknown }>;
+  close(): Promise<void>;
+}
+
+const NEVER = new AbortController().signal;
+
+/** The behaviour that every {@link DeadLetterAdapter} must have. `start` gives each test a service of its own. */
+export function deadLetterQueueContract(name: string, start: () => Promise<FailingService>): void {
+  const test = (title: string, run: (bench: Bench) => Promise<void>) =>
+    it.concurrent(title, async ({ onTestFinished }) => {
+      const service = await start();
+      const bench = benchOf(service);
+      onTestFinished(async () => {
+        await bench.close();
+        await service.close();
+      });
+      await run(bench);
+    });
+
+  describe.concurrent(`dead-letter queue contract: ${name}`, () => {
+    test("reads every body with its origin, and replays it byte for byte", async (bench) => {
+      const { service, queue } = bench;
+      for (const body of service.bodies) await bench.fail(body);
+      const failed = await take(await bench.open(), service.bodies.length);
+      expect(failed.map(({ message }) => hex(message.body)).sort()).toEqual(
+        service.bodies.map(hex).sort(),
+      );
+      for (const { message, origin, error } of failed) {
+        expect(origin).toBe(service.origin);
+        expect(error.message).not.toBe("");
+        const plan = await queue.planReplay(message, service.origin, "marker");
+        expect(hex(plan.message.body)).toBe(hex(message.body));
+        await plan.send();
+        const { body, tenant } = await service.consume("succeed");
+        expect([hex(body), tenant]).toEqual([hex(message.body), "acme"]);
+      }
+    });
+
+    test("delivers an unacknowledged message again, under the same id", async (bench) => {
+      await bench.fail(bench.service.bodies[0]);
+      const reader = await bench.open();
+      let batch: readonly FailedMessage[] = [];
+      while (batch.length === 0) batch = await reader.read(NEVER);
+      await reader.close();
+      const [again] = await take(await bench.open(), 1);
+      expect(again?.id).toEqual(expect.any(String));
+      expect(again?.id).toBe(batch[0]?.id);
+      expect(again?.isFirstDelivery).not.toBe(true);
+    });
+
+    test("recognises a replayed message that fails again, as a new failure", async (bench) => {
+      await bench.fail(bench.service.bodies[0]);
+      const reader = await bench.open();
+      const [first] = (await take(reader, 1)) as [FailedMessage];
+      await (await bench.queue.planReplay(first.message, bench.service.origin, "marker")).send();
+      await bench.service.consume("fail");
+      const [second] = await take(reader, 1);
+      expect(second?.id).not.toBe(first.id);
+      expect(second?.key ?? second?.message.headers[MARKER_HEADER]).toBe(first.key ?? "marker");
+    });
+
+    test("reports a missing queue or destination, and creates neither", async (bench) => {
+      const missing = bench.service.missing("contract");
+      await bench.fail(bench.service.bodies[0]);
+      await bench.queue.inspect();
+      for (let times = 0; times < 2; times += 1)
+        await expect(missing.inspect()).rejects.toThrow("does not exist");
+      await missing.close();
+      const [failed] = (await take(await bench.open(), 1)) as [FailedMessage];
+      // An outbox accepts any topic.
+      if (bench.queue.kind === "outbox") return;
+      await expect(
+        bench.queue.planReplay(failed.message, `${bench.service.origin}-none`, "marker"),
+      ).rejects.toMatchObject({ code: "BROKER_ADDRESS_MISSING" });
+    });
+  });
+}
+
+type Bench = ReturnType<typeof benchOf>;
+
+function benchOf(service: FailingService) {
+  const queue = service.adapter("contract");
+  const readers: DeadLetterReader[] = [];
+  return {
+    service,
+    queue,
+    async fail(body: Buffer) {
+      await service.publish(body);
+      await service.consume("fail");
+    },
+    async open() {
+      const reader = await queue.open();
+      let closing: Promise<void> | undefined;
+      const once = { ...reader, close: () => (closing ??= reader.close()) };
+      readers.push(once);
+      return once;
+    },
+    async close() {
+      await Promise.all(readers.map((reader) => reader.close()));
+      await queue.close();
+    },
+  };
+}
+
+async function take(reader: DeadLetterReader, count: number): Promise<readonly FailedMessage[]> {
+  const taken: FailedMessage[] = [];
+  while (taken.length < count) {
+    const batch = await reader.read(NEVER);
+    taken.push(...batch);
+    if (batch.length > 0) await reader.ack();
+  }
+  return taken;
+}
+
+function hex(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString("hex");
+}

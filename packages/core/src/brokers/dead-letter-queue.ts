@@ -1,0 +1,79 @@
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
+
+/**
+ * Where another service keeps its failed messages. Every implementation passes `deadLetterQueueContract`. It connects on first use,
+ * and throws the broker errors: `BrokerAddressMissingError` for a queue or destination that does not exist.
+ */
+export interface DeadLetterQueue {
+  /** The kind of system, such as `rabbitmq`. */
+  readonly kind: string;
+  /** The queue, topic, stream or table. */
+  readonly name: string;
+  /** What importing does to it, as a clause for `doctor`: `removes messages from the queue`. */
+  readonly importEffect: string;
+  /** Check that it exists, without reading or creating anything. */
+  inspect(): Promise<{ readonly messages?: number }>;
+  /** Start reading. Several readers may be open, in any process; a message may then reach more than one. */
+  open(): Promise<DeadLetterReader>;
+  /** Prepare sending a message to the consumer that failed. Sends nothing. */
+  planReplay(message: RawMessage, destination: string, marker: string): Promise<Redelivery>;
+  /** Prepare undoing the import of a message. Absent if importing leaves messages where they are. */
+  planPutBack?(message: RawMessage, marker: string): Promise<Redelivery>;
+  close(): Promise<void>;
+}
+
+/** Makes a {@link DeadLetterQueue}. `consumer` is the name for a consumer group or durable consumer, where one is needed. */
+export type DeadLetterAdapter = (consumer: string) => DeadLetterQueue;
+
+/** Reads batches of bounded size. After an error, close it and open another. */
+export interface DeadLetterReader {
+  /** The next batch; may be empty after a short wait. Once `signal` is aborted, only what has already been received. */
+  read(signal: AbortSignal): Promise<readonly FailedMessage[]>;
+  /** The last batch is stored. A batch that is not acknowledged is delivered again. */
+  ack(): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** A message and what its queue says about the failure. */
+export interface FailedMessage extends Failure {
+  readonly message: RawMessage;
+  /** Identifies this failure, so that a redelivery is not imported twice. Absent if nothing does. */
+  readonly id?: string;
+  /** The broker knows that this is no redelivery, even if the id is known. */
+  readonly isFirstDelivery?: boolean;
+  /** Identifies the message across failures, where a replay cannot add a header. */
+  readonly key?: string;
+}
+
+/** What a dead letter's headers say. All of it is untrusted. */
+export interface Failure {
+  /** The queue, topic or subject where it failed. */
+  readonly origin?: string;
+  readonly error: { readonly name: string; readonly message: string; readonly stack?: string };
+  readonly attempts?: number;
+  readonly failedAt?: Date;
+  readonly type?: string;
+  readonly messageId?: string;
+  readonly correlationId?: string;
+}
+
+/** A message that is ready to be sent to a destination that exists. */
+export interface Redelivery {
+  /** For people: `queue 'billing'`. */
+  readonly destination: string;
+  /** Active consumers; undefined if the broker does not report them. */
+  readonly consumers?: number;
+  readonly warnings: readonly string[];
+  /** Exactly what `send` sends. */
+  readonly message: RawMessage;
+  /** Resolves once the broker has confirmed it. */
+  send(): Promise<void>;
+}
+
+/** The header that carries a replay's `marker`, so that a message that fails again joins its dead letter. */
+export const MARKER_HEADER = "sagascope-replay";
+
+/** The error of a message whose queue records none. */
+export function unrecordedError(queue: string): Failure["error"] {
+  return { name: "DeadLettered", message: `found in ${queue}, with no error recorded` };
+}

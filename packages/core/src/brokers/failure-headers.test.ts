@@ -1,0 +1,113 @@
+import { expect, it } from "vitest";
+import type { RawHeaders, RawMessage } from "../envelope/messages/raw-message.ts";
+import { kafkaFailure } from "./kafka/kafka-failure.ts";
+import { rabbitFailure } from "./rabbitmq/rabbitmq-failure.ts";
+import { textHeaders } from "./raw-headers.ts";
+
+function message(rawHeaders: RawHeaders, body = ""): RawMessage {
+  return { body: Buffer.from(body), rawHeaders, headers: textHeaders(rawHeaders), properties: {} };
+}
+
+const rabbit = (headers: object, body?: string, queue = "dlq") =>
+  rabbitFailure(message(Object.entries(headers), body), queue, "/");
+
+it("x-death names the queue that rejected a message, not a delay queue at either end", () => {
+  const rejected = {
+    ...{ queue: "billing", reason: "rejected", count: { "!": "int64", value: 3n } },
+    time: { "!": "timestamp", value: 1_700_000_000n },
+  };
+  const deaths = [
+    { queue: "retry", reason: "expired" },
+    rejected,
+    { queue: "delay", reason: "expired" },
+  ];
+  expect(rabbit({ "x-death": deaths })).toMatchObject({
+    origin: "billing",
+    attempts: 3,
+    failedAt: new Date(1_700_000_000_000),
+    error: { name: "Rejected" },
+  });
+  expect(rabbit({ "x-death": [deaths[0], deaths[2]] })).toMatchObject({
+    origin: "retry",
+    error: { name: "Expired" },
+  });
+});
+
+it.each([[undefined], ["text"], [[]], [[null]], [[{ queue: {} }]]])(
+  "x-death of %j gives no origin",
+  (deaths) => {
+    expect(rabbit({ "x-death": deaths })).toMatchObject({
+      origin: undefined,
+      error: { name: "DeadLettered" },
+    });
+  },
+);
+
+it("reads MassTransit's fault headers and envelope, within the same virtual host", () => {
+  const fault = {
+    "MT-Fault-InputAddress": "rabbitmq://elsewhere/submit-order?bind=true",
+    "MT-Fault-ExceptionType": "System.TimeoutException",
+    "MT-Fault-Message": "timed out",
+    "MT-Fault-RetryCount": { "!": "int32", value: 4 },
+  };
+  const body = '{"messageId":"m","conversationId":"c","messageType":["urn:message:Shop:Submit"]}';
+  expect(rabbit(fault, body)).toMatchObject({
+    ...{
+      origin: "submit-order",
+      attempts: 5,
+      type: "Shop:Submit",
+      messageId: "m",
+      correlationId: "c",
+    },
+    error: { name: "System.TimeoutException", message: "timed out" },
+  });
+  expect(rabbit({ "MT-Fault-InputAddress": "rabbitmq://host/other/q" }).origin).toBeUndefined();
+  expect(rabbit({ "MT-Reason": "dead-letter" }, "", "submit_skipped").origin).toBe("submit");
+});
+
+it("reads NServiceBus's headers and timestamps", () => {
+  expect(
+    rabbit({
+      "NServiceBus.FailedQ": "Sales",
+      "NServiceBus.ExceptionInfo.Message": "no stock",
+      "NServiceBus.TimeOfFailure": "2026-01-31 09:30:00:123456 Z",
+      "NServiceBus.EnclosedMessageTypes": "Shop.PlaceOrder, Shop, Version=1.0.0.0",
+      "NServiceBus.ConversationId": "c",
+    }),
+  ).toMatchObject({
+    ...{
+      origin: "Sales",
+      type: "Shop.PlaceOrder",
+      correlationId: "c",
+      error: { message: "no stock" },
+    },
+    failedAt: new Date("2026-01-31T09:30:00.123Z"),
+  });
+});
+
+it("reads Spring Kafka's first origin, last error and binary numbers", () => {
+  const headers: RawHeaders = [
+    ["kafka_original-topic", Buffer.from("orders")],
+    ["kafka_original-partition", Buffer.from([0, 0, 1, 2])],
+    ["kafka_exception-message", "first"],
+    ["kafka_original-topic", "orders-retry-0"],
+    ["kafka_exception-fqcn", "ListenerExecutionFailedException"],
+    ["kafka_exception-cause-fqcn", "java.io.IOException"],
+    ["kafka_exception-message", "last"],
+    ["retry_topic-attempts", Buffer.from([0, 0, 0, 3])],
+  ];
+  expect(kafkaFailure(message(headers), "orders-dlt")).toMatchObject({
+    ...{ origin: "orders", partition: 258, attempts: 3 },
+    error: { name: "java.io.IOException", message: "last" },
+  });
+});
+
+it("reads Kafka Connect's context headers", () => {
+  const context = { topic: "orders", partition: "1024", "exception.class.name": "DataException" };
+  const headers = Object.entries(context).map(
+    ([name, value]) => [`__connect.errors.${name}`, Buffer.from(value)] as const,
+  );
+  expect(kafkaFailure(message(headers), "dlq")).toMatchObject({
+    ...{ origin: "orders", partition: 1024, error: { name: "DataException" } },
+  });
+});

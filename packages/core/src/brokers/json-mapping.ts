@@ -1,0 +1,107 @@
+import { dataToBytes } from "../envelope/data-bytes.ts";
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
+import { InvalidConfigError, InvalidJsonError } from "../kernel/errors.ts";
+import { newId } from "../kernel/ids.ts";
+import type { DecodeMessage } from "./broker.ts";
+import type { EncodeMessage } from "./existing-endpoints.ts";
+import {
+  bodyJson,
+  bodyText,
+  type MessageField,
+  problemOfField,
+  readField,
+} from "./message-field.ts";
+import { textOf } from "./raw-headers.ts";
+
+/** Where a plain JSON message has what an event needs. Give `type`, `typeFrom`, or both for a fallback. */
+export interface JsonMapping {
+  readonly type?: string;
+  readonly typeFrom?: MessageField;
+  readonly subjectFrom: MessageField;
+  /** Put before the subject: `order-` turns the id 42 into `order-42`. */
+  readonly subjectPrefix?: string;
+  /** Default: the broker's message id or position. A RabbitMQ message without one gets a new id, even when it is redelivered. */
+  readonly idFrom?: MessageField;
+  /** Default: AMQP's correlation id. */
+  readonly correlationIdFrom?: MessageField;
+  /** The event's `source`; default `/external`. */
+  readonly source?: string;
+}
+
+const FIELDS = ["typeFrom", "subjectFrom", "idFrom", "correlationIdFrom"] as const;
+
+/**
+ * An intake's `decode` for plain JSON. The body becomes the event's data, with its numbers as written. Of a Redis entry without a
+ * body, the fields become the data.
+ *
+ * @throws {InvalidConfigError} if the mapping cannot be used
+ */
+export function decodeJson(mapping: JsonMapping): DecodeMessage {
+  checkMapping(mapping);
+  const { subjectPrefix = "", source = "/external" } = mapping;
+  return (message) => {
+    const isFieldsOnly = message.body.byteLength === 0 && Object.keys(message.headers).length > 0;
+    const body = isFieldsOnly ? Buffer.from(JSON.stringify(message.headers)) : message.body;
+    const json = bodyJson(body);
+    if (json === undefined) throw new InvalidJsonError("syntax", "the body is not JSON");
+    const find = (name: (typeof FIELDS)[number]) => readField(mapping[name], message, json);
+    const get = (name: (typeof FIELDS)[number]) => find(name) ?? missing(name, mapping[name]);
+    const attributes = JSON.stringify({
+      specversion: "1.0",
+      id: mapping.idFrom === undefined ? brokerIdOf(message) : get("idFrom"),
+      source,
+      type: find("typeFrom") ?? mapping.type ?? get("typeFrom"),
+      subject: `${subjectPrefix}${get("subjectFrom")}`,
+      correlationid: find("correlationIdFrom") ?? textOf(message.properties.correlationId),
+      datacontenttype: "application/json",
+    });
+    return readEnvelope(`${attributes.slice(0, -1)},"data":${bodyText(body)}}`);
+  };
+}
+
+/**
+ * A relay's `encode` that sends only the event's data, with its numbers as written.
+ *
+ * @param headers - the names of headers for the event's attributes: `{ type: "event-type" }`
+ */
+export function encodeJson(
+  headers: { readonly [Name in "id" | "type" | "subject" | "correlationid"]?: string } = {},
+): EncodeMessage {
+  return (envelope) => ({
+    body: dataToBytes(envelope),
+    contentType: envelope.datacontenttype,
+    headers: Object.fromEntries(
+      Object.entries(headers).flatMap(([attribute, name]) => {
+        const value = envelope[attribute as keyof typeof headers];
+        return value === undefined ? [] : [[name, value]];
+      }),
+    ),
+  });
+}
+
+function checkMapping(mapping: JsonMapping): void {
+  if (mapping.subjectFrom === undefined) throw new InvalidConfigError("subjectFrom", "is required");
+  if ((mapping.type ?? mapping.typeFrom) === undefined)
+    throw new InvalidConfigError("type", "or typeFrom is required");
+  for (const name of FIELDS) {
+    const problem = problemOfField(mapping[name]);
+    if (problem !== undefined) throw new InvalidConfigError(name, problem);
+  }
+}
+
+function missing(name: string, field: MessageField | undefined): never {
+  const where = typeof field === "function" ? "" : ` at ${JSON.stringify(field)}`;
+  throw new InvalidJsonError("value", `${name} found no text or number${where}`);
+}
+
+/** The same when a message is redelivered, and different for two messages with equal content. */
+function brokerIdOf({ properties, headers }: RawMessage): string {
+  const { messageId, MessageId, stream, topic, partition, id, sequence, offset, timestamp } =
+    properties;
+  const own = textOf(messageId ?? MessageId) ?? headers["Nats-Msg-Id"];
+  const position = [stream ?? topic, partition, id ?? sequence ?? offset, timestamp].flatMap(
+    (part) => textOf(part) ?? [],
+  );
+  return own ?? ((stream ?? topic) === undefined ? newId() : position.join(":"));
+}

@@ -1,0 +1,81 @@
+import { withinTime } from "../../kernel/within-time.ts";
+import type { BrokerSource, Inflow } from "../broker-driver.ts";
+import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
+import { createReconnecting } from "../reconnecting.ts";
+import type { KafkaSettingsInUse } from "./kafka-broker.ts";
+import { loadKafka } from "./kafka-client.ts";
+import { openConsumer } from "./kafka-consumer.ts";
+import { blame, CODES, NAME } from "./kafka-errors.ts";
+import { type KafkaRecord, openProducer, type ProducerSession } from "./kafka-producer.ts";
+import { clientSettings, consumerSettings, producerSettings } from "./kafka-settings.ts";
+import { createKafkaSource, type KafkaSourceParts } from "./kafka-source.ts";
+
+/** The library keeps the time of a publish itself; ours is there in case it does not. */
+const GRACE_MS = 1_000;
+
+/** A producer that connects on first use, and consumers with the same settings. It throws the broker errors. */
+export interface KafkaConnection {
+  use<Result>(act: (producer: ProducerSession) => Promise<Result>): Promise<Result>;
+  produce(topic: string, record: KafkaRecord): Promise<void>;
+  /** A topic's number of partitions. Never creates it. @throws {BrokerAddressMissingError} */
+  partitionsOf(topic: string): Promise<number>;
+  consume(
+    inflow: Inflow,
+    from: { readonly topic: string; readonly group: string } & Pick<
+      KafkaSourceParts,
+      "ensure" | "onMissing"
+    >,
+  ): BrokerSource;
+  close(): Promise<void>;
+}
+
+/** See {@link KafkaConnection}. */
+export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
+  const { timeoutMs, handoverMs, aheadMax, leaseMs, connection = {} } = options;
+  const client = { url: options.url, timeoutMs, connection };
+  const load = async () => options.client ?? (await loadKafka());
+  const producers = createReconnecting<ProducerSession>({
+    broker: NAME,
+    open: async () =>
+      openProducer(await load(), {
+        settings: producerSettings(client, options.maxBytes),
+        adminSettings: clientSettings(client),
+        timeoutMs,
+      }),
+    close: (producer) => producer.close(),
+    isAnswer: isSound,
+    isDenied: (error) => blame(error) instanceof BrokerDeniedError,
+  });
+  const use: KafkaConnection["use"] = (act) =>
+    producers.use(act).catch((error: unknown) => {
+      throw blame(error);
+    });
+  return {
+    use,
+    produce: (topic, record) =>
+      use((producer) =>
+        withinTime({ timeoutMs: timeoutMs + GRACE_MS }, () => producer.produce(topic, record)),
+      ),
+    async partitionsOf(topic) {
+      const partitions = await use((producer) => producer.countPartitions(topic));
+      if (partitions === 0) throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
+      return partitions;
+    },
+    consume: (inflow, { topic, group, ensure, onMissing }) =>
+      createKafkaSource(inflow, {
+        ...{ timeoutMs, handoverMs, aheadMax, ensure, onMissing },
+        async open(events) {
+          const protocol = options.groupProtocol ?? "classic";
+          const settings = consumerSettings(client, { group, leaseMs, protocol });
+          return openConsumer(await load(), { topic, settings, timeoutMs }, events);
+        },
+      }),
+    close: producers.close,
+  };
+}
+
+/** Whether a producer that says this can be used on: it reconnects by itself, and gives up for good only after a fatal error. */
+function isSound(error: unknown): boolean {
+  const { code } = (error ?? {}) as { readonly code?: unknown };
+  return typeof code === "number" && code !== CODES.fatal && !(error instanceof DOMException);
+}

@@ -1,0 +1,44 @@
+import { checkAddress } from "../broker-address.ts";
+import { type ExistingDriver, withContentType } from "../existing-endpoints.ts";
+import { createMadeTopics } from "../made-topics.ts";
+import type { KafkaConnection } from "./kafka-connection.ts";
+import { NAME } from "./kafka-errors.ts";
+
+/** Existing topics. Each is looked up before its first use, because a server may create a topic that is merely named. */
+export function kafkaExisting(kafka: KafkaConnection): ExistingDriver {
+  const check = async (topic: string) => void (await kafka.partitionsOf(topic));
+  const found = createMadeTopics(check);
+  return {
+    input(address, ownGroup) {
+      checkAddress(NAME, address, [[["topic"], ["group", "dedicated"]]]);
+      const { topic = "", group = `${ownGroup}.${topic}` } = address;
+      return {
+        effect: `reads through consumer group '${group}'`,
+        layout: { protocol: "kafka", addresses: [topic], group },
+        check: () => check(topic),
+        open: (inflow) =>
+          kafka.consume(inflow, {
+            ...{ topic, group, ensure: () => found.ensure(topic) },
+            onMissing: () => found.forget(topic),
+          }),
+      };
+    },
+    output(address) {
+      checkAddress(NAME, address, [[["topic"]]]);
+      const { topic = "" } = address;
+      return {
+        layout: { protocol: "kafka", addresses: [topic] },
+        check: () => check(topic),
+        async publish(message) {
+          await found.ensure(topic);
+          const headers = withContentType(message).map(([name, value]) => ({ [name]: value }));
+          const record = { key: message.subject, value: Buffer.from(message.body), headers };
+          await kafka.produce(topic, record).catch((error: unknown) => {
+            found.forget(topic);
+            throw error;
+          });
+        },
+      };
+    },
+  };
+}

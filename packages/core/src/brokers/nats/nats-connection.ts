@@ -1,0 +1,127 @@
+import type { JetStreamClient, JetStreamManager, StreamInfo } from "@nats-io/jetstream";
+import type { MsgHdrs, NatsConnection, NodeConnectionOptions } from "@nats-io/transport-node";
+import type { RawHeaders } from "../../envelope/messages/raw-message.ts";
+import { loadExtra } from "../../kernel/load-extra.ts";
+import { BrokerAddressMissingError } from "../errors.ts";
+import { createReconnecting } from "../reconnecting.ts";
+import { blame, isDenied, isNotFound, NAME } from "./nats-errors.ts";
+
+/** The two packages, and a connection. */
+export interface NatsParts {
+  readonly connection: NatsConnection;
+  readonly jetstream: typeof import("@nats-io/jetstream");
+}
+
+/** A connection that opens on first use. It throws the broker errors. */
+export interface JetStreamConnection {
+  use<Result>(act: (parts: NatsParts) => Promise<Result>): Promise<Result>;
+  /** @param what - names the stream or consumer in a `BrokerAddressMissingError` */
+  manage<Result>(
+    what: string,
+    act: (manager: JetStreamManager, client: JetStreamClient) => Promise<Result>,
+  ): Promise<Result>;
+  /** @throws {BrokerAddressMissingError} */
+  streamInfo(stream: string): Promise<StreamInfo>;
+  /** Resolves once a stream has stored the message. */
+  publish(subject: string, body: Uint8Array, headers: RawHeaders): Promise<void>;
+  close(): Promise<void>;
+}
+
+interface Settings {
+  readonly url: string;
+  readonly timeoutMs: number;
+  readonly connection?: Partial<NodeConnectionOptions>;
+}
+
+/** See {@link JetStreamConnection}. */
+export function jetStreamConnection(options: Settings): JetStreamConnection {
+  const timeout = options.timeoutMs;
+  const connections = createReconnecting<NatsParts>({
+    broker: NAME,
+    open: () => connect(options),
+    close: ({ connection }) => connection.close(),
+    isAnswer: (error) => !isClosed(error), // it reconnects by itself, and keeps what was subscribed
+    isDenied,
+  });
+  const use: JetStreamConnection["use"] = (act) =>
+    connections.use(act).catch((error: unknown) => {
+      throw blame(error);
+    });
+  const manage: JetStreamConnection["manage"] = (what, act) =>
+    use(async ({ connection, jetstream }) => {
+      const manager = await jetstream.jetstreamManager(connection, { timeout, checkAPI: false });
+      return act(manager, jetstream.jetstream(connection, { timeout })).catch((error: unknown) => {
+        throw isNotFound(error) ? new BrokerAddressMissingError(NAME, what) : error;
+      });
+    });
+  return {
+    use,
+    manage,
+    streamInfo: (stream) => manage(`stream '${stream}'`, ({ streams }) => streams.info(stream)),
+    publish: (subject, body, rawHeaders) =>
+      use(async ({ connection, jetstream }) => {
+        const headers = (await import("@nats-io/transport-node")).headers();
+        for (const [name, value] of rawHeaders) headers.append(name, String(value));
+        const client = jetstream.jetstream(connection, { timeout });
+        await client.publish(subject, body, { headers, timeout, retries: 1 });
+      }),
+    close: connections.close,
+  };
+}
+
+/** A message's headers, with every value of a repeated name. */
+export function rawHeadersOf(headers: MsgHdrs | undefined): RawHeaders {
+  return [...(headers ?? [])].flatMap(([name, values]) =>
+    values.map((value) => [name, value] as const),
+  );
+}
+
+/** A name that JetStream accepts for a stream or consumer; different texts give different names. */
+export function natsName(text: string): string {
+  return text.replace(/[^A-Za-z0-9_-]/g, (character) => `=${character.charCodeAt(0).toString(16)}`);
+}
+
+/** Create a durable consumer, unless the stream has one of that name. */
+export function ensureConsumer(
+  nats: JetStreamConnection,
+  stream: string,
+  config: Parameters<JetStreamManager["consumers"]["add"]>[1] & { readonly durable_name: string },
+): Promise<unknown> {
+  return nats.manage(`stream '${stream}'`, ({ consumers }) =>
+    consumers.info(stream, config.durable_name).catch((error: unknown) => {
+      if (!isNotFound(error)) throw error;
+      const defaults = { ack_policy: "explicit", deliver_policy: "all", max_deliver: -1 } as const;
+      return consumers.add(stream, { ...defaults, ...config });
+    }),
+  );
+}
+
+async function connect(options: Settings): Promise<NatsParts> {
+  const transport = await loadExtra(
+    "@nats-io/transport-node",
+    () => import("@nats-io/transport-node"),
+  );
+  const jetstream = await loadExtra("@nats-io/jetstream", () => import("@nats-io/jetstream"));
+  const url = new URL(options.url);
+  const open = (login: Partial<NodeConnectionOptions>) =>
+    transport.connect({
+      servers: url.host,
+      ...login,
+      ...(url.protocol === "tls:" ? { tls: {} } : {}),
+      ...{ timeout: options.timeoutMs, maxReconnectAttempts: -1, reconnectTimeWait: 250 },
+      ...{ pingInterval: 5_000, maxPingOut: 2 },
+      ...options.connection,
+    });
+  const [user, pass] = [url.username, url.password].map(decodeURIComponent);
+  if (!user || pass) return { connection: await open(user ? { user, pass } : {}), jetstream };
+  // NATS clients read a lone name as a token, but it can also be a user without a password.
+  const connection = await open({ token: user }).catch((error: unknown) => {
+    if (!isDenied(error)) throw error;
+    return open({ user });
+  });
+  return { connection, jetstream };
+}
+
+function isClosed(error: unknown): boolean {
+  return error instanceof Error && /Closed|Draining/.test(error.name);
+}

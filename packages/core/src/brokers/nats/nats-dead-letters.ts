@@ -1,0 +1,126 @@
+import type { JsMsg } from "@nats-io/jetstream";
+import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import { checkUrl } from "../check-broker-options.ts";
+import type { DeadLetterAdapter, DeadLetterReader, Redelivery } from "../dead-letter-queue.ts";
+import { BrokerAddressMissingError } from "../errors.ts";
+import { textOf, withMarker } from "../raw-headers.ts";
+import { failedMessageOf } from "./nats-advisory.ts";
+import type { NatsOptions } from "./nats-broker.ts";
+import {
+  ensureConsumer,
+  type JetStreamConnection,
+  jetStreamConnection,
+  natsName,
+} from "./nats-connection.ts";
+import { NAME } from "./nats-errors.ts";
+
+/** A stream that captures JetStream's `MAX_DELIVERIES` and `MSG_TERMINATED` advisories. */
+export interface NatsDeadLetterOptions
+  extends Pick<NatsOptions, "url" | "connection" | "timeoutMs"> {
+  readonly stream: string;
+}
+
+const BATCH_MAX = 50;
+/** The shortest wait that the client allows. */
+const WAIT_MS = 1_000;
+/** With these the server would drop or reject the replay, or purge the stream. */
+const PUBLISH_DIRECTIVES = /^Nats-(Msg-Id$|Expected-|Rollup$)/i;
+/** One subject, and none of the server's own: `$JS.API.…` and `$KV.…` would change its state. */
+const PLAIN_SUBJECT = /^[^\s$*>][^\s*>]*$/;
+
+/**
+ * Imports through a durable consumer of its own, and fetches each message by its sequence number. A replay publishes to the
+ * message's subject again.
+ *
+ * @throws {InvalidConfigError} if the URL is not NATS
+ */
+export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapter {
+  const { stream, timeoutMs = 5_000 } = options;
+  checkUrl("url", options.url, ["nats", "tls"]);
+  return (consumer) => {
+    const nats = jetStreamConnection({ ...options, timeoutMs });
+    return {
+      kind: NAME,
+      name: stream,
+      importEffect:
+        "reads through its own consumer and leaves the failed messages in their streams",
+      inspect: async () => ({ messages: (await nats.streamInfo(stream)).state.messages }),
+      open: () => openReader(nats, stream, natsName(consumer)),
+      planReplay: (message, subject, marker) => planReplay(nats, message, subject, marker),
+      close: nats.close,
+    };
+  };
+}
+
+async function openReader(
+  nats: JetStreamConnection,
+  stream: string,
+  consumer: string,
+): Promise<DeadLetterReader> {
+  await ensureConsumer(nats, stream, { durable_name: consumer });
+  const batch: JsMsg[] = [];
+  return {
+    async read(signal) {
+      if (signal.aborted) return [];
+      await nats.manage(`stream '${stream}'`, async (_, client) => {
+        const pull = await client.consumers.get(stream, consumer);
+        const messages = await pull.fetch({ max_messages: BATCH_MAX, expires: WAIT_MS });
+        for await (const message of messages) batch.push(message);
+      });
+      return Promise.all(batch.map((message) => failedMessageOf(nats, message)));
+    },
+    ack: () =>
+      nats.use(async () => void (await Promise.all(batch.splice(0).map((m) => m.ackAck())))),
+    async close() {
+      for (const message of batch.splice(0)) message.nak();
+    },
+  };
+}
+
+async function planReplay(
+  nats: JetStreamConnection,
+  stored: RawMessage,
+  subject: string,
+  marker: string,
+): Promise<Redelivery> {
+  const what = `a stream for subject '${subject}'`;
+  if (!PLAIN_SUBJECT.test(subject)) throw new BrokerAddressMissingError(NAME, what);
+  const { stream, consumers } = await nats.manage(what, async (manager) => {
+    const [found] = await manager.streams.names(subject).next();
+    if (found === undefined) throw new BrokerAddressMissingError(NAME, what);
+    const all = [];
+    for await (const info of manager.consumers.list(found)) all.push(info);
+    return { stream: found, consumers: all };
+  });
+  const receivers = consumers.filter(({ config }) =>
+    (config.filter_subjects ?? [config.filter_subject || ">"]).some((filter) =>
+      matches(filter, subject),
+    ),
+  );
+  const failed = textOf(stored.properties.consumer);
+  const own = receivers.filter(({ name }) => failed === undefined || name === failed);
+  const others = receivers.filter(({ name }) => name !== failed).map(({ name }) => `'${name}'`);
+  const also = others.length === 0 ? "" : `, including ${others.join(", ")}`;
+  const message = { ...withMarker(stored, marker, PUBLISH_DIRECTIVES), properties: { subject } };
+  return {
+    destination: `subject '${subject}' of stream '${stream}'`,
+    consumers: own.filter((info) => info.push_bound || info.num_waiting > 0).length,
+    warnings: [
+      `NATS cannot address one consumer: every subscriber of the subject gets it again${also}`,
+      ...(failed !== undefined && own.length === 0
+        ? [`consumer '${failed}' no longer reads this subject`]
+        : []),
+    ],
+    message,
+    send: () => nats.publish(subject, message.body, message.rawHeaders),
+  };
+}
+
+function matches(filter: string, subject: string): boolean {
+  const [wanted, tokens] = [filter.split("."), subject.split(".")];
+  const fits =
+    wanted.at(-1) === ">" ? tokens.length >= wanted.length : tokens.length === wanted.length;
+  return (
+    fits && wanted.every((token, at) => token === ">" || token === "*" || token === tokens[at])
+  );
+}

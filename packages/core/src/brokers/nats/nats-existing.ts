@@ -1,0 +1,84 @@
+import { InvalidConfigError } from "../../kernel/errors.ts";
+import { checkAddress, fillTemplate } from "../broker-address.ts";
+import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
+import { type ExistingDriver, withContentType } from "../existing-endpoints.ts";
+import { createMadeTopics } from "../made-topics.ts";
+import { ensureConsumer, type JetStreamConnection, natsName } from "./nats-connection.ts";
+import { NAME } from "./nats-errors.ts";
+import { createNatsSource } from "./nats-source.ts";
+
+/** The server closes a connection whose protocol line exceeds 4,096 bytes. */
+const SUBJECT_BYTES_MAX = 3_500;
+
+/** Existing streams and subjects. An input has a durable consumer of its own, with one message in flight. */
+export function natsExisting(
+  nats: JetStreamConnection,
+  { leaseMs, timeoutMs }: { readonly leaseMs: number; readonly timeoutMs: number },
+): ExistingDriver {
+  const requireStreamFor = (subject: string, what: string) =>
+    nats.manage(what, async ({ streams }) => {
+      const names = await streams.names(subject).next();
+      if (names.length === 0) throw new BrokerAddressMissingError(NAME, what);
+      return names;
+    });
+  return {
+    namesake: (stream) => ({ stream }),
+    input(address, group) {
+      checkAddress(NAME, address, [[["stream"], ["subject", "group", "dedicated"]]]);
+      const { stream = "", subject, dedicated } = address;
+      // An existing consumer keeps its filter, so each filter needs its own.
+      const consumer = address.group ?? natsName([group, subject].filter(Boolean).join("."));
+      const check = async () => {
+        const { config } = await nats.streamInfo(stream);
+        if (config.retention === "workqueue" && !dedicated) {
+          const problem = `'${stream}' is a work queue, so reading deletes its messages; set 'dedicated: true' if no other service needs them`;
+          throw new InvalidConfigError("stream", problem);
+        }
+        const what = `subject '${subject}' of stream '${stream}'`;
+        if (subject !== undefined && !(await requireStreamFor(subject, what)).includes(stream))
+          throw new BrokerAddressMissingError(NAME, what);
+      };
+      const made = createMadeTopics(async () => {
+        await check();
+        await ensureConsumer(nats, stream, {
+          ...{ durable_name: consumer, filter_subject: subject },
+          ...{ max_ack_pending: 1, ack_wait: leaseMs * 1_000_000 },
+        });
+      });
+      return {
+        effect: `reads through durable consumer '${consumer}'`,
+        check,
+        open: (inflow) =>
+          createNatsSource(inflow, {
+            ...{ use: nats.use, stream, consumers: [consumer], leaseMs, timeoutMs },
+            ensure: () => made.ensure(stream),
+            onMissing: () => made.forget(stream),
+          }),
+      };
+    },
+    output(address) {
+      checkAddress(NAME, address, [[["subject"]]]);
+      const { subject: template = "" } = address;
+      // A type may have several tokens, so everything from there on is left open.
+      const pattern = template
+        .replace(/[^.]*\{type\}.*$/, ">")
+        .replace(/[^.]*\{subject\}[^.]*/g, "*");
+      return {
+        check: async () =>
+          void (await requireStreamFor(pattern, `a stream for subject '${template}'`)),
+        async publish(message) {
+          const type = message.type.split(".").map(tokenOf).join(".");
+          const subject = fillTemplate(template, { type, subject: tokenOf(message.subject) });
+          if (Buffer.byteLength(subject) > SUBJECT_BYTES_MAX)
+            throw new BrokerRefusedError(NAME, `the subject exceeds ${SUBJECT_BYTES_MAX} bytes`);
+          await nats.publish(subject, message.body, withContentType(message));
+        },
+      };
+    },
+  };
+}
+
+/** One token of a subject, written as xstate-statemachine writes it. */
+function tokenOf(text: string): string {
+  return text.replace(/[.*>\s]/g, "_") || "_";
+}

@@ -1,0 +1,106 @@
+import { isUtf8 } from "node:buffer";
+import type { ChannelModel, Message } from "amqplib";
+import type { HeaderValue, RawHeaders } from "../../envelope/messages/raw-message.ts";
+
+/** The part of amqplib's connection that turns received bytes into frames. */
+interface FrameSource {
+  rest?: unknown;
+  recvFrame?: () => false | { readonly fields?: { readonly headers?: unknown } };
+}
+
+const CONTENT_HEADER_FRAME = 2;
+/** After the frame header (7 bytes), class, weight and body size. */
+const FLAGS_AT = 19;
+/** Content type and encoding, the properties that precede the headers. */
+const PRECEDING_FLAGS = [0x8000, 0x4000];
+
+const tables = new WeakMap<object, Buffer>();
+
+/**
+ * Keep the bytes of every header table that a connection receives. amqplib decodes all numbers as doubles, which rounds 64-bit
+ * integers and loses their width, and it has no option to prevent that.
+ */
+export function keepHeaderBytes(model: ChannelModel): void {
+  const source = model.connection as FrameSource;
+  const receive = source.recvFrame?.bind(source);
+  if (receive === undefined) return;
+  source.recvFrame = () => {
+    const bytes = source.rest;
+    const frame = receive();
+    const headers = frame ? frame.fields?.headers : undefined;
+    // `recvFrame` calls itself until a frame is complete, so the innermost call sees the whole of it first.
+    const isNew = typeof headers === "object" && headers !== null && !tables.has(headers);
+    if (isNew && Buffer.isBuffer(bytes) && bytes[0] === CONTENT_HEADER_FRAME)
+      tables.set(headers, tableBytes(bytes));
+    return frame;
+  };
+}
+
+/** A message's headers, with numbers in amqplib's `{ "!": type, value }` notation so that they are sent as they came. */
+export function exactHeaders({ properties: { headers = {} } }: Message): RawHeaders {
+  const bytes = tables.get(headers);
+  return bytes === undefined ? Object.entries(headers) : readTable(bytes);
+}
+
+function tableBytes(frame: Buffer): Buffer {
+  const flags = frame.readUInt16BE(FLAGS_AT);
+  let at = FLAGS_AT + 2;
+  for (const flag of PRECEDING_FLAGS) if (flags & flag) at += 1 + frame.readUInt8(at);
+  return frame.subarray(at + 4, at + 4 + frame.readUInt32BE(at));
+}
+
+type Read = (bytes: Buffer) => HeaderValue;
+
+/** By RabbitMQ's type tag: the width, amqplib's name, and the reader. */
+const NUMBERS: Readonly<Record<string, readonly [number, string, Read]>> = {
+  b: [1, "int8", (bytes) => bytes.readInt8()],
+  B: [1, "uint8", (bytes) => bytes.readUInt8()],
+  s: [2, "int16", (bytes) => bytes.readInt16BE()],
+  u: [2, "uint16", (bytes) => bytes.readUInt16BE()],
+  I: [4, "int32", (bytes) => bytes.readInt32BE()],
+  i: [4, "uint32", (bytes) => bytes.readUInt32BE()],
+  l: [8, "int64", (bytes) => bytes.readBigInt64BE()],
+  T: [8, "timestamp", (bytes) => bytes.readBigUInt64BE()],
+  f: [4, "float", (bytes) => bytes.readFloatBE()],
+  d: [8, "double", (bytes) => bytes.readDoubleBE()],
+  D: [5, "decimal", (bytes) => ({ places: bytes.readUInt8(), digits: bytes.readUInt32BE(1) })],
+};
+
+function readTable(bytes: Buffer): [string, HeaderValue][] {
+  const entries: [string, HeaderValue][] = [];
+  for (let at = 0; at < bytes.length; ) {
+    const nameEnd = at + 1 + bytes.readUInt8(at);
+    const [value, size] = readValue(bytes.subarray(nameEnd));
+    entries.push([bytes.toString("utf8", at + 1, nameEnd), value]);
+    at = nameEnd + size;
+  }
+  return entries;
+}
+
+function readArray(bytes: Buffer): HeaderValue[] {
+  const values: HeaderValue[] = [];
+  for (let at = 0; at < bytes.length; ) {
+    const [value, size] = readValue(bytes.subarray(at));
+    values.push(value);
+    at += size;
+  }
+  return values;
+}
+
+/** The value and its size with the tag. amqplib has already rejected unknown tags. */
+function readValue(bytes: Buffer): readonly [HeaderValue, number] {
+  const tag = bytes.toString("latin1", 0, 1);
+  const number = NUMBERS[tag];
+  if (number !== undefined) {
+    const [width, type, read] = number;
+    return [{ "!": type, value: read(bytes.subarray(1)) }, 1 + width];
+  }
+  if (tag === "V") return [null, 1];
+  if (tag === "t") return [bytes[1] !== 0, 2];
+  const size = 5 + bytes.readUInt32BE(1);
+  const content = bytes.subarray(5, size);
+  if (tag === "A") return [readArray(content), size];
+  if (tag !== "F") return [tag === "S" && isUtf8(content) ? content.toString() : content, size];
+  const table = Object.fromEntries(readTable(content));
+  return ["!" in table ? { "!": "object", value: table } : table, size];
+}

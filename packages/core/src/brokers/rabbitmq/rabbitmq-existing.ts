@@ -1,0 +1,82 @@
+import { type BrokerAddress, checkAddress, fillTemplate } from "../broker-address.ts";
+import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
+import type { ExistingDriver } from "../existing-endpoints.ts";
+import type { RabbitConnection } from "./rabbitmq-connection.ts";
+import { NAME } from "./rabbitmq-errors.ts";
+import { createRabbitSource } from "./rabbitmq-source.ts";
+import { QUEUE } from "./rabbitmq-topic.ts";
+
+/** AMQP's limit on a routing key, message id or type. */
+const SHORT_BYTES_MAX = 255;
+
+/** Existing queues and exchanges. An input on an exchange binds a queue of its own, so that it gets copies. */
+export function rabbitExisting(
+  publishing: RabbitConnection,
+  consuming: RabbitConnection,
+  vhost: string,
+): ExistingDriver {
+  const check = async ({ queue, exchange = "" }: BrokerAddress): Promise<void> => {
+    if (queue !== undefined) await consuming.ask(`queue '${queue}'`, (on) => on.checkQueue(queue));
+    else await consuming.ask(`exchange '${exchange}'`, (on) => on.checkExchange(exchange));
+  };
+  const layoutOf = ({ queue }: BrokerAddress) =>
+    queue === undefined ? undefined : { protocol: "amqp" as const, addresses: [queue], vhost };
+
+  return {
+    namesake: (queue) => ({ queue }),
+    input(address, group) {
+      checkAddress(NAME, address, [[["queue"], ["dedicated"]], [["exchange", "routingKey"]]]);
+      const { exchange, routingKey = "", queue = `${group}.${exchange}.${routingKey}` } = address;
+      const ensure = async () => {
+        await check(address);
+        if (exchange === undefined) return;
+        await consuming.ask(`exchange '${exchange}'`, async (channel) => {
+          await channel.assertQueue(queue, QUEUE);
+          await channel.bindQueue(queue, exchange, routingKey);
+        });
+      };
+      return {
+        effect:
+          exchange === undefined
+            ? "takes messages from the queue, competing with any other consumer"
+            : `gets copies through its own queue '${queue}'`,
+        layout: layoutOf({ queue }),
+        check: () => check(address),
+        open: (inflow) =>
+          createRabbitSource(inflow, {
+            ...{ queues: [queue], ensure, onMissing: () => undefined },
+            openChannel: () => consuming.use(({ openChannel }) => openChannel()),
+          }),
+      };
+    },
+    output(address) {
+      checkAddress(NAME, address, [[["queue"]], [["exchange", "routingKey"], ["mandatory"]]]);
+      const { queue, exchange, routingKey = "", mandatory = true } = address;
+      return {
+        layout: layoutOf(address),
+        check: () => check(address),
+        async publish(message) {
+          const { id, type, body, contentType, headers } = message;
+          const key = queue ?? fillTemplate(routingKey, message);
+          if (!isShort(key))
+            throw new BrokerRefusedError(NAME, "the routing key exceeds 255 bytes");
+          const properties = {
+            ...{ contentType, headers, persistent: true },
+            ...{ messageId: isShort(id) ? id : undefined, type: isShort(type) ? type : undefined },
+          };
+          const isRouted = await publishing.use(({ publish }) =>
+            publish(key, Buffer.from(body), properties, exchange),
+          );
+          if (isRouted || !mandatory) return;
+          throw queue === undefined
+            ? new BrokerRefusedError(NAME, `exchange '${exchange}' routes '${key}' to no queue`)
+            : new BrokerAddressMissingError(NAME, `queue '${queue}'`);
+        },
+      };
+    },
+  };
+}
+
+function isShort(text: string): boolean {
+  return Buffer.byteLength(text) <= SHORT_BYTES_MAX;
+}

@@ -1,0 +1,82 @@
+import { withinTime } from "../../kernel/within-time.ts";
+import {
+  BrokerDeniedError,
+  BrokerNotReadyError,
+  BrokerRefusedError,
+  BrokerUnavailableError,
+} from "../errors.ts";
+import { createReconnecting } from "../reconnecting.ts";
+import { borrowRedis, connectRedis, type RedisClient } from "./redis-connection.ts";
+import type { SendRedis } from "./redis-shard.ts";
+
+/** The broker's name in errors and logs. */
+export const NAME = "redis-streams";
+
+/** Answers that say: not now. */
+const NOT_NOW = /^(LOADING|READONLY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|BUSY |OOM|MISCONF|NOREPLICAS)/;
+/** Answers to who may not: no password or a wrong one, no right to the command, the key or the channel. */
+const DENIED = /^(NOAUTH|WRONGPASS|NOPERM)/;
+/** The only replies that a message itself causes. */
+const TOO_LARGE = /invalid bulk length|exceeds maximum allowed size|too large to be stored/;
+const REDIRECTED = /^(MOVED|ASK) /;
+/** What to do about a cluster that was reached through a URL. */
+export const CLUSTER_HELP =
+  "the server is part of a Redis Cluster; pass a cluster client of redis or ioredis as `client`";
+
+/** Sends commands over a connection that opens on first use and again after it is lost. It throws the broker errors. */
+export function redisCommands({
+  url,
+  client,
+  timeoutMs,
+}: {
+  readonly url: string;
+  readonly client?: RedisClient;
+  readonly timeoutMs: number;
+}): { readonly send: SendRedis; close(): Promise<void> } {
+  const connection = createReconnecting({
+    broker: NAME,
+    open: async () =>
+      client === undefined ? connectRedis(url, undefined, timeoutMs) : borrowRedis(client),
+    close: (opened) => opened.close(),
+    // After a failover, only a new connection reaches the new primary.
+    isAnswer: (error) => isReply(error) && !String(error).includes("READONLY"),
+    isDenied,
+  });
+  const send: SendRedis = async (command) => {
+    try {
+      // The packages' own limits end with the sending: a server that hangs would hold the call for ever.
+      return await connection.use((opened) =>
+        withinTime({ timeoutMs }, () => opened.sendForBytes(command)),
+      );
+    } catch (error) {
+      throw blame(error);
+    }
+  };
+  return { send, close: connection.close };
+}
+
+/** Both packages name a server's answer so. */
+function isReply(error: unknown): boolean {
+  return error instanceof Error && (error.name === "ReplyError" || isSimpleError(error));
+}
+
+function isSimpleError(error: Error): boolean {
+  const names = ["SimpleError", "BlobError", "ErrorReply"];
+  return names.includes(error.constructor.name) || names.includes(error.name);
+}
+
+function isDenied(error: unknown): boolean {
+  return error instanceof Error && DENIED.test(error.message);
+}
+
+function blame(error: unknown): unknown {
+  if (!isReply(error)) return error;
+  const { message } = error as Error;
+  if (isDenied(error)) return new BrokerDeniedError(NAME, message, { cause: error });
+  if (TOO_LARGE.test(message)) return new BrokerRefusedError(NAME, message, { cause: error });
+  if (REDIRECTED.test(message))
+    return new BrokerNotReadyError(NAME, `${message}: ${CLUSTER_HELP}`, { cause: error });
+  return NOT_NOW.test(message)
+    ? new BrokerUnavailableError(NAME, message, { cause: error })
+    : new BrokerNotReadyError(NAME, message, { cause: error });
+}

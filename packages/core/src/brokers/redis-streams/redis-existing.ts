@@ -1,0 +1,66 @@
+import { newId } from "../../kernel/ids.ts";
+import { checkAddress } from "../broker-address.ts";
+import { BrokerAddressMissingError } from "../errors.ts";
+import type { ExistingDriver } from "../existing-endpoints.ts";
+import { createMadeTopics } from "../made-topics.ts";
+import { createPullSource } from "../pull-source.ts";
+import { NAME } from "./redis-commands.ts";
+import { createRedisShard, type SendRedis } from "./redis-shard.ts";
+
+const POLL_MS = 25;
+
+/** Existing streams. An input has a consumer group of its own, and never deletes or trims entries. */
+export function redisExisting(send: SendRedis, leaseMs: number): ExistingDriver {
+  const missing = (key: string) => new BrokerAddressMissingError(NAME, `stream '${key}'`);
+  const check = async (key: string): Promise<void> => {
+    if (String(await send(["TYPE", key])) !== "stream") throw missing(key);
+  };
+  return {
+    namesake: (stream) => ({ stream }),
+    input(address, ownGroup) {
+      checkAddress(NAME, address, [[["stream"], ["field", "group", "dedicated"]]]);
+      const { stream: key = "", field, group = ownGroup } = address;
+      const groups = createMadeTopics(async () => {
+        await check(key);
+        await send(["XGROUP", "CREATE", key, group, "0"]).catch((error: unknown) => {
+          if (!String(error).includes("BUSYGROUP")) throw error;
+        });
+      });
+      return {
+        effect: `reads through consumer group '${group}' and deletes nothing`,
+        layout: { protocol: "redis", addresses: [key], group, field: field ?? "event" },
+        check: () => check(key),
+        open(inflow) {
+          const consumer = newId();
+          const stream = createRedisShard({
+            ...{ send, key, group, consumer, leaseMs, field, keepsEntries: true },
+          });
+          return createPullSource(inflow, {
+            ...{ leaseMs, idleMs: POLL_MS, renew: stream.renew, close: async () => undefined },
+            async pull(max) {
+              await groups.ensure(key);
+              return stream.take(max).catch((error: unknown) => {
+                groups.forget(key);
+                throw error;
+              });
+            },
+          });
+        },
+      };
+    },
+    output(address) {
+      checkAddress(NAME, address, [[["stream"], ["field"]]]);
+      const { stream: key = "", field = "event" } = address;
+      return {
+        layout: { protocol: "redis", addresses: [key], field },
+        check: () => check(key),
+        async publish({ body, contentType, headers }) {
+          const others = Object.entries({ ...(contentType && { contentType }), ...headers }).flat();
+          const own = body.byteLength === 0 && others.length > 0 ? [] : [field, Buffer.from(body)];
+          if ((await send(["XADD", key, "NOMKSTREAM", "*", ...own, ...others])) === null)
+            throw missing(key);
+        },
+      };
+    },
+  };
+}

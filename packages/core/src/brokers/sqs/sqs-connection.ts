@@ -1,0 +1,48 @@
+import type { SQSClientConfig } from "@aws-sdk/client-sqs";
+import { loadExtra } from "../../kernel/load-extra.ts";
+import { BrokerAddressMissingError } from "../errors.ts";
+import { createReconnecting } from "../reconnecting.ts";
+import { blame, isQueueMissing, NAME } from "./sqs-errors.ts";
+import type { SqsParts } from "./sqs-source.ts";
+
+/** A client that is loaded on first use. It throws the broker errors. */
+export interface SqsConnection {
+  use<Result>(act: (parts: SqsParts) => Promise<Result>): Promise<Result>;
+  /** The URL of a queue in the client's account and region. @throws {BrokerAddressMissingError} */
+  urlOf(queue: string): Promise<string>;
+  close(): Promise<void>;
+}
+
+/** See {@link SqsConnection}. */
+export function sqsConnection(settings: SQSClientConfig = {}, timeoutMs: number): SqsConnection {
+  const clients = createReconnecting<SqsParts>({
+    broker: NAME,
+    async open() {
+      const sdk = await loadExtra("@aws-sdk/client-sqs", () => import("@aws-sdk/client-sqs"));
+      const defaults = { maxAttempts: 2, requestHandler: { connectionTimeout: timeoutMs } };
+      return { sdk, client: new sdk.SQSClient({ ...defaults, ...settings }) };
+    },
+    close: async ({ client }) => client.destroy(),
+    isAnswer: () => true, // the client has no connection that could break
+    isDenied: () => false, // nobody is asked before the first call
+  });
+  const use: SqsConnection["use"] = (act) =>
+    clients.use(act).catch((error: unknown) => {
+      throw blame(error);
+    });
+  return {
+    use,
+    async urlOf(QueueName) {
+      const found = await use(({ sdk, client }) =>
+        client.send(new sdk.GetQueueUrlCommand({ QueueName }), {
+          abortSignal: AbortSignal.timeout(timeoutMs),
+        }),
+      ).catch((error: unknown) => {
+        if (!isQueueMissing(error)) throw error;
+      });
+      if (!found?.QueueUrl) throw new BrokerAddressMissingError(NAME, `queue '${QueueName}'`);
+      return found.QueueUrl;
+    },
+    close: clients.close,
+  };
+}

@@ -1,0 +1,147 @@
+import { createHash } from "node:crypto";
+import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
+import { bodyJson, type MessageField, readField } from "../brokers/message-field.ts";
+import { textOf } from "../brokers/raw-headers.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
+import { newId } from "../kernel/ids.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import { valueAt } from "../kernel/json-pointer.ts";
+import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
+import { buildLetter } from "./build-letter.ts";
+import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
+import type { ErrorRecord, NewDeadLetter } from "./letter.ts";
+import { maskedMessageView, storable } from "./message-view.ts";
+import { type MessageOrigin, packMessage } from "./stored-message.ts";
+
+/** At up to three bytes each, this fits an index entry. */
+const NAME_CHARACTERS_MAX = 500;
+const STACK_CHARACTERS_MAX = 4_000;
+const ATTEMPTS_MAX = 1_000_000_000;
+const KEY_PREFIX = "import:";
+/** Digests of the first failure, the body and the destination; then the number of the occurrence. */
+const MARKER = /^([0-9a-f]{24})\.([0-9a-f]{24})\.([0-9a-f]{24})\.\d+$/;
+
+/** Where and when a message is imported. */
+export interface ImportContext {
+  readonly project: string;
+  readonly source: DeadLetterSourceDefinition;
+  readonly queue: MessageOrigin;
+  readonly capture: LetterCapture;
+  readonly at: Date;
+}
+
+/**
+ * The dead letter of another service's message: masked for display, with all bytes and typed headers sealed.
+ *
+ * @throws {InvalidConfigError} if there is no seal key
+ */
+export function importedLetter(failed: FailedMessage, context: ImportContext): NewDeadLetter {
+  const { project, source, queue, capture } = context;
+  const { message, origin } = failed;
+  const id = newId();
+  const sealed = capture.seal(packMessage({ ...queue, failedIn: origin }, message), id);
+  if (sealed === undefined) throw missingSealKey();
+  const json = bodyJson(message.body);
+  const attempts = Math.min(failed.attempts ?? 1, ATTEMPTS_MAX);
+  const error = errorOf(failed, { json, attempts }, context);
+  const letter = buildLetter(
+    {
+      ...{ project, consumer: source.name, source: "external", reason: "imported", attempts },
+      workKey: workKeyOf(failed, source.replayTo ?? origin),
+      ...storable({ ...namesOf(failed, json, source), errors: [error] }),
+    },
+    id,
+    capture,
+  );
+  const view = maskedMessageView(message, capture);
+  const facts = { ...queue, failedIn: error.source ?? null, bytes: message.body.byteLength };
+  return {
+    ...letter,
+    causeTitle: storable(letter.causeTitle),
+    envelope: { ...storable(facts), ...(view.value as JsonObject) },
+    redactedPaths: view.paths,
+    sealed: sealed.sealed,
+    sealKeyId: sealed.keyId,
+    ...(failed.id === undefined
+      ? {}
+      : { delivery: { id: digest(failed.id), isFirst: failed.isFirstDelivery === true } }),
+  };
+}
+
+/** The error for importing without a seal key. */
+export function missingSealKey(): InvalidConfigError {
+  return new InvalidConfigError(
+    "SAGASCOPE_SEAL_KEYS",
+    "must be set to import from a dead-letter source: the sealed message may be the only copy",
+  );
+}
+
+/** The header value by which a replayed message finds its dead letter if it fails again. */
+export function markerOf(letter: {
+  readonly workKey: string;
+  readonly occurrences: number;
+}): string {
+  return `${letter.workKey.slice(KEY_PREFIX.length)}.${letter.occurrences}`;
+}
+
+/** Services copy headers to the messages that they publish, so a marker counts only with the body and destination it was made for. */
+function workKeyOf({ message, key, id }: FailedMessage, destination: string | undefined): string {
+  const [body, place] = [digest(message.body), digest(destination ?? "")];
+  const [, first, markedBody, markedPlace] =
+    MARKER.exec(message.headers[MARKER_HEADER] ?? "") ?? [];
+  const isOwn = markedBody === body && (destination === undefined || markedPlace === place);
+  const parts = isOwn ? [first, body, markedPlace] : [digest(key ?? id ?? newId()), body, place];
+  return `${KEY_PREFIX}${parts.join(".")}`;
+}
+
+function digest(content: string | Uint8Array): string {
+  return createHash("sha256").update(content).digest("hex").slice(0, 24);
+}
+
+function namesOf(failed: FailedMessage, json: unknown, source: DeadLetterSourceDefinition) {
+  const { message } = failed;
+  const { headers, properties } = message;
+  const read = (field: MessageField | undefined) => {
+    try {
+      return readField(field, message, json);
+    } catch {
+      return undefined; // the message is still worth keeping
+    }
+  };
+  const isCloudEvent = valueAt(json, "/specversion") !== undefined;
+  const attribute = (name: string) =>
+    (isCloudEvent ? read(`/${name}`) : undefined) ?? headers[`ce_${name}`] ?? headers[`ce-${name}`];
+  const subject =
+    source.subjectFrom === undefined
+      ? (attribute("subject") ?? textOf(properties.key ?? properties.MessageGroupId))
+      : read(source.subjectFrom);
+  return {
+    subject: cut(subject && `${source.subjectPrefix ?? ""}${subject}`) ?? "",
+    eventType: cut(read(source.typeFrom) ?? attribute("type") ?? failed.type) ?? "",
+    envelopeId: cut(attribute("id") ?? failed.messageId),
+    correlationId: cut(
+      read(source.correlationIdFrom) ?? attribute("correlationid") ?? failed.correlationId,
+    ),
+  };
+}
+
+function errorOf(
+  { error, origin, failedAt, message }: FailedMessage,
+  { json, attempts }: { readonly json: unknown; readonly attempts: number },
+  { capture, at }: ImportContext,
+): ErrorRecord {
+  const scrub = (text: string, charactersMax: number) =>
+    capture.scrub(text, undefined, [json, message.headers]).slice(0, charactersMax);
+  return {
+    name: scrub(error.name, NAME_CHARACTERS_MAX),
+    message: scrub(error.message, MESSAGE_CHARACTERS_MAX),
+    at: (failedAt ?? at).toISOString(),
+    attempt: attempts,
+    source: origin && scrub(origin, NAME_CHARACTERS_MAX),
+    stack: error.stack && scrub(error.stack, STACK_CHARACTERS_MAX),
+  };
+}
+
+function cut(text: string | undefined): string | undefined {
+  return text?.slice(0, NAME_CHARACTERS_MAX);
+}

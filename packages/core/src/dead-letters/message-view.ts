@@ -1,0 +1,111 @@
+import { bodyText } from "../brokers/message-field.ts";
+import { plainValue } from "../brokers/raw-headers.ts";
+import type { HeaderValue, RawHeaders, RawMessage } from "../envelope/messages/raw-message.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { parseTagged, textDepth } from "../kernel/json-text.ts";
+import type { LetterCapture, Redacted } from "./capture.ts";
+
+/** A larger or deeper JSON body is shown only when it is unsealed. */
+const SHOWN_BYTES_MAX = 256 * 1_024;
+const SHOWN_DEPTH_MAX = 32;
+const MASK = "***";
+
+/** A broker's message as people read it, unmasked. Bytes that are not text appear as `{ base64 }`. */
+export interface MessageView extends JsonObject {
+  readonly body: JsonValue;
+  readonly headers: JsonObject;
+  readonly properties: JsonObject;
+}
+
+/** See {@link MessageView}. */
+export function messageView(message: RawMessage): MessageView {
+  const properties = Object.entries(message.properties).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, value] as const],
+  );
+  return {
+    body: structuredBody(message.body) ?? bytesView(message.body),
+    headers: tableView(message.rawHeaders),
+    properties: tableView(properties),
+  };
+}
+
+/**
+ * The view with its secrets masked, safe to store. Redaction rules work on key names, so a body that is not a JSON object or array
+ * is masked whole.
+ */
+export function maskedMessageView(message: RawMessage, capture: LetterCapture): Redacted {
+  const { headers, properties } = messageView({ ...message, body: new Uint8Array() });
+  const json = message.body.byteLength > SHOWN_BYTES_MAX ? undefined : structuredBody(message.body);
+  const body = json === undefined ? { value: MASK, paths: [""] } : capture.redact(json, undefined);
+  const parts = {
+    body: message.body.byteLength === 0 ? { value: "", paths: [] } : body,
+    headers: maskedHeaders(headers, body.paths.length > 0 ? json : undefined, capture),
+    properties: capture.redact(properties, undefined),
+  };
+  const entries = Object.entries(parts);
+  return storable({
+    value: Object.fromEntries(entries.map(([name, { value }]) => [name, value])),
+    paths: entries.flatMap(([name, { paths }]) => paths.map((path) => `/${name}${path}`)),
+  });
+}
+
+/** An exception in a header may quote the body's secrets. */
+function maskedHeaders(headers: JsonObject, body: unknown, capture: LetterCapture): Redacted {
+  const masked = capture.redact(headers, undefined);
+  if (body === undefined || !isJsonObject(masked.value)) return masked;
+  const paths = new Set(masked.paths);
+  const entries = Object.entries(masked.value).map(([name, value]) => {
+    const scrubbed = typeof value === "string" ? capture.scrub(value, undefined, body) : value;
+    if (scrubbed !== value) paths.add(`/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`);
+    return [name, scrubbed];
+  });
+  return { value: Object.fromEntries(entries), paths: [...paths] };
+}
+
+function structuredBody(body: Uint8Array): JsonValue | undefined {
+  const text = bodyText(body) ?? "";
+  try {
+    return /^\s*[{[]/.test(text) && textDepth(text) <= SHOWN_DEPTH_MAX
+      ? parseTagged(text)
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function bytesView(bytes: Uint8Array): JsonValue {
+  const text = bodyText(bytes);
+  return text === undefined || text.includes("\0")
+    ? { base64: Buffer.from(bytes).toString("base64") }
+    : text;
+}
+
+/** The values of a repeated name become a list. */
+function tableView(entries: RawHeaders): JsonObject {
+  const byName = new Map<string, JsonValue[]>();
+  for (const [name, value] of entries) {
+    const values = byName.get(name) ?? [];
+    values.push(valueView(plainValue(value)));
+    byName.set(name, values);
+  }
+  return Object.fromEntries(
+    [...byName].map(([name, values]) => [name, values.length > 1 ? values : (values[0] ?? null)]),
+  );
+}
+
+function valueView(value: HeaderValue): JsonValue {
+  if (typeof value === "bigint") return parseTagged(String(value));
+  if (typeof value === "number") return Number.isFinite(value) ? value : String(value);
+  if (typeof value !== "object" || value === null) return value;
+  if (value instanceof Uint8Array) return bytesView(value);
+  if (Array.isArray(value)) return value.map(valueView);
+  return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, valueView(one)]));
+}
+
+/** PostgreSQL accepts neither NUL nor half a surrogate pair. Both become U+FFFD; the sealed original keeps them. */
+export function storable<Value>(value: Value): Value {
+  const escapes = /\\(?:\\|u0000|ud[89a-f][0-9a-f]{2})/g;
+  return JSON.parse(
+    JSON.stringify(value).replace(escapes, (found) => (found === "\\\\" ? found : "\uFFFD")),
+  );
+}

@@ -1,0 +1,84 @@
+import type { DeadLetterQueue, DeadLetterReader } from "../brokers/dead-letter-queue.ts";
+import { waitUnlessAborted } from "../brokers/wait-unless-aborted.ts";
+import type { LetterCapture } from "../dead-letters/capture.ts";
+import { importedLetter } from "../dead-letters/imported-letter.ts";
+import type { NewDeadLetter } from "../dead-letters/letter.ts";
+import type { LaneStore } from "../engine/engine-store.ts";
+import { settleOnly } from "../engine/step-commit.ts";
+import type { Clock } from "../kernel/clock.ts";
+import { watchDestination } from "../kernel/destination-outage.ts";
+import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
+import type { Logger } from "../kernel/logger.ts";
+import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
+
+const BACKOFF = { baseMs: 100, factor: 2, maxMs: 5_000 };
+
+/** What an import reads from and writes to. */
+export interface ImportOptions {
+  readonly project: string;
+  readonly source: DeadLetterSourceDefinition;
+  readonly queue: DeadLetterQueue;
+  readonly lanes: Pick<LaneStore, "commit">;
+  readonly capture: LetterCapture;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/**
+ * Import a source's messages until the signal is aborted, one batch at a time. A batch is acknowledged only after it is committed.
+ * Never rejects: failures are logged and retried with backoff.
+ */
+export async function importDeadLetters(
+  options: ImportOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const { project, source, queue, lanes, capture, clock, logger } = options;
+  const about = { source: source.name, broker: queue.kind, queue: queue.name };
+  const broker = watchDestination(logger, "a dead-letter source", about);
+  const database = watchDestination(logger, "a dead-letter source's database", about);
+  const origin = { broker: queue.kind, from: queue.name };
+  let failures = 0;
+
+  /** Holds the batch through an outage. Requeueing it would use up a quorum queue's delivery limit. */
+  const commit = async (deadLetters: readonly NewDeadLetter[]): Promise<void> => {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        await lanes.commit([
+          settleOnly({ machineId: source.name, subject: "" }, [], { deadLetters }),
+        ]);
+        return database.worked();
+      } catch (error) {
+        database.failed(error);
+        if (signal.aborted) throw error;
+        await waitUnlessAborted(exponentialDelayMs(BACKOFF, attempt), signal);
+      }
+    }
+  };
+
+  const drain = async (reader: DeadLetterReader): Promise<void> => {
+    for (let isLast = false; !isLast; ) {
+      isLast = signal.aborted; // one more read collects what the broker has already sent
+      const batch = await reader.read(signal);
+      if (batch.length > 0) {
+        const context = { project, source, queue: origin, capture, at: clock.now() };
+        await commit(batch.map((failed) => importedLetter(failed, context)));
+        await reader.ack();
+      }
+      broker.worked();
+      failures = 0;
+    }
+  };
+
+  while (!signal.aborted) {
+    let reader: DeadLetterReader | undefined;
+    try {
+      reader = await queue.open();
+      await drain(reader);
+    } catch (error) {
+      if (!signal.aborted) broker.failed(error);
+      failures += 1;
+    }
+    await reader?.close().catch(() => undefined);
+    await waitUnlessAborted(exponentialDelayMs(BACKOFF, Math.max(1, failures)), signal);
+  }
+}

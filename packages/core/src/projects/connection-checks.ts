@@ -1,0 +1,82 @@
+import type { Broker } from "../brokers/broker.ts";
+import { addressName } from "../brokers/broker-address.ts";
+import { openDeadLetterQueue } from "./dead-letter-source.ts";
+import { inputOf, isBrokerPublish } from "./intake.ts";
+import type { ProjectDefinition } from "./project.ts";
+
+/** A check of something outside the project that it names. Running it creates, reads and sends nothing. */
+export interface ConnectionCheck {
+  /** For people: `intake from queue 'orders'`. */
+  readonly what: string;
+  /** If false, `run` only looks for a likely mistake. */
+  readonly mustExist: boolean;
+  /**
+   * @returns undefined if there is nothing to report
+   * @throws {BrokerAddressMissingError} or another broker error
+   */
+  run(): Promise<{ readonly found: string; readonly advice?: string } | undefined>;
+}
+
+type Checked = Pick<ProjectDefinition, "name" | "intakes" | "relays" | "deadLetterSources">;
+
+/** The checks of a project's dead-letter sources, intakes and relays, for a worker's start and for `doctor`. */
+export function connectionChecksOf(project: Checked): readonly ConnectionCheck[] {
+  return [...sourceChecks(project), ...intakeChecks(project), ...relayChecks(project)];
+}
+
+function sourceChecks({ name, deadLetterSources = [] }: Checked): ConnectionCheck[] {
+  return deadLetterSources.map((source) => ({
+    what: `dead-letter source '${source.name}'`,
+    mustExist: true,
+    async run() {
+      const queue = openDeadLetterQueue(name, source);
+      const { messages } = await queue.inspect().finally(() => queue.close());
+      const count = messages === undefined ? "" : ` with ${messages} message(s)`;
+      const paused = source.paused ? " (paused)" : "";
+      const effect = `importing ${queue.importEffect}${paused}`;
+      return { found: `${queue.kind} '${queue.name}' exists${count}; ${effect}` };
+    },
+  }));
+}
+
+function intakeChecks({ name, intakes = [] }: Checked): ConnectionCheck[] {
+  return intakes.map((intake) => {
+    const { broker, from } = intake;
+    if (typeof from === "string") return namesakeCheck(`intake '${from}'`, broker, from);
+    const input = inputOf(name, { ...intake, from });
+    return {
+      what: `intake from ${addressName(from)}`,
+      mustExist: true,
+      run: () => input.check().then(() => ({ found: `exists; the intake ${input.effect}` })),
+    };
+  });
+}
+
+function relayChecks({ relays = [] }: Checked): ConnectionCheck[] {
+  return relays.flatMap(({ name, topic, publish }): ConnectionCheck[] => {
+    if (!isBrokerPublish(publish)) return [];
+    const { broker, to = topic, existing } = publish;
+    if (existing === undefined) return [namesakeCheck(`relay '${name}'`, broker, to)];
+    const what = `relay '${name}' to ${addressName(existing.address)}`;
+    const run = () => existing.output.check().then(() => ({ found: "exists" }));
+    return [{ what, mustExist: true, run }];
+  });
+}
+
+/** A topic's name selects Sagascope's own queues, even if the server has a queue of exactly that name. */
+function namesakeCheck(what: string, broker: Broker, topic: string): ConnectionCheck {
+  return {
+    what,
+    mustExist: false,
+    async run() {
+      const namesake = await broker.findNamesake?.(topic);
+      if (namesake === undefined) return undefined;
+      const own = broker.layoutOf?.(topic).addresses[0];
+      const written = Object.entries(namesake).map(([key, name]) => `${key}: "${name}"`);
+      return {
+        found: `uses its own '${own}', not the existing ${addressName(namesake)}`,
+        advice: `to use the existing one, write { ${written.join(", ")} } instead of "${topic}"`,
+      };
+    },
+  };
+}

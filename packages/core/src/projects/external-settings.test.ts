@@ -1,0 +1,65 @@
+import { expect, it } from "vitest";
+import { decodeJson } from "../brokers/json-mapping.ts";
+import { memoryBroker } from "../brokers/memory/memory-broker.ts";
+import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
+import { defineProject } from "./define-project.ts";
+import { toBroker } from "./intake.ts";
+
+const url = "amqp://user:hunter2@127.0.0.1:1";
+const broker = rabbitMqBroker({ url });
+
+it.each([
+  [{ url: undefined }, /url.*is not set/],
+  [{ url: "http://user:hunter2@host" }, /^(?!.*hunter2).*url.*must be a URL that begins with/],
+  [{ queue: undefined }, /queue.*is required/],
+  [{ name: "ops" }, /is taken by the project/],
+  [{ subjectFrom: "orderId" }, /subjectFrom.*JSON Pointer/],
+  [{ allowedDestinations: "billing" }, /list of names/],
+  [{ pause: true }, /pause.*is not a setting/],
+])("refuses a dead-letter source with %j", (wrong, message) => {
+  const deadLetterSources = [{ name: "billing", url, queue: "dlq", ...(wrong as object) }];
+  expect(() => defineProject({ name: "ops", deadLetterSources })).toThrow(message);
+});
+
+it("refuses an address that does not fit its broker", () => {
+  expect(() => toBroker(broker, { stream: "s" })).toThrow(
+    "must be { queue } or { exchange, routingKey, mandatory? }",
+  );
+  expect(() => toBroker(broker, { queue: "" })).toThrow("queue must be a non-empty string");
+  expect(() => toBroker(memoryBroker(), { queue: "q" })).toThrow("not supported");
+  expect(() => toBroker(broker, "q", { encode: () => ({}) })).toThrow("needs an existing address");
+  expect(() =>
+    defineProject({ name: "shop", intakes: [{ broker, from: { queue: "q" } }] }),
+  ).toThrow(/topic.*is required/);
+});
+
+it("refuses to observe a queue that other consumers need, and to read what a relay sends", () => {
+  const observing = (dedicated?: boolean) =>
+    defineProject({
+      name: "shop",
+      observers: [{ name: "billing", topic: "seen" }],
+      intakes: [{ broker, from: { queue: "q", dedicated }, topic: "seen" }],
+    });
+  expect(observing).toThrow("would take messages from the consumers");
+  expect(observing(true).intakes).toHaveLength(1);
+  expect(() =>
+    defineProject({
+      name: "shop",
+      topics: ["t"],
+      intakes: [{ broker, from: { queue: "q" }, topic: "t" }],
+      relays: [{ name: "out", topic: "t", publish: toBroker(broker, { queue: "q" }) }],
+    }),
+  ).toThrow("would go round for ever");
+});
+
+it("decodeJson keeps an id across redeliveries, separates equal messages, and names a missing field", () => {
+  const decode = decodeJson({ typeFrom: { header: "kind" }, subjectFrom: "/id" });
+  const read = (body: string, properties = {}) =>
+    decode({ body: Buffer.from(body), headers: { kind: "placed" }, rawHeaders: [], properties });
+  const at = (offset: number) => read('{"id":1}', { topic: "t", partition: 0, offset });
+  expect(at(5)).toMatchObject({ id: at(5)?.id, type: "placed", subject: "1" });
+  expect(at(6)?.id).not.toBe(at(5)?.id);
+  expect(read('{"id":1}')?.id).not.toBe(read('{"id":1}')?.id);
+  expect(() => read("{}")).toThrow('subjectFrom found no text or number at "/id"');
+  expect(() => read('1,"type":"forged"')).toThrow("the body is not JSON");
+});

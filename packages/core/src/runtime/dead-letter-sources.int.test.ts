@@ -1,0 +1,306 @@
+import { createHash } from "node:crypto";
+import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
+import type { DeadLetterAdapter } from "../brokers/dead-letter-queue.ts";
+import { rabbitMqDeadLetters } from "../brokers/rabbitmq/rabbitmq-dead-letters.ts";
+import type { ReplayReport } from "../operations/replay-report.ts";
+import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
+import { defineProject } from "../projects/define-project.ts";
+import {
+  awaitCommand,
+  freezeSelection,
+  fromPgPool,
+  requestCommand,
+  startReplayJob,
+  unsealLetter,
+} from "../stores/postgres/index.ts";
+import { uniqueName } from "../testing/failing-services/bodies.ts";
+import { failingServices } from "../testing/failing-services/failing-services.ts";
+import { startOutboxService } from "../testing/failing-services/outbox-service.ts";
+import { startRabbitService } from "../testing/failing-services/rabbitmq-service.ts";
+import { startSqsService } from "../testing/failing-services/sqs-service.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
+import {
+  eventually,
+  startTestEngine,
+  TEST_SEAL_KEYS,
+  type TestEngineOptions,
+} from "../testing/test-engine.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../testing/test-servers.ts";
+
+let database: TestDatabase;
+beforeAll(async () => {
+  database = await createTestDatabase();
+});
+afterAll(() => database.drop());
+
+const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");
+
+/** A project with one source and nothing else. */
+function opsProject({ onTestFinished }: TestContext) {
+  const project = uniqueName();
+  const sql = fromPgPool(database.pool);
+  const rows = async () =>
+    (
+      await database.pool.query(
+        "SELECT * FROM sagascope.dead_letter WHERE project = $1 ORDER BY id",
+        [project],
+      )
+    ).rows;
+  return {
+    ...{ project, sql, rows },
+    async start(source: Partial<DeadLetterSourceDefinition>, options?: TestEngineOptions) {
+      const deadLetterSources = [{ name: "billing", ...source }];
+      const engine = await startTestEngine(
+        database,
+        defineProject({ name: project, deadLetterSources }),
+        { leaseMs: 30_000, ...options },
+      );
+      onTestFinished(() => engine.stop(0));
+      return engine;
+    },
+    letters: (count: number, occurrences = count) =>
+      eventually(`${count} dead letters`, async () => {
+        const found = await rows();
+        const seen = found.reduce((sum, row) => sum + row.occurrences, 0);
+        return found.length === count && seen === occurrences && found;
+      }),
+    async act(letterId: string, dryRun = false, kind: "replay" | "put-back" = "replay") {
+      const request = {
+        project,
+        kind,
+        dryRun,
+        target: { letterId },
+        actor: "test",
+        reason: "fixed",
+      };
+      const id = await requestCommand(sql, request);
+      return (await awaitCommand(sql, id, { timeoutMs: 50_000 }))?.result as ReplayReport;
+    },
+  };
+}
+
+async function closing<Service extends { close(): Promise<void> }>(
+  { onTestFinished }: TestContext,
+  starting: Promise<Service>,
+): Promise<Service> {
+  const service = await starting;
+  onTestFinished(() => service.close());
+  return service;
+}
+
+// One at a time: each engine has its own connection pools.
+for (const [name, isMissing, start] of await failingServices(() => database)) {
+  it.skipIf(isMissing)(
+    `${name}: imports, groups, masks, dry-runs and replays; a second failure joins its dead letter`,
+    async (context) => {
+      const { expect } = context;
+      const service = await closing(context, start());
+      const ops = opsProject(context);
+      const [body] = service.bodies;
+      // The second failure on NATS has another cause.
+      for (const one of [body, Buffer.from("{}"), Buffer.from('{"orderId":7}')]) {
+        await service.publish(one);
+        await service.consume("fail");
+      }
+      await ops.start({
+        adapter: service.adapter,
+        subjectFrom: "/orderId",
+        subjectPrefix: "order-",
+      });
+      const letters = await ops.letters(3);
+      const [letter, other] = ["order-42", "order-7"].map((subject) =>
+        letters.find((row) => row.subject === subject),
+      );
+      expect(letter).toMatchObject({ source: "external", fingerprint: other.fingerprint });
+      expect(letter.envelope.body).toMatchObject({ orderId: 42, password: "***" });
+      expect(JSON.stringify(letters)).not.toContain("hunter22");
+
+      const dry = await ops.act(letter.id, true);
+      expect(dry).toMatchObject({
+        outcome: "processed",
+        delivery: { destination: expect.stringContaining(service.origin), sha256: sha256(body) },
+      });
+      expect(JSON.stringify(dry)).not.toContain("hunter22");
+      expect(dry.warnings.some((text) => text.includes("gets it again"))).toBe(
+        name === "NATS" || name === "Kafka",
+      );
+
+      expect((await ops.act(letter.id)).outcome).toBe("processed");
+      expect(await service.consume("fail")).toEqual({ body, tenant: "acme" });
+      expect(await ops.letters(3, 4)).toContainEqual(
+        expect.objectContaining({ id: letter.id, occurrences: 2, resolved_at: null }),
+      );
+      expect((await ops.act(letter.id)).outcome).toBe("processed");
+      expect(await service.consume("succeed")).toEqual({ body, tenant: "acme" });
+      expect((await ops.act(letter.id)).refusals).toContainEqual(
+        expect.stringContaining("is resolved"),
+      );
+    },
+  );
+}
+
+const isRabbitMissing = await isServerMissing(TEST_RABBITMQ_URL);
+
+it.for([
+  ["SQS", startSqsService],
+  ["an outbox", () => startOutboxService(database, "uuid", true)],
+  ...(isRabbitMissing ? [] : [["RabbitMQ", startRabbitService] as const]),
+] as const)(
+  "%s: a paused source puts a message back, audited, and importing it reopens its dead letter",
+  async ([, start], context) => {
+    const { expect } = context;
+    const service = await closing(context, start());
+    const { adapter } = service;
+    const ops = opsProject(context);
+    await service.publish(service.bodies[0]);
+    await service.consume("fail");
+    const importing = await ops.start({ adapter });
+    const [{ id }] = await ops.letters(1);
+    expect((await ops.act(id, false, "put-back")).refusals[0]).toContain("paused: true");
+    await importing.stop();
+
+    const paused = await ops.start({ adapter, paused: true });
+    expect((await ops.act(id, false, "put-back")).outcome).toBe("processed");
+    expect(await ops.rows()).toMatchObject([{ resolution: "put back" }]);
+    const audit = await database.pool.query(
+      "SELECT outcome FROM sagascope.audit WHERE action = 'put-back' AND target = $1 ORDER BY seq",
+      [`dead letter ${id}`],
+    );
+    expect(audit.rows.map(({ outcome }) => outcome).join()).toBe(
+      "requested,refused,requested,processed",
+    );
+    await paused.stop();
+
+    await ops.start({ adapter });
+    expect(await ops.letters(1, 2)).toMatchObject([{ id, resolved_at: null }]);
+  },
+);
+
+describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
+  it("refuses to start without a seal key or without the queue, and takes nothing", async (context) => {
+    const { channel, dlq } = await closing(context, startRabbitService());
+    const ops = opsProject(context);
+    const url = TEST_RABBITMQ_URL;
+    channel.sendToQueue(dlq, Buffer.from("x"));
+    await channel.waitForConfirms();
+    await context
+      .expect(ops.start({ url, queue: dlq }, { keys: undefined }))
+      .rejects.toThrow("SAGASCOPE_SEAL_KEYS must be set");
+    await context
+      .expect(ops.start({ url, queue: `${dlq}-none` }))
+      .rejects.toThrow(
+        `dead-letter source 'billing': rabbitmq: queue '${dlq}-none' does not exist`,
+      );
+    context.expect((await channel.checkQueue(dlq)).messageCount).toBe(1);
+  });
+
+  it("keeps header types and properties, and sends to the failed queue alone", async (context) => {
+    const { expect } = context;
+    const service = await closing(context, startRabbitService());
+    const { channel, origin, dlq } = service;
+    const bystander = await service.declare("bystander");
+    const typed = {
+      ticks: { "!": "int64", value: 638_712_864_000_000_001n },
+      small: { "!": "int32", value: 1 },
+      ratio: { "!": "double", value: 2 },
+      at: { "!": "timestamp", value: 1_700_000_000n },
+      bytes: Buffer.from([0, 255]),
+      nested: { list: [true, null, "a\0b"] },
+    };
+    const properties = { contentType: "application/xml", correlationId: "c-1", priority: 3 };
+    const body = Buffer.from("<a>secret</a>");
+    channel.sendToQueue(origin, body, { ...properties, headers: typed, CC: bystander });
+    await service.consume("fail");
+    const ops = opsProject(context);
+    const engine = await ops.start({ url: TEST_RABBITMQ_URL, queue: dlq });
+    const [letter] = await ops.letters(1);
+    expect(letter).toMatchObject({ correlation_id: "c-1", envelope: { body: "***" } });
+    expect(
+      await unsealLetter(ops.sql, TEST_SEAL_KEYS, { id: letter.id, actor: "test", reason: "look" }),
+    ).toEqual([{ path: "/body", value: "<a>secret</a>" }]);
+    const { delivery } = await ops.act(letter.id);
+    expect(delivery).toMatchObject({
+      consumers: 0,
+      removedHeaders: expect.arrayContaining(["x-death"]),
+    });
+    await engine.stop();
+
+    // amqplib would round the headers, so the adapter's reader looks at what arrived.
+    const queue = rabbitMqDeadLetters({ url: TEST_RABBITMQ_URL, queue: origin })("test");
+    context.onTestFinished(() => queue.close());
+    const reader = await queue.open();
+    const { message } = await eventually(
+      "the replay",
+      async () => (await reader.read(context.signal))[0],
+    );
+    expect(message).toMatchObject({ body, properties });
+    expect(Object.fromEntries(message.rawHeaders)).toEqual({
+      ...typed,
+      "sagascope-replay": expect.any(String),
+    });
+    expect((await channel.checkQueue(bystander)).messageCount).toBe(1);
+  });
+
+  it("refuses a destination that is not allowed, missing or unknown, and a bulk replay passes them", async (context) => {
+    const { expect } = context;
+    const service = await closing(context, startRabbitService());
+    const { channel, origin, dlq, adapter } = service;
+    const forbidden = await service.declare("forbidden");
+    for (const queue of [forbidden, `${origin}-gone`, undefined, origin, origin])
+      channel.sendToQueue(dlq, Buffer.from("same"), { headers: { "NServiceBus.FailedQ": queue } });
+    const ops = opsProject(context);
+    await ops.start({ adapter, allowedDestinations: [origin, `${origin}-*`] });
+    const letters = await ops.letters(5);
+    const reports = await Promise.all(letters.map(({ id }) => ops.act(id, true)));
+    expect(reports.map(({ refusals }) => refusals.join())).toEqual([
+      expect.stringContaining("not in the allowedDestinations"),
+      expect.stringContaining("does not exist"),
+      expect.stringContaining("set 'replayTo'"),
+      "",
+      "",
+    ]);
+    const { project, sql } = ops;
+    const { id, hash } = await freezeSelection(sql, { project, filter: {}, actor: "test" });
+    const pace = { dryRun: false, canary: 0, pauseShare: 1 };
+    await startReplayJob(sql, { selectionId: id, hash, actor: "test", reason: "fixed", ...pace });
+    await service.consume("succeed");
+    await service.consume("succeed");
+    expect((await channel.checkQueue(forbidden)).messageCount).toBe(0);
+  });
+
+  it("ignores a redelivery, and stays open if the message fails again before its replay commits", async (context) => {
+    const { expect } = context;
+    const service = await closing(context, startRabbitService());
+    const ops = opsProject(context);
+    let acks = 0;
+    const adapter: DeadLetterAdapter = (consumer) => {
+      const queue = service.adapter(consumer);
+      return {
+        ...queue,
+        async open() {
+          const reader = await queue.open();
+          return {
+            ...reader,
+            ack: () => (++acks === 1 ? Promise.reject(new Error("lost")) : reader.ack()),
+          };
+        },
+        async planReplay(...args) {
+          const plan = await queue.planReplay(...args);
+          const send = async () => {
+            await plan.send();
+            await service.consume("fail");
+            await ops.letters(1, 2);
+          };
+          return { ...plan, send };
+        },
+      };
+    };
+    await service.publish(service.bodies[0]);
+    await service.consume("fail");
+    await ops.start({ adapter });
+    await eventually("the redelivery", async () => acks === 2);
+    const [letter] = await ops.letters(1);
+    expect((await ops.act(letter.id)).outcome).toBe("processed");
+    expect(await ops.rows()).toMatchObject([{ occurrences: 2, resolved_at: null }]);
+  });
+});

@@ -1,0 +1,28 @@
+import type { OpenSource } from "../operations/plan-external-replay.ts";
+import { openDeadLetterQueue } from "../projects/dead-letter-source.ts";
+import type { Project } from "../projects/define-project.ts";
+
+/** The queues of a project's dead-letter sources, each opened on first use. */
+export interface ProjectSources {
+  find(name: string): OpenSource | undefined;
+  /** Disconnect them. A later `find` opens its queue again. */
+  close(): Promise<void>;
+}
+
+/** See {@link ProjectSources}. */
+export function createProjectSources(project: Project): ProjectSources {
+  const opened = new Map<string, OpenSource>();
+  return {
+    find(name) {
+      const source = project.deadLetterSources?.find((one) => one.name === name);
+      if (source !== undefined && !opened.has(name))
+        opened.set(name, { source, queue: openDeadLetterQueue(project.name, source) });
+      return opened.get(name);
+    },
+    async close() {
+      const closing = [...opened.values()].map(({ queue }) => queue.close());
+      opened.clear();
+      await Promise.allSettled(closing);
+    },
+  };
+}

@@ -1,0 +1,41 @@
+import { missingSealKey } from "../dead-letters/imported-letter.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
+import type { Logger } from "../kernel/logger.ts";
+import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import { type ConnectionCheck, connectionChecksOf } from "../projects/connection-checks.ts";
+import type { Project } from "../projects/define-project.ts";
+
+const FATAL: readonly unknown[] = ["BROKER_ADDRESS_MISSING", "INVALID_CONFIG", "MISSING_EXTRA"];
+
+/** A worker starts a new engine after a database failover, which a queue that was deleted meanwhile must not prevent. */
+const passed = new WeakSet<Project>();
+
+/**
+ * Check what a project names at its brokers. An unreachable broker passes: its consumers report it and retry.
+ *
+ * @throws {InvalidConfigError} if something does not exist, or a source would import without a seal key
+ */
+export async function requireConnections(
+  project: Project,
+  keys: SealKeyRing | undefined,
+  logger: Logger,
+): Promise<void> {
+  if (keys === undefined && project.deadLetterSources?.some(({ paused }) => !paused))
+    throw missingSealKey();
+  if (passed.has(project)) return;
+  const run = async ({ what, mustExist, run }: ConnectionCheck): Promise<void> => {
+    try {
+      const result = await run();
+      if (result?.advice !== undefined)
+        logger.warn("a topic has the name of an existing queue or stream", { what, ...result });
+      else if (result !== undefined) logger.info("connection checked", { what, ...result });
+    } catch (error) {
+      if (mustExist && error instanceof Error && "code" in error && FATAL.includes(error.code))
+        throw new InvalidConfigError(`${what}:`, error.message, { cause: error });
+    }
+  };
+  const checks = connectionChecksOf(project);
+  for (const check of checks) if (!check.mustExist) void run(check);
+  await Promise.all(checks.filter(({ mustExist }) => mustExist).map(run));
+  passed.add(project);
+}

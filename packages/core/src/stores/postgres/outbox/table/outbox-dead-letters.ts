@@ -1,0 +1,149 @@
+import {
+  type DeadLetterAdapter,
+  type DeadLetterReader,
+  type FailedMessage,
+  MARKER_HEADER,
+  unrecordedError,
+} from "../../../../brokers/dead-letter-queue.ts";
+import { BrokerAddressMissingError } from "../../../../brokers/errors.ts";
+import { textHeaders, textOf, withMarker } from "../../../../brokers/raw-headers.ts";
+import { waitUnlessAborted } from "../../../../brokers/wait-unless-aborted.ts";
+import type { HeaderValue } from "../../../../envelope/messages/raw-message.ts";
+import type { Sql, TransactionalSql } from "../../sql.ts";
+import type { OutboxTable } from "./outbox-table.ts";
+import { publishMessages } from "./publish-messages.ts";
+import { requireOutboxTable } from "./require-outbox-table.ts";
+import { resolveDeadLetters } from "./settle-dead-letters.ts";
+
+const KIND = "outbox";
+const BATCH_MAX = 50;
+const POLL_MS = 1_000;
+
+/**
+ * The dead letters of an outbox table, as a dead-letter source. Importing marks a row as resolved. A replay deletes the row and
+ * writes the message again, with a new id, in one transaction.
+ *
+ * @param sql - of the application's database; the pool stays the caller's
+ */
+export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): DeadLetterAdapter {
+  const statements = statementsOf(outbox);
+  const exists = async (id: string) =>
+    (await sql.query("find outbox dead letter", statements.find, [id])).length > 0;
+  return () => ({
+    kind: KIND,
+    name: outbox.name,
+    importEffect: "marks the table's dead letters as resolved",
+    async inspect() {
+      await requireOutboxTable(sql, outbox);
+      const [row] = await sql.query<{ n: number }>("count outbox dead letters", statements.count);
+      return { messages: row?.n };
+    },
+    open: async () => createReader(sql, outbox, statements.read),
+    async planReplay(stored, topic, marker) {
+      const id = String(stored.properties.id);
+      const key = typeof stored.properties.key === "string" ? stored.properties.key : undefined;
+      const message = { ...withMarker(stored, marker), properties: { topic, key } };
+      const headers = Object.fromEntries(message.rawHeaders) as Record<string, string>;
+      return {
+        destination: `topic '${topic}' of table ${outbox.name}`,
+        warnings: (await exists(id))
+          ? []
+          : ["its row is gone from the table, so it may have been requeued already"],
+        message,
+        send: () =>
+          sql.transaction("replay outbox dead letter", async (tx) => {
+            await tx.query("delete outbox dead letter", statements.remove, [id]);
+            await publishMessages(tx, outbox, [{ topic, key, headers, payload: message.body }]);
+          }),
+      };
+    },
+    async planPutBack(stored, marker) {
+      const id = String(stored.properties.id);
+      const missing = new BrokerAddressMissingError(KIND, `dead row ${id} of ${outbox.name}`);
+      if (!(await exists(id))) throw missing;
+      return {
+        destination: `the dead letters of table ${outbox.name}`,
+        warnings: [],
+        message: withMarker(stored, marker),
+        async send() {
+          const rows = await sql.query("reopen outbox dead letter", statements.reopen, [
+            id,
+            marker,
+          ]);
+          if (rows.length === 0) throw missing;
+        },
+      };
+    },
+    close: async () => undefined,
+  });
+}
+
+function statementsOf({ table, deadLetterTable, columns: c, idType, payload }: OutboxTable) {
+  const from = deadLetterTable ?? table;
+  const isDead = deadLetterTable === undefined ? `${c.status} = 'dead'` : "true";
+  const resolvedAt = deadLetterTable === undefined ? c.settledAt : "resolved_at";
+  const open = `FROM ${from} WHERE ${isDead} AND ${resolvedAt} IS NULL`;
+  const one = `WHERE ${c.id} = $1::text::${idType} AND ${isDead} RETURNING 1 AS done`;
+  return {
+    count: `SELECT count(*)::int AS n ${open}`,
+    read: `
+      SELECT ${c.id}::text AS "rowId", ${c.topic} AS topic, ${c.key} AS key, ${c.headers}::text AS headers,
+             encode(${payload.read(c.payload)}, 'base64') AS payload, ${c.attempts} AS attempts, ${c.lastError} AS error,
+             extract(epoch FROM ${c.createdAt})::text AS "createdAt"
+      ${open} ORDER BY ${from}.${c.id} LIMIT ${BATCH_MAX}`,
+    find: `SELECT 1 AS found FROM ${from} WHERE ${c.id} = $1::text::${idType} AND ${isDead}`,
+    remove: `DELETE FROM ${from} ${one}`,
+    reopen: `
+      UPDATE ${from} SET ${resolvedAt} = NULL,
+        ${c.headers} = ${c.headers}::jsonb || jsonb_build_object('${MARKER_HEADER}', $2::text) ${one}`,
+  };
+}
+
+interface Row {
+  readonly rowId: string;
+  readonly topic: string;
+  readonly key: string | null;
+  readonly headers: string;
+  readonly payload: string;
+  readonly attempts: number;
+  readonly error: string | null;
+  readonly createdAt: string;
+}
+
+function createReader(sql: Sql, outbox: OutboxTable, statement: string): DeadLetterReader {
+  let rows: readonly Row[] = [];
+  return {
+    async read(signal) {
+      if (signal.aborted) return [];
+      rows = await sql.query<Row>("read outbox dead letters", statement);
+      if (rows.length === 0) await waitUnlessAborted(POLL_MS, signal);
+      return rows.map((row) => failedMessageOf(row, outbox.name));
+    },
+    async ack() {
+      const ids = rows.map(({ rowId }) => rowId);
+      await resolveDeadLetters(sql, outbox, ids);
+    },
+    close: async () => undefined,
+  };
+}
+
+function failedMessageOf(row: Row, table: string): FailedMessage {
+  const { rowId: id, topic, key, attempts, error } = row;
+  const rawHeaders = Object.entries<HeaderValue>(JSON.parse(row.headers) ?? {});
+  const headers = textHeaders(rawHeaders);
+  const [, name = "Error", text = error] = /^([\w.$]+): (.*)$/s.exec(error ?? "") ?? [];
+  return {
+    // The marker differs after a put-back, which must not look like a redelivery.
+    id: `${id} ${row.createdAt} ${headers[MARKER_HEADER]}`,
+    origin: topic,
+    error: text === null ? unrecordedError(table) : { name, message: text },
+    attempts,
+    type: headers.ce_type ?? topic,
+    messageId: textOf(headers.ce_id ?? id),
+    correlationId: headers.correlation_id,
+    message: {
+      ...{ body: Buffer.from(row.payload, "base64"), headers, rawHeaders },
+      properties: { id, topic, key },
+    },
+  };
+}
