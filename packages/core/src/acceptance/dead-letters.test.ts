@@ -212,7 +212,8 @@ describe("a dead letter", () => {
   });
 
   it("is written with the end of its delivery or not at all, whichever write fails [DLQ-16]", async () => {
-    for (let failing = 1; failing <= 12; failing += 1) {
+    // Fail each write of the run in turn, until a run has fewer writes and succeeds.
+    for (let failing = 1, hasFailed = true; hasFailed; failing += 1) {
       let writes = Number.NEGATIVE_INFINITY;
       const onWrite = () => {
         writes += 1;
@@ -222,12 +223,14 @@ describe("a dead letter", () => {
       await engine.publish("in", paper("eat", {}, { id: "e-9" }));
       writes = 0;
       await engine.runOnce().catch(() => undefined);
+      hasFailed = writes >= failing;
       writes = Number.NEGATIVE_INFINITY;
       const [letters, waiting] = [
         await engine.inspect.letters(),
         await engine.inspect.deliveries(),
       ];
       expect(letters.length + waiting.length, `write ${failing}`).toBe(1);
+      if (!hasFailed) expect(letters).toHaveLength(1);
     }
   });
 
