@@ -32,6 +32,25 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect(letter?.resolution).toBeUndefined();
     });
 
+    it("ignore a redelivered import, and stay open if they occurred again since a replay read them", async () => {
+      const deliver = (id: string, isFirst = false) =>
+        write(letterOf("l-1", { source: "external", delivery: { id, isFirst } }));
+      const resolve = (occurrences: number) =>
+        bench().stores.lanes.commit([
+          commitOf("o-1", [
+            { kind: "letter-resolved", letterId: "l-1", resolution: "replayed", occurrences },
+          ]),
+        ]);
+      for (const id of ["a", "a", "b", "a"]) await deliver(id);
+      await resolve(1);
+      expect((await letters())[0]?.resolution).toBeUndefined();
+      await resolve(2);
+      await deliver("b");
+      expect(await letters()).toMatchObject([{ occurrences: 2, resolution: "replayed" }]);
+      await deliver("b", true);
+      expect(await letters()).toMatchObject([{ occurrences: 3 }]);
+    });
+
     it("are deleted when their time is over: open ones only where that is asked for, with an audit entry", async () => {
       const { stores, under } = bench();
       await write(letterOf("l-1"), letterOf("l-2"), letterOf("l-3", { project: "another" }));

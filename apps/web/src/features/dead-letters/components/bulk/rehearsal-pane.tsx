@@ -12,6 +12,7 @@ import { Note } from "@/ui/note.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Time } from "@/ui/time.tsx";
 import { handOverWords, type Job, outcomeLines, type Selection } from "../../bulk-words.ts";
+import { ImportedNote } from "./imported-note.tsx";
 
 const WHYS_SHOWN = 5;
 const ITEMS_LOOKED_AT = 100;
@@ -64,6 +65,7 @@ export function RehearsalPane(props: {
           {handOver}
         </Note>
       )}
+      <ImportedNote kinds={selection.kinds} />
     </section>
   );
 }
