@@ -20,6 +20,7 @@ const CHECKS = {
       ...["packages", "apps", "prisma/src", "examples", "scripts", "e2e"],
     ],
   ],
+  docs: () => [[fromRoot("scripts/docs.mjs"), "--check"]],
   unused: () => [[bin("knip/bin/knip.js"), "--no-progress"]],
 };
 

@@ -178,6 +178,9 @@ describe("a client on the database", () => {
     await expect(client.send("booking", "b", {} as never)).rejects.toThrow(
       "must be an object with a type",
     );
+    for (const type of ["xstate.stop", "done.invoke.charge", "sagascope.start"]) {
+      await expect(client.send("booking", "b", { type })).rejects.toThrow("is reserved");
+    }
     await expect(client.start("booking", "b", {}, { transaction: database.pool })).rejects.toThrow(
       "not a pool",
     );

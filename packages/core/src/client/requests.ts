@@ -1,4 +1,5 @@
 import { durableIdOf } from "../charts/xstate/load-machine.ts";
+import { isReservedEventName, START_EVENT } from "../envelope/event-names.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { NotDurableError, storeValue } from "../kernel/stored-value.ts";
@@ -44,11 +45,17 @@ export function inputJson(input: unknown): JsonValue | undefined {
 /** The same for an event, split into its type and its other fields. */
 export function eventJson(event: unknown): { readonly type: string; readonly data: JsonObject } {
   const { type, ...data } = Object(jsonOf("event", event)) as JsonObject;
-  if (typeof type === "string" && type.trim() !== "") return { type, data };
-  throw new InvalidConfigError(
-    "event",
-    'must be an object with a type, such as { type: "APPROVE" }',
-  );
+  if (typeof type !== "string" || type.trim() === "")
+    throw new InvalidConfigError(
+      "event",
+      'must be an object with a type, such as { type: "APPROVE" }',
+    );
+  if (type === START_EVENT || isReservedEventName(type))
+    throw new InvalidConfigError(
+      "event.type",
+      `${JSON.stringify(type)} is reserved for the engine`,
+    );
+  return { type, data };
 }
 
 function jsonOf(name: string, value: unknown): JsonValue | undefined {

@@ -134,6 +134,10 @@ describe("what cannot be durable", () => {
     expect(() => fromXState(machine as never)).toThrow(message);
   });
 
+  it("refuses a misspelt option", () => {
+    expect(() => fromXState(one({}), { previus: [] } as never)).toThrow("previus is not an option");
+  });
+
   it.each([
     [
       assign({ rooms: () => ({ by: new Map() }) }),

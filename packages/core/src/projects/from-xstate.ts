@@ -2,6 +2,7 @@ import type { AnyStateMachine } from "xstate";
 import { InvalidChartError } from "../charts/errors.ts";
 import { durableIdOf, loadMachine } from "../charts/xstate/load-machine.ts";
 import { actorLogicOf } from "../instances/actors/actor-services.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
 import type { TypedMachine, XStateMachine, XStateTypes } from "./machine-types.ts";
 import type { MachineDefinition } from "./project.ts";
 
@@ -17,6 +18,23 @@ export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic"
   readonly logger?: (...values: unknown[]) => void;
 }
 
+const OPTIONS = Object.keys({
+  id: true,
+  emits: true,
+  previous: true,
+  logger: true,
+  topic: true,
+  services: true,
+  dedupKey: true,
+  receiptTtlMs: true,
+  attemptsMax: true,
+  redactKeys: true,
+  redaction: true,
+  includeSnapshot: true,
+  searchable: true,
+  document: true,
+} satisfies Record<keyof XStateOptions, true>);
+
 /**
  * Make an XState 5 machine durable, unchanged. Its chart is derived for drawing, dry runs and AsyncAPI. Guards and assigns run inside
  * the step and must be pure; promises, callbacks and plain actions run after the commit, at least once.
@@ -28,6 +46,7 @@ export function fromXState<Machine extends XStateMachine>(
   options: XStateOptions = {},
 ): TypedMachine<XStateTypes<Machine>> {
   requireMachine(machine, "");
+  requireKnownOptions(options);
   const {
     id = durableIdOf(machine),
     emits,
@@ -57,4 +76,13 @@ function requireMachine(machine: unknown, path: string): void {
   if (implementations !== undefined && root !== undefined) return;
   const problem = "fromXState() needs the result of createMachine() of XState 5";
   throw new InvalidChartError(undefined, [{ path, problem }]);
+}
+
+function requireKnownOptions(options: XStateOptions): void {
+  const unknown = Object.keys(options).find((name) => !OPTIONS.includes(name));
+  if (unknown === undefined) return;
+  throw new InvalidConfigError(
+    unknown,
+    `is not an option of fromXState(); use ${OPTIONS.join(", ")}`,
+  );
 }

@@ -73,7 +73,11 @@ interface Subscription {
   readonly gracefulMs: number;
 }
 
-/** @throws {InvalidConfigError} if a default cannot be used */
+/**
+ * Use an outbox table as a job queue, with a handler per topic.
+ *
+ * @throws {InvalidConfigError} if a default cannot be used
+ */
 export function createOutboxQueue(options: OutboxQueueOptions): OutboxQueue {
   const { storage, topicPrefix = "", defaults = {}, hooks = {}, wakeUps } = options;
   const { logger = silentLogger, timers = systemTimers, owner = defaultOwner() } = options;

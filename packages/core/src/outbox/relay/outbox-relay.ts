@@ -53,7 +53,11 @@ export interface OutboxRelayOptions<Body> extends WithRetryPolicy<RelaySettings>
   readonly nowMs?: () => number;
 }
 
-/** @throws {InvalidConfigError} naming the setting that cannot be used */
+/**
+ * Forward an outbox table's messages to a `publish` function, at least once and in order per key.
+ *
+ * @throws {InvalidConfigError} naming the setting that cannot be used
+ */
 export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Body>): OutboxRelay {
   const { storage, wakeUps, logger = silentLogger, timers = systemTimers } = options;
   requireStorage(storage);

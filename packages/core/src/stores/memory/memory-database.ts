@@ -93,6 +93,7 @@ export interface MemoryDatabaseOptions {
   readonly onWrite?: () => void;
 }
 
+/** An in-memory database for `memoryEngineStores`. */
 export function createMemoryDatabase(options: MemoryDatabaseOptions = {}): MemoryDatabase {
   const { clock = systemClock, onWrite } = options;
   const undo: (() => void)[] = [];

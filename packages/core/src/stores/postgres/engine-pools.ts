@@ -52,7 +52,8 @@ export interface EnginePools {
 }
 
 /**
- * A network that swallows what is sent is an outage to all of them, found within some seconds: see `watchAnswers`.
+ * Open the connection pools of an engine. A network that drops packets is reported as an outage within seconds: see
+ * `watchAnswers`.
  *
  * @param onError - told when an idle connection breaks; the pool makes another
  */

@@ -30,7 +30,7 @@ export interface PostgresEngineSettings {
   readonly logger: Logger;
 }
 
-/** All ports of an engine over one Postgres database. */
+/** The stores of an engine, on one PostgreSQL database. */
 export function postgresEngineStores(settings: PostgresEngineSettings): EngineStores {
   const { project, workerId, effectLeaseMs } = settings;
   const sql = fromPgPool(settings.pools.work, { prepared: true });

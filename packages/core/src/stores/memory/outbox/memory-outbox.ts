@@ -79,6 +79,7 @@ export interface MemoryOutboxOptions {
   readonly onDelivered?: "keep" | "delete";
 }
 
+/** In-memory outbox storage, for testing relays and queues. */
 export function createMemoryOutbox(options: MemoryOutboxOptions = {}): MemoryOutbox {
   const { clock = systemClock, onDelivered = "keep" } = options;
   const rows = new Map<string, MemoryOutboxRow>();

@@ -47,8 +47,8 @@ export interface LowestFeedCursor {
 }
 
 /**
- * What whoever drops events has to respect: those recorded before `heldSince` are needed by no registered feed, declared or
- * not. Undefined: no feed waits for anything that is recorded so far, nor will for what is dropped now.
+ * The limit that feeds put on retention: no registered feed, declared or not, needs events recorded before `heldSince`. Undefined
+ * if no feed needs any event recorded so far.
  */
 export async function lowestFeedCursor(sql: Sql): Promise<LowestFeedCursor | undefined> {
   const [row] = await sql.query<

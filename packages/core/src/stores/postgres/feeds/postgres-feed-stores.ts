@@ -4,7 +4,7 @@ import { postgresFeedCursors } from "./postgres-feed-cursors.ts";
 import { type FeedLeaseSettings, postgresFeedLeases } from "./postgres-feed-leases.ts";
 import { type PostgresFeedSourceOptions, postgresFeedSource } from "./postgres-feed-source.ts";
 
-/** All ports of a project's feeds over one Postgres database, for one worker. */
+/** The stores of a project's feeds on one PostgreSQL database, for one worker. */
 export function postgresFeedStores(
   pool: SqlPool,
   settings: FeedLeaseSettings & PostgresFeedSourceOptions,

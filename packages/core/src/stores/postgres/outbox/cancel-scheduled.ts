@@ -8,7 +8,7 @@ const CANCEL = `
   DELETE FROM sagascope.scheduled_event s USING waiting w WHERE s.topic = w.topic AND s.key = w.key RETURNING s.key`;
 
 /**
- * Take back scheduled events, in the caller's transaction.
+ * Cancel scheduled events by key, in the caller's transaction.
  *
  * @returns the keys of those that will not be published; one that is missing was published already, or never set
  * @throws {StoreUnavailableError} if the store cannot be reached

@@ -7,9 +7,9 @@ import { type PublishedCounts, publishAndWake } from "./publish-and-wake.ts";
 import { publishOnPool } from "./publish-on-pool.ts";
 
 /**
- * Store envelopes and what subscribers have to do with them, in one statement, in the caller's transaction: a rolled-back
- * transaction leaves nothing. Workers are woken when it commits. On a pool it is a transaction of its own, which callers side by side
- * share: each is told what came of its own envelopes, and none pays for another's.
+ * Store envelopes and their deliveries in one statement, in the caller's transaction. Workers are notified when it commits.
+ *
+ * On a pool, concurrent calls share a transaction; each gets its own result and is not affected by another's failure.
  *
  * @param direction - `received` from outside, or `published` by a machine or application
  * @throws {StoreUnavailableError} if the store cannot be reached

@@ -4,11 +4,10 @@ import type { Sql } from "../sql.ts";
 import { publishEvents } from "./publish-events.ts";
 
 /**
- * The far side of a relay that is another Postgres queue: an application's outbox relayed to the database that its
- * consumers work on. Inside one database no relay is needed, since an outbox row already is a consumer's delivery.
+ * A relay's `publish` function that writes to the queue of another Sagascope database. Within one database no relay is needed.
  *
- * At least once: a worker that dies between the publish and its own commit publishes again, and the consumer's inbox
- * answers the second as a duplicate.
+ * Delivery is at least once: a worker that crashes between publishing and its own commit publishes again, and the consumer's inbox
+ * drops the duplicate.
  *
  * @param sql - bound to the other database
  * @param topic - the topic there; default the same name

@@ -47,8 +47,8 @@ export interface Scheduled {
 }
 
 /**
- * Have envelopes published later, in one statement, in the caller's transaction: a rolled-back transaction leaves nothing, and
- * what it would have replaced stays. Workers publish each when it is due by the database's clock, once, in order per subject.
+ * Schedule envelopes for later, in one statement, in the caller's transaction. Workers publish each once, when it is due by the
+ * database's clock, in order per subject.
  *
  * @param direction - `received` from outside, or `published` by a machine or application
  * @throws {InvalidConfigError} if a delay, time or key cannot be used

@@ -26,7 +26,7 @@ export interface OutboxLetterFilter {
   readonly limit: number;
 }
 
-/** Messages of a table that were given up, newest first. */
+/** The dead letters of an outbox table, newest first. */
 export async function listDeadLetters(
   sql: Sql,
   outbox: OutboxTable,

@@ -21,9 +21,10 @@ const ID_COLUMNS = {
 } as const;
 
 /**
- * The statements that create a table, for a migration of the user's: this package never creates or changes one by itself. Each way to
- * claim has its index; those of ways that nobody uses can be left out.
- * Times are those of the write, not of its transaction's start.
+ * The SQL that creates an outbox table, for your own migration. Sagascope never creates or changes the table.
+ *
+ * Each claim mode has its own index, which you can omit if you do not use that mode. Timestamps are those of the write, not of the
+ * transaction's start.
  *
  * @throws {InvalidConfigError} if the name of an index would be too long
  */

@@ -104,7 +104,7 @@ export interface OutboxTable {
 }
 
 /**
- * Say which table messages wait in. Nothing is created.
+ * Describe an outbox table. This does not create it.
  *
  * @throws {InvalidConfigError} naming a name that cannot be used, or that Postgres would cut off
  */
@@ -137,7 +137,7 @@ export function defineOutboxTable(options: OutboxTableOptions): OutboxTable {
   };
 }
 
-/** The table that comes with the product's own, in its schema. */
+/** The outbox table that Sagascope's migrations create, in its own schema. */
 export const DEFAULT_OUTBOX_TABLE: OutboxTable = defineOutboxTable({
   table: "sagascope.outbox_message",
   deadLetterTable: "sagascope.outbox_dead_letter",

@@ -16,7 +16,7 @@ export interface OutboxWakeUpOptions {
 }
 
 /**
- * Tells a relay or queue when something is published, by LISTEN.
+ * Wake a relay or queue through LISTEN when a message is published.
  *
  * @throws {InvalidConfigError} if the table notifies nobody, or the delay makes no sense
  */

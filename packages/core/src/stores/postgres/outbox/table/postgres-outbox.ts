@@ -9,7 +9,7 @@ import { deadLetterStatement, settlementsOf } from "./settle-messages.ts";
 const PURGED_AT_ONCE = 5_000;
 
 /**
- * Messages in a table of Postgres, of any name. The table has to be there: see `outboxTableSql`.
+ * Outbox storage on an existing PostgreSQL table: see `outboxTableSql`.
  *
  * @param sql - `fromPgPool(pool)`, or `fromPrismaClient(prisma)`. The pool stays the caller's
  */

@@ -5,8 +5,9 @@ import { ms } from "./claim-conditions.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
 /**
- * Write messages in the caller's transaction, in one statement, whatever their number: a rolled-back transaction leaves nothing.
- * Consumers that listen are woken when it commits, once a topic; by what is published later nobody is, polling finds it when it is due.
+ * Write messages to an outbox table in one statement, in the caller's transaction.
+ *
+ * Listening consumers are notified on commit, once per topic. Delayed messages are found by polling when they are due.
  *
  * @param sql - bound to the caller's open transaction: `fromPg(client)` or `fromPrisma(tx)`
  * @returns their ids, in order; no messages are no statement

@@ -15,8 +15,8 @@ interface Found {
 const LETTER_COLUMNS = ["reason", "died_at", "resolved_at"];
 
 /**
- * See when a process starts that the tables of messages are there with all their columns, rather than at the first claim. Nothing is created or
- * changed; what a user's table has besides is nobody's business.
+ * Check at startup that an outbox table and its dead-letter table have the required columns. Changes nothing, and ignores extra
+ * columns.
  *
  * @throws {InvalidConfigError} naming every column that is missing, and the migration that has it
  */

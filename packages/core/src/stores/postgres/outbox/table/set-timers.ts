@@ -10,9 +10,10 @@ interface SetRow {
 }
 
 /**
- * Write messages that have a name on their topic, in the caller's transaction, in one statement. One that waits under the name is
- * replaced, or kept; one that somebody works on is replaced as well, so that its handler may set it anew for the next time. The table needs a
- * column for the names and an index of them: see `outboxTableSql`.
+ * Write named, delayed messages in one statement, in the caller's transaction.
+ *
+ * A pending timer of the same name is replaced, or kept on request. One that is being handled is replaced too, so a handler can
+ * set its own next run. The table needs a column and an index for the names: see `outboxTableSql`.
  *
  * @param sql - bound to the caller's open transaction: `fromPg(client)` or `fromPrisma(tx)`
  * @returns the timers that were written, in the order of their names; with `keep` not those that one of their name kept out
@@ -37,7 +38,8 @@ export async function setTimers(
 }
 
 /**
- * Take back timers, in the caller's transaction. One that somebody works on, or died over, is left alone: it may have been delivered.
+ * Cancel timers, in the caller's transaction. A timer that a consumer has claimed is left alone, even if that consumer crashed: it
+ * may have been delivered.
  *
  * @returns the names of those that will not be delivered
  * @throws {StoreUnavailableError} if the store cannot be reached

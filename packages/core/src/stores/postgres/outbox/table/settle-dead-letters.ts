@@ -4,7 +4,7 @@ import type { OutboxTable } from "./outbox-table.ts";
 import { hasMintedIds } from "./publish-messages.ts";
 
 /**
- * Have dead letters tried once more, as if they were new: behind what waits of their key by now, with all their tries.
+ * Requeue dead letters with a fresh set of attempts, behind the pending messages of their key.
  *
  * @param ids - of the messages; those that are no dead letters are left alone
  * @returns how many there were
@@ -24,7 +24,7 @@ export async function requeueDeadLetters(
 }
 
 /**
- * Mark dead letters as looked at: they stay, and are counted no longer.
+ * Mark dead letters as resolved. They are kept, but no longer counted.
  *
  * @param ids - of the messages; those that are no dead letters, or are resolved, are left alone
  * @returns how many there were

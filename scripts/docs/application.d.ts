@@ -1,0 +1,31 @@
+// The names that the docs' samples take from the reader's application, or from an earlier sample on their page.
+declare const broker: import("sagascope/core").Broker;
+declare const ca: string;
+declare const chart: import("sagascope").MachineDefinition["chart"];
+declare const chat: { say(text: string): Promise<void> };
+declare const client: import("pg").PoolClient;
+declare const connectionString: string;
+declare const index: {
+  write(documents: unknown[], options: { signal: AbortSignal }): Promise<void>;
+};
+declare const keys: ReturnType<typeof import("sagascope/core").parseSealKeys>;
+declare const logger: import("sagascope/core").Logger;
+declare const logic: import("sagascope").MachineDefinition["logic"];
+declare const messages: ReturnType<typeof import("sagascope/outbox").createMessage>[];
+declare const outbox: ReturnType<typeof import("sagascope/postgres").defineOutboxTable>;
+declare const pool: import("pg").Pool;
+declare const pools: ReturnType<typeof import("sagascope/postgres").openEnginePools>;
+declare const producer: { send(batch: object): Promise<void> };
+declare const project: ReturnType<typeof import("sagascope").defineProject>;
+declare const storage: ReturnType<typeof import("sagascope/postgres").postgresOutbox>;
+declare const tx: Parameters<typeof import("sagascope/postgres").fromPrisma>[0];
+declare const url: string;
+declare const wakeUps: ReturnType<typeof import("sagascope/postgres").outboxWakeUps>;
+declare const workerId: string;
+declare class TimeoutError extends Error {}
+
+declare module "*/hotel.js" {
+  export function reserveRoom(): Promise<void>;
+  export function releaseRoom(): Promise<void>;
+  export function chargeCard(): Promise<void>;
+}

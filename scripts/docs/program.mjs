@@ -1,0 +1,33 @@
+import path from "node:path";
+import ts from "typescript";
+import { sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
+import { readManifest } from "../package/manifest.mjs";
+import { fromRoot } from "../steps/paths.mjs";
+
+/** The source file of each library entry point, by the name that users import. */
+export const ENTRY_POINTS = Object.fromEntries(
+  Object.entries(readManifest(".").exports)
+    .filter(([, target]) => target.startsWith("./dist/"))
+    .map(([key, target]) => [`sagascope${key.slice(1)}`, fromRoot(sourceOf(target))]),
+);
+
+/** A TypeScript program of the entry points and of `files` (text by path, not on disk), as strict as the `init` template. */
+export function createProgram(files) {
+  const options = {
+    strict: true,
+    noEmit: true,
+    skipLibCheck: true,
+    allowImportingTsExtensions: true,
+    target: ts.ScriptTarget.ES2023,
+    module: ts.ModuleKind.NodeNext,
+    moduleDetection: ts.ModuleDetectionKind.Force,
+    types: ["node"],
+    typeRoots: [fromRoot("node_modules/@types")],
+    paths: Object.fromEntries(Object.entries(ENTRY_POINTS).map(([name, file]) => [name, [file]])),
+  };
+  const host = ts.createCompilerHost(options);
+  const { readFile } = host;
+  host.readFile = (file) => files.get(path.resolve(file)) ?? readFile(file);
+  const roots = [fromRoot("scripts/docs/application.d.ts"), ...Object.values(ENTRY_POINTS)];
+  return ts.createProgram([...roots, ...files.keys()], options, host);
+}

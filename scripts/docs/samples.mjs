@@ -1,0 +1,35 @@
+import ts from "typescript";
+
+const SAMPLE = /^```(?:ts|typescript)\b.*\n([\s\S]*?)^```/gm;
+const PROJECT_PART = /^(?:import .*\n|\n)*(?=\w+:)/;
+/** One line, so that a wrapped sample keeps its line numbers. */
+const PROJECT_START = [
+  'import { createEnvelope, defineProject } from "sagascope";',
+  'import { toBroker } from "sagascope/brokers";',
+  'import { z } from "zod";',
+  'defineProject({ name: "shop",',
+].join(" ");
+
+/**
+ * The TypeScript samples of a Markdown page. One with `key:` after its imports is part of a project, and is wrapped in `defineProject`.
+ *
+ * @returns each sample's code, and the page's line number of its first line
+ */
+export function findSamples(markdown) {
+  return [...markdown.matchAll(SAMPLE)].map(({ 1: code, index }) => ({
+    code: PROJECT_PART.test(code) ? `${code.replace(PROJECT_PART, `$&${PROJECT_START}`)}});` : code,
+    line: markdown.slice(0, index).split("\n").length + 1,
+  }));
+}
+
+/** The type errors of a sample, each with its place on the page. */
+export function findTypeErrors(program, { file, page, line }) {
+  const source = program.getSourceFile(file);
+  return [
+    ...program.getSyntacticDiagnostics(source),
+    ...program.getSemanticDiagnostics(source),
+  ].map(({ start = 0, messageText }) => {
+    const at = line + source.getLineAndCharacterOfPosition(start).line;
+    return `${page}:${at}: ${ts.flattenDiagnosticMessageText(messageText, "\n")}`;
+  });
+}
