@@ -16,7 +16,7 @@ export function accountPages(page: Page) {
     welcomeTitle: page.getByRole("heading", { name: "Welcome" }),
     usedTitle: page.getByRole("heading", { name: "This link has been used" }),
     signInTitle: page.getByRole("heading", { name: "Sign in" }),
-    refusal: page.getByText("E-mail or password is not right."),
+    refusal: page.getByText("E-mail or password is incorrect."),
     createAdmin: async (admin: Admin) => {
       await page.getByLabel("Name").fill(admin.name);
       await fillAccount(admin);

@@ -39,8 +39,8 @@ export function asyncapiPage(page: Page) {
     versions: page.getByRole("region", { name: "Versions" }),
     viewer: page.frameLocator('iframe[title="AsyncAPI viewer"]').locator("body"),
     publicPages: page.getByRole("link", { name: "Public pages" }),
-    openToPublic: page.getByRole("button", { name: "Open to the public" }),
-    closePublic: page.getByRole("button", { name: "Close the public pages" }),
+    openToPublic: page.getByRole("button", { name: "Enable public pages" }),
+    closePublic: page.getByRole("button", { name: "Disable public pages" }),
     async import(text: string, name: string) {
       await page.goto("/asyncapi");
       await page.getByRole("button", { name: "Import a document" }).click();
@@ -50,8 +50,8 @@ export function asyncapiPage(page: Page) {
     },
     /** Forgets the document that is looked at, after its confirmation. */
     async forget() {
-      await page.getByRole("button", { name: "Forget this import…" }).click();
-      const question = page.getByRole("dialog", { name: "Forget this import" });
+      await page.getByRole("button", { name: "Delete this import…" }).click();
+      const question = page.getByRole("dialog", { name: "Delete this import" });
       await question.getByRole("button", { name: /^Forget \d+ version/ }).click();
     },
     /** In the list of documents. */

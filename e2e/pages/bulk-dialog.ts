@@ -8,10 +8,10 @@ export function bulkDialog(page: Page) {
     rehearsal: dialog.getByRole("region", { name: "Dry run" }),
     listed: (name: "Included" | "Excluded") =>
       dialog.getByRole("list", { name }).getByRole("listitem"),
-    first: dialog.getByLabel(/^First/),
-    rate: dialog.getByLabel(/^Then/),
+    first: dialog.getByLabel(/^Canary size/),
+    rate: dialog.getByLabel(/^Rate limit/),
     reason: dialog.getByLabel(/^Reason/),
-    typed: dialog.getByLabel(/^Type \d+ to go on/),
+    typed: dialog.getByLabel(/^Type \d+ to confirm/),
     confirm: (name: RegExp) => dialog.getByRole("button", { name }),
   };
 }

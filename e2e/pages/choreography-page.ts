@@ -15,10 +15,10 @@ export function choreographyPage(page: Page) {
       page
         .getByRole("region", { name: `Selected: ${name}` })
         .getByRole("link", { name: /in flight$/ }),
-    findings: page.getByRole("region", { name: "Worth a look" }),
+    findings: page.getByRole("region", { name: "Findings" }),
     table: page.getByRole("button", { name: "Table" }),
     row: (type: string) =>
-      page.getByRole("table", { name: "Who tells whom what" }).getByRole("row", { name: type }),
+      page.getByRole("table", { name: "Event flows" }).getByRole("row", { name: type }),
   };
 }
 

@@ -12,7 +12,7 @@ export function comparePage(page: Page) {
     currentStep: page.locator("tr[aria-current=step]"),
     context: page.getByRole("region", { name: "Context" }),
     differences: page.getByRole("region", { name: "Differences" }),
-    partingNote: page.getByText(/their paths part|both went the same way/),
+    partingNote: page.getByText(/their paths diverge|both took the same path/),
   };
 }
 

@@ -7,7 +7,7 @@ const WITH_TOKEN = TOKENS.map((mark) => `[data-mark=${mark}]`).join(", ");
 /** One instance: the answers in words, its chart, its steps. */
 export function instancePage(page: Page) {
   const chart = page.getByRole("group", { name: /^Chart / });
-  const answers = page.getByRole("region", { name: "In short" });
+  const answers = page.getByRole("region", { name: "Summary" });
   const state = (path: string) => chart.locator(`button[data-state="${path}"]`);
   const timeline = page.getByRole("tabpanel", { name: "Timeline" });
   return {
@@ -40,16 +40,16 @@ export function instancePage(page: Page) {
     actions: {
       dialog: page.getByRole("dialog", { name: "Act on this instance" }),
       kind: (name: string) =>
-        page.getByRole("group", { name: "What to do" }).getByRole("button", { name }),
-      answer: page.getByLabel(/^Its answer/),
+        page.getByRole("group", { name: "Action" }).getByRole("button", { name }),
+      answer: page.getByLabel(/^Result/),
       dryRun: page.getByRole("button", { name: /^Dry run/ }),
-      step: page.getByLabel("Back to right after"),
+      step: page.getByLabel("Rewind to after"),
       event: page.getByLabel("Event", { exact: true }),
       reason: page.getByLabel(/^Reason/),
       outcome: page.getByRole("region", { name: "Dry run" }),
-      doIt: page.getByRole("button", { name: /^(Send|Resume|Answer|Rewind|Cancel) the/ }),
+      doIt: page.getByRole("button", { name: /^(Send|Resume|Skip|Rewind|Cancel) the/ }),
     },
-    exportMenu: page.locator("summary", { hasText: "Export the drawing" }),
+    exportMenu: page.locator("summary", { hasText: "Export the chart" }),
     saveAs: (kind: "SVG" | "PNG") => page.getByRole("button", { name: `Save as ${kind}` }),
     conversation: page.getByRole("link", { name: "Conversation", exact: true }),
     noInstance: page.getByText(/ has no instance for /),

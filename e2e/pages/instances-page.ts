@@ -14,7 +14,7 @@ export function instancesPage(page: Page) {
     chosen: page.getByRole("region", { name: "Instances" }).getByRole("status"),
     choose: (subject: string, machine: string) =>
       table
-        .getByRole("checkbox", { name: `Choose ${subject}, ${machine}`, exact: true })
+        .getByRole("checkbox", { name: `Select ${subject}, ${machine}`, exact: true })
         .check({ force: true }),
     compare: page.getByRole("button", { name: "Compare", exact: true }),
     columns: table.getByRole("columnheader"),
@@ -25,7 +25,7 @@ export function instancesPage(page: Page) {
     menu,
     column: (label: string) => page.getByRole("checkbox", { name: label, exact: true }),
     viewName: page.getByRole("textbox", { name: "Save this view as" }),
-    forEveryone: page.getByRole("checkbox", { name: /For everyone/ }),
+    forEveryone: page.getByRole("checkbox", { name: /Share with everyone/ }),
     keepView: page.getByRole("button", { name: /^(Save|Share) view$/ }),
     view: (name: string) => page.getByRole("link", { name, exact: true }),
     removeView: (name: string) => page.getByRole("button", { name: `Remove ${name}` }),

@@ -4,9 +4,9 @@ import type { Page } from "@playwright/test";
 export function jobPage(page: Page) {
   const title = page.getByRole("heading", { level: 1 });
   const progress = page.getByRole("region", { name: "Progress" });
-  const pace = page.getByRole("region", { name: "Pace" });
-  const letters = page.getByRole("table", { name: "Letters of the job" });
-  const which = page.getByRole("group", { name: "Which letters" });
+  const pace = page.getByRole("region", { name: "Limits" });
+  const letters = page.getByRole("table", { name: "Dead letters in the job" });
+  const which = page.getByRole("group", { name: "Filter by status" });
   return {
     open: (id: string, query = "") => page.goto(`/replay-jobs/${id}${query}`),
     openList: () => page.goto("/replay-jobs"),
@@ -34,7 +34,7 @@ export function jobPage(page: Page) {
     subjects: () => letters.locator("tbody tr td:nth-child(2)").allTextContents(),
     setRate: async (rate: string) => {
       await pace.getByLabel(/^Rate/).fill(rate);
-      await pace.getByRole("button", { name: "Set pace" }).click();
+      await pace.getByRole("button", { name: "Save limits" }).click();
     },
     change: async (
       name: "Pause" | "Resume" | "Cancel the job…",

@@ -2,8 +2,8 @@ import type { Page } from "@playwright/test";
 
 /** One dead letter, with its dry run and its replay. */
 export function letterPage(page: Page) {
-  const card = page.getByRole("region", { name: "Replay" });
-  const form = card.getByRole("region", { name: "For real" });
+  const card = page.getByRole("region", { name: "Replay", exact: true });
+  const form = card.getByRole("region", { name: "Replay or resolve" });
   const envelope = page.getByRole("region", { name: "Envelope" });
   return {
     open: (id: string) => page.goto(`/dead-letters/${id}`),
@@ -20,7 +20,7 @@ export function letterPage(page: Page) {
     },
     form,
     reason: form.getByLabel(/^Reason/),
-    replay: form.getByRole("button", { name: "Replay 1 letter" }),
+    replay: form.getByRole("button", { name: "Replay 1 dead letter" }),
     resolved: page.getByRole("main").getByText("resolved", { exact: true }),
     history: page.getByRole("region", { name: "History" }),
   };

@@ -3,7 +3,7 @@ import { sumByName } from "../fixtures/command-line.ts";
 
 /** The list of dead letters with their causes. */
 export function lettersPage(page: Page) {
-  const list = page.getByRole("region", { name: "Letters", exact: true });
+  const list = page.getByRole("region", { name: "Dead letters", exact: true });
   const table = page.getByRole("table", { name: "Dead letters" });
   const causes = page.getByRole("region", { name: "Causes" });
   return {
@@ -25,7 +25,7 @@ export function lettersPage(page: Page) {
     /** One in each row. */
     links: table.getByRole("link"),
     link: (subject: string) => table.getByRole("link", { name: subject, exact: true }),
-    empty: page.getByText(/^No (dead letters|letter fits)\.$/),
+    empty: page.getByText(/^No (matching )?dead letters\.$/),
     choose: (subject: string) =>
       table
         .getByRole("checkbox", { name: new RegExp(`^Choose ${subject},`) })
@@ -37,9 +37,9 @@ export function lettersPage(page: Page) {
     chooseEverything: () => list.getByRole("button", { name: /^Select all/ }).click(),
     act: (name: string) => list.getByRole("button", { name, exact: true }).click(),
     cause: (text: string | RegExp) => causes.getByRole("button").filter({ hasText: text }),
-    care: page.getByRole("region", { name: "Care of this cause" }),
+    care: page.getByRole("region", { name: "Assignee and notes" }),
     tryAgain: () => list.getByRole("button", { name: "Try again" }).click(),
-    unreadable: page.getByText("Letters could not be read"),
+    unreadable: page.getByText("Dead letters could not be loaded"),
   };
 }
 

@@ -34,10 +34,10 @@ export function operationsPages(page: Page) {
       page.getByRole("table", { name: "Rules" }).getByRole("row").filter({ hasText: name }),
     keys: page.getByRole("table", { name: "Seal keys" }),
     payload: page.getByLabel("JSON"),
-    byWhichRules: page.getByLabel("By which rules"),
-    rules: page.getByRole("region", { name: "Rules in force" }),
+    byWhichRules: page.getByLabel("Rule set"),
+    rules: page.getByRole("region", { name: "Active rules" }),
     showMasked: page.getByRole("button", { name: "Show what is masked" }),
-    masked: page.getByRole("region", { name: "What people see" }),
+    masked: page.getByRole("region", { name: "Redacted result" }),
     policies: page.getByRole("table", { name: "Policies" }),
     exportCsv: page.getByRole("button", { name: "CSV" }),
   };

@@ -15,7 +15,7 @@ export function pipesPage(page: Page) {
     backlog: region("Backlog"),
     lookBack: (range: string) =>
       page
-        .getByRole("group", { name: "Charts over" })
+        .getByRole("group", { name: "Time range" })
         .getByRole("button", { name: range, exact: true })
         .click(),
     feeds: region("Feeds"),

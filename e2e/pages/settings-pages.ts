@@ -21,11 +21,11 @@ export function settingsPages(page: Page) {
       readonly email: string;
       readonly role: string;
     }) => {
-      await page.getByRole("button", { name: "Invite somebody" }).click();
+      await page.getByRole("button", { name: "Invite a user" }).click();
       await dialog.getByLabel("Name").fill(person.name);
       await dialog.getByLabel("E-mail").fill(person.email);
       await dialog.getByLabel("Role").selectOption(person.role);
-      await dialog.getByRole("button", { name: "Make a link" }).click();
+      await dialog.getByRole("button", { name: "Create link" }).click();
       const link = await secretOf("One-time link");
       await dialog.getByRole("button", { name: "Done" }).click();
       return link;
@@ -35,7 +35,7 @@ export function settingsPages(page: Page) {
       await page.getByLabel("Password").fill(password);
       await page.getByRole("button", { name: "Set the password and sign in" }).click();
     },
-    linkIsNotGood: page.getByRole("heading", { name: "This link is not good" }),
+    linkIsNotGood: page.getByRole("heading", { name: "This link is invalid" }),
     change: (name: string) =>
       page.getByRole("button", { name: `Change ${name}`, exact: true }).click(),
     newRole: async (role: {
@@ -47,7 +47,7 @@ export function settingsPages(page: Page) {
       await dialog.getByLabel("Name").fill(role.name);
       for (const words of role.may)
         await dialog.getByLabel(words, { exact: true }).check({ force: true });
-      await dialog.getByLabel("Only some machines", { exact: false }).check({ force: true });
+      await dialog.getByLabel("Limit to some machines", { exact: false }).check({ force: true });
       await dialog.getByLabel(role.machine, { exact: true }).check({ force: true });
       await dialog.getByRole("button", { name: "Save the role" }).click();
     },
@@ -56,7 +56,7 @@ export function settingsPages(page: Page) {
       await page.getByRole("button", { name: "New token" }).click();
       await dialog.getByLabel("Name").fill(name);
       await dialog.getByLabel(`${scope}:`, { exact: false }).check({ force: true });
-      await dialog.getByRole("button", { name: "Make the token" }).click();
+      await dialog.getByRole("button", { name: "Create token" }).click();
       const token = await secretOf("Token");
       await dialog.getByRole("button", { name: "Done" }).click();
       return token;

@@ -30,10 +30,10 @@ export function shell(page: Page) {
     palette,
     paletteBox: palette.getByRole("combobox"),
     paletteOptions: palette.getByRole("option"),
-    keys: page.getByRole("dialog", { name: "Keys" }),
+    keys: page.getByRole("dialog", { name: "Keyboard shortcuts" }),
     liveness: page.getByRole("banner").getByRole("status"),
     noWorker: page.getByText("No worker is alive."),
-    notFound: page.getByRole("heading", { name: "There is no such page" }),
+    notFound: page.getByRole("heading", { name: "Page not found" }),
     loading: page.getByRole("main").locator("[aria-busy=true]"),
     errors: page.getByRole("main").getByRole("alert"),
     /** How far the page's content reaches beyond its edge, in pixels. */

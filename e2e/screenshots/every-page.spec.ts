@@ -106,12 +106,12 @@ test("takes a picture of every page in light and in dark", async ({
   await letters.open();
   await letters.chooseEverything();
   await letters.act("Replay…");
-  await expect(bulk.rehearsal).toContainText("letters rehearsed; nothing was changed");
+  await expect(bulk.rehearsal).toContainText("dead letters checked; nothing was changed");
   await take("bulk-replay");
   await bulk.first.fill("1");
   await bulk.reason.fill("does the card company answer again?");
-  await bulk.confirm(/^Replay \d+ letters$/).click();
-  await expect(job.title).toHaveText(/^Replay of \d+ letters$/);
+  await bulk.confirm(/^Replay \d+ dead letters$/).click();
+  await expect(job.title).toHaveText(/^Replay of \d+ dead letters$/);
   await expect(job.letters).toContainText("order-4");
   await take("replay-job");
 
@@ -126,7 +126,7 @@ test("takes a picture of every page in light and in dark", async ({
 
   await letters.open();
   await letters.link("order-48").click();
-  await expect(letter.verdict).toContainText("Would be tried again");
+  await expect(letter.verdict).toContainText("Would be retried");
   await take("dead-letter");
   await world.release("card");
   await letter.reason.fill("the card company is back");
@@ -177,8 +177,8 @@ async function makeAlerts(operations: OperationsPages): Promise<void> {
     "Signing secret": "a secret of the pictures",
   });
   await operations.openAlerts();
-  await operations.newRule({ Name: "Many dead letters", "Alert from": "3" }, "On call");
-  await expect(operations.rule("Many dead letters")).toContainText("from 3 letters");
+  await operations.newRule({ Name: "Many dead letters", Threshold: "3" }, "On call");
+  await expect(operations.rule("Many dead letters")).toContainText("at least 3 dead letters");
 }
 
 /** An ordinary hour: orders that went well, one that waits for its card, letters of several causes. */

@@ -47,8 +47,8 @@ test.describe("documents of systems and services", () => {
     await asyncapi.open("payment");
     await asyncapi.operation("order.placed").click();
     await expect(asyncapi.fields).toContainText("required");
-    await expect(asyncapi.live).toContainText("came in");
-    await expect(asyncapi.live).toContainText("Subjects it came for");
+    await expect(asyncapi.live).toContainText("received");
+    await expect(asyncapi.live).toContainText("Subjects it was received for");
   });
 
   test("imports somebody else's document, compares its versions, and says where one is wrong", async ({

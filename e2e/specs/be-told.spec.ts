@@ -19,11 +19,11 @@ test("makes a channel and a rule, sees why a test did not arrive, and finds it i
   await expect(channel.getByRole("status")).toContainText("private network", { timeout: 60_000 });
 
   await operations.openAlerts();
-  await operations.newRule({ Name: "e2e letters", "Alert from": "1000" }, "e2e hook");
-  await expect(operations.rule("e2e letters")).toContainText("from 1,000 letters");
-  await expect(operations.rule("e2e letters")).toContainText("e2e hook");
-  await operations.deleteRule("e2e letters");
-  await expect(operations.rule("e2e letters")).toHaveCount(0);
+  await operations.newRule({ Name: "e2e dead letters", Threshold: "1000" }, "e2e hook");
+  await expect(operations.rule("e2e dead letters")).toContainText("at least 1,000 dead letters");
+  await expect(operations.rule("e2e dead letters")).toContainText("e2e hook");
+  await operations.deleteRule("e2e dead letters");
+  await expect(operations.rule("e2e dead letters")).toHaveCount(0);
 
   await audit.open();
   const [download] = await Promise.all([
@@ -54,5 +54,5 @@ test("tries out what is masked, and sees which key seals and what is kept", asyn
   await expect(operations.keys).toContainText("seals and opens");
 
   await operations.openRetention();
-  await expect(operations.policies).toContainText("for ever");
+  await expect(operations.policies).toContainText("forever");
 });

@@ -70,7 +70,7 @@ test.describe("the conversation of an order", () => {
     await page.keyboard.press("e"); // shut what follows; the one that is looked at goes with it
     await expect(conversation.boxes).toHaveCount(2);
     await expect(conversation.dockTitle).toHaveText("order.placed");
-    await expect(conversation.counts).toContainText("3 behind 1 shut box");
+    await expect(conversation.counts).toContainText("3 behind 1 collapsed box");
     await page.reload();
     await expect(conversation.drawing("waterfall")).toBeVisible();
     await expect(conversation.boxes).toHaveCount(2);

@@ -15,46 +15,46 @@ test.describe("states of the pages of dead letters and replay jobs", () => {
   }) => {
     await commandLine.resolveLetters("left by specs before"); // what is open there is theirs
     await letters.open("?q=never-there");
-    await expect(page.getByText("No letter fits.")).toBeVisible();
+    await expect(page.getByText("No matching dead letters.")).toBeVisible();
     await page.getByRole("button", { name: "Clear filters" }).last().click();
     await expect(letters.empty).toBeVisible();
     await job.openList();
-    await expect(page.getByText("No replay job yet.")).toBeVisible();
+    await expect(page.getByText("No replay jobs yet.")).toBeVisible();
     await job.open("no-such-job");
-    await expect(page.getByText("There is no such job.")).toBeVisible();
+    await expect(page.getByText("Replay job not found.")).toBeVisible();
     await page.goto("/dead-letters/no-such-letter");
-    await expect(page.getByText("There is no such letter.")).toBeVisible();
+    await expect(page.getByText("Dead letter not found.")).toBeVisible();
     await letters.open("?selection=no-such-selection");
-    await expect(page.getByText("There is no such selection.")).toBeVisible();
+    await expect(page.getByText("Selection not found.")).toBeVisible();
   });
 
   test("show that they read, as long as they do", async ({ page, letters, job }) => {
     const release = await holdAnswers(page);
     await letters.open();
-    await expect(page.getByText("Reading letters").first()).toBeAttached();
-    await expect(page.getByText("Reading causes").first()).toBeAttached();
+    await expect(page.getByText("Loading dead letters").first()).toBeAttached();
+    await expect(page.getByText("Loading causes").first()).toBeAttached();
     await job.openList();
-    await expect(page.getByText("Reading replay jobs")).toBeAttached();
+    await expect(page.getByText("Loading replay jobs")).toBeAttached();
     await job.open("some-job");
-    await expect(page.getByText("Reading the job")).toBeAttached();
+    await expect(page.getByText("Loading the job")).toBeAttached();
     await release();
-    await expect(page.getByText("There is no such job.")).toBeVisible();
+    await expect(page.getByText("Replay job not found.")).toBeVisible();
   });
 
   test("never show an error as an empty list", async ({ page, letters, job, database }) => {
     await database.withoutTable("replay_job", async () => {
       await job.openList();
-      await expect(page.getByText("Replay jobs could not be read")).toBeVisible();
-      await expect(page.getByText("No replay job yet.")).toHaveCount(0);
+      await expect(page.getByText("Replay jobs could not be loaded")).toBeVisible();
+      await expect(page.getByText("No replay jobs yet.")).toHaveCount(0);
       await job.open("some-job");
-      await expect(page.getByText("The job could not be read")).toBeVisible();
+      await expect(page.getByText("The job could not be loaded")).toBeVisible();
     });
     await database.withoutTable("dead_letter", async () => {
       await letters.open();
       await expect(letters.unreadable).toBeVisible();
       await expect(letters.empty).toHaveCount(0);
       await page.goto("/dead-letters/some-letter");
-      await expect(page.getByText("The letter could not be read")).toBeVisible();
+      await expect(page.getByText("The dead letter could not be loaded")).toBeVisible();
     });
     await letters.open();
     await expect(letters.empty.or(letters.table)).toBeVisible();
@@ -77,7 +77,7 @@ test.describe("states of the pages of dead letters and replay jobs", () => {
       await expect(letters.link(SUBJECT)).toBeVisible();
       await expect(letters.table.getByRole("checkbox")).toHaveCount(0);
       await letters.link(SUBJECT).click();
-      await expect(page.getByText("The role viewer may look.")).toBeVisible();
+      await expect(page.getByText("The role viewer is read-only.")).toBeVisible();
       await expect(letter.replay).toHaveCount(0);
       await expect(page.getByRole("button", { name: "Add note" })).toHaveCount(0);
     });

@@ -132,7 +132,7 @@ test.describe("where is order 42", () => {
     await somebodyElse.visit(link);
     await expect(somebodyElse.stepCount).toHaveText("step 2 of 3");
     await expect(somebodyElse.state("open.packing")).toHaveAttribute("data-mark", "active");
-    await expect(somebodyElse.answers).toContainText("Where it was after step 2");
+    await expect(somebodyElse.answers).toContainText("State after step 2");
 
     await page.keyboard.press("l");
     await expect(instance.stepCount).toHaveText("step 3 of 3");

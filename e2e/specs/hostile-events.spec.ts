@@ -84,7 +84,7 @@ test("an instance, a letter and an envelope show what an event held as text", as
 
     const instance = `/instances/order/${segment(subject)}`;
     await open(page, `${instance}?tab=context`);
-    const story = page.getByRole("region", { name: "Story" });
+    const story = page.getByRole("region", { name: "Instance details" });
     await expect(story).toContainText(SHOWN);
     for (const tab of await story.getByRole("tab").all()) {
       await tab.click();

@@ -44,7 +44,7 @@ test.describe("one instance and its story", () => {
     await expect(dialog).toBeVisible();
     await expect(page).toHaveURL(/[?&]act=send/);
     await kind("Cancel").click();
-    await expect(outcome).toContainText("Would be done");
+    await expect(outcome).toContainText("Would succeed");
     await expect(doIt).toBeDisabled();
     await reason.focus();
     await page.keyboard.type("the customer changed her mind");
@@ -117,7 +117,7 @@ test.describe("one instance and its story", () => {
     await instance.open("fulfil", "order-704");
     await expect(instance.state("failed")).toHaveAttribute("data-mark", "compensated");
     await compare.openInstances("fulfil/order-703", "fulfil/order-704");
-    await expect(compare.partingNote).toContainText("their paths part after steps.ship");
+    await expect(compare.partingNote).toContainText("their paths diverge after steps.ship");
     const [went, undone] = [compare.side("order-703"), compare.side("order-704")];
     await expect(went.locator("[data-state=completed]")).toHaveAttribute("data-difference", "only");
     await expect(undone.locator("[data-state=failed]")).toHaveAttribute("data-difference", "only");
@@ -156,7 +156,7 @@ test.describe("one instance and its story", () => {
     await compare.openVersions("fulfil");
     await expect(compare.side("Before").locator("[data-state='steps.ship']")).toBeVisible();
     await expect(compare.side("After").locator("[data-state='steps.ship']")).toBeVisible();
-    await expect(compare.differences).toContainText("Nothing that a drawing shows is different.");
+    await expect(compare.differences).toContainText("No visible differences.");
   });
 
   test("marks on both drawings what two versions of a chart do not share", async ({

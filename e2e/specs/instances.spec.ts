@@ -56,7 +56,7 @@ test.describe("instances", () => {
     await instances.open("?q=order-70&machine=order&order=oldest");
     await expect(instances.rows).toHaveCount(ORDERS.length + 1);
     for (const key of ["j", "x", "j", "x"]) await page.keyboard.press(key);
-    await expect(instances.chosen).toHaveText("order-7000 and order-7001 are chosen.");
+    await expect(instances.chosen).toHaveText("order-7000 and order-7001 are selected.");
     await page.keyboard.press("c");
     await expect(compare.title).toHaveText("order-7000 and order-7001");
   });
@@ -95,7 +95,7 @@ test.describe("instances", () => {
       await expect(instances.view(name)).toHaveCount(0);
     }
     await audit.open();
-    await expect(audit.row("take a shared view away").first()).toBeVisible();
+    await expect(audit.row("delete a shared view").first()).toBeVisible();
   });
 
   test("hands out all rows of the filter as CSV and as JSON", async ({ page, instances }) => {

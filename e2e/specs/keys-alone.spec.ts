@@ -38,7 +38,7 @@ test.describe("by keyboard alone", () => {
     });
     await test.step("one is replayed with a reason", async () => {
       await keys.press(letters.link(one));
-      await expect(letter.verdict).toContainText("Would be tried again");
+      await expect(letter.verdict).toContainText("Would be retried");
       await keys.write(letter.reason, "by keys");
       await keys.press(letter.replay);
       await expect(letter.form).toContainText("Processed.");
@@ -48,12 +48,12 @@ test.describe("by keyboard alone", () => {
     await test.step("one is edited and replayed", async () => {
       await keys.press(letters.link(ODD));
       await keys.press(page.getByRole("button", { name: "Edit and replay…" }));
-      const dialog = page.getByRole("dialog", { name: "Edit and replay 1 letter" });
+      const dialog = page.getByRole("dialog", { name: "Edit and replay 1 dead letter" });
       const data = dialog.getByLabel(/^Data/);
       const before = JSON.parse(await data.inputValue());
       await keys.write(data, JSON.stringify({ ...before, currency: "EUR" }));
       await keys.write(dialog.getByLabel(/^Reason/), "there are no doubloons");
-      await keys.press(dialog.getByRole("button", { name: "Replay 1 edited letter" }));
+      await keys.press(dialog.getByRole("button", { name: "Replay 1 edited dead letter" }));
       await expect(dialog).toContainText("Processed.");
       await page.keyboard.press("Escape");
       await expect(dialog).toHaveCount(0);
@@ -63,11 +63,11 @@ test.describe("by keyboard alone", () => {
       await expect(letters.links).toHaveCount(UNPAID.length - 1);
       await keys.press(page.getByRole("button", { name: /^Select all/ }));
       await keys.press(page.getByRole("button", { name: "Replay…", exact: true }));
-      await expect(bulk.rehearsal).toContainText("2 letters rehearsed; nothing was changed");
+      await expect(bulk.rehearsal).toContainText("2 dead letters checked; nothing was changed");
       await keys.write(bulk.first, "1");
       await keys.write(bulk.reason, "the card company answers");
-      await keys.press(bulk.confirm(/^Replay 2 letters$/));
-      await expect(job.title).toHaveText("Replay of 2 letters");
+      await keys.press(bulk.confirm(/^Replay 2 dead letters$/));
+      await expect(job.title).toHaveText("Replay of 2 dead letters");
       await expect(job.state("Done")).toBeVisible(GIVEN_UP);
     });
   });
@@ -94,9 +94,9 @@ test.describe("by keyboard alone", () => {
     await keys.press(instance.act);
     const { dialog, outcome, reason, doIt } = instance.actions;
     await expect(dialog).toBeVisible();
-    const what = page.getByRole("group", { name: "What to do" });
+    const what = page.getByRole("group", { name: "Action" });
     await keys.press(what.getByRole("button", { name: "Cancel" }));
-    await expect(outcome).toContainText("Would be done");
+    await expect(outcome).toContainText("Would succeed");
     await keys.write(reason, "the customer changed her mind");
     await keys.press(doIt);
     await expect(outcome).toContainText("Done");
@@ -194,7 +194,7 @@ test.describe("by keyboard alone", () => {
     await keys.press(page.getByRole("button", { name: "New token" }));
     await keys.write(dialog.getByLabel("Name"), "token by keys");
     await keys.press(dialog.getByLabel("ingest:", { exact: false }), "Space");
-    await keys.press(dialog.getByRole("button", { name: "Make the token" }));
+    await keys.press(dialog.getByRole("button", { name: "Create token" }));
     await keys.press(dialog.getByRole("button", { name: "Done" }));
     await expect(page.getByRole("row").filter({ hasText: "token by keys" })).toBeVisible();
   });

@@ -21,36 +21,36 @@ interface Faces {
 
 const PAGES: readonly Faces[] = [
   {
-    ...{ name: "Overview", path: "/", reading: "Reading the overview" },
+    ...{ name: "Overview", path: "/", reading: "Loading the overview" },
     empty: { tables: ["machine"], says: "No machine is registered yet." },
-    ...{ table: "letter_tally", unreadable: "The overview could not be read" },
-    viewer: { sees: "Retry pressure", lacks: [] },
+    ...{ table: "letter_tally", unreadable: "The overview could not be loaded" },
+    viewer: { sees: "Retries", lacks: [] },
   },
   {
-    ...{ name: "Pipes", path: "/pipes", reading: "Reading the pipes" },
+    ...{ name: "Queues and workers", path: "/pipes", reading: "Loading queues and workers" },
     empty: {
       tables: ["work_count", "work_entry"],
       says: "Nothing was dispatched in the last 1 h.",
     },
-    ...{ table: "pipe_sample", unreadable: "The pipes could not be read" },
-    viewer: { sees: "Dispatchers", lacks: ["Hand back", "Move"] },
+    ...{ table: "pipe_sample", unreadable: "Queues and workers could not be loaded" },
+    viewer: { sees: "Dispatchers", lacks: ["Release", "Move"] },
   },
   {
-    ...{ name: "Alerts", path: "/alerts", reading: "Reading alerts" },
-    empty: { tables: ["alert", "alert_rule"], says: "No rule watches anything." },
-    ...{ table: "alert", unreadable: "Alerts could not be read" },
+    ...{ name: "Alerts", path: "/alerts", reading: "Loading alerts" },
+    empty: { tables: ["alert", "alert_rule"], says: "No alert rules." },
+    ...{ table: "alert", unreadable: "Alerts could not be loaded" },
     viewer: { sees: "Rules", lacks: ["New rule", "Change rule"] },
   },
   {
-    ...{ name: "Audit", path: "/audit", reading: "Reading the audit" },
-    empty: { path: "/audit?q=never-there", says: "No entry fits." },
-    ...{ table: "audit", unreadable: "The audit could not be read" },
+    ...{ name: "Audit", path: "/audit", reading: "Loading the audit" },
+    empty: { path: "/audit?q=never-there", says: "No matching entries." },
+    ...{ table: "audit", unreadable: "The audit could not be loaded" },
     viewer: { sees: "Audit", lacks: [] },
   },
   {
-    ...{ name: "Settings, channels", path: "/settings/channels", reading: "Reading channels" },
-    empty: { tables: ["alert_channel"], says: "Alerts go nowhere yet." },
-    ...{ table: "alert_channel", unreadable: "Channels could not be read" },
+    ...{ name: "Settings, channels", path: "/settings/channels", reading: "Loading channels" },
+    empty: { tables: ["alert_channel"], says: "No alert channels yet." },
+    ...{ table: "alert_channel", unreadable: "Channels could not be loaded" },
     viewer: { sees: /Your role, viewer, may not see alert channels/, lacks: ["New channel"] },
   },
 ];
@@ -103,7 +103,7 @@ for (const { name, path, reading, empty, table, unreadable, viewer } of PAGES) {
 test("the audit is shown while its chain is still being checked", async ({ page }) => {
   await page.route(/audit\.verification/, () => undefined); // never answered
   await page.goto("/audit?q=never-there");
-  await expect(page.getByText("No entry fits.")).toBeVisible();
+  await expect(page.getByText("No matching entries.")).toBeVisible();
   await expect(page.getByText("Checking the chain…")).toBeVisible();
 });
 

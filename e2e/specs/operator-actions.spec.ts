@@ -21,7 +21,7 @@ async function act(
   await fillIn();
   await keys.press(dryRun);
   await expect(outcome).toBeFocused();
-  await expect(outcome).toContainText(name === "Resume" ? "Would call again" : "Would be done");
+  await expect(outcome).toContainText(name === "Resume" ? "Would retry the call" : "Would succeed");
   await keys.write(reason, "agreed on the phone");
   await keys.press(doIt);
   await expect(outcome).toContainText("Done");

@@ -35,8 +35,8 @@ test.describe("replay a dead letter", () => {
     const id = new URL(page.url()).pathname.split("/").at(-1) ?? "";
 
     await test.step("the dry run beside it shows both ways on and changes nothing", async () => {
-      await expect(letter.verdict).toContainText("Would be tried again");
-      await expect(letter.branches.filter({ hasText: "if it answers" }).first()).toContainText(
+      await expect(letter.verdict).toContainText("Would be retried");
+      await expect(letter.branches.filter({ hasText: "if it succeeds" }).first()).toContainText(
         "captured",
       );
       await expect(letter.branches.filter({ hasText: "if it fails again" })).toBeVisible();
@@ -94,7 +94,7 @@ test.describe("replay a dead letter", () => {
       await expect(audit.row(REASON).first()).toContainText(ADMIN.email);
       await expect(audit.row(REASON).first()).toContainText(`dead letter of ${ORDER}`);
       await expect(audit.row("processed").first()).toBeVisible(); // what the worker came to
-      await expect(audit.chain).toContainText("fit the chain");
+      await expect(audit.chain).toContainText("verified");
       await commandLine.verifyAudit();
     });
 

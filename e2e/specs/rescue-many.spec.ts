@@ -38,26 +38,26 @@ test.describe("rescue many dead letters", () => {
     });
 
     await test.step("a dry run of exactly these says what would come of them, and changes nothing", async () => {
-      await expect(bulk.dialog).toHaveAccessibleName("Replay 4 letters for real");
-      await expect(bulk.rehearsal).toContainText("4 letters rehearsed; nothing was changed");
+      await expect(bulk.dialog).toHaveAccessibleName("Replay 4 dead letters");
+      await expect(bulk.rehearsal).toContainText("4 dead letters checked; nothing was changed");
       await expect(bulk.rehearsal).toContainText("would call a service again");
       for (const order of ORDERS) expect(await charges(order)).toBe(0);
     });
 
     await test.step("nobody replays them without a reason", async () => {
       await expect(bulk.reason).toBeFocused();
-      await expect(bulk.confirm(/^Replay 4 letters$/)).toBeDisabled();
+      await expect(bulk.confirm(/^Replay 4 dead letters$/)).toBeDisabled();
     });
 
     await world.change({ card: { down: false } });
     await test.step("the job lets one go first, then the others, and ends", async () => {
       await bulk.first.fill("1");
       await bulk.reason.fill(REASON);
-      await bulk.confirm(/^Replay 4 letters$/).click();
-      await expect(job.title).toHaveText("Replay of 4 letters");
+      await bulk.confirm(/^Replay 4 dead letters$/).click();
+      await expect(job.title).toHaveText("Replay of 4 dead letters");
       await expect(job.state("Done")).toBeVisible(GIVEN_UP);
       await expect(job.progress).toContainText("4 of 4");
-      await expect(job.which(/^Came through 4$/)).toBeVisible();
+      await expect(job.which(/^Succeeded 4$/)).toBeVisible();
       for (const order of ORDERS) await expect(job.letters).toContainText(order);
       expect(await commandLine.showJob(job.id())).toMatchObject({ state: "done", succeeded: 4 });
     });

@@ -81,8 +81,10 @@ test.describe("rescue one group among many dead letters", () => {
     await test.step("a dry run says what would come of all of them, and changes none", async () => {
       await letters.chooseEverything();
       await letters.act("Replay…");
-      await expect(bulk.dialog).toHaveAccessibleName(`Replay ${GROUP} letters for real`);
-      await expect(bulk.rehearsal).toContainText(`${GROUP} letters rehearsed; nothing was changed`);
+      await expect(bulk.dialog).toHaveAccessibleName(`Replay ${GROUP} dead letters`);
+      await expect(bulk.rehearsal).toContainText(
+        `${GROUP} dead letters checked; nothing was changed`,
+      );
       await expect(bulk.rehearsal).toContainText("would call a service again");
     });
     const selection = new URL(page.url()).searchParams.get("selection") ?? "";
@@ -120,7 +122,9 @@ test.describe("rescue one group among many dead letters", () => {
         const { real } = await database.jobsOf(selection);
         expect(real).toHaveLength(1);
         const loser = started().includes(page) ? other : page;
-        await expect(bulkDialog(loser).dialog).toContainText("is replaying these letters already");
+        await expect(bulkDialog(loser).dialog).toContainText(
+          "is replaying these dead letters already",
+        );
         await loser.getByRole("link", { name: "Open the job" }).click();
         await expect(loser).toHaveURL(new RegExp(`/replay-jobs/${real[0]}`));
         await other.context().close();
@@ -138,7 +142,7 @@ test.describe("rescue one group among many dead letters", () => {
     };
 
     await test.step("a few go ahead while all others wait", async () => {
-      await expect(job.title).toHaveText(`Replay of ${GROUP} letters`);
+      await expect(job.title).toHaveText(`Replay of ${GROUP} dead letters`);
       await expect(job.state("Canary")).toBeVisible();
       await expect
         .poll(() => database.jobLetters(id))
@@ -166,7 +170,7 @@ test.describe("rescue one group among many dead letters", () => {
     await test.step("a worker is killed in the middle, and the next one goes on", async () => {
       const before = (await database.jobLetters(id)).succeeded ?? 0;
       await world.hold("card"); // calls are under way when it dies
-      await job.change("Resume", "Resume now", "they came through");
+      await job.change("Resume", "Resume now", "they succeeded");
       await expect.poll(async () => (await database.jobLetters(id)).open ?? 0).toBeGreaterThan(5);
       const killed = await database.workerPid();
       process.kill(killed, "SIGKILL");
@@ -218,7 +222,7 @@ test.describe("rescue one group among many dead letters", () => {
   });
 });
 
-const START = new RegExp(`^Replay ${GROUP} letters$`);
+const START = new RegExp(`^Replay ${GROUP} dead letters$`);
 const PAGE_LETTERS = 50;
 const PAGE_ITEMS = 100;
 
@@ -231,11 +235,11 @@ const NONE: Counts = { succeeded: 0, failed: 0, held: 0, skipped: 0, open: 0, wa
 
 function countsOnScreen(told: Readonly<Record<string, number>>): Counts {
   return {
-    succeeded: told["Came through"] ?? 0,
-    failed: told.Failed ?? 0,
+    succeeded: told.Succeeded ?? 0,
+    failed: told["Failed again"] ?? 0,
     held: told["Held back"] ?? 0,
-    skipped: told["Passed over"] ?? 0,
-    open: told["Under way"] ?? 0,
+    skipped: told.Skipped ?? 0,
+    open: told["In flight"] ?? 0,
     waiting: told.Waiting ?? 0,
   };
 }

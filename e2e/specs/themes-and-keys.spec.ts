@@ -22,7 +22,7 @@ test.describe("themes and keys", () => {
     await goBy(page, shell, "g m", "Choreography");
     await goBy(page, shell, "g d", "Dead letters");
     await goBy(page, shell, "g a", "AsyncAPI");
-    await goBy(page, shell, "g p", "Pipes");
+    await goBy(page, shell, "g p", "Queues and workers");
     await goBy(page, shell, "g o", "Overview");
 
     await shell.chooseTheme("Light");

@@ -39,7 +39,7 @@ test.describe("the console tells the truth", () => {
     await database.withoutTable("dead_letter", async () => {
       await letters.open();
       await expect(letters.unreadable).toBeVisible();
-      await expect(shell.errors.first()).toContainText("There may be letters.");
+      await expect(shell.errors.first()).toContainText("There may be dead letters.");
       await expect(letters.empty).toHaveCount(0);
     });
     await letters.tryAgain();
@@ -48,7 +48,7 @@ test.describe("the console tells the truth", () => {
 
     await page.route(/\/api\/trpc\/.*conversations\.list/, (route) => route.abort());
     await page.goto("/conversations");
-    await expect(page.getByText("Conversations could not be read")).toBeVisible();
+    await expect(page.getByText("Conversations could not be loaded")).toBeVisible();
     await expect(shell.errors).toContainText("The console did not answer");
   });
 });

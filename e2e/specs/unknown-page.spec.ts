@@ -26,7 +26,7 @@ test.describe("unknown places", () => {
     await instance.open("order", "order-nobody-placed");
     await expect(instance.noInstance).toBeVisible();
     await page.goto("/dead-letters/no-such-letter");
-    await expect(page.getByText("There is no such letter.")).toBeVisible();
+    await expect(page.getByText("Dead letter not found.")).toBeVisible();
     await page.goto("/conversations/no-such-conversation");
     await expect(page.getByText("No envelope of no-such-conversation is recorded.")).toBeVisible();
     await expect(shell.errors).toHaveCount(0);

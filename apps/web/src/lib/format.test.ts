@@ -75,8 +75,8 @@ describe("numbers and ids", () => {
   it("say what is not known", () => {
     expect(formatKnownCount(undefined)).toBe("…");
     expect(formatKnownCount(10_000, true)).toBe("≥ 10,000");
-    expect(formatPlural(1, "letter")).toBe("1 letter");
-    expect(formatPlural(1_284, "letter")).toBe("1,284 letters");
+    expect(formatPlural(1, "dead letter")).toBe("1 dead letter");
+    expect(formatPlural(1_284, "dead letter")).toBe("1,284 dead letters");
     expect(formatBytes(312)).toBe("312 bytes");
     expect([0, 0.421, 3.14, 148.4].map(formatRate)).toEqual(["0", "0.42", "3.1", "148"]);
     expect([0, 0.006, 0.12, 1].map(formatPercent)).toEqual(["0 %", "0.6 %", "12 %", "100 %"]);

@@ -12,7 +12,7 @@ export function ChartView(props: {
     <QueryView
       query={props.query}
       what="its chart"
-      consequence="It may be moving all the same."
+      consequence="The instance may still be running."
       rows={12}
     >
       {props.children}

@@ -16,7 +16,7 @@ export function ForAdmins(props: { readonly what: string; readonly children: Rea
           props.children
         ) : (
           <EmptyState title={`Your role, ${role}, may not see ${props.what}.`} because="filtered">
-            Somebody who may administer can change that, under Settings, Users.
+            An admin can change your role under Settings, Users.
           </EmptyState>
         )
       }

@@ -24,8 +24,8 @@ export function NotDone(props: {
     );
   }
   return (
-    <Note kind="bad" className={className} title="It is not known whether it was done.">
-      {why} Look at what is recorded before you try again.
+    <Note kind="bad" className={className} title="The result is unknown.">
+      {why} Check the history before you retry.
     </Note>
   );
 }

@@ -48,7 +48,7 @@ describe("QueryView", () => {
     expect(screen.getByText("known: …")).toBeDefined();
     act(() => void vi.advanceTimersByTime(500));
     expect(screen.queryByText("Mara")).toBeNull();
-    expect(screen.getByText("Reading names")).toBeDefined();
+    expect(screen.getByText("Loading names")).toBeDefined();
   });
 
   it("keeps what only grows", async () => {
@@ -72,7 +72,7 @@ describe("QueryView", () => {
     );
     await screen.findByText("Mara");
     fireEvent.click(screen.getByRole("button"));
-    expect((await screen.findByRole("alert")).textContent).toContain("Names could not be read");
+    expect((await screen.findByRole("alert")).textContent).toContain("Names could not be loaded");
     expect(screen.queryByText("Mara")).toBeNull();
   });
 });

@@ -45,7 +45,7 @@ export function QueryView<Data>(props: QueryViewProps<Data>) {
   if (query.isError) {
     return (
       <ErrorState
-        title={`${sentence(what)} could not be read`}
+        title={`${sentence(what)} could not be loaded`}
         consequence={`${sentence(messageOf(query.error))}. ${consequence}`}
         className={props.className}
         onRetry={() => void query.refetch()}
@@ -53,7 +53,7 @@ export function QueryView<Data>(props: QueryViewProps<Data>) {
       />
     );
   }
-  return <LoadingState label={`Reading ${what}`} rows={props.rows} className={props.className} />;
+  return <LoadingState label={`Loading ${what}`} rows={props.rows} className={props.className} />;
 }
 
 /** Whether something has been so for a while without a break. */

@@ -35,7 +35,7 @@ describe("Dialog", () => {
   it("starts on the field that asks to be the first", () => {
     open(
       <>
-        <input aria-label="Pace" />
+        <input aria-label="Limits" />
         <textarea aria-label="Reason" data-first />
       </>,
     );

@@ -8,8 +8,8 @@ export function RangeChoice(props: {
 }) {
   return (
     <>
-      <span className="text-12 text-ink-2">Charts over</span>
-      <Segmented label="Charts over" options={CHART_RANGES} {...props} />
+      <span className="text-12 text-ink-2">Time range</span>
+      <Segmented label="Time range" options={CHART_RANGES} {...props} />
     </>
   );
 }

@@ -15,7 +15,7 @@ export function ReasonField({
   return (
     <TextArea
       label="Reason"
-      hint="required, kept in the audit"
+      hint="required, recorded in the audit log"
       maxLength={REASON_MAX}
       onChange={(event) => onChange(event.target.value)}
       {...rest}

@@ -28,8 +28,8 @@ export function SchemaFields(props: {
         <tr>
           <Th>Field</Th>
           <Th>Type</Th>
-          <Th>Need</Th>
-          <Th>Meaning</Th>
+          <Th>Required</Th>
+          <Th>Description</Th>
         </tr>
       </thead>
       <tbody>

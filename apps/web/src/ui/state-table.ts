@@ -30,7 +30,7 @@ interface StateLook {
 
 /** The one table from a state to its word, colour, glyph and outline, for charts, lists, timelines and palette alike. */
 export const STATES = {
-  rest: { label: "At rest", tone: "faint", glyph: "instances", outline: "rest" },
+  rest: { label: "Not visited", tone: "faint", glyph: "instances", outline: "rest" },
   active: { label: "Active", tone: "blue", glyph: "st-active", outline: "active", token: true },
   visited: { label: "Visited", tone: "plain", glyph: "st-visited", outline: "visited" },
   failed: { label: "Failed", tone: "red", glyph: "st-failed", outline: "failed" },
@@ -49,7 +49,7 @@ export const STATES = {
   },
   possible: { label: "Possible next", tone: "blue", glyph: "st-possible", outline: "possible" },
   unreachable: {
-    label: "Cannot be reached now",
+    label: "Unreachable now",
     tone: "faint",
     glyph: "st-unreachable",
     outline: "unreachable",

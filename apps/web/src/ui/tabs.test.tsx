@@ -13,7 +13,7 @@ describe("Tabs", () => {
   it("moves by arrow keys, and leaves those with a modifier to the browser, whose way back they are", () => {
     const onChange = vi.fn();
     render(
-      <Tabs label="Story" value="timeline" tabs={TABS} onChange={onChange}>
+      <Tabs label="Instance details" value="timeline" tabs={TABS} onChange={onChange}>
         Panel
       </Tabs>,
     );

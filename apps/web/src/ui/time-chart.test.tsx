@@ -26,8 +26,8 @@ describe("TimeChart", () => {
     expect(told).toEqual([
       "2 waiting",
       "none",
-      "nobody looked",
-      "nobody looked",
+      "no sample recorded",
+      "no sample recorded",
       "5 waiting",
       "3 waiting",
     ]);
@@ -38,7 +38,7 @@ describe("TimeChart", () => {
       "Waiting: waiting 1 at the end, 7 at most",
     );
     expect(draw([2, 1, 1, null]).querySelector("svg")?.getAttribute("aria-label")).toBe(
-      "Waiting: waiting not known at the end, 2 at most",
+      "Waiting: waiting unknown at the end, 2 at most",
     );
   });
 

@@ -201,7 +201,7 @@ function describeSeries(series: readonly ChartSeries[], format: (value: number) 
     .map(({ label, values }) => {
       const known = values.filter((value) => value !== null);
       const last = values.at(-1) ?? null;
-      const now = last === null ? "not known" : format(last);
+      const now = last === null ? "unknown" : format(last);
       return `${label} ${now} at the end, ${format(Math.max(0, ...known))} at most`;
     })
     .join("; ");
@@ -214,7 +214,7 @@ function bucketWords(
   total: number,
   format: (value: number) => string,
 ): string {
-  if (series.every(({ values }) => values[at] === null)) return `${time}: nobody looked`;
+  if (series.every(({ values }) => values[at] === null)) return `${time}: no sample recorded`;
   if (total === 0) return `${time}: none`;
   const parts = series
     .filter(({ values }) => (values[at] ?? 0) > 0)

@@ -4,7 +4,7 @@ import { RegisterForm } from "@/features/sign-in/register-form.tsx";
 import { env } from "@/server/env.ts";
 import { DataProvider } from "@/trpc/react.tsx";
 
-export const metadata: Metadata = { title: "Make an account" };
+export const metadata: Metadata = { title: "Create an account" };
 export const dynamic = "force-dynamic";
 
 /** `/register`: there only where people may register themselves. */

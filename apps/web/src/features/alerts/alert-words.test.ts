@@ -33,12 +33,12 @@ const notice = (over: Partial<Notice>): Notice => ({
 
 describe("a rule in words", () => {
   it.each([
-    [{}, "from 3 letters of a consumer in 5 min"],
-    [{ threshold: 1 }, "from 1 letter of a consumer in 5 min"],
-    [{ machineId: "mail" }, "from 3 letters of a consumer in 5 min, of mail only"],
+    [{}, "at least 3 dead letters per consumer in 5 min"],
+    [{ threshold: 1 }, "at least 1 dead letter per consumer in 5 min"],
+    [{ machineId: "mail" }, "at least 3 dead letters per consumer in 5 min, for mail only"],
     [{ signal: "no-worker" }, "no worker is alive"],
-    [{ signal: "compensation-ratio", threshold: 0.1 }, "from 10 % compensated in an hour"],
-    [{ signal: "of another version" }, "from 3"],
+    [{ signal: "compensation-ratio", threshold: 0.1 }, "at least 10 % compensated in an hour"],
+    [{ signal: "of another version" }, "at least 3"],
   ])("%j", (over, words) => {
     expect(ruleWords(rule(over))).toBe(words);
   });
@@ -46,12 +46,12 @@ describe("a rule in words", () => {
 
 describe("a notice in words", () => {
   it.each([
-    [{}, "will tell on call", false],
-    [{ outcome: "sent", attempts: 1 }, "told on call", false],
-    [{ outcome: "sent", kind: "recovered" }, "told on call, that it is over", false],
-    [{ attempts: 2, lastError: "503" }, "tells on call again, tried 2×: 503", true],
-    [{ outcome: "gave up", lastError: "503" }, "gave up on on call: 503", true],
-    [{ outcome: "needless" }, "not told on call: it was over before quiet hours were", false],
+    [{}, "will notify on call", false],
+    [{ outcome: "sent", attempts: 1 }, "notified on call", false],
+    [{ outcome: "sent", kind: "recovered" }, "notified on call (recovery)", false],
+    [{ attempts: 2, lastError: "503" }, "retrying on call after 2 attempts: 503", true],
+    [{ outcome: "gave up", lastError: "503" }, "failed to notify on call: 503", true],
+    [{ outcome: "needless" }, "did not notify on call: resolved during quiet hours", false],
   ])("%j", (over, words, failing) => {
     expect(noticeWords(notice(over))).toBe(words);
     expect(isFailing(notice(over))).toBe(failing);

@@ -1,4 +1,4 @@
-import { formatCount, formatPercent } from "@/lib/format-number.ts";
+import { formatCount, formatPercent, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import type { RouterInputs, RouterOutputs } from "@/trpc/react.tsx";
 
@@ -11,14 +11,14 @@ export type Signal = RuleDraft["signal"];
 
 /** What each signal is called, what its threshold counts, and what it is unless somebody says otherwise. */
 export const SIGNALS = {
-  "new-letter": { label: "New dead letters", unit: "letters of a consumer in 5 min", from: 1 },
-  "stuck-compensation": { label: "Stuck compensation", unit: "instances of a machine", from: 1 },
-  overdue: { label: "Overdue", unit: "instances of a machine", from: 1 },
+  "new-letter": { label: "New dead letters", unit: "dead letters per consumer in 5 min", from: 1 },
+  "stuck-compensation": { label: "Stuck compensation", unit: "instances per machine", from: 1 },
+  overdue: { label: "Overdue", unit: "instances per machine", from: 1 },
   "oldest-waiting": { label: "Oldest waiting envelope", unit: "seconds", from: 60 },
   "no-worker": { label: "No worker", unit: "project without a worker", from: 1 },
   "compensation-ratio": {
     label: "Compensation ratio",
-    unit: "of those ended in an hour (0.1 is 10 %)",
+    unit: "of instances finished in the last hour (0.1 is 10 %)",
     from: 0.1,
   },
 } as const satisfies Record<Signal, { label: string; unit: string; from: number }>;
@@ -34,14 +34,14 @@ export function isSignal(signal: string): signal is Signal {
 
 /** A rule in one line: `from 3 letters of a consumer in 5 min, of mail only`. */
 export function ruleWords({ signal, threshold, machineId }: Rule): string {
-  if (!isSignal(signal)) return `from ${threshold}`;
-  const only = machineId === undefined ? "" : `, of ${machineId} only`;
+  if (!isSignal(signal)) return `at least ${threshold}`;
+  const only = machineId === undefined ? "" : `, for ${machineId} only`;
   if (signal === "no-worker") return `no worker is alive${only}`;
   if (signal === "compensation-ratio")
-    return `from ${formatPercent(threshold)} compensated in an hour${only}`;
+    return `at least ${formatPercent(threshold)} compensated in an hour${only}`;
   const { unit: many } = SIGNALS[signal];
-  const unit = threshold === 1 ? many.replace(/^(\w+)s\b/, "$1") : many;
-  return `from ${formatCount(threshold)} ${unit}${only}`;
+  const unit = threshold === 1 ? many.replace(/^((?:dead )?\w+)s\b/, "$1") : many;
+  return `at least ${formatCount(threshold)} ${unit}${only}`;
 }
 
 /** Where what an alert is about is listed. */
@@ -62,12 +62,12 @@ export function placeOf({ signal, subject }: Pick<Alert, "signal" | "subject">):
 
 /** How telling a channel stands, in words. */
 export function noticeWords({ channel, kind, outcome, attempts, lastError }: Notice): string {
-  const what = kind === "recovered" ? `${channel}, that it is over` : channel;
-  if (outcome === "sent") return `told ${what}`;
-  if (outcome === "needless") return `not told ${what}: it was over before quiet hours were`;
-  if (outcome === "gave up") return `gave up on ${what}: ${lastError ?? "it failed"}`;
-  if (attempts === 0) return `will tell ${what}`;
-  return `tells ${what} again, tried ${attempts}×: ${lastError ?? "no answer yet"}`;
+  const what = kind === "recovered" ? `${channel} (recovery)` : channel;
+  if (outcome === "sent") return `notified ${what}`;
+  if (outcome === "needless") return `did not notify ${what}: resolved during quiet hours`;
+  if (outcome === "gave up") return `failed to notify ${what}: ${lastError ?? "it failed"}`;
+  if (attempts === 0) return `will notify ${what}`;
+  return `retrying ${what} after ${formatPlural(attempts, "attempt")}: ${lastError ?? "no response yet"}`;
 }
 
 /** Whether telling went wrong so far. */

@@ -22,7 +22,7 @@ describe("AlertsPage", () => {
       "alerts.list": () => ALERTS,
       "alerts.rules": () => rules,
     });
-    await screen.findByText("No rule watches anything.");
+    await screen.findByText("No alert rules.");
     rules = [RULE];
     await hint({ audit: true });
     expect(await screen.findByText("letters")).toBeDefined();

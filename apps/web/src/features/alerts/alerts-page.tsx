@@ -57,12 +57,7 @@ export function AlertsPage() {
             <QueryView query={rules} what="rules" consequence="Some may be there." rows={4}>
               {(all) => <RulesCard rules={all} onEdit={mayEdit ? setEdited : undefined} />}
             </QueryView>
-            <AlertsCard
-              title="Before"
-              alerts={list.past}
-              leftOut={0}
-              empty="Nothing was wrong yet."
-            />
+            <AlertsCard title="Before" alerts={list.past} leftOut={0} empty="No past alerts." />
           </>
         )}
       </QueryView>

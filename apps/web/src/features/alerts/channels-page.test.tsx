@@ -18,7 +18,7 @@ const read: ReadPage = {
   consequence: "Some may be there.",
   answer: [CHANNEL],
   shown: "on call",
-  none: { answer: [], words: "Alerts go nowhere yet." },
+  none: { answer: [], words: "No alert channels yet." },
 };
 
 describe("ChannelsPage", () => {

@@ -44,8 +44,8 @@ function Channels({ onEdit }: { readonly onEdit: (channel: Channel) => void }) {
       <QueryView query={query} what="channels" consequence="Some may be there." rows={4}>
         {(channels) =>
           channels.length === 0 ? (
-            <EmptyState title="Alerts go nowhere yet." because="filtered">
-              A channel is a signed webhook, a Slack-compatible one, or mail.
+            <EmptyState title="No alert channels yet." because="filtered">
+              A channel is a signed webhook, a Slack-compatible webhook or email.
             </EmptyState>
           ) : (
             <ul>

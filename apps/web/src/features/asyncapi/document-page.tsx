@@ -146,12 +146,12 @@ function NoMessage(props: { readonly isSilent: boolean; readonly onClear: () => 
   return (
     <Card className="flex flex-col">
       {props.isSilent ? (
-        <EmptyState title="Nothing is taken and nothing sent." because="filtered">
+        <EmptyState title="It sends and receives no messages." because="filtered">
           The document names no operation.
         </EmptyState>
       ) : (
         <EmptyState
-          title="No message fits."
+          title="No matching messages."
           because="filtered"
           action={
             <button type="button" className="link" onClick={props.onClear}>
@@ -168,7 +168,7 @@ function NoDocument({ name }: { readonly name: string }) {
   return (
     <Card>
       <EmptyState
-        title="There is no such document."
+        title="Document not found."
         because="filtered"
         action={<ButtonLink href={paths.asyncapi()}>All documents</ButtonLink>}
       >

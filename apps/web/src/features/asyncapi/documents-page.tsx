@@ -20,7 +20,7 @@ const REFRESH_MS = 2_000; // machines change when a worker starts
 const GROUPS = [
   { kind: "machine", title: "Machines", none: "No machine is registered." },
   { kind: "system", title: "Systems", none: "No project is registered." },
-  { kind: "import", title: "Services of others", none: "No document was imported." },
+  { kind: "import", title: "External services", none: "No document was imported." },
 ] as const;
 
 /** Every document: of each machine, of whole projects, and of other people's services. */
@@ -35,7 +35,7 @@ export function DocumentsPage() {
     <>
       <PageTitle
         title="AsyncAPI"
-        sub="What each machine takes and sends, from the chart that runs"
+        sub="The events each machine consumes and publishes, from its running chart"
         actions={<DocumentActions />}
       />
       <QueryView
@@ -73,7 +73,7 @@ function Documents({ list }: { readonly list: List }) {
               <p className="px-3.5 py-3 text-12 text-ink-3">
                 {none}{" "}
                 {kind === "import"
-                  ? "An AsyncAPI file of a service outside is shown here, and names it in conversations."
+                  ? "Import an external service's AsyncAPI document to list it here and name it in conversations."
                   : "They appear when a worker starts with a project."}
               </p>
             )}
@@ -101,7 +101,7 @@ function DocumentsTable(props: {
           <Th>Version</Th>
           <Th end>Receives</Th>
           <Th end>Sends</Th>
-          <Th>Open letters</Th>
+          <Th>Open dead letters</Th>
           <Th end>Versions</Th>
           <Th end>Since</Th>
         </tr>
@@ -122,7 +122,7 @@ function DocumentsTable(props: {
             <Td end>{row.receives}</Td>
             <Td end>{row.sends}</Td>
             <Td className="text-red">
-              {row.openLetters > 0 && formatPlural(row.openLetters, "letter")}
+              {row.openLetters > 0 && formatPlural(row.openLetters, "dead letter")}
             </Td>
             <Td end className="text-ink-2">
               {row.versions}

@@ -21,14 +21,14 @@ describe("AuditPage", () => {
   it("says that there is nothing yet on its first page only", async () => {
     address.search = "";
     drawWithAnswers(<AuditPage />, answers);
-    expect(await screen.findByText("Nothing was done yet.")).toBeDefined();
+    expect(await screen.findByText("No audit entries yet.")).toBeDefined();
   });
 
   it("leads back to the first page from an empty one further on", async () => {
     address.search = "after=1";
     drawWithAnswers(<AuditPage />, answers);
-    expect(await screen.findByText(/^There is nothing further/)).toBeDefined();
-    expect(screen.queryByText("Nothing was done yet.")).toBeNull();
+    expect(await screen.findByText(/^No older results/)).toBeDefined();
+    expect(screen.queryByText("No audit entries yet.")).toBeNull();
     expect(screen.getByRole("button", { name: /^Back to the/ })).toBeDefined();
   });
 });

@@ -96,7 +96,7 @@ function NoRows(props: {
   if (onNewest) {
     return (
       <EmptyState
-        title="There is nothing further back."
+        title="No older results."
         because="filtered"
         action={<Button onClick={onNewest}>Back to the newest</Button>}
       />
@@ -104,18 +104,18 @@ function NoRows(props: {
   }
   if (!isNarrowed(filter)) {
     return (
-      <EmptyState title="Nothing was done yet." because="filtered">
+      <EmptyState title="No audit entries yet." because="filtered">
         Replays and resolutions appear here, each with its reason.
       </EmptyState>
     );
   }
   return (
     <EmptyState
-      title="No entry fits."
+      title="No matching entries."
       because="filtered"
       action={<Button onClick={onClear}>Clear filters</Button>}
     >
-      Narrowed to {filterWords(filter)}.
+      Filters: {filterWords(filter)}.
     </EmptyState>
   );
 }

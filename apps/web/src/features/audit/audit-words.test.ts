@@ -8,7 +8,7 @@ describe("actionWords", () => {
     ["user.create_first_admin", "create the first admin"],
     ["token revoke", "revoke a token"],
     ["feed move", "move a feed"],
-    ["audit.check", "check the audit"],
+    ["audit.check", "verify the audit log"],
     ["something new", "something new"],
   ])("says %s as '%s'", (action, words) => {
     expect(actionWords(action)).toBe(words);
@@ -51,8 +51,8 @@ describe("outcomeOf", () => {
   it.each([
     ["processed", "processed", "green"],
     ["dead_lettered", "failed again", "red"],
-    ["whole", "whole", "green"],
-    ["broken", "does not fit", "red"],
+    ["whole", "intact", "green"],
+    ["broken", "broken", "red"],
     ["something new", "something new", "plain"],
   ])("says %s as '%s'", (outcome, words, tone) => {
     expect(outcomeOf(outcome)).toEqual({ words, tone });
@@ -61,10 +61,10 @@ describe("outcomeOf", () => {
 
 describe("checkWords", () => {
   it.each([
-    [{ ...CHECKED, checked: 4_812 }, "4,812 records, whole"],
-    [{ ...CHECKED, checked: 1 }, "1 record, whole"],
-    [{ ...CHECKED, checked: 200_000, isPartial: true }, "the newest 200,000 records, whole"],
-    [{ ...CHECKED, brokenSeq: "3" }, "5 records, row 3 does not fit"],
+    [{ ...CHECKED, checked: 4_812 }, "4,812 records, intact"],
+    [{ ...CHECKED, checked: 1 }, "1 record, intact"],
+    [{ ...CHECKED, checked: 200_000, isPartial: true }, "the newest 200,000 records, intact"],
+    [{ ...CHECKED, brokenSeq: "3" }, "5 records, row 3 fails verification"],
   ])("says what came out: %j", (check, words) => {
     expect(checkWords(check)).toBe(words);
   });
@@ -72,13 +72,13 @@ describe("checkWords", () => {
 
 describe("verificationWords", () => {
   it.each([
-    [CHECKED, true, "All 5 rows fit the chain"],
-    [{ ...CHECKED, checked: 1 }, true, "The one row fits the chain"],
+    [CHECKED, true, "All 5 rows verified"],
+    [{ ...CHECKED, checked: 1 }, true, "1 row verified"],
     [{ ...CHECKED, checked: 0 }, true, "No rows yet"],
     [
       { ...CHECKED, checked: 20_000, isPartial: true },
       true,
-      "The newest 20,000 rows fit the chain; older ones were not checked",
+      "The newest 20,000 rows verified; older rows were not checked",
     ],
   ])("tells how much was checked: %j", (verification, isSound, words) => {
     expect(verificationWords(verification)).toEqual({ isSound, words });
@@ -87,7 +87,7 @@ describe("verificationWords", () => {
   it("names the first row that does not fit", () => {
     expect(verificationWords({ ...CHECKED, brokenSeq: "3" })).toMatchObject({
       isSound: false,
-      words: expect.stringContaining("Row 3 does not fit"),
+      words: expect.stringContaining("Row 3 fails verification"),
     });
   });
 });

@@ -10,15 +10,15 @@ export type Verification = RouterOutputs["audit"]["verification"];
 const ACTIONS: Readonly<Record<string, string>> = {
   "alerts.channel": "edit an alert channel",
   "alerts.rule": "edit an alert rule",
-  "asyncapi.forget": "forget a document",
+  "asyncapi.forget": "delete a document",
   "asyncapi.import": "import a document",
-  "asyncapi.public": "say who sees documents",
-  "audit.check": "check the audit",
-  "feed forget": "forget a feed",
+  "asyncapi.public": "change document visibility",
+  "audit.check": "verify the audit log",
+  "feed forget": "delete a feed",
   "feed move": "move a feed",
   replay: "replay",
-  "replay-job": "work through many",
-  reseal: "seal anew",
+  "replay-job": "run a bulk job",
+  reseal: "reseal",
   resolve: "resolve",
   "role.remove": "remove a role",
   "role.save": "save a role",
@@ -29,18 +29,18 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "user.accept_invitation": "accept an invitation",
   "user.add_second_factor": "add a second factor",
   "user.change_password": "change a password",
-  "user.change_role": "give a role",
+  "user.change_role": "change a user's role",
   "user.create_first_admin": "create the first admin",
-  "user.disable": "disable somebody",
-  "user.enable": "enable somebody",
+  "user.disable": "disable a user",
+  "user.enable": "enable a user",
   "user.end_sessions": "end sessions",
-  "user.invite": "invite somebody",
+  "user.invite": "invite a user",
   "user.remove_second_factor": "remove a second factor",
   "user.renew_recovery_codes": "renew recovery codes",
-  "user.reset_password": "make a link for a password",
-  "user.set_password": "set a password by a link",
-  "view.unshare": "take a shared view away",
-  "worker hand-back": "hand back leases",
+  "user.reset_password": "create a password reset link",
+  "user.set_password": "set a password from a link",
+  "view.unshare": "delete a shared view",
+  "worker hand-back": "release leases",
 };
 
 /** An action in words; one that this version does not know is shown as it is. */
@@ -80,16 +80,17 @@ export function outcomeOf(outcome: string): {
   switch (outcome) {
     case "processed":
     case "resolved":
-    case "whole":
       return { words: outcome, tone: "green" };
+    case "whole":
+      return { words: "intact", tone: "green" };
     case "dead_lettered":
       return { words: "failed again", tone: "red" };
     case "broken":
-      return { words: "does not fit", tone: "red" };
+      return { words: "broken", tone: "red" };
     case "refused":
       return { words: "refused", tone: "red" };
     case "retrying":
-      return { words: "being tried again", tone: "plain" };
+      return { words: "retrying", tone: "plain" };
     case "ignored":
       return { words: "ignored", tone: "amber" };
     case "duplicate":
@@ -106,7 +107,7 @@ export function checkWords({
   brokenSeq,
 }: Pick<Verification, "checked" | "isPartial" | "brokenSeq">): string {
   const records = `${isPartial ? "the newest " : ""}${formatPlural(checked, "record")}`;
-  return `${records}, ${brokenSeq === undefined ? "whole" : `row ${brokenSeq} does not fit`}`;
+  return `${records}, ${brokenSeq === undefined ? "intact" : `row ${brokenSeq} fails verification`}`;
 }
 
 /** The state of the chain in one sentence. */
@@ -117,16 +118,16 @@ export function verificationWords({ checked, isPartial, brokenSeq }: Verificatio
   if (brokenSeq !== undefined) {
     return {
       isSound: false,
-      words: `Row ${brokenSeq} does not fit the chain: it, or the one before it, was changed or is missing.`,
+      words: `Row ${brokenSeq} fails verification: it or the previous row was changed or is missing.`,
     };
   }
-  const fit = checked === 1 ? "fits" : "fit";
+
   const count = checked.toLocaleString("en-GB");
   if (checked === 0) return { isSound: true, words: "No rows yet" };
   return {
     isSound: true,
     words: isPartial
-      ? `The newest ${count} rows fit the chain; older ones were not checked`
-      : `${checked === 1 ? "The one row" : `All ${count} rows`} ${fit} the chain`,
+      ? `The newest ${count} rows verified; older rows were not checked`
+      : `${checked === 1 ? "1 row" : `All ${count} rows`} verified`,
   };
 }

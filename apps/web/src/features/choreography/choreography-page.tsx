@@ -50,7 +50,7 @@ export function ChoreographyPage() {
       <QueryView
         query={query}
         what="the choreography"
-        consequence="Machines may be talking to each other."
+        consequence="Machines may still be exchanging events."
         rows={10}
       >
         {(data) =>
@@ -77,7 +77,7 @@ function Content(props: { readonly data: ChoreographyView; readonly view: "map" 
   return (
     <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_340px]">
       <Card
-        label={view === "map" ? "Map" : "Who tells whom what"}
+        label={view === "map" ? "Map" : "Event flows"}
         className="flex min-h-120 flex-col overflow-hidden drawer:min-h-0"
       >
         {view === "map" ? (

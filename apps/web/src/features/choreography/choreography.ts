@@ -10,7 +10,7 @@ export type MapLink = ChoreographyView["links"][number];
 export const NODE_KINDS = {
   machine: { glyph: "instances", words: "machine" },
   service: { glyph: "external", words: "observed, no chart" },
-  outside: { glyph: "enter", words: "sends from outside" },
+  outside: { glyph: "enter", words: "external producer" },
   relay: { glyph: "pipes", words: "relay" },
   feed: { glyph: "pipes", words: "feed" },
 } as const satisfies Record<MapNode["kind"], { glyph: string; words: string }>;

@@ -85,7 +85,7 @@ function NothingChosen() {
       <PageTitle title="Compare" />
       <Card>
         <EmptyState
-          title="Nothing is chosen."
+          title="Nothing selected."
           because="filtered"
           action={<ButtonLink href={paths.instances()}>All instances</ButtonLink>}
         >

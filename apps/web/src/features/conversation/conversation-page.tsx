@@ -67,7 +67,7 @@ export function ConversationPage({ correlationId, renderGraph }: ConversationPag
     return (
       <Card>
         <EmptyState title={`No envelope of ${correlationId} is recorded.`} because="filtered">
-          It may be older than what is kept.
+          It may have expired.
         </EmptyState>
       </Card>
     );
@@ -136,7 +136,7 @@ function Unmarked({ conversation }: { readonly conversation: Conversation }) {
   const { letters, letterCount, waiting, waitingCount } = conversation;
   if (letterCount <= letters.length && waitingCount <= waiting.length) return null;
   return (
-    <Note kind="warn" title="Not all that is wrong is marked.">
+    <Note kind="warn" title="Not all problems are marked.">
       {formatCount(letters.length)} of {formatCount(letterCount)} dead letters and{" "}
       {formatCount(waiting.length)} of {formatCount(waitingCount)} waiting envelopes are marked in
       the drawing, the oldest of each.

@@ -42,7 +42,7 @@ export function ConversationsPage() {
               <ConversationTable rows={rows} />
             ) : (
               <EmptyState title="No conversations yet." because="filtered">
-                They appear with the first event that a machine takes.
+                They appear with the first event that a machine consumes.
               </EmptyState>
             )
           }
@@ -67,13 +67,13 @@ function ConversationTable({ rows }: { readonly rows: readonly Row[] }) {
             <Th>Subject</Th>
             <Th>Correlation id</Th>
             <Th>Machines</Th>
-            <Th>Is</Th>
+            <Th>Status</Th>
             <Th end>Envelopes</Th>
-            <Th>Letters</Th>
+            <Th>Dead letters</Th>
             <Th end className="max-drawer:hidden">
               Started
             </Th>
-            <Th end>Moved</Th>
+            <Th end>Last activity</Th>
           </tr>
         </thead>
         <tbody>
@@ -107,7 +107,9 @@ function ConversationCells({ row }: { readonly row: Row }) {
         <ConversationChip row={row} />
       </Td>
       <Td end>{formatCount(row.envelopes)}</Td>
-      <Td className="text-red">{row.openLetters > 0 && formatPlural(row.openLetters, "letter")}</Td>
+      <Td className="text-red">
+        {row.openLetters > 0 && formatPlural(row.openLetters, "dead letter")}
+      </Td>
       <Td end className="text-ink-2 max-drawer:hidden">
         <Time at={row.startedAt} />
       </Td>
@@ -121,5 +123,9 @@ function ConversationCells({ row }: { readonly row: Row }) {
 /** One instance that nothing will move holds up its conversation, whatever the others do. */
 function ConversationChip({ row }: { readonly row: Row }) {
   if (row.stuck > 0) return <StateChip state="stuck" />;
-  return row.active > 0 ? <StateChip state="active" /> : <StateChip state="done">Over</StateChip>;
+  return row.active > 0 ? (
+    <StateChip state="active" />
+  ) : (
+    <StateChip state="done">Finished</StateChip>
+  );
 }

@@ -26,15 +26,15 @@ describe("bulkObstacle", () => {
   });
 
   it.each([
-    [{ reason: "  " }, "Give a reason."],
-    [{ typed: "210" }, "Type 209 to go on."],
-    [{ rehearsal: undefined }, "Waits for the dry run."],
+    [{ reason: "  " }, "Enter a reason."],
+    [{ typed: "210" }, "Type 209 to confirm."],
+    [{ rehearsal: undefined }, "Waiting for the dry run."],
     [
       { rehearsal: { ...done, state: "running", waiting: 9 } as const },
-      "Waits until 209 are rehearsed.",
+      "Waiting for the dry run to check 209.",
     ],
-    [{ numbersFit: false }, "A number above does not fit."],
-    [{ selection: { purpose: "replay", letters: 0 } as const }, "There is no such letter."],
+    [{ numbersFit: false }, "A number above is invalid."],
+    [{ selection: { purpose: "replay", letters: 0 } as const }, "Dead letter not found."],
     [
       { selection: { purpose: "archive", letters: 10_001 } as const },
       "At most 10,000 at once: narrow the filter.",
@@ -54,9 +54,9 @@ describe("bulkObstacle", () => {
 
 describe("words about a selection", () => {
   it("name verb and count, and what is left out", () => {
-    expect(titleWords({ purpose: "replay", letters: 1 })).toBe("Replay 1 letter for real");
+    expect(titleWords({ purpose: "replay", letters: 1 })).toBe("Replay 1 dead letter");
     expect(titleWords({ purpose: "resolve", letters: 2 })).toBe(
-      "Resolve 2 letters without a replay",
+      "Resolve 2 dead letters without a replay",
     );
     expect(leftOutWords({ state: 3 })).toEqual([
       "3 captured from chart states: resume their instances instead",
@@ -67,7 +67,7 @@ describe("words about a selection", () => {
     const kinds = (...sources: string[]) => ({ kinds: sources.map((source) => ({ source })) });
     expect(handOverWords(kinds("envelope", "effect"))).toBeUndefined();
     for (const selection of [kinds("envelope", "relay"), kinds("feed"), {}]) {
-      expect(handOverWords(selection)).toContain("cannot know whether it takes them");
+      expect(handOverWords(selection)).toContain("cannot predict whether they are accepted");
     }
   });
 

@@ -26,9 +26,9 @@ const VERBS = {
 
 /** What is about to be done, with its count: `Replay 209 letters for real`. */
 export function titleWords({ purpose, letters }: Pick<Selection, "purpose" | "letters">): string {
-  if (purpose === "assign") return `Assign the causes of ${formatPlural(letters, "letter")}`;
-  const what = `${VERBS[purpose]} ${formatPlural(letters, "letter")}`;
-  if (purpose === "replay") return `${what} for real`;
+  if (purpose === "assign") return `Assign the causes of ${formatPlural(letters, "dead letter")}`;
+  const what = `${VERBS[purpose]} ${formatPlural(letters, "dead letter")}`;
+
   return purpose === "resolve" ? `${what} without a replay` : what;
 }
 
@@ -36,7 +36,7 @@ export function titleWords({ purpose, letters }: Pick<Selection, "purpose" | "le
 export function buttonWords({ purpose, letters }: Pick<Selection, "purpose" | "letters">): string {
   return purpose === "assign"
     ? "Assign causes"
-    : `${VERBS[purpose]} ${formatPlural(letters, "letter")}`;
+    : `${VERBS[purpose]} ${formatPlural(letters, "dead letter")}`;
 }
 
 const SOURCES: Readonly<Record<string, string>> = {
@@ -51,7 +51,7 @@ export function handOverWords(selection: {
   if (kinds && !kinds.some(({ source }) => source === "relay" || source === "feed")) {
     return undefined;
   }
-  return "Letters of relays and feeds are handed on by themselves. The other side is asked by the replay only: the dry run cannot know whether it takes them. If a worker dies while it hands one on, or what came of it cannot be written at once, that one may arrive twice, under the same id.";
+  return "Dead letters of relays and feeds are delivered individually. The dry run does not contact the destination, so it cannot predict whether they are accepted. If a worker crashes during a delivery, or the result cannot be recorded immediately, that event may arrive twice with the same id.";
 }
 
 /** What the filter finds and a replay of many leaves alone, a line a source. */
@@ -76,8 +76,8 @@ const OUTCOMES: Readonly<Record<string, { readonly label: string; readonly tone:
   ignored: { label: `${REPLAY_OUTCOMES.ignored.dry}, and stay open`, tone: "amber" },
   dead_lettered: { label: REPLAY_OUTCOMES.dead_lettered.dry, tone: "red" },
   refused: { label: `${REPLAY_OUTCOMES.refused.dry}, and stay open`, tone: "red" },
-  failed: { label: "could not be tried", tone: "red" },
-  lost: { label: "nobody knows: the request was taken away", tone: "amber" },
+  failed: { label: "could not be attempted", tone: "red" },
+  lost: { label: "unknown: the command was deleted", tone: "amber" },
 };
 
 /** What a rehearsal has come to so far, the good news first. */
@@ -95,10 +95,7 @@ export function outcomeLines({
     .sort((one, other) => order.indexOf(one.outcome) - order.indexOf(other.outcome));
   return skipped === 0
     ? lines
-    : [
-        ...lines,
-        { outcome: "skipped", label: "dealt with meanwhile", count: skipped, tone: "faint" },
-      ];
+    : [...lines, { outcome: "skipped", label: "already resolved", count: skipped, tone: "faint" }];
 }
 
 /** Why the button cannot be pressed yet, as a short sentence; undefined if it can. */
@@ -112,22 +109,22 @@ export function bulkObstacle(form: {
 }): string | undefined {
   const { selection, reason, typed, rehearsal, isPending, numbersFit } = form;
   const { purpose, letters } = selection;
-  if (letters === 0) return "There is no such letter.";
-  if (isPending) return "Under way.";
+  if (letters === 0) return "Dead letter not found.";
+  if (isPending) return "In progress.";
   if ((purpose === "archive" || purpose === "restore") && letters > ARCHIVED_MAX) {
     return `At most ${formatCount(ARCHIVED_MAX)} at once: narrow the filter.`;
   }
   if (purpose === "replay") {
     const needed = Math.min(letters, REHEARSED_MIN);
-    if (rehearsal === undefined) return "Waits for the dry run.";
+    if (rehearsal === undefined) return "Waiting for the dry run.";
     if (endedOf(rehearsal) < needed && rehearsal.state !== "done") {
-      return `Waits until ${formatCount(needed)} are rehearsed.`;
+      return `Waiting for the dry run to check ${formatCount(needed)}.`;
     }
-    if (!numbersFit) return "A number above does not fit.";
+    if (!numbersFit) return "A number above is invalid.";
   }
-  if (reason.trim() === "") return "Give a reason.";
+  if (reason.trim() === "") return "Enter a reason.";
   if (letters > TYPED_ABOVE && typed.replaceAll(/[,.\s]/g, "") !== String(letters)) {
-    return `Type ${letters} to go on.`;
+    return `Type ${letters} to confirm.`;
   }
   return undefined;
 }

@@ -21,7 +21,7 @@ export function parseData(text: string): EditedData {
   try {
     return { kind: "data", value: parseTagged(text) };
   } catch (error) {
-    return { kind: "problem", problem: error instanceof Error ? error.message : "no JSON" };
+    return { kind: "problem", problem: error instanceof Error ? error.message : "invalid JSON" };
   }
 }
 

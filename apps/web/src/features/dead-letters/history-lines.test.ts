@@ -41,11 +41,11 @@ describe("historyLines", () => {
     expect(textsOf(history)).toEqual([
       [
         undefined,
-        "Captured after attempt 5: every attempt failed. The original is sealed with key k3.",
+        "Captured after attempt 5: all attempts failed. The original is sealed with key k3.",
       ],
       ["mara", "ran a dry run: would be processed"],
       ["mara", "replayed it: failed again"],
-      [undefined, "Came back after attempt 1: every attempt failed."],
+      [undefined, "Failed again after attempt 1: all attempts failed."],
     ]);
   });
 
@@ -73,8 +73,8 @@ describe("historyLines", () => {
     ];
     expect(textsOf({ commands }).map(([, text]) => text)).toEqual([
       "resolved it without a replay: done",
-      "ran a dry run: waits for a worker",
-      "replayed it: being tried again",
+      "ran a dry run: waiting for a worker",
+      "replayed it: retrying",
     ]);
   });
 

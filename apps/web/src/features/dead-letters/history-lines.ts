@@ -65,7 +65,7 @@ function captureLine(
     text:
       number === 1
         ? `Captured ${tried}: ${reasonWords(reason)}.${original}`
-        : `Came back ${tried}: ${reasonWords(reason)}.`,
+        : `Failed again ${tried}: ${reasonWords(reason)}.`,
     reason: undefined,
   };
 }
@@ -115,7 +115,7 @@ function whatWords({ kind, dryRun, force, times }: Folded): string {
 
 const DRY_ENDS: Readonly<Record<string, string>> = {
   processed: "would be processed",
-  retrying: "would be tried again",
+  retrying: "would be retried",
   duplicate: "would change nothing",
   ignored: "would be ignored",
   dead_lettered: "would fail again",
@@ -123,7 +123,7 @@ const DRY_ENDS: Readonly<Record<string, string>> = {
 };
 const REAL_ENDS: Readonly<Record<string, string>> = {
   processed: "processed",
-  retrying: "being tried again",
+  retrying: "retrying",
   duplicate: "changed nothing",
   ignored: "ignored",
   dead_lettered: "failed again",
@@ -131,9 +131,9 @@ const REAL_ENDS: Readonly<Record<string, string>> = {
 };
 
 function endWords({ kind, status, outcome, dryRun }: Command): string {
-  if (status === "waiting") return "waits for a worker";
-  if (status === "failed") return "could not be done";
+  if (status === "waiting") return "waiting for a worker";
+  if (status === "failed") return "failed";
   if (kind === "resolve" || kind === "put-back") return status === "done" ? "done" : status;
-  if (status === "running" && outcome === null) return "under way";
+  if (status === "running" && outcome === null) return "in flight";
   return (dryRun ? DRY_ENDS : REAL_ENDS)[outcome ?? ""] ?? outcome ?? status;
 }

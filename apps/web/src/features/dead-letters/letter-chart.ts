@@ -111,6 +111,6 @@ function failedState(letter: Letter, graph: ChartGraph): LetterChart["failedStat
         letter.states.some((at) => at === path || at.startsWith(`${path}.`))),
   );
   if (!state) return undefined;
-  const said = errors.at(-1)?.message ?? "gave up";
+  const said = errors.at(-1)?.message ?? "failed";
   return { path: state.path, text: attempts > 1 ? `${said}, ${attempts}×` : said };
 }

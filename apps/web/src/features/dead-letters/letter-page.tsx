@@ -40,7 +40,7 @@ export function LetterPage(props: {
   });
   if (query.isError && isNotFound(query.error)) return <NoLetter id={props.id} />;
   return (
-    <QueryView query={query} what="the letter" consequence="It may be there." rows={12}>
+    <QueryView query={query} what="the dead letter" consequence="It may be there." rows={12}>
       {(letter) => <Shown letter={letter} renderChart={props.renderChart} />}
     </QueryView>
   );
@@ -69,7 +69,7 @@ function Shown(props: {
             <div className="flex min-h-0 flex-col gap-3.5">
               <HistoryCard letter={letter} />
               <Card label="Cause" className="flex-none overflow-hidden">
-                <CardHeader title="Cause" sub="care and notes, shared by its letters" />
+                <CardHeader title="Cause" sub="assignee and notes, shared by its dead letters" />
                 <CauseCare cause={letter.fingerprint} />
               </Card>
             </div>
@@ -131,7 +131,7 @@ function NoLetter({ id }: { readonly id: string }) {
   return (
     <Card>
       <EmptyState
-        title="There is no such letter."
+        title="Dead letter not found."
         because="filtered"
         action={<ButtonLink href={paths.deadLetters()}>All dead letters</ButtonLink>}
       >

@@ -1,15 +1,15 @@
 import { sentence } from "@/lib/sentence.ts";
 
 const REASONS: Readonly<Record<string, string>> = {
-  max_attempts: "every attempt failed",
-  unknown_event: "no route takes this type",
-  corrupt: "it cannot be read",
-  instance_done: "its instance was done",
+  max_attempts: "all attempts failed",
+  unknown_event: "no route for this event type",
+  corrupt: "the message cannot be decoded",
+  instance_done: "the instance had already finished",
   no_instance: "its instance was never started",
-  idempotency_mismatch: "its id was used before, for something else",
-  dead_letter_state: "the chart gave up",
+  idempotency_mismatch: "the id was already used for different content",
+  dead_letter_state: "the chart entered a dead-letter state",
   imported: "another service dead-lettered it",
-  missing_machine: "its machine is not there",
+  missing_machine: "the machine is not registered",
 };
 
 /** Why work was given up, in words; a reason that this version does not know is shown as it is. */

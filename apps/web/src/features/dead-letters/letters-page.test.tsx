@@ -39,7 +39,7 @@ describe("LettersPage", () => {
   it("says of an empty page further on only that there is nothing further on", async () => {
     address.search = "after=cursor";
     drawWithAnswers(<LettersPage />, answers);
-    expect(await screen.findByText("There is nothing further on.")).toBeDefined();
+    expect(await screen.findByText("No more results.")).toBeDefined();
     expect(screen.queryByText("No dead letters.")).toBeNull();
     expect(screen.getByRole("button", { name: "Back to the newest" })).toBeDefined();
   });
@@ -48,9 +48,11 @@ describe("LettersPage", () => {
     address.search = "q=42";
     const list = () => ({ rows: [], nextCursor: "c", lookedEnough: true });
     drawWithAnswers(<LettersPage />, { ...answers, "deadLetters.list": list });
-    expect(await screen.findByText("None among those that were looked through.")).toBeDefined();
-    expect(screen.queryByText("No letter fits.")).toBeNull();
-    expect(screen.getByRole("button", { name: "Look further" })).toBeDefined();
+    expect(
+      await screen.findByText("No matches in the dead letters searched so far."),
+    ).toBeDefined();
+    expect(screen.queryByText("No matching dead letters.")).toBeNull();
+    expect(screen.getByRole("button", { name: "Search older" })).toBeDefined();
   });
 
   it("counts nothing under a filter before it is counted", async () => {

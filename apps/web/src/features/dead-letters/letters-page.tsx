@@ -106,9 +106,9 @@ function countWords(
 ): string {
   if (!facets || !causes) return "…";
   const count = formatCount(facets.letters);
-  const which = filter.state === "all" ? "letters" : filter.state;
+  const which = filter.state === "all" ? "dead letters" : filter.state;
   const among = facets.lookedThrough
-    ? ` among the newest ${formatCount(facets.lookedThrough)} letters`
+    ? ` among the newest ${formatCount(facets.lookedThrough)} dead letters`
     : "";
   if (filter.cause) return `${count} ${which} of one cause${among}`;
   const groups = formatKnownCount(causes.causes.length, causes.more);
@@ -125,12 +125,17 @@ function CausesCard(props: {
   const choose = (cause: string | undefined) => url.set({ cause, after: undefined }, "push");
   return (
     <Card label="Causes" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title="Causes" sub="seen last first, 24 h" />
-      <QueryView query={query} what="causes" consequence="There may be letters." className="flex-1">
+      <CardHeader title="Causes" sub="most recent first" />
+      <QueryView
+        query={query}
+        what="causes"
+        consequence="There may be dead letters."
+        className="flex-1"
+      >
         {({ causes, more }) => (
           <>
             {causes.length === 0 ? (
-              <p className="flex-1 p-3.5 text-12 text-ink-3">No cause.</p>
+              <p className="flex-1 p-3.5 text-12 text-ink-3">No causes.</p>
             ) : (
               <CauseList causes={causes} chosen={filter.cause} onChoose={choose} />
             )}
@@ -188,7 +193,7 @@ function LettersPane(props: {
       ? [
           {
             keys: "x",
-            label: "choose the row",
+            label: "select the row",
             group: "Lists",
             run: () => chosen.toggle(current.id),
           },
@@ -202,19 +207,19 @@ function LettersPane(props: {
         current && "wide:grid-cols-[minmax(0,1fr)_320px] huge:grid-cols-[minmax(0,1fr)_380px]",
       )}
     >
-      <Card label="Letters" className="flex min-h-0 flex-col overflow-clip">
+      <Card label="Dead letters" className="flex min-h-0 flex-col overflow-clip">
         <CardHeader
           title={
             <span className="block max-w-[52ch] truncate">
-              {cause ? splitTitle(cause.title).text : "Letters"}
+              {cause ? splitTitle(cause.title).text : "Dead letters"}
             </span>
           }
-          sub={cause ? formatPlural(cause.letters, "letter") : "of every cause"}
+          sub={cause ? formatPlural(cause.letters, "dead letter") : "all causes"}
         />
         <QueryView
           query={query}
-          what="letters"
-          consequence="There may be letters."
+          what="dead letters"
+          consequence="There may be dead letters."
           rows={12}
           className="flex-1"
         >
@@ -268,38 +273,38 @@ function NoLetters(props: {
   const { filter, url, checkedAt, isFirst, hasMore } = props;
   if (hasMore) {
     return (
-      <EmptyState title="None among those that were looked through." because="filtered">
-        There are older letters: look further.
+      <EmptyState title="No matches in the dead letters searched so far." because="filtered">
+        Continue to search older dead letters.
       </EmptyState>
     );
   }
   if (!isFirst) {
     return (
       <EmptyState
-        title="There is nothing further on."
+        title="No more results."
         because="filtered"
         action={
           <Button onClick={() => url.set({ after: undefined }, "push")}>Back to the newest</Button>
         }
       >
-        What was on this page may have been dealt with.
+        The dead letters on this page may have been resolved.
       </EmptyState>
     );
   }
   if (!isNarrowed(filter)) {
     return (
       <EmptyState title="No dead letters." checkedAt={checkedAt}>
-        Nothing needs you.
+        No action needed.
       </EmptyState>
     );
   }
   return (
     <EmptyState
-      title="No letter fits."
+      title="No matching dead letters."
       because="filtered"
       action={<Button onClick={() => url.set(NO_FILTER, "push")}>Clear filters</Button>}
     >
-      Narrowed to {filterWords(filter)}.
+      Filters: {filterWords(filter)}.
     </EmptyState>
   );
 }

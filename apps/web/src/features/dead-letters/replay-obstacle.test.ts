@@ -17,11 +17,11 @@ describe("replayObstacle", () => {
   });
 
   it.each([
-    [{ reason: "  \n" }, "Give a reason."],
-    [{ isUnderWay: true }, "Under way."],
-    [{ dryRun: { answer: undefined, isRunning: true } }, "Waits for the dry run."],
-    [{ dryRun: { answer: undefined, isRunning: false } }, "Waits for the dry run."],
-    [{ dryRun: { answer: answerOf("processed"), isRunning: true } }, "Waits for the dry run."],
+    [{ reason: "  \n" }, "Enter a reason."],
+    [{ isUnderWay: true }, "In progress."],
+    [{ dryRun: { answer: undefined, isRunning: true } }, "Waiting for the dry run."],
+    [{ dryRun: { answer: undefined, isRunning: false } }, "Waiting for the dry run."],
+    [{ dryRun: { answer: answerOf("processed"), isRunning: true } }, "Waiting for the dry run."],
     [{ dryRun: { answer: answerOf("refused"), isRunning: false } }, "The dry run was refused."],
   ] as const)("holds a replay back: %j", (part, words) => {
     expect(replayObstacle({ ...FORM, ...part })).toBe(words);
@@ -34,6 +34,6 @@ describe("replayObstacle", () => {
       dryRun: { answer: undefined, isRunning: false },
     } as const;
     expect(replayObstacle(resolve)).toBeUndefined();
-    expect(replayObstacle({ ...resolve, reason: "" })).toBe("Give a reason.");
+    expect(replayObstacle({ ...resolve, reason: "" })).toBe("Enter a reason.");
   });
 });

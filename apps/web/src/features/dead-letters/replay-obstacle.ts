@@ -8,11 +8,11 @@ export function replayObstacle(form: {
   readonly isUnderWay: boolean;
 }): string | undefined {
   const { way, reason, dryRun, isUnderWay } = form;
-  if (isUnderWay) return "Under way.";
+  if (isUnderWay) return "In progress.";
   if (way === "replay") {
     const report = dryRun.answer?.report;
-    if (dryRun.isRunning || report === undefined) return "Waits for the dry run.";
+    if (dryRun.isRunning || report === undefined) return "Waiting for the dry run.";
     if (report.outcome === "refused") return "The dry run was refused.";
   }
-  return reason.trim() === "" ? "Give a reason." : undefined;
+  return reason.trim() === "" ? "Enter a reason." : undefined;
 }

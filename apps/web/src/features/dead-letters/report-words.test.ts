@@ -29,7 +29,7 @@ const REPORT: Report = {
 describe("verdictOf", () => {
   it.each([
     ["processed", "Would be processed", "Processed", "green"],
-    ["retrying", "Would be tried again", "Being tried again", "teal"],
+    ["retrying", "Would be retried", "Retrying", "teal"],
     ["duplicate", "Would change nothing", "Changed nothing", "plain"],
     ["ignored", "Would be ignored", "Ignored", "amber"],
     ["dead_lettered", "Would fail again", "Failed again", "red"],
@@ -112,11 +112,11 @@ describe("branchLines", () => {
   it("tells both ways on, and that an unhandled failure brings the letter back", () => {
     expect(branchLines({ outcome: "retrying", branches: [branch] })).toEqual([
       {
-        when: "if it answers",
+        when: "if it succeeds",
         states: ["captured"],
         steps: ["publishes payment.captured", "the instance is done"],
       },
-      { when: "if it fails again", states: [], steps: ["the letter comes back"] },
+      { when: "if it fails again", states: [], steps: ["the dead letter reopens"] },
     ]);
   });
 
@@ -130,7 +130,7 @@ describe("branchLines", () => {
       ],
     });
     expect(lines.map(({ when }) => when)).toEqual([
-      "if it answers and isApproved",
+      "if it succeeds and isApproved",
       "if it fails again",
     ]);
     expect(lines[1]?.steps).toEqual([]);

@@ -19,17 +19,17 @@ export function verdictOf(report: Report): Verdict {
         detail: say(
           report.machineId === undefined
             ? "It can be delivered. The dry run does not predict what its consumer will do."
-            : "On today’s chart and snapshot. Services were not called.",
-          "The letter is resolved.",
+            : "Checked against the current chart and snapshot. Services were not called.",
+          "The dead letter is resolved.",
         ),
         tone: "green",
         glyph: "st-done",
       };
     case "retrying":
       return {
-        title: say("Would be tried again", "Being tried again"),
+        title: say("Would be retried", "Retrying"),
         detail: say(
-          `${callWords(report)} would be called. What follows depends on its answer.`,
+          `${callWords(report)} would be called. The next step depends on its result.`,
           `${callWords(report)} is being called. The outcome appears here.`,
         ),
         tone: "teal",
@@ -45,7 +45,7 @@ export function verdictOf(report: Report): Verdict {
     case "ignored":
       return {
         title: say("Would be ignored", "Ignored"),
-        detail: "The chart has no transition for it in this state. The letter stays open.",
+        detail: "The chart has no transition for it in this state. The dead letter stays open.",
         tone: "amber",
         glyph: "alert",
       };
@@ -54,7 +54,7 @@ export function verdictOf(report: Report): Verdict {
         title: say("Would fail again", "Failed again"),
         detail: report.error
           ? `${report.error.name}: ${report.error.message}`
-          : say("The letter would stay open.", "The letter stays open."),
+          : say("The dead letter would stay open.", "The dead letter stays open."),
         tone: "red",
         glyph: "st-failed",
       };
@@ -62,7 +62,7 @@ export function verdictOf(report: Report): Verdict {
       return {
         title: "Cancelled",
         detail:
-          "The call was ended before its service answered: its state was left, or an operator ended it.",
+          "The call was cancelled before the service responded: the instance left the state, or an operator cancelled it.",
         tone: "amber",
         glyph: "alert",
       };
@@ -165,10 +165,10 @@ export function branchLines({
   const failureIsHandled = branches.some(({ when }) => when === "fails");
   return failureIsHandled
     ? lines
-    : [...lines, { when: "if it fails again", states: [], steps: ["the letter comes back"] }];
+    : [...lines, { when: "if it fails again", states: [], steps: ["the dead letter reopens"] }];
 }
 
 function whenWords(when: "answers" | "fails", guard: string | undefined): string {
-  const words = when === "answers" ? "if it answers" : "if it fails again";
+  const words = when === "answers" ? "if it succeeds" : "if it fails again";
   return guard === undefined ? words : `${words} and ${guard}`;
 }

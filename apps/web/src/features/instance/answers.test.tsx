@@ -65,7 +65,7 @@ describe("answersOf", () => {
       errors: [{ name: "E", message: "card answered 503", at: at(9), attempt: 5 }],
     });
     const [, , , way] = read(makeMoment({ calls: [dead] }));
-    expect(way).toBe("reserveStock gave up after 5 attempts | card answered 503");
+    expect(way).toBe("reserveStock failed after 5 attempts | card answered 503");
     const [, , , afterwards] = read(
       makeMoment({ status: "done", states: ["completed"], calls: [dead] }),
     );
@@ -74,12 +74,12 @@ describe("answersOf", () => {
 
   it("says whom an idle instance waits for", () => {
     const [, , , way] = read(makeMoment({ states: ["idle"] }, [makeStep(1, { states: ["idle"] })]));
-    expect(way).toMatch(/^it waits for START/);
+    expect(way).toMatch(/^waiting for START/);
   });
 
   it("says that nothing will move it", () => {
     const [, , , way] = read(makeMoment({ states: ["charge"], attention: { kind: "stuck" } }));
-    expect(way).toMatch(/^nothing will move it/);
+    expect(way).toMatch(/^stuck/);
   });
 
   it("says that it has ended", () => {
@@ -87,13 +87,13 @@ describe("answersOf", () => {
       makeMoment({ status: "done", states: ["completed"], finishedAt: at(12) }),
     );
     expect(where).toMatch(/^completed \| ended .*, took 12 s$/);
-    expect(next).toMatch(/^nothing: it has ended/);
+    expect(next).toMatch(/^none: it has finished/);
     expect(way).toMatch(/^nothing \|/);
   });
 
   it("does not judge the past", () => {
     const [where, , , way] = read(makeMoment({}, [makeStep(1), makeStep(2)], 1));
     expect(where).toMatch(/^reserve \|/);
-    expect(way).toMatch(/^not judged for the past/);
+    expect(way).toMatch(/^not evaluated for past steps/);
   });
 });

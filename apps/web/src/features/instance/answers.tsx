@@ -16,8 +16,8 @@ export function answersOf(moment: Moment, now: Date): Answer[] {
 }
 
 function whereItIs({ instance, states, step, isLive }: Moment): Answer {
-  const question = isLive ? "Where it is" : `Where it was after step ${step?.revision}`;
-  const answer = states.join(" and ") || "nowhere yet";
+  const question = isLive ? "Current state" : `State after step ${step?.revision}`;
+  const answer = states.join(" and ") || "not started";
   if (!isLive && step) return { question, answer, detail: <Time at={step.at} show="ms" /> };
   if (instance.finishedAt) {
     const took = formatDuration(instance.finishedAt.getTime() - instance.startedAt.getTime());
@@ -32,7 +32,7 @@ function whereItIs({ instance, states, step, isLive }: Moment): Answer {
     };
   }
   const since = step?.at ?? instance.updatedAt;
-  const doing = instance.phase === "compensating" ? "; undoing what was done" : "";
+  const doing = instance.phase === "compensating" ? "; compensating" : "";
   return {
     question,
     answer,
@@ -47,7 +47,7 @@ function whereItIs({ instance, states, step, isLive }: Moment): Answer {
 
 function whatBroughtIt(moment: Moment): Answer {
   const { step } = moment;
-  const question = "What brought it here";
+  const question = "Last event";
   if (!step) return { question, answer: "not recorded" };
   const failure = failureOf(moment, step);
   if (failure) return { question, answer: failure, detail: causeOf(moment, step), tone: "red" };
@@ -71,13 +71,13 @@ function callOfStep({ instance }: Moment, step: Step): Call | undefined {
 
 function causeOf(moment: Moment, step: Step): ReactNode {
   const at = <Time at={step.at} show="clock" />;
-  if (step.causeKind === "timer") return <>its timer ran out, {at}</>;
+  if (step.causeKind === "timer") return <>timer fired, {at}</>;
   if (step.causeKind === "command") return <>an operator’s command, {at}</>;
   const call = callOfStep(moment, step);
   if (call)
     return (
       <>
-        answer of <span className="mono">{call.src}</span>, {at}
+        result of <span className="mono">{call.src}</span>, {at}
       </>
     );
   return (
@@ -95,14 +95,14 @@ function causeOf(moment: Moment, step: Step): ReactNode {
 }
 
 function whatMayCome({ reachability, isLive, instance }: Moment): Answer {
-  const question = isLive ? "What may happen next" : "What could happen next";
+  const question = isLive ? "Possible next states" : "Possible next states at that step";
   const next = reachability.possibleNext;
-  if (isLive && instance.status !== "active") return { question, answer: "nothing: it has ended" };
+  if (isLive && instance.status !== "active") return { question, answer: "none: it has finished" };
   const targets = [...new Set(next.flatMap(({ to }) => to))];
   if (targets.length === 0) {
     return {
       question,
-      answer: next.length > 0 ? "it stays where it is" : "nothing its chart knows",
+      answer: next.length > 0 ? "stays in this state" : "none in its chart",
     };
   }
   const events = [...new Set(next.map(({ event }) => eventWords(event)))];
@@ -111,19 +111,19 @@ function whatMayCome({ reachability, isLive, instance }: Moment): Answer {
 
 function whatIsInTheWay(moment: Moment, now: Date): Answer {
   const { instance, isLive } = moment;
-  const question = "What stands in the way";
+  const question = "Blocked by";
   if (!isLive)
-    return { question, answer: "not judged for the past", detail: "Follow live to see." };
+    return { question, answer: "not evaluated for past steps", detail: "Follow live to see." };
   const call = instance.calls.findLast(({ status }) => status === "pending" || status === "dead");
   if (call) return { question, ...callInTheWay(call, now) };
   if (instance.status !== "active") {
-    return { question, answer: "nothing", detail: "Nothing needs you." };
+    return { question, answer: "nothing", detail: "No action needed." };
   }
   if (instance.attention?.kind === "stuck") {
     return {
       question,
-      answer: "nothing will move it",
-      detail: "No event, no timer and no call is left.",
+      answer: "stuck",
+      detail: "No event, timer or service call can advance it.",
       tone: "amber",
     };
   }
@@ -133,11 +133,11 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
 function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
   const error = lastErrorOf(call);
   const state = callStateOf(call, now);
-  const said = error ? `last said: ${error}` : "no answer yet";
+  const said = error ? `last error: ${error}` : "no response yet";
   if (state === "dead") {
     return {
-      answer: `${call.src} gave up after ${call.attempts} attempts`,
-      detail: error ?? "A dead letter waits for you.",
+      answer: `${call.src} failed after ${call.attempts} attempts`,
+      detail: error ?? "A dead letter is open.",
       tone: "red",
     };
   }
@@ -145,7 +145,7 @@ function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
     return {
       answer: (
         <>
-          {call.src} is tried again in <Countdown dueAt={call.dueAt} />
+          {call.src} is retried in <Countdown dueAt={call.dueAt} />
         </>
       ),
       detail: said,
@@ -159,7 +159,7 @@ function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
         {call.src}, attempt {call.attempts}, <Elapsed lead="running" since={since} />
       </>
     ),
-    detail: error ? said : "Nothing needs you yet.",
+    detail: error ? said : "No action needed yet.",
   };
 }
 
@@ -175,8 +175,8 @@ function waitInTheWay({ instance, reachability }: Moment): Omit<Answer, "questio
     </>
   );
   if (names !== "")
-    return { answer: `it waits for ${names}`, detail, tone: late ? "amber" : undefined };
+    return { answer: `waiting for ${names}`, detail, tone: late ? "amber" : undefined };
   if (timer)
-    return { answer: <>it waits for its timer, {detail}</>, tone: late ? "amber" : undefined };
-  return { answer: "nothing", detail: "Nothing needs you." };
+    return { answer: <>waiting for its timer, {detail}</>, tone: late ? "amber" : undefined };
+  return { answer: "nothing", detail: "No action needed." };
 }

@@ -95,7 +95,7 @@ export function InstancePage({ machineId, subject, ...drawings }: InstancePagePr
   );
 }
 
-const CONSEQUENCE = "It may be moving all the same.";
+const CONSEQUENCE = "The instance may still be running.";
 
 /** The step that is wanted, or, while the page that holds it is being read, the one that was shown before. */
 function useFoundRevision(wanted: number | undefined, story: Steps): number | undefined {
@@ -163,7 +163,7 @@ function Story(props: StoryProps) {
         <InstanceDiagnosis machineId={instance.machineId} subject={instance.subject} />
       )}
       <InstanceNotices instance={instance} />
-      <Answers label="In short" answers={answersOf(moment, instance.readAt)} />
+      <Answers label="Summary" answers={answersOf(moment, instance.readAt)} />
       <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_384px]">
         <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
           <ChildChoice
@@ -202,7 +202,7 @@ function StepNotice({ revision, story }: { readonly revision: number; readonly s
   if (story.isReading) return <Note kind="info" title={`Looking for step ${revision}…`} />;
   return (
     <Note kind="warn" title={`Step ${revision} is not recorded.`}>
-      What is shown is the newest step. Either it never was, or it is past its retention.
+      Showing the latest step. That step never existed or has expired.
     </Note>
   );
 }

@@ -16,7 +16,12 @@ export function useStepKeys(
       group: "Instance",
       run: () => go(revisionBefore(moment, moreSteps)),
     },
-    { keys: "]", label: "one step on", group: "Instance", run: () => go(revisionAfter(moment)) },
+    {
+      keys: "]",
+      label: "one step forward",
+      group: "Instance",
+      run: () => go(revisionAfter(moment)),
+    },
     { keys: "l", label: "follow live", group: "Instance", run: () => select(undefined) },
   ]);
 }

@@ -1,14 +1,14 @@
 /** What a column of the list shows; the subject always stands first. */
 export const COLUMNS = [
   { id: "machine", label: "Machine" },
-  { id: "is", label: "Is" },
+  { id: "is", label: "Status" },
   { id: "state", label: "State" },
   { id: "step", label: "Step", end: true },
-  { id: "due", label: "Next is due" },
-  { id: "letters", label: "Letters" },
+  { id: "due", label: "Next timer" },
+  { id: "letters", label: "Dead letters" },
   { id: "started", label: "Started", end: true },
-  { id: "updated", label: "Last step", end: true },
-  { id: "took", label: "Took", end: true },
+  { id: "updated", label: "Last activity", end: true },
+  { id: "took", label: "Duration", end: true },
   { id: "correlation", label: "Correlation" },
 ] as const satisfies readonly {
   readonly id: string;

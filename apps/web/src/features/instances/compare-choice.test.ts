@@ -18,7 +18,7 @@ describe("readChoice", () => {
     expect(readChoice([])).toEqual({ kind: "none" });
     expect(readChoice([one])).toMatchObject({
       kind: "not yet",
-      says: expect.stringMatching(/another one of order/),
+      says: expect.stringMatching(/another instance of order/),
     });
     expect(readChoice([one, two, three])).toMatchObject({
       kind: "not yet",

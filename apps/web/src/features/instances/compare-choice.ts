@@ -32,11 +32,11 @@ export function readChoice(chosen: readonly ChosenInstance[]): CompareChoice {
   if (b === undefined) {
     return {
       kind: "not yet",
-      says: `${a.subject} is chosen. Choose another one of ${a.machineId}.`,
+      says: `${a.subject} is selected. Select another instance of ${a.machineId}.`,
     };
   }
   if (chosen.length > 2) {
-    return { kind: "not yet", says: `${chosen.length} are chosen. Only two can be compared.` };
+    return { kind: "not yet", says: `${chosen.length} are selected. Only two can be compared.` };
   }
   if (a.machineId !== b.machineId) {
     const says = `One is of ${a.machineId}, one of ${b.machineId}. Only two of one machine can be compared.`;
@@ -46,6 +46,6 @@ export function readChoice(chosen: readonly ChosenInstance[]): CompareChoice {
     kind: "pair",
     a: nameOf(a),
     b: nameOf(b),
-    says: `${a.subject} and ${b.subject} are chosen.`,
+    says: `${a.subject} and ${b.subject} are selected.`,
   };
 }

@@ -27,7 +27,7 @@ export const PHASES = [
 /** How instances may stand, with their words. */
 export const STATUSES = [
   { value: "active", label: "In flight" },
-  { value: "done", label: "Ended" },
+  { value: "done", label: "Finished" },
   { value: "cancelled", label: "Cancelled" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["status"]>>;
 
@@ -43,9 +43,9 @@ export const AGES = [
 
 /** When they ended, with the words for it. */
 export const ENDED = [
-  { value: "1h", label: "Ended in the last hour" },
-  { value: "24h", label: "Ended in the last 24 hours" },
-  { value: "7d", label: "Ended in the last 7 days" },
+  { value: "1h", label: "Finished in the last hour" },
+  { value: "24h", label: "Finished in the last 24 hours" },
+  { value: "7d", label: "Finished in the last 7 days" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["ended"]>>;
 
 const ATTENTIONS = ["stuck", "overdue", "letters"] as const;

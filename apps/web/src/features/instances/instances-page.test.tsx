@@ -48,7 +48,7 @@ describe("InstancesPage", () => {
   it("leads back to the first page from an empty one further on", async () => {
     address.search = "after=2026-08-21T14%253A47%253A03.000000Z/order/order-42";
     drawWithAnswers(<InstancesPage views={null} />, answers);
-    expect(await screen.findByText(/^There is nothing further/)).toBeDefined();
+    expect(await screen.findByText(/^No more results/)).toBeDefined();
     expect(screen.queryByText("No instances yet.")).toBeNull();
     expect(screen.getByRole("button", { name: /^Back to the/ })).toBeDefined();
   });

@@ -103,7 +103,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
               />
             ) : cursor !== undefined ? (
               <EmptyState
-                title="There is nothing further on."
+                title="No more results."
                 because="filtered"
                 action={
                   <Button onClick={() => url.set({ after: undefined }, "push")}>
@@ -113,11 +113,11 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
               />
             ) : isNarrowed(filter) ? (
               <EmptyState
-                title="No instance fits."
+                title="No matching instances."
                 because="filtered"
                 action={<Button onClick={clear}>Clear filters</Button>}
               >
-                Narrowed to {filterWords(filter)}.
+                Filters: {filterWords(filter)}.
               </EmptyState>
             ) : (
               <EmptyState title="No instances yet." because="filtered">

@@ -13,8 +13,8 @@ export function bannersOf(state: LiveState, workersAlive: number | undefined): R
         </Note>
       )}
       {state === "stale" && (
-        <Note kind="warn" title="The live stream is broken.">
-          Pages ask every few seconds until it is back.
+        <Note kind="warn" title="Live updates are disconnected.">
+          Pages refresh every few seconds until the connection is restored.
         </Note>
       )}
     </>

@@ -30,8 +30,8 @@ describe("needsYou", () => {
   });
 
   it.each([
-    [1, "1 instance of payment is stuck in capturing: a service call gave up"],
-    [2, "2 instances of payment are stuck in capturing: a service call gave up"],
+    [1, "1 instance of payment is stuck in capturing: a service call failed permanently"],
+    [2, "2 instances of payment are stuck in capturing: a service call failed permanently"],
   ])("counts %d stuck in a sentence", (count, words) => {
     expect(read({ stuckGroups: [stuck(count)] })).toEqual([words]);
   });

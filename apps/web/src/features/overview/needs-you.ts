@@ -32,7 +32,7 @@ export function needsYou(overview: Overview): Need[] {
 
 function waitingNeeds({ queue, workersAlive, at }: Overview): Need[] {
   if (queue.oldestMs === null || queue.oldestMs < WAIT_LATE_MS) return [];
-  const why = workersAlive === 0 ? "no worker is alive" : "the oldest was not taken up yet";
+  const why = workersAlive === 0 ? "no worker is alive" : "the oldest has not been picked up";
   return [
     {
       key: "queue",
@@ -51,8 +51,8 @@ function causeNeeds({ causes }: Overview): Need[] {
     state: "dead",
     what: cause.title,
     detail: isGrowing(cause)
-      ? `in ${cause.consumer} is growing: ${formatPlural(cause.lately, "letter")} in two hours`
-      : `in ${cause.consumer}: ${formatPlural(cause.letters, "letter")}`,
+      ? `in ${cause.consumer} is growing: ${formatPlural(cause.lately, "dead letter")} in two hours`
+      : `in ${cause.consumer}: ${formatPlural(cause.letters, "dead letter")}`,
     since: cause.lastAt,
     action: { label: "Open cause", href: paths.deadLetters({ cause: cause.fingerprint }) },
   }));
@@ -69,7 +69,7 @@ function stuckNeeds({ stuckGroups }: Overview): Need[] {
     state: "stuck",
     what: `${formatPlural(group.count, "instance")} of ${group.machineId}`,
     detail: `${group.count === 1 ? "is" : "are"} stuck in ${group.states.join(", ")}: ${
-      group.gaveUp ? "a service call gave up" : "no timer and no event left that moves it"
+      group.gaveUp ? "a service call failed permanently" : "no timer or event can advance it"
     }`,
     since: group.oldestAt,
     action: {

@@ -38,7 +38,7 @@ export function OverviewPage() {
           />
         }
       />
-      <QueryView query={query} what="the overview" consequence="Orders may need you." rows={12}>
+      <QueryView query={query} what="the overview" consequence="There may be problems." rows={12}>
         {(overview) => (
           <>
             <StalledNotes stalled={overview.stalled} />

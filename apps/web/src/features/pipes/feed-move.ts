@@ -22,8 +22,8 @@ export function moveLines({ from, to }: Moved): readonly string[] {
     const target = after === 0n ? "the beginning" : behind(after);
     const way = `from ${placeOf(before)} to ${target}`;
     return after < before
-      ? `${who} go back ${way}. What follows is handed on again.`
-      : `${who} go ahead ${way}. What lies between is passed over.`;
+      ? `${who} go back ${way}. Later events are delivered again.`
+      : `${who} go ahead ${way}. Events in between are skipped.`;
   });
 }
 

@@ -48,7 +48,7 @@ export function PipesPage() {
   return (
     <>
       <PageTitle
-        title="Pipes"
+        title="Queues and workers"
         actions={
           <RangeChoice
             value={range}
@@ -58,7 +58,12 @@ export function PipesPage() {
       >
         <span className="text-13 text-ink-2">{query.data && pipesInWords(query.data)}</span>
       </PageTitle>
-      <QueryView query={query} what="the pipes" consequence="Something may stand still." rows={12}>
+      <QueryView
+        query={query}
+        what="queues and workers"
+        consequence="Work may be stalled."
+        rows={12}
+      >
         {(pipes) => (
           <>
             <Obstacles pipes={pipes} />
@@ -99,14 +104,14 @@ function Obstacles({ pipes }: { readonly pipes: Pipes }) {
         <Note
           key={`${holder.topic} ${holder.pid}`}
           kind="bad"
-          title={`Feeds of topic ${holder.topic} wait.`}
+          title={`Feeds of topic ${holder.topic} are blocked.`}
         >
           {holderInWords(holder)}
         </Note>
       ))}
       {pipes.scheduled.due > 0 && pipes.workers.every(({ stoppedAt }) => stoppedAt !== null) && (
-        <Note kind="bad" title="Scheduled events are due and nobody publishes them.">
-          No worker runs.
+        <Note kind="bad" title="Scheduled events are due but are not being published.">
+          No worker is running.
         </Note>
       )}
     </>

@@ -49,10 +49,10 @@ const worker = (fields: Partial<Worker>): Worker => ({
 
 describe("how a line of the outbox stands", () => {
   it.each([
-    [{}, "done", "all handed on"],
+    [{}, "done", "all delivered"],
     [{ dead: 2 }, "dead", "2 dead letters"],
-    [{ waiting: 3 }, "waiting", "at work"],
-    [{ waiting: 3, retrying: 1 }, "overdue", "1 tried before"],
+    [{ waiting: 3 }, "waiting", "running"],
+    [{ waiting: 3, retrying: 1 }, "overdue", "1 awaiting retry"],
   ])("%j is %s: %s", (fields, state, words) => {
     expect(standingOfLine(line(fields))).toEqual({ state, words });
   });
@@ -71,15 +71,15 @@ describe("what takes a line of the outbox", () => {
 describe("how a feed stands", () => {
   const error = { name: "Error", message: "no", at: "2026-03-01T12:00:00Z", attempt: 1 };
   it.each<[Partial<Feed>, string, string]>([
-    [{}, "done", "all handed on"],
+    [{}, "done", "all delivered"],
     [{ oldestAt: ago(1_000) }, "waiting", "moving"],
     [{ oldestAt: ago(300_000) }, "waiting", "moving"],
-    [{ oldestAt: ago(300_000), advancedAt: ago(200_000) }, "stuck", "stands still"],
-    [{ oldestAt: ago(300_000), advancedAt: null }, "stuck", "stands still"],
-    [{ leader: null }, "stuck", "nobody leads it"],
-    [{ streamState: "waiting", leader: null }, "waiting", "its topic is being numbered"],
+    [{ oldestAt: ago(300_000), advancedAt: ago(200_000) }, "stuck", "stalled"],
+    [{ oldestAt: ago(300_000), advancedAt: null }, "stuck", "stalled"],
+    [{ leader: null }, "stuck", "no leader"],
+    [{ streamState: "waiting", leader: null }, "waiting", "its topic is being sequenced"],
     [{ lastError: error, leader: null }, "failed", "no"],
-    [{ declared: false, leader: null }, "unreachable", "not declared any more"],
+    [{ declared: false, leader: null }, "unreachable", "no longer declared"],
   ])("%j is %s: %s", (fields, state, words) => {
     expect(standingOfFeed(feed(fields))).toEqual({ state, words });
   });
@@ -93,7 +93,7 @@ describe("how a feed stands", () => {
 describe("how a worker stands", () => {
   it.each([
     [{}, "done", "alive"],
-    [{ heartbeatAt: ago(41_000) }, "failed", "silent for 41 s"],
+    [{ heartbeatAt: ago(41_000) }, "failed", "no heartbeat for 41 s"],
     [{ heartbeatAt: ago(41_000), stoppedAt: ago(30_000) }, "unreachable", "stopped"],
   ])("%j is %s: %s", (fields, state, words) => {
     expect(standingOfWorker(worker(fields))).toEqual({ state, words });
@@ -133,9 +133,12 @@ describe("what nobody looked at", () => {
 
   it.each([
     [trend(60_000, 60, 0), undefined],
-    [trend(60_000, 60, 12), "No worker looked in 12 of the 59 minutes before this one."],
-    [trend(3_600_000, 24, 1), "No worker looked in 1 of the 23 hours before this one."],
-    [trend(14_400_000, 42, 5), "No worker looked in 5 of the 41 spans of 4 h before this one."],
+    [trend(60_000, 60, 12), "No sample was recorded in 12 of the 59 minutes before this one."],
+    [trend(3_600_000, 24, 1), "No sample was recorded in 1 of the 23 hours before this one."],
+    [
+      trend(14_400_000, 42, 5),
+      "No sample was recorded in 5 of the 41 spans of 4 h before this one.",
+    ],
   ])("is told in the unit of the chart: %#", (of, words) => {
     expect(missingInWords(of)).toBe(words);
   });
@@ -167,7 +170,7 @@ describe("the page in one line", () => {
       leases: [],
       trend: TREND,
     } as Pipes;
-    expect(pipesInWords(pipes)).toBe("≥ 15 deliveries to do, 1 relay, 1 feed, 1 worker alive");
+    expect(pipesInWords(pipes)).toBe("≥ 15 deliveries pending, 1 relay, 1 feed, 1 worker alive");
   });
 });
 
@@ -178,10 +181,10 @@ describe("who holds a topic up", () => {
   };
   it("is named with its process and for how long, as far as may be seen", () => {
     expect(holderInWords(holder)).toBe(
-      "A transaction of billing-import (server process 4182, open for 4 min 12 s) is older than what waits.",
+      "A transaction of billing-import (server process 4182, open for 4 min 12 s) is older than the pending events.",
     );
     expect(holderInWords({ ...holder, application: null, user: null, openSince: null })).toBe(
-      "A transaction of a session (server process 4182) is older than what waits.",
+      "A transaction of a session (server process 4182) is older than the pending events.",
     );
     expect(holderInWords({ ...holder, pid: null })).toBe("A prepared transaction is open.");
   });

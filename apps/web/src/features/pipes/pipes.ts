@@ -33,26 +33,26 @@ export function takerWords({ kind, project, name }: OutboxLine): "relay" | "mach
 export function standingOfLine(line: OutboxLine): Standing {
   if (line.waiting === 0) {
     return line.dead === 0
-      ? { state: "done", words: "all handed on" }
+      ? { state: "done", words: "all delivered" }
       : { state: "dead", words: formatPlural(line.dead, "dead letter") };
   }
   if (line.retrying > 0) {
-    return { state: "overdue", words: `${formatCount(line.retrying)} tried before` };
+    return { state: "overdue", words: `${formatCount(line.retrying)} awaiting retry` };
   }
-  return { state: "waiting", words: "at work" };
+  return { state: "waiting", words: "running" };
 }
 
 export function standingOfFeed(feed: Feed): Standing {
-  if (!feed.declared) return { state: "unreachable", words: "not declared any more" };
+  if (!feed.declared) return { state: "unreachable", words: "no longer declared" };
   if (feed.lastError) return { state: "failed", words: feed.lastError.message };
   if (feed.streamState !== "open")
-    return { state: "waiting", words: "its topic is being numbered" };
-  if (feed.leader === null) return { state: "stuck", words: "nobody leads it" };
-  if (feed.oldestAt === null) return { state: "done", words: "all handed on" };
+    return { state: "waiting", words: "its topic is being sequenced" };
+  if (feed.leader === null) return { state: "stuck", words: "no leader" };
+  if (feed.oldestAt === null) return { state: "done", words: "all delivered" };
   const ageMs = feed.now.getTime() - feed.oldestAt.getTime();
   const advancedMs = feed.now.getTime() - (feed.advancedAt ?? feed.registeredAt).getTime();
   return ageMs > STILL_MS && advancedMs > STILL_MS
-    ? { state: "stuck", words: "stands still" }
+    ? { state: "stuck", words: "stalled" }
     : { state: "waiting", words: "moving" };
 }
 
@@ -60,7 +60,7 @@ export function standingOfWorker(worker: Worker): Standing {
   const silentMs = worker.now.getTime() - worker.heartbeatAt.getTime();
   if (worker.stoppedAt !== null) return { state: "unreachable", words: "stopped" };
   return silentMs > SILENT_MS
-    ? { state: "failed", words: `silent for ${formatDuration(silentMs)}` }
+    ? { state: "failed", words: `no heartbeat for ${formatDuration(silentMs)}` }
     : { state: "done", words: "alive" };
 }
 
@@ -118,7 +118,7 @@ export function missingInWords({ bucketMs, all, missing }: Pipes["trend"]): stri
       : bucketMs === HOUR_MS
         ? "hours"
         : `spans of ${formatDuration(bucketMs)}`;
-  return `No worker looked in ${missing} of the ${of} ${unit} before this one.`;
+  return `No sample was recorded in ${missing} of the ${of} ${unit} before this one.`;
 }
 
 const MINUTE_MS = 60_000;
@@ -135,7 +135,7 @@ export function pipesInWords(pipes: Pipes): string {
   const feeds = new Set(pipes.feeds.map(({ project, name }) => `${project}/${name}`)).size;
   const alive = pipes.workers.filter((worker) => standingOfWorker(worker).state === "done").length;
   return [
-    `${pipes.isCut ? "≥ " : ""}${formatPlural(waiting, "delivery", "deliveries")} to do`,
+    `${pipes.isCut ? "≥ " : ""}${formatPlural(waiting, "delivery", "deliveries")} pending`,
     formatPlural(pipes.outbox.filter(({ kind }) => kind === "relay").length, "relay"),
     formatPlural(feeds, "feed"),
     `${formatPlural(alive, "worker")} alive`,
@@ -150,5 +150,5 @@ export function holderInWords(holder: Holder): string {
     holder.openSince === null
       ? ""
       : `, open for ${formatDuration(holder.now.getTime() - holder.openSince.getTime())}`;
-  return `A transaction of ${who} (server process ${holder.pid}${since}) is older than what waits.`;
+  return `A transaction of ${who} (server process ${holder.pid}${since}) is older than the pending events.`;
 }

@@ -29,7 +29,7 @@ export function JobPage({ id }: { readonly id: string }) {
     return (
       <Card>
         <EmptyState
-          title="There is no such job."
+          title="Replay job not found."
           because="filtered"
           action={<ButtonLink href={paths.replayJobs()}>All replay jobs</ButtonLink>}
         >
@@ -39,7 +39,7 @@ export function JobPage({ id }: { readonly id: string }) {
     );
   }
   return (
-    <QueryView query={query} what="the job" consequence="It goes on as it is." rows={10}>
+    <QueryView query={query} what="the job" consequence="The job is unaffected." rows={10}>
       {(job) => <Shown job={job} seenAtMs={query.dataUpdatedAt} />}
     </QueryView>
   );
@@ -61,7 +61,7 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
           job.kind === "replay" &&
           job.dryRun && (
             <ButtonLink glyph="replay" href={paths.deadLetters({ selection: job.selectionId })}>
-              Replay these letters…
+              Replay these dead letters…
             </ButtonLink>
           )
         }
@@ -83,8 +83,8 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
       {job.why && job.state === "paused" && (
         <Note kind="warn" title={`Paused: ${job.why}.`}>
           {job.why.startsWith("by ")
-            ? "Letters that workers had in hand have ended. Nothing more goes until it is resumed."
-            : "It paused by itself. Look at what failed before it goes on: resuming counts failures anew."}
+            ? "In-flight replays finish. No more start until the job is resumed."
+            : "The job paused automatically. Check the failures before you resume; resuming resets the failure count."}
         </Note>
       )}
       <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">
@@ -105,8 +105,8 @@ function SpeedLine({ job, speed }: { readonly job: Job; readonly speed: number |
   const left = job.waiting + job.open;
   return (
     <p className="px-0.5 text-12 text-ink-3">
-      {formatCount(Math.round(speed * 10) / 10)} letters a second, about{" "}
-      {formatDuration((left / speed) * 1_000)} to go
+      {formatCount(Math.round(speed * 10) / 10)} per second, about{" "}
+      {formatDuration((left / speed) * 1_000)} remaining
     </p>
   );
 }

@@ -12,14 +12,14 @@ import { speedOf } from "./use-speed.ts";
 
 describe("words about a job", () => {
   it("say what it does, and how it stands", () => {
-    expect(jobTitle({ kind: "replay", dryRun: true, letters: 1 })).toBe("Rehearsal of 1 letter");
+    expect(jobTitle({ kind: "replay", dryRun: true, letters: 1 })).toBe("Dry run of 1 dead letter");
     expect(jobTitle({ kind: "resolve", dryRun: false, letters: 209 })).toBe(
-      "Resolution of 209 letters",
+      "Resolution of 209 dead letters",
     );
     expect(stateLook({ state: "running", canaryPassed: false, open: 5 }).label).toBe("Canary");
     expect(stateLook({ state: "running", canaryPassed: true, open: 5 }).label).toBe("Running");
     expect(pauseWords({ pauseShare: 0.2 })).toBe("when more than 20 % fail");
-    expect(pauseWords({ pauseShare: 1 })).toBe("never by itself");
+    expect(pauseWords({ pauseShare: 1 })).toBe("never");
   });
 
   it("say of a letter what it came to, or would", () => {
@@ -40,15 +40,15 @@ describe("words about a job", () => {
     } as unknown as Job;
     const labels = (chosen: Parameters<typeof whichOptions>[1]) =>
       whichOptions(job, chosen).map(({ label }) => label);
-    expect(labels("notThrough")).toContain("Not through 4");
-    expect(labels("all")).not.toContain("Not through 4");
+    expect(labels("notThrough")).toContain("Unsuccessful 4");
+    expect(labels("all")).not.toContain("Unsuccessful 4");
     expect(labels("waiting")).toContain("Waiting 0");
     expect(labels("all")).not.toContain("Waiting 0");
   });
 
   it("say what the letters were found by", () => {
-    expect(filterWords({})).toBe("every open letter");
-    expect(filterWords({ consumer: "mail", ids: 3 })).toBe("machine mail, chosen by hand: 3");
+    expect(filterWords({})).toBe("all open dead letters");
+    expect(filterWords({ consumer: "mail", ids: 3 })).toBe("machine mail, selected manually: 3");
   });
 });
 

@@ -17,12 +17,12 @@ export function jobTitle({
   dryRun,
   letters,
 }: Pick<Job, "kind" | "dryRun" | "letters">): string {
-  return `${kindWords({ kind, dryRun })} of ${formatPlural(letters, "letter")}`;
+  return `${kindWords({ kind, dryRun })} of ${formatPlural(letters, "dead letter")}`;
 }
 
 /** What kind of job it is. */
 export function kindWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
-  if (dryRun) return "Rehearsal";
+  if (dryRun) return "Dry run";
   return kind === "resolve" ? "Resolution" : "Replay";
 }
 
@@ -60,25 +60,25 @@ export function sharesOf(job: Job): readonly Share[] {
     { label: succeededWords(job), count: succeeded, tone: "green" },
     { label: failedWords(job), count: failed, tone: "red" },
     { label: "held back", count: held, tone: "amber" },
-    { label: "passed over", count: skipped, tone: "plain" },
-    { label: "under way", count: open, tone: "blue" },
+    { label: "skipped", count: skipped, tone: "plain" },
+    { label: "in flight", count: open, tone: "blue" },
     { label: "waiting", count: waiting, tone: "faint" },
   ];
 }
 
 /** What it means here that a letter succeeded. */
 export function succeededWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
-  if (dryRun) return "would come through";
-  return kind === "resolve" ? "resolved" : "came through";
+  if (dryRun) return "would succeed";
+  return kind === "resolve" ? "resolved" : "succeeded";
 }
 
 function failedWords({ dryRun }: Pick<Job, "dryRun">): string {
-  return dryRun ? "would not come through" : "failed";
+  return dryRun ? "would fail" : "failed again";
 }
 
 /** When a job pauses by itself. */
 export function pauseWords({ pauseShare }: Pick<Job, "pauseShare">): string {
-  if (pauseShare >= 1) return "never by itself";
+  if (pauseShare >= 1) return "never";
   return `when more than ${Math.round(pauseShare * 100)} % fail`;
 }
 
@@ -93,12 +93,12 @@ export function whichOptions(
   const { letters, succeeded, failed, held, skipped, open, waiting } = job;
   const counted: readonly (readonly [Which, string, number])[] = [
     ["all", "All", letters],
-    ["notThrough", "Not through", failed + held + skipped],
+    ["notThrough", "Unsuccessful", failed + held + skipped],
     ["succeeded", succeededWords(job), succeeded],
     ["failed", failedWords(job), failed],
     ["held", "Held back", held],
-    ["skipped", "Passed over", skipped],
-    ["open", "Under way", open],
+    ["skipped", "Skipped", skipped],
+    ["open", "In flight", open],
     ["waiting", "Waiting", waiting],
   ];
   return counted
@@ -114,18 +114,18 @@ export function whichOptions(
 }
 
 const ITEM_STATES: Readonly<Record<string, { readonly label: string; readonly tone: Tone }>> = {
-  blocked: { label: "waits for its subject", tone: "plain" },
+  blocked: { label: "waiting for an earlier dead letter of its subject", tone: "plain" },
   ready: { label: "waiting", tone: "plain" },
-  open: { label: "under way", tone: "blue" },
-  succeeded: { label: "came through", tone: "green" },
+  open: { label: "in flight", tone: "blue" },
+  succeeded: { label: "succeeded", tone: "green" },
   failed: { label: "failed", tone: "red" },
   held: { label: "held back", tone: "amber" },
-  skipped: { label: "passed over", tone: "plain" },
+  skipped: { label: "skipped", tone: "plain" },
 };
 
 const OUTCOMES: Readonly<Record<string, { readonly dry: string; readonly real: string }>> = {
   ...REPLAY_OUTCOMES,
-  lost: { dry: "not known", real: "not known" },
+  lost: { dry: "unknown", real: "unknown" },
 };
 
 /** How one letter of a job stands. */
@@ -150,11 +150,11 @@ export function filterWords(filter: Readonly<Record<string, unknown>>): string {
     subject: "subject with",
     capturedFrom: "captured from",
     capturedBefore: "captured before",
-    ids: "chosen by hand:",
+    ids: "selected manually:",
     exceptIds: "all matching except",
   };
   const parts = Object.entries(filter).map(
     ([name, value]) => `${names[name] ?? name} ${String(value)}`,
   );
-  return parts.length === 0 ? "every open letter" : parts.join(", ");
+  return parts.length === 0 ? "all open dead letters" : parts.join(", ");
 }

@@ -21,14 +21,14 @@ describe("JobsPage", () => {
   it("says that there is nothing yet on its first page only", async () => {
     address.search = "";
     drawWithAnswers(<JobsPage />, answers);
-    expect(await screen.findByText("No replay job yet.")).toBeDefined();
+    expect(await screen.findByText("No replay jobs yet.")).toBeDefined();
   });
 
   it("leads back to the first page from an empty one further on", async () => {
     address.search = "after=j-50";
     drawWithAnswers(<JobsPage />, answers);
-    expect(await screen.findByText(/^There is nothing further/)).toBeDefined();
-    expect(screen.queryByText("No replay job yet.")).toBeNull();
+    expect(await screen.findByText(/^No older results/)).toBeDefined();
+    expect(screen.queryByText("No replay jobs yet.")).toBeNull();
     expect(screen.getByRole("button", { name: /^Back to the/ })).toBeDefined();
   });
 });

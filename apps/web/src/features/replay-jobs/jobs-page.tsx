@@ -40,12 +40,14 @@ export function JobsPage() {
   const lastId = rows.length === PAGE_ROWS ? rows.at(-1)?.id : undefined;
   return (
     <>
-      <PageTitle
-        title="Replay jobs"
-        sub="Many letters at a time: frozen, rehearsed, tried with a few, then run."
-      />
+      <PageTitle title="Replay jobs" sub="Bulk operations with a dry run, canary and rate limit." />
       <Card label="Replay jobs" className="flex min-h-0 flex-1 flex-col overflow-hidden">
-        <QueryView query={query} what="replay jobs" consequence="Jobs go on as they are." rows={10}>
+        <QueryView
+          query={query}
+          what="replay jobs"
+          consequence="Running jobs are unaffected."
+          rows={10}
+        >
           {(jobs) =>
             jobs.length > 0 ? (
               <div className="min-h-0 flex-1 overflow-auto">
@@ -53,7 +55,7 @@ export function JobsPage() {
               </div>
             ) : afterId !== undefined ? (
               <EmptyState
-                title="There is nothing further back."
+                title="No older results."
                 because="filtered"
                 action={
                   <Button onClick={() => url.set({ after: undefined }, "push")}>
@@ -63,11 +65,11 @@ export function JobsPage() {
               />
             ) : (
               <EmptyState
-                title="No replay job yet."
+                title="No replay jobs yet."
                 checkedAt={new Date(query.dataUpdatedAt)}
                 action={<ButtonLink href={paths.deadLetters()}>Dead letters</ButtonLink>}
               >
-                Choose letters there: rehearsals, replays and resolutions of many stand here.
+                Select dead letters to start a bulk dry run, replay or resolution.
               </EmptyState>
             )
           }
@@ -105,7 +107,7 @@ function JobTable(props: {
         <tr className="sticky top-0 z-[1] bg-surface">
           <Th>Job</Th>
           <Th>State</Th>
-          <Th className="w-56">Letters</Th>
+          <Th className="w-56">Dead letters</Th>
           <Th>Reason</Th>
           <Th className="max-drawer:hidden">By</Th>
           <Th end>Started</Th>

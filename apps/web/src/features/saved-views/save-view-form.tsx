@@ -32,7 +32,7 @@ export function SaveViewForm(props: {
       />
       {views.mayShare && (
         <Checkbox
-          label="For everyone, kept in the audit"
+          label="Share with everyone (audited)"
           checked={forAll}
           onChange={(event) => setForAll(event.target.checked)}
         />

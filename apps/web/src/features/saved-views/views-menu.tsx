@@ -24,7 +24,7 @@ export function ViewsMenu({ page }: { readonly page: ViewPage }) {
   const current = known?.find((view) => view.query === query);
   const groups = [
     { title: "Yours", of: known?.filter((view) => !view.shared) ?? [] },
-    { title: "Everyone's", of: known?.filter((view) => view.shared) ?? [] },
+    { title: "Shared", of: known?.filter((view) => view.shared) ?? [] },
   ].filter(({ of }) => of.length > 0);
   return (
     <Menu
@@ -35,7 +35,7 @@ export function ViewsMenu({ page }: { readonly page: ViewPage }) {
     >
       {views.views.isError && (
         <p role="alert" className="px-[9px] py-1.5 text-12 text-red">
-          The views could not be read: {messageOf(views.views.error)}. There may be views.
+          The views could not be loaded: {messageOf(views.views.error)}. There may be views.
         </p>
       )}
       {groups.map(({ title, of }) => (

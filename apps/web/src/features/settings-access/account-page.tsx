@@ -41,7 +41,7 @@ export function AccountPage() {
                 </>
               ) : (
                 <Note kind="info" title="You have no password here.">
-                  Password and second factor are your company's sign-in's.
+                  Your password and second factor are managed by single sign-on.
                 </Note>
               )}
             </div>

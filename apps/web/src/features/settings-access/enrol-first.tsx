@@ -13,9 +13,9 @@ export function EnrolFirst() {
   const isOn = account.data?.hasSecondFactor;
   return (
     <main className="mx-auto flex min-h-dvh max-w-120 flex-col justify-center gap-3.5 p-5">
-      <h1 className="text-20 font-semibold tracking-[-.018em]">One more lock</h1>
+      <h1 className="text-20 font-semibold tracking-[-.018em]">Second factor required</h1>
       <p className="text-12 text-ink-2">
-        This console asks your role for a second factor besides the password.
+        Your role requires a second factor in addition to the password.
       </p>
       {isOn !== undefined && <SecondFactor isOn={isOn} />}
       {isOn && (

@@ -51,9 +51,9 @@ function Roles({ onChange }: { readonly onChange: (role: RoleRow) => void }) {
             <thead>
               <tr>
                 <Th>Role</Th>
-                <Th>May</Th>
+                <Th>Permissions</Th>
                 <Th>Machines</Th>
-                <Th end>People</Th>
+                <Th end>Users</Th>
                 <Th>
                   <span className="sr-only">Change</span>
                 </Th>

@@ -57,9 +57,9 @@ function Tokens({ onRevoke }: { readonly onRevoke: (token: TokenRow) => void }) 
               <thead>
                 <tr>
                   <Th>Name</Th>
-                  <Th>May</Th>
-                  <Th className="max-drawer:hidden">Made by</Th>
-                  <Th className="max-drawer:hidden">Made</Th>
+                  <Th>Scope</Th>
+                  <Th className="max-drawer:hidden">Created by</Th>
+                  <Th className="max-drawer:hidden">Created</Th>
                   <Th>Expires</Th>
                   <Th>Last used</Th>
                   <Th>

@@ -24,7 +24,7 @@ export function UsersPage() {
         actions={
           <AdminAction>
             <Button kind="solid" glyph="plus" onClick={() => setDialog({})}>
-              Invite somebody
+              Invite a user
             </Button>
           </AdminAction>
         }

@@ -19,7 +19,7 @@ type State = SealKeys["keys"][number]["state"];
 const STATES = {
   current: { words: "seals and opens", tone: "green" },
   opens: { words: "opens only", tone: "plain" },
-  missing: { words: "not here", tone: "red" },
+  missing: { words: "missing", tone: "red" },
 } as const satisfies Record<State, { words: string; tone: Tone }>;
 
 /** Which keys seal originals of dead letters and the secrets of alert channels. A key itself is shown nowhere. */
@@ -28,7 +28,7 @@ export function KeysPage() {
     <>
       <PageTitle
         title="Seal keys"
-        sub="as the console has them; workers have an environment of their own"
+        sub="as configured for the console; workers are configured separately"
       />
       <ForAdmins what="the state of seal keys">
         <Keys />
@@ -52,12 +52,12 @@ function KeysCard({ keys: { hasKeys, keys, unsealedLetters } }: { readonly keys:
     <>
       {!hasKeys && (
         <Note kind="warn" title="The console has no seal keys.">
-          It can open no original, and keep no alert channel. Set SAGASCOPE_SEAL_KEYS, for workers
+          It cannot unseal originals or store alert channels. Set SAGASCOPE_SEAL_KEYS, for workers
           too.
         </Note>
       )}
       {keys.some(({ state }) => state === "missing") && (
-        <Note kind="bad" title="A key that has sealed something is not here.">
+        <Note kind="bad" title="A key that is still in use is missing.">
           What it sealed cannot be opened until the key is back in SAGASCOPE_SEAL_KEYS.
         </Note>
       )}
@@ -96,9 +96,8 @@ function KeysCard({ keys: { hasKeys, keys, unsealedLetters } }: { readonly keys:
         )}
       </Card>
       <p className="max-w-180 text-12 text-ink-3">
-        A key that seals nothing may leave the ring.{" "}
-        <code className="mono">sagascope seal-keys reseal</code> seals dead letters with the current
-        one; a channel is sealed anew when it is saved.
+        An unused key can be removed. <code className="mono">sagascope seal-keys reseal</code> seals
+        dead letters with the current one; a channel is resealed when it is saved.
       </p>
     </>
   );

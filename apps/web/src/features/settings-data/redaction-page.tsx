@@ -10,7 +10,7 @@ export function RedactionPage() {
     <>
       <PageTitle
         title="Redaction"
-        sub="contexts and calls by the rules of their machine, envelopes by everybody's"
+        sub="contexts and calls use their machine's rules; envelopes use the rules of all machines"
       />
       <RulesCard />
       <TryRedaction />

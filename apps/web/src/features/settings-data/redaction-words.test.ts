@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { wordsOfRule } from "./redaction-words.ts";
 
-const BUILT_IN = { names: "the built-in ones", leftAlone: "", values: "by form" };
+const BUILT_IN = { names: "the built-in ones", leftAlone: "", values: "by format" };
 
 describe("wordsOfRule", () => {
   it.each([
@@ -13,17 +13,17 @@ describe("wordsOfRule", () => {
     ],
     [{ keys: [] }, { ...BUILT_IN, names: "none" }],
     [{ allowedKeys: ["tokenCount"] }, { ...BUILT_IN, leftAlone: "tokenCount" }],
-    [{ emails: true }, { ...BUILT_IN, values: "by form, mail addresses too" }],
+    [{ emails: true }, { ...BUILT_IN, values: "by format, including email addresses" }],
     [
       { values: false, emails: true },
-      { ...BUILT_IN, values: "not looked into" },
+      { ...BUILT_IN, values: "not scanned" },
     ],
     [
       { mode: "substrings" as const, extraKeys: ["lot"], emails: true, allowedKeys: ["pin"] },
       {
-        names: "holding a part of: the built-in ones, lot",
+        names: "containing: the built-in ones, lot",
         leftAlone: "",
-        values: "not looked into",
+        values: "not scanned",
       },
     ],
   ])("%j", (settings, words) => {

@@ -15,12 +15,12 @@ export function wordsOfRule(settings: Settings): RuleWords {
   const base = keys ?? ["the built-in ones"];
   const names = [...base, ...extraKeys].join(", ") || "none";
   if (mode === "substrings") {
-    return { names: `holding a part of: ${names}`, leftAlone: "", values: "not looked into" };
+    return { names: `containing: ${names}`, leftAlone: "", values: "not scanned" };
   }
   return { names, leftAlone: allowedKeys.join(", "), values: wordsOfValues(values, emails) };
 }
 
 function wordsOfValues(values: boolean, emails: boolean): string {
-  if (!values) return "not looked into";
-  return emails ? "by form, mail addresses too" : "by form";
+  if (!values) return "not scanned";
+  return emails ? "by format, including email addresses" : "by format";
 }

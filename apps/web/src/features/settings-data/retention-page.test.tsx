@@ -18,7 +18,7 @@ const read: ReadPage = {
   shown: "shop",
   none: {
     answer: { ...RETENTION, policies: [] },
-    words: "No worker has said yet what it keeps.",
+    words: "No worker has reported its retention policy yet.",
   },
 };
 
@@ -41,7 +41,7 @@ describe("RetentionPage", () => {
     draw({ ...RETENTION, policies: RETENTION.policies.map((each) => ({ ...each, policy })) });
     const [shop = []] = cellsOf(await screen.findByRole("table", { name: "Policies" }));
     expect(shop.slice(1, 6).map(({ textContent }) => textContent)).toEqual([
-      ...["30 d", "for ever", "for ever", "7 d", "90 d"],
+      ...["30 d", "forever", "forever", "7 d", "90 d"],
     ]);
   });
 
@@ -54,7 +54,7 @@ describe("RetentionPage", () => {
         { ...table, name: "event_p20261130", startsAt: day(30), endsAt: day(37) },
       ],
     });
-    const rows = cellsOf(await screen.findByRole("table", { name: "Tables by time" }));
+    const rows = cellsOf(await screen.findByRole("table", { name: "Partitions" }));
     const timesOf = (cells: readonly HTMLElement[]) =>
       cells.flatMap((cell) => [...cell.querySelectorAll("time")]).map((time) => time.dateTime);
     expect(rows.map(timesOf)).toEqual([

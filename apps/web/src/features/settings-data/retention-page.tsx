@@ -44,15 +44,15 @@ export function RetentionPage() {
 }
 
 function ageWords(keepMs: number | undefined): string {
-  return keepMs === undefined ? "for ever" : `${formatCount(Math.round(keepMs / DAY_MS))} d`;
+  return keepMs === undefined ? "forever" : `${formatCount(Math.round(keepMs / DAY_MS))} d`;
 }
 
 function PoliciesCard({ policies }: Pick<Retention, "policies">) {
   return (
     <Card label="Policies">
-      <CardHeader title="Kept" sub="by project, as its last worker said" />
+      <CardHeader title="Kept" sub="by project, as last reported by its workers" />
       {policies.length === 0 ? (
-        <EmptyState title="No worker has said yet what it keeps." because="filtered" />
+        <EmptyState title="No worker has reported its retention policy yet." because="filtered" />
       ) : (
         <div className="overflow-x-auto">
           <Table caption="Policies">
@@ -64,9 +64,9 @@ function PoliciesCard({ policies }: Pick<Retention, "policies">) {
                     {sentence(what)}
                   </Th>
                 ))}
-                <Th end>Resolved letters</Th>
-                <Th end>Open letters</Th>
-                <Th end>Said</Th>
+                <Th end>Resolved dead letters</Th>
+                <Th end>Open dead letters</Th>
+                <Th end>Reported</Th>
               </tr>
             </thead>
             <tbody>
@@ -97,16 +97,16 @@ function PoliciesCard({ policies }: Pick<Retention, "policies">) {
 
 function PartitionsCard({ partitions }: Pick<Retention, "partitions">) {
   return (
-    <Card label="Tables by time">
+    <Card label="Partitions">
       <CardHeader
-        title="Tables by time"
-        sub="events and history go a table at a time: a week each, the first of a database a day; rows as the server estimates them"
+        title="Partitions"
+        sub="events and history are deleted by weekly partition (the first covers a day); row counts are estimates"
       />
       <ScrollArea className="max-h-[55dvh] overflow-auto">
-        <Table caption="Tables by time">
+        <Table caption="Partitions">
           <thead>
             <tr>
-              <Th>Holds</Th>
+              <Th>Contents</Th>
               <Th>Table</Th>
               <Th>From</Th>
               <Th>Until</Th>

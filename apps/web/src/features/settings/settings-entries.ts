@@ -21,14 +21,14 @@ export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
   {
     href: "/settings/users",
     label: "Users",
-    says: "Who may sign in: invite, give a role, reset, disable",
+    says: "Invite users, change roles, reset passwords, disable accounts",
     glyph: "people",
     needs: "administer",
   },
   {
     href: "/settings/roles",
     label: "Roles",
-    says: "What people may do, and to which machines",
+    says: "Permissions, optionally limited to machines",
     glyph: "shield",
     needs: "administer",
   },
@@ -49,13 +49,13 @@ export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
   {
     href: "/settings/retention",
     label: "Retention",
-    says: "What is kept and for how long, and what would go",
+    says: "Retention periods and purge preview",
     glyph: "history",
   },
   {
     href: "/settings/redaction",
     label: "Redaction",
-    says: "Try out what is masked of a payload, and by which rule",
+    says: "Redaction rules and a preview for any payload",
     glyph: "masked",
   },
   {

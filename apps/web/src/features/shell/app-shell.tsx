@@ -73,7 +73,7 @@ function useShellKeys(nav: readonly NavEntry[], setOpen: (what: "palette" | "key
     { keys: "Mod+k", label: "search", group: "Everywhere", run: palette },
     { keys: "/", label: "search", group: "Everywhere", run: palette },
     { keys: "t", label: "next theme", group: "Everywhere", run: nextTheme },
-    { keys: "?", label: "all keys", group: "Everywhere", run: () => setOpen("keys") },
+    { keys: "?", label: "keyboard shortcuts", group: "Everywhere", run: () => setOpen("keys") },
     ...nav.flatMap(({ key, href, label }) =>
       key ? [{ keys: `g ${key}`, label, group: "Go to", run: () => router.push(href) }] : [],
     ),

@@ -10,8 +10,13 @@ import { Kbd } from "../../ui/kbd.tsx";
 export function KeysDialog(props: { readonly open: boolean; readonly onClose: () => void }) {
   const groups = groupsOf(useRegisteredKeys());
   return (
-    <Dialog open={props.open} onClose={props.onClose} label="Keys" className="m-auto w-[620px]">
-      <DialogHeader title="Keys" sub="on this page" onClose={props.onClose} />
+    <Dialog
+      open={props.open}
+      onClose={props.onClose}
+      label="Keyboard shortcuts"
+      className="m-auto w-[620px]"
+    >
+      <DialogHeader title="Keyboard shortcuts" sub="on this page" onClose={props.onClose} />
       <div className="columns-1 gap-8 overflow-y-auto px-5 py-4 narrow:columns-2">
         {groups.map(([group, bindings]) => (
           <div key={group} className="mb-4 break-inside-avoid">

@@ -7,7 +7,7 @@ const LOOKS = {
   connecting: {
     word: "Connecting",
     dot: "bg-surface ring-2 ring-inset ring-line-control",
-    hint: "The live stream is being opened.",
+    hint: "Connecting to live updates.",
   },
   live: {
     word: "Live",
@@ -17,12 +17,12 @@ const LOOKS = {
   paused: {
     word: "Paused",
     dot: "bg-surface ring-2 ring-inset ring-ink-3",
-    hint: "Changes wait. Click to follow again.",
+    hint: "Updates are paused. Click to resume.",
   },
   stale: {
     word: "Not live",
     dot: "bg-amber shadow-[0_0_0_3px_var(--amber-tint)]",
-    hint: "The live stream broke; trying again.",
+    hint: "Live updates are disconnected; reconnecting.",
   },
 } as const;
 

@@ -47,7 +47,7 @@ export function Page(props: {
 function Crumbs({ crumbs }: { readonly crumbs: readonly Crumb[] }) {
   return (
     <nav
-      aria-label="Where you are"
+      aria-label="Breadcrumb"
       className="flex min-w-0 items-center gap-[7px] whitespace-nowrap text-ink-3"
     >
       {crumbs.map(({ label, href }, index) => (

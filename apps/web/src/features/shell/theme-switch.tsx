@@ -7,7 +7,7 @@ import { Segmented } from "../../ui/segmented.tsx";
 const OPTIONS = [
   { value: "light", label: "Light", glyph: "sun", iconOnly: true },
   { value: "dark", label: "Dark", glyph: "moon", iconOnly: true },
-  { value: "system", label: "As the system", glyph: "screen", iconOnly: true },
+  { value: "system", label: "System", glyph: "screen", iconOnly: true },
 ] as const;
 
 const GLYPHS = { light: "sun", dark: "moon", system: "screen" } as const;
@@ -27,7 +27,7 @@ export function ThemeSwitch() {
       />
       <IconButton
         className="wide:hidden"
-        label={`Theme: ${choice ?? "as the system"}`}
+        label={`Theme: ${choice ?? "system"}`}
         glyph={GLYPHS[choice ?? "system"]}
         size="md"
         onClick={nextTheme}

@@ -30,11 +30,12 @@ export function UserMenu(props: {
       </MenuItem>
       {auditHref && (
         <MenuItem glyph="audit" href={paths.audit({ actor: user.email })}>
-          What I did
+          My activity
         </MenuItem>
       )}
       <MenuItem glyph="keyboard" keys="?" onSelect={onKeys}>
-        Keys
+        {" "}
+        Keyboard shortcuts{" "}
       </MenuItem>
       {onSignOut && (
         <>

@@ -24,7 +24,7 @@ export function LinkForm() {
 function Waiting() {
   return (
     <AccountCard title="Your password" onSubmit={(event) => event.preventDefault()}>
-      <p className="text-12 text-ink-2">Reading the link…</p>
+      <p className="text-12 text-ink-2">Checking the link…</p>
     </AccountCard>
   );
 }
@@ -39,12 +39,12 @@ function Link({ token }: { readonly token: string }) {
   });
   if (link.isPending) return <Waiting />;
   if (link.isError)
-    return <NotGood title="The link could not be read" why={messageOf(link.error)} />;
+    return <NotGood title="The link could not be loaded" why={messageOf(link.error)} />;
   if (link.data === null) {
     return (
       <NotGood
-        title="This link is not good"
-        why="It was used, was replaced by another, or is too old. Ask who gave it to you for a new one."
+        title="This link is invalid"
+        why="It was used, replaced or has expired. Ask an admin for a new one."
       />
     );
   }

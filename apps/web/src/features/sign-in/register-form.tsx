@@ -7,8 +7,8 @@ import { register } from "./sign-in.ts";
 /** Make an account for oneself; only where the console was told to allow it. */
 export function RegisterForm() {
   return (
-    <NewAccountForm title="Make an account" verb="Make the account" make={register}>
-      <ButtonLink href="/sign-in">I have one</ButtonLink>
+    <NewAccountForm title="Create an account" verb="Create account" make={register}>
+      <ButtonLink href="/sign-in">I already have an account</ButtonLink>
     </NewAccountForm>
   );
 }

@@ -28,8 +28,8 @@ export function SignInForm(props: { readonly next: string | null; readonly error
   return (
     <AccountCard title="Sign in" onSubmit={submit}>
       {props.error !== null && (
-        <Note kind="bad" title="The company's sign-in let you back without a session.">
-          Nobody invited you here, or it does not vouch for your address.
+        <Note kind="bad" title="Single sign-on failed.">
+          You have not been invited, or the provider has not verified your email address.
         </Note>
       )}
       <TextField
@@ -71,7 +71,7 @@ function OtherWays({ next }: { readonly next: string | null }) {
         </Button>
       )}
       {leave.error && <Note kind="bad">{leave.error.message}</Note>}
-      {mayRegister && <ButtonLink href="/register">Make an account</ButtonLink>}
+      {mayRegister && <ButtonLink href="/register">Create an account</ButtonLink>}
     </>
   );
 }

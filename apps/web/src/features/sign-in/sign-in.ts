@@ -23,10 +23,10 @@ export async function signIn(
   if (!response || response.status >= 500)
     throw new SignInError("The console did not answer. Try again.");
   if (response.status === TOO_MANY_REQUESTS) {
-    throw new SignInError("Too many tries. Wait a minute, then try again.");
+    throw new SignInError("Too many attempts. Wait a minute, then try again.");
   }
   if (response.status === FORBIDDEN) throw new SignInError("This account is disabled.");
-  throw new SignInError("E-mail or password is not right.");
+  throw new SignInError("E-mail or password is incorrect.");
 }
 
 /**
@@ -44,13 +44,13 @@ export async function signInWithCode(code: string): Promise<void> {
   if (!response || response.status >= 500)
     throw new SignInError("The console did not answer. Try again.");
   if (response.status === TOO_MANY_REQUESTS) {
-    throw new SignInError("Too many tries. Wait a minute, then try again.");
+    throw new SignInError("Too many attempts. Wait a minute, then try again.");
   }
   const { code: reason } = (await response.json()) as { readonly code?: string };
   if (reason === "INVALID_TWO_FACTOR_COOKIE") {
     throw new SignInError("That took too long. Enter the password again.");
   }
-  throw new SignInError("The code is not right.");
+  throw new SignInError("The code is incorrect.");
 }
 
 /** Leave for the company's own sign-in, to come back to `landing`. @throws {SignInError} */
@@ -61,7 +61,7 @@ export async function leaveForCompany(landing: string): Promise<void> {
     errorCallbackURL: "/sign-in",
   }).catch(() => undefined);
   const { url } = response?.ok ? ((await response.json()) as { readonly url?: string }) : {};
-  if (url === undefined) throw new SignInError("The company's sign-in cannot be reached.");
+  if (url === undefined) throw new SignInError("The single sign-on provider cannot be reached.");
   window.location.assign(url);
 }
 
@@ -74,11 +74,13 @@ export async function register(person: {
   const response = await post("/api/auth/sign-up/email", person).catch(() => undefined);
   if (response?.ok) return;
   if (response?.status === TOO_MANY_REQUESTS) {
-    throw new SignInError("Too many tries. Wait a minute, then try again.");
+    throw new SignInError("Too many attempts. Wait a minute, then try again.");
   }
   if (!response || response.status >= 500)
     throw new SignInError("The console did not answer. Try again.");
-  throw new SignInError("That did not work: the address may be in use, or nobody may register.");
+  throw new SignInError(
+    "That did not work: the address may be in use, or registration is disabled.",
+  );
 }
 
 /** End this browser's session and leave for the sign-in page. */

@@ -19,7 +19,7 @@ export function WelcomeForm({ token }: { readonly token: string }) {
   if (open.data === false) {
     return (
       <AccountCard title="This link has been used" onSubmit={(event) => event.preventDefault()}>
-        <p className="text-12 text-ink-2">Somebody can sign in already. A link works once.</p>
+        <p className="text-12 text-ink-2">An account already exists. The link works only once.</p>
         <ButtonLink href="/sign-in" kind="solid">
           Sign in
         </ButtonLink>
@@ -29,7 +29,7 @@ export function WelcomeForm({ token }: { readonly token: string }) {
   return (
     <NewAccountForm
       title="Welcome"
-      lead="Make the first admin of this console."
+      lead="Create the first admin of this console."
       verb="Create admin and sign in"
       make={make}
     />

@@ -39,7 +39,7 @@ export function testReadStates(read: ReadPage): void {
 
   it("says that it is reading, and of nothing that it is not there", async () => {
     draw(() => SILENCE);
-    const reading = await screen.findByText(/^Reading /);
+    const reading = await screen.findByText(/^Loading /);
     expect(reading.closest("[aria-busy=true]")).not.toBeNull();
     expectNoList();
   });
@@ -48,14 +48,14 @@ export function testReadStates(read: ReadPage): void {
     let answer: () => unknown = fail;
     draw(() => answer());
     const alert = await screen.findByRole("alert");
-    expect(alert.textContent).toContain(`${read.unreadable} could not be read`);
+    expect(alert.textContent).toContain(`${read.unreadable} could not be loaded`);
     expect(alert.textContent).toContain(`The database did not answer. ${read.consequence}`);
     expectNoList();
 
     answer = () => read.answer;
     fireEvent.click(screen.getByRole("button", { name: "Try again" }));
     expect(await screen.findByText(shown)).toBeDefined();
-    expect(screen.queryByText(/could not be read/)).toBeNull();
+    expect(screen.queryByText(/could not be loaded/)).toBeNull();
   });
 
   it("leaves what it knew under a warning when a later read fails", async () => {
@@ -73,7 +73,7 @@ export function testReadStates(read: ReadPage): void {
     it("says that there is nothing once that is known", async () => {
       draw(() => none.answer);
       expect(await screen.findByText(none.words)).toBeDefined();
-      expect(screen.queryByText(/could not be read/)).toBeNull();
+      expect(screen.queryByText(/could not be loaded/)).toBeNull();
     });
   }
 }

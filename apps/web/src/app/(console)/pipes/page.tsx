@@ -2,12 +2,12 @@ import type { Metadata } from "next";
 import { PipesPage } from "@/features/pipes/pipes-page.tsx";
 import { Page } from "@/features/shell/page.tsx";
 
-export const metadata: Metadata = { title: "Pipes" };
+export const metadata: Metadata = { title: "Queues and workers" };
 
 /** `/pipes` */
 export default function Pipes() {
   return (
-    <Page crumbs={[{ label: "Pipes" }]}>
+    <Page crumbs={[{ label: "Queues and workers" }]}>
       <PipesPage />
     </Page>
   );

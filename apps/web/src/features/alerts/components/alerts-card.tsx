@@ -34,7 +34,7 @@ export function AlertsCard(props: {
       )}
       {leftOut > 0 && (
         <p className="border-t border-line px-3.5 py-2 text-12 text-ink-3">
-          {formatPlural(leftOut, "more alert stands", "more alerts stand")} and are not shown here.
+          {formatPlural(leftOut, "more active alert")} not shown.
         </p>
       )}
     </Card>
@@ -49,7 +49,7 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
       <Glyph
         name={isOver ? "st-done" : "alert"}
         className={isOver ? "text-green" : "text-red"}
-        label={isOver ? "over" : "stands"}
+        label={isOver ? "resolved" : "active"}
       />
       <div className="min-w-0 flex-1">
         <Link href={placeOf(alert)} className="font-strong hover:underline">
@@ -70,7 +70,7 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
           </li>
         ))}
         {notices.length === 0 && (
-          <li className="text-ink-3">told nobody: the rule has no channel</li>
+          <li className="text-ink-3">no notification: the rule has no channel</li>
         )}
       </ul>
       <span className="w-40 text-right text-12 text-ink-3">
@@ -80,7 +80,7 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
           </>
         ) : (
           <>
-            {silentSince ? "better now, raised" : "raised"} <Time at={raisedAt} show="age" />
+            {silentSince ? "recovering, raised" : "raised"} <Time at={raisedAt} show="age" />
           </>
         )}
       </span>

@@ -28,15 +28,15 @@ const FIELDS: Readonly<Record<Kind, readonly FieldSpec[]>> = {
     { name: "url", label: "Address", hint: "https://…" },
     { name: "secret", label: "Signing secret", hint: "16 characters or more", secret: true },
   ],
-  slack: [{ name: "url", label: "Webhook address", hint: "whoever has it can post", secret: true }],
+  slack: [{ name: "url", label: "Webhook address", hint: "treated as a secret", secret: true }],
   email: [
     { name: "host", label: "SMTP server" },
     { name: "port", label: "Port", hint: "465, 587, 25" },
     { name: "security", label: "Security", hint: "tls, starttls or none" },
-    { name: "user", label: "User", hint: "if it wants one" },
+    { name: "user", label: "User", hint: "optional" },
     { name: "password", label: "Password", secret: true },
     { name: "from", label: "From" },
-    { name: "to", label: "To", hint: "several are set apart by commas" },
+    { name: "to", label: "To", hint: "comma-separated" },
   ],
 };
 
@@ -88,7 +88,7 @@ function ChannelForm(props: {
         <TextField
           key={field}
           label={label}
-          hint={secret && channel !== undefined ? "left empty: as it was" : hint}
+          hint={secret && channel !== undefined ? "leave empty to keep the current value" : hint}
           type={secret ? "password" : "text"}
           autoComplete="off"
           value={fields[field] ?? ""}

@@ -69,7 +69,7 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
       onClose={onClose}
     >
       <div className="flex items-center gap-2 text-12">
-        <span className="font-strong">Watches</span>
+        <span className="font-strong">Signal</span>
         <Select
           label="Signal"
           value={signal}
@@ -88,7 +88,7 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
       </div>
       <div className="grid grid-cols-2 items-end gap-3">
         <TextField
-          label="Alert from"
+          label="Threshold"
           hint={SIGNALS[signal].unit}
           inputMode="decimal"
           required
@@ -96,14 +96,14 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
           onChange={(event) => setThreshold(event.target.value)}
         />
         <TextField
-          label="Only"
-          hint="machine, consumer or project; empty: all"
+          label="Limit to"
+          hint="machine, consumer or project; empty for all"
           value={machineId}
           onChange={(event) => setMachineId(event.target.value)}
         />
       </div>
       <fieldset className="flex flex-col gap-1.5">
-        <legend className="mb-1 text-12 font-strong">Tells</legend>
+        <legend className="mb-1 text-12 font-strong">Notifies</legend>
         {channels.isError && <p className="text-12 text-red">{messageOf(channels.error)}</p>}
         {channels.data?.length === 0 && (
           <p className="text-12 text-ink-3">
@@ -120,7 +120,7 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
         ))}
       </fieldset>
       <Checkbox
-        label="Quiet hours: tell at their end, if it still holds"
+        label="Quiet hours: notify when they end, if the alert is still active"
         checked={isQuiet}
         onChange={(event) => setIsQuiet(event.target.checked)}
       />
@@ -137,7 +137,7 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
         </div>
       )}
       <Checkbox
-        label="Evaluate this rule"
+        label="Enabled"
         checked={enabled}
         onChange={(event) => setEnabled(event.target.checked)}
       />

@@ -16,8 +16,10 @@ export function RulesCard(props: {
     <Card label="Rules" className="flex flex-col">
       <CardHeader title="Rules" sub={rules.length > 0 ? `${rules.length}` : undefined} />
       {rules.length === 0 ? (
-        <EmptyState title="No rule watches anything." because="filtered" className="min-h-28">
-          {onEdit ? "Make one, and a channel that it tells." : "An admin makes them."}
+        <EmptyState title="No alert rules." because="filtered" className="min-h-28">
+          {onEdit
+            ? "Create a rule, and a channel for its notifications."
+            : "An admin can create them."}
         </EmptyState>
       ) : (
         <div className="overflow-x-auto">
@@ -25,10 +27,10 @@ export function RulesCard(props: {
             <thead>
               <tr>
                 <Th>Rule</Th>
-                <Th>Watches</Th>
-                <Th>Alert</Th>
-                <Th>Tells</Th>
-                <Th className="max-drawer:hidden">Quiet</Th>
+                <Th>Signal</Th>
+                <Th>Condition</Th>
+                <Th>Notifies</Th>
+                <Th className="max-drawer:hidden">Quiet hours</Th>
                 {onEdit && <Th />}
               </tr>
             </thead>
@@ -59,7 +61,7 @@ function RuleRow(props: {
       <Td className="text-ink-2">{ruleWords(rule)}</Td>
       <Td>
         {rule.channels.length === 0 ? (
-          <span className="text-ink-3">nobody</span>
+          <span className="text-ink-3">none</span>
         ) : (
           rule.channels.map(({ name }) => name).join(", ")
         )}

@@ -14,7 +14,7 @@ export function WatchLine(props: {
     return (
       <span role="alert" className="flex items-center gap-1.5 text-12 font-medium text-red">
         <Glyph name="alert" size="sm" />
-        Nobody evaluates the rules
+        Rules are not being evaluated
       </span>
     );
   }

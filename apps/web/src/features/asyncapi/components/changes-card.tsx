@@ -20,7 +20,7 @@ export function ChangesCard(props: { readonly changes: Changes; readonly documen
         )}
       </CardHeader>
       {changes.length === 0 ? (
-        <p className="px-3.5 py-3 text-12 text-ink-3">Nothing that others could notice changed.</p>
+        <p className="px-3.5 py-3 text-12 text-ink-3">No externally visible changes.</p>
       ) : (
         <ScrollArea as="ol" className="max-h-90 overflow-y-auto text-12">
           {changes.map((change) => (

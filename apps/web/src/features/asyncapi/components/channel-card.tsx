@@ -46,7 +46,7 @@ export function Bindings({
   if (Object.keys(bindings).length === 0) return null;
   return (
     <section aria-label="Bindings">
-      <h3 className="pt-3 pb-1 text-13 font-semibold">On its broker</h3>
+      <h3 className="pt-3 pb-1 text-13 font-semibold">Broker bindings</h3>
       <JsonView value={bindings} widthMax={64} />
     </section>
   );

@@ -49,9 +49,9 @@ function PublicButton({ isPublic }: { readonly isPublic: boolean }) {
         glyph="lock"
         disabled={change.isPending}
         onClick={() => change.mutate({ isPublic: !isPublic })}
-        title="Public pages show what is declared to anybody, without signing in, and nothing of what was seen"
+        title="Public pages show the declared documents without sign-in. They contain no recorded data"
       >
-        {isPublic ? "Close the public pages" : "Open to the public"}
+        {isPublic ? "Disable public pages" : "Enable public pages"}
       </Button>
       <span role="status" className="text-12 text-red empty:hidden">
         {change.isError ? messageOf(change.error) : ""}

@@ -6,9 +6,9 @@ import { CHANGE_LOOKS } from "./change-mark.tsx";
 
 const ORIGINS = {
   declared: "as declared",
-  inferred: "inferred from real envelopes; nobody declared it",
+  inferred: "inferred from recorded envelopes",
   named: "the chart names the fields and not their types",
-  any: "any object: nobody declared a field",
+  any: "any object: no fields are declared",
 } as const satisfies Record<Message["data"]["origin"], string>;
 
 /** What a message carries, field by field, with what changed since the version it is compared with. */

@@ -27,9 +27,9 @@ export function ForgetButton(props: ForgetProps) {
   return (
     <>
       <Button glyph="x" onClick={() => setAsking(true)}>
-        Forget this import…
+        Delete this import…
       </Button>
-      <Dialog open={isAsking} onClose={() => setAsking(false)} label="Forget this import">
+      <Dialog open={isAsking} onClose={() => setAsking(false)} label="Delete this import">
         <ForgetForm {...props} onClose={() => setAsking(false)} />
       </Dialog>
     </>
@@ -50,15 +50,18 @@ function ForgetForm({ name, versions, onClose }: ForgetProps & { readonly onClos
   );
   return (
     <>
-      <DialogHeader title={`Forget ${name}`} onClose={onClose} />
+      <DialogHeader title={`Delete ${name}`} onClose={onClose} />
       <div className="flex flex-col gap-3 px-5 py-4 text-13">
         <p>
-          {versions === 1 ? "Its one kept version goes" : `All ${versions} kept versions go`}, and
-          conversations and the choreography no longer call the service by this name. Envelopes stay
-          as they are. The document can be imported again; the audit keeps who forgot it.
+          {versions === 1
+            ? "Its only stored version is deleted"
+            : `All ${versions} stored versions are deleted`}
+          , and conversations and the choreography no longer call the service by this name.
+          Envelopes stay as they are. The document can be imported again; the audit log records the
+          deletion.
         </p>
         {forget.isError && (
-          <Note kind="bad" title="Nothing was forgotten.">
+          <Note kind="bad" title="Nothing was deleted.">
             {messageOf(forget.error)}
           </Note>
         )}
@@ -66,7 +69,7 @@ function ForgetForm({ name, versions, onClose }: ForgetProps & { readonly onClos
       <div className="flex justify-end gap-2 border-t border-line px-4 py-3">
         <Button onClick={onClose}>Keep it</Button>
         <Button kind="danger" disabled={forget.isPending} onClick={() => forget.mutate({ name })}>
-          {forget.isPending ? "Forgetting…" : `Forget ${formatPlural(versions, "version")}`}
+          {forget.isPending ? "Deleting…" : `Delete ${formatPlural(versions, "version")}`}
         </Button>
       </div>
     </>

@@ -62,7 +62,7 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
         />
         <TextField
           label="Name of the service"
-          hint="the document's title, unless you say another"
+          hint="defaults to the document's title"
           value={name}
           onChange={(event) => setName(event.target.value)}
         />
@@ -70,7 +70,7 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
       <div className="flex justify-end gap-2 border-t border-line px-4 py-3">
         <Button onClick={onClose}>Cancel</Button>
         <Button kind="solid" type="submit" disabled={text.trim() === "" || keep.isPending}>
-          {keep.isPending ? "Reading…" : "Import"}
+          {keep.isPending ? "Importing…" : "Import"}
         </Button>
       </div>
     </form>

@@ -25,7 +25,7 @@ export function LiveCard({ message, document, traffic, hasFailed }: LiveProps) {
         <Counts message={message} document={document} traffic={traffic} />
       ) : (
         <p className="px-3.5 py-3 text-12 text-ink-3">
-          {hasFailed ? "The counts could not be read. There may be envelopes." : "Counting…"}
+          {hasFailed ? "The counts could not be loaded. There may be envelopes." : "Counting…"}
         </p>
       )}
     </Card>
@@ -58,7 +58,7 @@ function Counts({
           <b className="text-20 font-semibold tracking-[-.018em]">
             {formatCount(seen?.count ?? 0)}
           </b>
-          <span className="text-12 text-ink-2">{isSent ? "published" : "came in"}</span>
+          <span className="text-12 text-ink-2">{isSent ? "published" : "received"}</span>
           {seen && (
             <span className="ml-auto text-12 text-ink-3">
               last <Time at={seen.lastAt} show="age" />
@@ -80,7 +80,7 @@ function Counts({
         {isSent && (
           <Line title="Consumed by">
             <span className="min-w-0 text-right text-ink-2">
-              {takers.map(({ sink }) => sink).join(", ") || "no machine of ours"}
+              {takers.map(({ sink }) => sink).join(", ") || "no registered machine"}
             </span>
           </Line>
         )}
@@ -94,7 +94,7 @@ function Counts({
           </Line>
         )}
         <Line
-          title={isSent ? "Subjects it was sent for" : "Subjects it came for"}
+          title={isSent ? "Subjects it was sent for" : "Subjects it was received for"}
           href={
             document.kind === "machine" ? paths.instances({ machine: document.name }) : undefined
           }

@@ -110,7 +110,7 @@ function Example(props: {
               the newest envelope, <Time at={seen.lastAt} />
             </>
           ) : (
-            `${declared === undefined ? "made from the schema" : "from the document"}; none was seen lately`
+            `${declared === undefined ? "generated from the schema" : "from the document"}; none was seen recently`
           )}
         </span>
         {seen && seen.example.masked > 0 && (

@@ -14,7 +14,7 @@ export function ServerCard({ server }: { readonly server: Document["servers"][nu
         <dd className="mono">{protocol}</dd>
         {description && (
           <>
-            <dt className="text-ink-3">What it is</dt>
+            <dt className="text-ink-3">Description</dt>
             <dd>{description}</dd>
           </>
         )}

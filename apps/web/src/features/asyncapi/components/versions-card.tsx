@@ -47,7 +47,7 @@ export function VersionsCard(props: {
                     {each.structureHash.replace(/^sha256:/, "").slice(0, HASH_SHOWN)}
                   </span>
                 )}
-                {each.isCurrent && <Chip>holds now</Chip>}
+                {each.isCurrent && <Chip>current</Chip>}
                 <Time at={each.registeredAt} className="ml-auto text-ink-3" />
               </Link>
               {!isShown && (

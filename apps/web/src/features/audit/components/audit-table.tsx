@@ -36,10 +36,10 @@ export function AuditTable({ rows }: { readonly rows: readonly AuditRow[] }) {
             <Th end>
               <span className="max-drawer:sr-only">Row</span>
             </Th>
-            <Th>When</Th>
-            <Th>Who</Th>
-            <Th>Did</Th>
-            <Th>To</Th>
+            <Th>Time</Th>
+            <Th>Actor</Th>
+            <Th>Action</Th>
+            <Th>Target</Th>
             <Th>Outcome</Th>
             <Th className="max-drawer:hidden">Reason</Th>
           </tr>

@@ -17,7 +17,7 @@ describe("ChainState", () => {
     const { readAgain } = drawWithAnswers(<ChainState />, {
       "audit.verification": () => answer(),
     });
-    await screen.findByText(/All 12 rows fit the chain/);
+    await screen.findByText(/All 12 rows verified/);
     expect(screen.queryByText(/not since/)).toBeNull();
     answer = gone;
     await readAgain();
@@ -28,7 +28,9 @@ describe("ChainState", () => {
 describe("LastCheck", () => {
   it("tells a check that could not be read from none", async () => {
     drawWithAnswers(<LastCheck />, { "audit.lastCheck": gone });
-    expect(await screen.findByText(/could not be read: the database did not answer/)).toBeDefined();
+    expect(
+      await screen.findByText(/could not be loaded: the database did not answer/),
+    ).toBeDefined();
     expect(screen.queryByText(/Nobody/)).toBeNull();
   });
 });

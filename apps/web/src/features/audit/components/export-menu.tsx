@@ -34,7 +34,7 @@ export function ExportMenu({ filter }: { readonly filter: AuditFilter }) {
   return (
     <>
       <span role="status" className="text-12 text-ink-2">
-        {save.isPending && "Reading rows…"}
+        {save.isPending && "Exporting…"}
         {save.isError && <span className="text-red">{messageOf(save.error)}</span>}
         {save.data &&
           `${formatCount(save.data.rows)} rows saved${save.data.isCut ? ", the newest; more with sagascope audit export" : ""}`}

@@ -23,12 +23,12 @@ describe("the filters of the audit", () => {
   it("say where a choice stops before the end, as something that cannot be chosen", () => {
     drawWith(true);
     expect(optionsOf("Actor")).toEqual([
-      ...["Anybody", "jonas", "mara", "(the first 2 actors; there are more)"],
+      ...["Any actor", "jonas", "mara", "(the first 2 actors; there are more)"],
     ]);
   });
 
   it("offer nothing else where all are listed", () => {
     drawWith(false);
-    expect(optionsOf("Actor")).toEqual(["Anybody", "jonas", "mara"]);
+    expect(optionsOf("Actor")).toEqual(["Any actor", "jonas", "mara"]);
   });
 });

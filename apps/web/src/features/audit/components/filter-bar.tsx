@@ -26,7 +26,7 @@ export function FilterBar(props: {
       />
       <Choice
         label="Actor"
-        any="Anybody"
+        any="Any actor"
         value={filter.actor}
         options={facets?.actors}
         more={facets?.moreActors ? "actors" : undefined}

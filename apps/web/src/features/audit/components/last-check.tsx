@@ -38,7 +38,7 @@ export function LastCheck() {
             </span>
           </>
         ) : query.isError ? (
-          `Who had it checked last could not be read: ${messageOf(query.error)}.`
+          `Who had it checked last could not be loaded: ${messageOf(query.error)}.`
         ) : (
           last === null && "Nobody has had it checked yet"
         )}

@@ -78,7 +78,7 @@ function cutLine(line: string): string {
 function retryWords(transition: GraphTransition, siblings: readonly GraphTransition[]) {
   if (transition.kind !== "after" || !transition.from.endsWith("Retrying")) return undefined;
   if (transition.guard?.endsWith("CanRetry")) return "retry";
-  return isElse(transition, siblings) ? "retries spent" : undefined;
+  return isElse(transition, siblings) ? "retries exhausted" : undefined;
 }
 
 function isElse(transition: GraphTransition, siblings: readonly GraphTransition[]): boolean {

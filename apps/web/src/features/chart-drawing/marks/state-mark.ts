@@ -125,8 +125,7 @@ function factOf(view: InstanceView, path: string, mark: StateName): Fact | undef
   if (view.active.has(path)) return activeFact(effect, mark, lastAt);
   const exit = view.steps.lastExit.get(path);
   if (mark === "failed") {
-    const text =
-      effect?.error ?? (exit?.transition.kind === "after" ? "no answer in time" : "failed");
+    const text = effect?.error ?? (exit?.transition.kind === "after" ? "timed out" : "failed");
     return { kind: "text", text, tone: "red" };
   }
   if (mark === "compensated" && exit) return { kind: "undone", at: exit.at };

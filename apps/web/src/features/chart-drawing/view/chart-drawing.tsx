@@ -40,7 +40,7 @@ export function ChartDrawing(props: ChartDrawingProps) {
     <div className={cx("flex min-h-0 min-w-0 flex-1 flex-col", className)}>
       {nowhere.length > 0 && (
         <Note kind="warn" title={`This chart has no state ${joinOr(nowhere)}.`} className="m-2.5">
-          The instance stands there all the same: it is not on the chart that is drawn.
+          The instance is in that state, but the chart shown does not contain it.
         </Note>
       )}
       {state.kind === "working" && (

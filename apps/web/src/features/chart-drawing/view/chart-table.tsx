@@ -21,7 +21,7 @@ const MARK_WORDS = {
   failed: "failed",
   compensating: "undone",
   possible: "possible next",
-  broken: "threw, did not arrive",
+  broken: "threw an error",
   untaken: undefined,
   rest: undefined,
 } as const satisfies Record<TransitionMark, string | undefined>;
@@ -37,11 +37,11 @@ export function ChartTable(props: { readonly graph: ChartGraph; readonly marks?:
         <thead>
           <tr>
             <Th>State</Th>
-            <Th>Is</Th>
+            <Th>Status</Th>
             <Th end>Visits</Th>
             <Th>Last</Th>
-            <Th>Fact</Th>
-            <Th>Goes to</Th>
+            <Th>Details</Th>
+            <Th>Transitions</Th>
           </tr>
         </thead>
         <tbody>

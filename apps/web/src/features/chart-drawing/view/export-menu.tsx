@@ -39,7 +39,7 @@ export function ExportMenu(props: {
         button={
           <>
             <Glyph name="download" size="sm" />
-            <span className="sr-only">Export the drawing</span>
+            <span className="sr-only">Export the chart</span>
           </>
         }
         buttonClassName="grid size-6.5 cursor-pointer place-items-center rounded-2 text-ink-2 hover:bg-surface-3"

@@ -17,13 +17,15 @@ export function FindingsCard({ data, onSelect }: FindingsProps) {
   const { cycles, unheard, unsaid } = data;
   const count = cycles.length + unheard.length + unsaid.length + unhandled.length;
   return (
-    <Card label="Worth a look" className="flex-none">
-      <CardHeader title="Worth a look" sub={count > 0 ? "from charts and routes" : undefined} />
+    <Card label="Findings" className="flex-none">
+      <CardHeader title="Findings" sub={count > 0 ? "from charts and routes" : undefined} />
       {count === 0 && (
-        <EmptyState title="Everything said is heard.">And everything awaited is said.</EmptyState>
+        <EmptyState title="No findings.">
+          Every event type has a producer and a consumer.
+        </EmptyState>
       )}
       <Group
-        title="Circles"
+        title="Cycles"
         glyph="replay"
         tone={cycles.some(({ isEndless }) => isEndless) ? "text-amber" : "text-ink-3"}
         items={cycles.map((cycle) => ({
@@ -32,12 +34,12 @@ export function FindingsCard({ data, onSelect }: FindingsProps) {
           what: `${cycle.machines.join(" → ")} → ${cycle.machines[0]}`,
           detail: cycle.isEndless
             ? "nothing in the charts ends it; guards may"
-            : "each instance goes round a limited number of times",
+            : "bounded for each instance",
         }))}
         onSelect={onSelect}
       />
       <Group
-        title="Routed to a chart that has no transition on it"
+        title="No matching transition"
         glyph="alert"
         tone="text-red"
         items={unhandled.map(({ to, type }) => ({
@@ -49,26 +51,26 @@ export function FindingsCard({ data, onSelect }: FindingsProps) {
         onSelect={onSelect}
       />
       <Group
-        title="Routed, and nobody says it"
+        title="No producer"
         glyph="gap"
         tone="text-ink-3"
         items={unsaid.map(({ machine, type, topic }) => ({
           key: `${machine} ${topic} ${type}`,
           at: machine,
           what: type,
-          detail: `${machine} waits for it on ${topic}; none came lately`,
+          detail: `${machine} waits for it on ${topic}; none seen recently`,
         }))}
         onSelect={onSelect}
       />
       <Group
-        title="Said, and nobody takes it"
+        title="No consumer"
         glyph="external"
         tone="text-ink-3"
         items={unheard.map(({ machine, type, topic, count: times }) => ({
           key: `${machine} ${topic} ${type}`,
           at: machine,
           what: type,
-          detail: `${machine} on ${topic}, ${formatCount(times)} lately`,
+          detail: `${machine} on ${topic}, ${formatCount(times)} recently`,
         }))}
         onSelect={onSelect}
       />

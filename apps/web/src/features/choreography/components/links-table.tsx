@@ -25,18 +25,18 @@ export function LinksTable(props: {
   );
   return (
     <ScrollArea className="min-h-0 flex-1 overflow-auto">
-      <Table caption="Who tells whom what">
+      <Table caption="Event flows">
         <thead>
           <tr className="sticky top-0 bg-surface">
             <Th>From</Th>
             <Th>Type</Th>
             <Th>Topic</Th>
             <Th>To</Th>
-            <Th>As</Th>
+            <Th>Event</Th>
             <Th end>Envelopes</Th>
             <Th end>Rate</Th>
             <Th end>Last</Th>
-            <Th>Is</Th>
+            <Th>Status</Th>
           </tr>
         </thead>
         <tbody>
@@ -73,11 +73,11 @@ function LinkChips({ link }: { readonly link: MapLink }) {
     <span className="flex gap-1.5">
       {link.openLetters > 0 && (
         <Chip tone="red" glyph="st-dead">
-          {formatPlural(link.openLetters, "letter")}
+          {formatPlural(link.openLetters, "dead letter")}
         </Chip>
       )}
       {link.isUnhandled && <Chip tone="red">no transition</Chip>}
-      {link.isEndless && <Chip tone="amber">endless circle</Chip>}
+      {link.isEndless && <Chip tone="amber">endless cycle</Chip>}
     </span>
   );
 }

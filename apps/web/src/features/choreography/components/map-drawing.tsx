@@ -26,7 +26,7 @@ export function MapDrawing(props: DrawingProps) {
     return (
       <ErrorState
         title="The map could not be drawn"
-        consequence={`${state.reason}. The table holds the same.`}
+        consequence={`${state.reason}. The table shows the same data.`}
       />
     );
   }

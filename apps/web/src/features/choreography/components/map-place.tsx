@@ -85,8 +85,8 @@ interface Orphans {
 
 function orphanWords({ unheard, unsaid }: Orphans): string {
   return [
-    unheard > 0 && `${formatPlural(unheard, "type")} said that nobody takes`,
-    unsaid > 0 && `${formatPlural(unsaid, "type")} awaited that nobody says`,
+    unheard > 0 && `${formatPlural(unheard, "type")} with no consumer`,
+    unsaid > 0 && `${formatPlural(unsaid, "type")} with no producer`,
   ]
     .filter(Boolean)
     .join(", ");

@@ -44,15 +44,15 @@ export function PlaceCard(props: {
           </ButtonLink>
           {place.openLetters > 0 && (
             <ButtonLink size="sm" glyph="st-dead" href={paths.deadLetters({ machine: place.name })}>
-              {formatPlural(place.openLetters, "letter")}
+              {formatPlural(place.openLetters, "dead letter")}
             </ButtonLink>
           )}
         </div>
       )}
-      <Links title="Takes" links={takes} place={place} hours={hours}>
+      <Links title="Consumes" links={takes} place={place} hours={hours}>
         {(link) => <PlaceLink data={data} id={link.from} word="from" onSelect={onSelect} />}
       </Links>
-      <Links title="Says" links={says} place={place} hours={hours}>
+      <Links title="Publishes" links={says} place={place} hours={hours}>
         {(link) => <PlaceLink data={data} id={link.to} word="to" onSelect={onSelect} />}
       </Links>
     </Card>
@@ -85,9 +85,11 @@ function Links(props: {
               <span className="min-w-0 flex-1 truncate">{props.children(link)}</span>
               <span className="flex-none">
                 {link.openLetters > 0 && (
-                  <span className="text-red">{formatPlural(link.openLetters, "letter")}, </span>
+                  <span className="text-red">
+                    {formatPlural(link.openLetters, "dead letter")},{" "}
+                  </span>
                 )}
-                {link.lastAt === null ? "not seen lately" : <Time at={link.lastAt} show="age" />}
+                {link.lastAt === null ? "not seen recently" : <Time at={link.lastAt} show="age" />}
               </span>
             </div>
           </li>

@@ -50,7 +50,9 @@ describe("arrows of the map", () => {
 
   it("say how often each type came, how fast, and how many failed", () => {
     const [bundle] = bundlesOf([link("a", "b", "one", { count: 48, openLetters: 2 })]);
-    expect(bundle && linesOf(bundle, 24)).toEqual([{ text: "one", count: "48, 2/h, 2 letters" }]);
+    expect(bundle && linesOf(bundle, 24)).toEqual([
+      { text: "one", count: "48, 2/h, 2 dead letters" },
+    ]);
   });
 
   it("name a few types, and say how many more there are", () => {

@@ -64,7 +64,7 @@ export function linesOf({ links }: LinkBundle, hours: number): readonly BundleLi
     const facts = [
       count > 0 && formatCount(count),
       rateWords(count, hours),
-      openLetters > 0 && formatPlural(openLetters, "letter"),
+      openLetters > 0 && formatPlural(openLetters, "dead letter"),
     ];
     return { text: short, count: facts.filter(Boolean).join(", ") };
   });

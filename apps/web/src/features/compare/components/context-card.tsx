@@ -43,10 +43,10 @@ export function ContextCard(props: { readonly first: Side; readonly second: Side
         }
       />
       <ScrollArea className="min-h-0 flex-1 overflow-y-auto p-3.5">
-        <QueryView query={query} what="what they know" consequence="It may differ." rows={4}>
+        <QueryView query={query} what="their contexts" consequence="It may differ." rows={4}>
           {({ changes, more }) =>
             changes.length === 0 ? (
-              <EmptyState title="Both know the same." className="min-h-20">
+              <EmptyState title="The contexts are equal." className="min-h-20">
                 Masked values count as equal.
               </EmptyState>
             ) : (

@@ -13,16 +13,16 @@ const LOOKS = {
 /** Every difference in words, in the order of the chart. */
 export function DifferenceList({ lines }: { readonly lines: readonly DifferenceLine[] }) {
   if (lines.length === 0) {
-    return <EmptyState title="Nothing that a drawing shows is different." className="min-h-20" />;
+    return <EmptyState title="No visible differences." className="min-h-20" />;
   }
   return (
     <ScrollArea className="min-h-0 flex-1 overflow-auto">
       <Table caption="Differences">
         <thead>
           <tr>
-            <Th>Is</Th>
-            <Th>What</Th>
-            <Th>At</Th>
+            <Th>Status</Th>
+            <Th>Element</Th>
+            <Th>State</Th>
             <Th>Difference</Th>
           </tr>
         </thead>

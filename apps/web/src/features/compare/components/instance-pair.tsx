@@ -38,7 +38,7 @@ export function InstancePair({ first, second, renderInstance }: PairProps) {
     <QueryView
       query={told as typeof one.instance}
       what="the two instances"
-      consequence="They may be moving all the same."
+      consequence="The instances may still be running."
       rows={12}
     >
       {() => left && right && <Pair one={left} other={right} renderInstance={renderInstance} />}
@@ -65,11 +65,11 @@ function Pair(props: {
   const go = (by: 1 | -1) => select(Math.max(0, Math.min(length - 1, (at ?? length - 1) + by)));
   useKeys([
     { keys: "[", label: "one step back on both sides", group: "Compare", run: () => go(-1) },
-    { keys: "]", label: "one step on, on both sides", group: "Compare", run: () => go(1) },
+    { keys: "]", label: "one step forward on both sides", group: "Compare", run: () => go(1) },
     { keys: "l", label: "follow live", group: "Compare", run: () => select(undefined) },
     {
       keys: "p",
-      label: "where their paths part",
+      label: "first divergence",
       group: "Compare",
       run: () => parting !== undefined && select(parting),
     },
@@ -87,14 +87,14 @@ function Pair(props: {
         mono
         sub={
           one.isReading || other.isReading
-            ? "reading older steps…"
+            ? "loading older steps…"
             : partingWords(parting, isCut, one)
         }
         actions={
           <>
             {parting !== undefined && (
               <Button glyph="st-possible" onClick={() => select(parting)}>
-                Where they part
+                First divergence
               </Button>
             )}
             <Button onClick={swap}>Swap sides</Button>
@@ -111,7 +111,7 @@ function Pair(props: {
         <Card label="Steps" className="flex min-h-0 flex-col overflow-hidden max-drawer:max-h-100">
           <CardHeader title="Steps" sub={at === undefined ? "both as they are now" : undefined}>
             <IconButton glyph="left" label="One step back ( [ )" onClick={() => go(-1)} />
-            <IconButton glyph="right" label="One step on ( ] )" onClick={() => go(1)} />
+            <IconButton glyph="right" label="One step forward ( ] )" onClick={() => go(1)} />
           </CardHeader>
           <StepTable
             one={one.steps}
@@ -135,12 +135,12 @@ function readRow(text: string | undefined, length: number): number | undefined {
 }
 
 function partingWords(parting: number | undefined, isCut: boolean, one: Story): string {
-  if (isCut) return "too many steps to say where they part: the newest are shown";
-  if (parting === undefined) return "both went the same way";
+  if (isCut) return "too many steps to find the divergence; the newest are shown";
+  if (parting === undefined) return "both took the same path";
   const before = one.steps[parting - 1]?.states.join(" and ");
   return before === undefined
-    ? "their paths part at the first step"
-    : `their paths part after ${before}, at step ${parting + 1}`;
+    ? "their paths diverge at the first step"
+    : `their paths diverge after ${before}, at step ${parting + 1}`;
 }
 
 function Missing({ name }: { readonly name: InstanceName }) {

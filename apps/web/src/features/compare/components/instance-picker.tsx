@@ -47,7 +47,7 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
           {({ rows }) => {
             const others = rows.filter(({ subject }) => subject !== first.subject);
             if (others.length === 0) {
-              return <EmptyState title="No other instance fits." because="filtered" />;
+              return <EmptyState title="No other matching instances." because="filtered" />;
             }
             return (
               <div className="min-h-0 flex-1 overflow-auto">
@@ -55,7 +55,7 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
                   <thead>
                     <tr>
                       <Th>Subject</Th>
-                      <Th>Is</Th>
+                      <Th>Status</Th>
                       <Th>State</Th>
                       <Th>Version</Th>
                       <Th end>Started</Th>

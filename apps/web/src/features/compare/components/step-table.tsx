@@ -55,7 +55,7 @@ export function StepTable(props: {
                   >
                     {row + 1}
                   </button>
-                  {row === parting && <span className="ml-1.5 text-11 text-amber">part here</span>}
+                  {row === parting && <span className="ml-1.5 text-11 text-amber">diverges</span>}
                 </Td>
                 <StepCell step={one[row]} before={one[row - 1]} parts={parts} />
                 <StepCell step={other[row]} before={other[row - 1]} parts={parts} />

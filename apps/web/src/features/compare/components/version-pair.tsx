@@ -67,7 +67,7 @@ export function VersionPair({ machineId, versions, more, sides, renderVersion }:
                   {versions.map(({ chartId, version: name, structureHash, isCurrent }) => (
                     <option key={chartId} value={chartId}>
                       {name}, {shortHash(structureHash)}
-                      {isCurrent ? ", the present one" : ""}
+                      {isCurrent ? ", current" : ""}
                     </option>
                   ))}
                 </Select>
@@ -118,7 +118,7 @@ function summaryOf(
   if (lines.length > 0) return undefined;
   return from.structureHash === to.structureHash
     ? "the same structure"
-    : "drawn the same; they differ in what a drawing does not show";
+    : "the differences are not visible in the chart";
 }
 
 const HASH_SHOWN = 8;

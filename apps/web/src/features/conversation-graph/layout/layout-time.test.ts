@@ -49,7 +49,7 @@ describe("layoutTime", () => {
 
   it("shows how long an envelope waited to be taken, and which services were called, with failed tries", () => {
     expect(bar("placed", "taking")).toMatchObject([
-      { from: 0, to: 0.1, words: "taken by payment after 1 s" },
+      { from: 0, to: 0.1, words: "consumed by payment after 1 s" },
     ]);
     expect(bar("placed", "call")).toMatchObject([
       {

@@ -155,7 +155,7 @@ function barsOf(
     return [...bars, bar("group", item.fromMs, item.toMs, words)];
   }
   for (const { machineId, atMs } of deeds?.taken ?? []) {
-    const words = `taken by ${machineId} after ${lasted(item.fromMs, atMs)}`;
+    const words = `consumed by ${machineId} after ${lasted(item.fromMs, atMs)}`;
     bars.push(bar("taking", item.fromMs, atMs, words));
   }
   if (item.status === "waiting") {
@@ -198,7 +198,9 @@ function callBars(
       ...bar("call", Math.min(createdAtMs, start), end, `${src} ${took}${tries}`, failed),
       name: `${src}${tries}`,
     },
-    ...failedAtMs.map((atMs, at) => bar("retry", atMs, atMs, `${src}: try ${at + 1} failed`, true)),
+    ...failedAtMs.map((atMs, at) =>
+      bar("retry", atMs, atMs, `${src}: attempt ${at + 1} failed`, true),
+    ),
   ];
 }
 

@@ -41,10 +41,10 @@ export function ConversationBar(props: {
         >
           <option value="type">group by type</option>
           <option value="lane">group by service</option>
-          <option value="none">one by one</option>
+          <option value="none">ungrouped</option>
         </Select>
         <Checkbox
-          label="Path to first"
+          label="Path to root"
           checked={props.showPath}
           onChange={(event) => props.onShowPath(event.target.checked)}
         />
@@ -62,7 +62,9 @@ function countWords({ drawn, folded, stacks, hidden, shut, gaps }: DrawingCounts
   const parts = [`${formatCount(drawn)} drawn`];
   if (stacks > 0) parts.push(`${formatCount(folded)} in ${formatPlural(stacks, "group")}`);
   if (shut > 0)
-    parts.push(`${formatCount(hidden)} behind ${formatPlural(shut, "shut box", "shut boxes")}`);
+    parts.push(
+      `${formatCount(hidden)} behind ${formatPlural(shut, "collapsed box", "collapsed boxes")}`,
+    );
   if (gaps > 0) parts.push(`${formatPlural(gaps, "cause")} not recorded`);
   return parts.join(", ");
 }

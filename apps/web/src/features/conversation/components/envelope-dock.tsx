@@ -31,7 +31,7 @@ export function EnvelopeDock(props: {
     <Card label="Envelope" className="flex min-h-0 flex-none flex-col overflow-hidden drawer:h-56">
       {isNotFound(query.error) ? (
         <EmptyState title="This envelope is not recorded." because="filtered">
-          It is named as a cause, and may be older than what is kept.
+          It is referenced as a cause and may have expired.
         </EmptyState>
       ) : (
         <QueryView query={query} what="the envelope" consequence="It is recorded." rows={5}>
@@ -90,7 +90,7 @@ function Identity({ envelope }: { readonly envelope: Envelope }) {
                 {causationType ?? `${causationId}, not recorded`}
               </EnvelopeLink>
             ) : (
-              "nothing: it is a first one"
+              "none: it is a root event"
             ),
           ],
           ["recorded", <Time key="recorded" at={envelope.recordedAt} show="ms" />],
@@ -101,7 +101,7 @@ function Identity({ envelope }: { readonly envelope: Envelope }) {
                 {envelope.time}
               </span>
             ) : (
-              "not said"
+              "not specified"
             ),
           ],
           [

@@ -22,7 +22,7 @@ export function WhatItDid(props: {
   const nothing = consumptions.length + waiting.length + letters.length === 0;
   return (
     <section>
-      <h2 className="mb-1 text-13 font-semibold">What it did</h2>
+      <h2 className="mb-1 text-13 font-semibold">Effects</h2>
       <ul className="flex flex-col gap-1.5 text-12">
         {consumptions.map(({ machineId, subject, revision, states, at }) => (
           <Line key={`${machineId}/${subject}/${revision}`} state="done">
@@ -37,7 +37,7 @@ export function WhatItDid(props: {
         ))}
         {waiting.map(({ sink, attempts, dueAt }) => (
           <Line key={sink} state="waiting">
-            <b className="font-strong">waits in the outbox for {sink}</b>
+            <b className="font-strong">pending in the outbox for {sink}</b>
             {attempts > 0 && (
               <>
                 , {formatPlural(attempts, "attempt")} failed, next in <Countdown dueAt={dueAt} />
@@ -47,7 +47,7 @@ export function WhatItDid(props: {
         ))}
         {letters.map(({ id, consumer, causeTitle, resolvedAt }) => (
           <Line key={id} state={resolvedAt === null ? "dead" : "visited"}>
-            <b className="font-strong">{consumer} gave up</b>:{" "}
+            <b className="font-strong">{consumer} dead-lettered it</b>:{" "}
             <Link href={paths.deadLetter(id)} className={LINK}>
               {causeTitle}
             </Link>

@@ -30,13 +30,13 @@ export function ArchiveButton({ letter }: { readonly letter: Letter }) {
       <Button onClick={open}>{letter.archivedAt === null ? "Archive…" : "Restore…"}</Button>
       {isOpen && (
         <ReasonDialog
-          title={kind === "archive" ? "Archive 1 letter" : "Restore 1 letter"}
+          title={kind === "archive" ? "Archive 1 dead letter" : "Restore 1 dead letter"}
           says={
             kind === "archive"
-              ? "It is kept, and listed only under Archived. If its work fails again it is open again."
-              : "It is listed among the resolved ones again."
+              ? "It is kept and listed under Archived. It reopens if the work fails again."
+              : "It is listed under Resolved again."
           }
-          button={kind === "archive" ? "Archive 1 letter" : "Restore 1 letter"}
+          button={kind === "archive" ? "Archive 1 dead letter" : "Restore 1 dead letter"}
           isPending={act.isPending}
           error={act.error}
           onConfirm={(reason) => act.mutate({ ids: [letter.id], reason })}
@@ -46,8 +46,8 @@ export function ArchiveButton({ letter }: { readonly letter: Letter }) {
             (act.data.length > 0 ? (
               <Note kind="good" title={kind === "archive" ? "Archived." : "Restored."} />
             ) : (
-              <Note kind="warn" title="Nothing moved.">
-                Somebody was faster, or it is open again.
+              <Note kind="warn" title="Nothing changed.">
+                Another user already did this, or the dead letter has reopened.
               </Note>
             ))
           }

@@ -24,7 +24,7 @@ export function CauseCare({ cause }: { readonly cause: string }) {
   const query = useLiveQuery(trpc.deadLetters.care.queryOptions({ cause }), { deadLetters: true });
   return (
     <section
-      aria-label="Care of this cause"
+      aria-label="Assignee and notes"
       className="max-h-72 flex-none overflow-y-auto border-t border-line px-3.5 py-2.5"
     >
       <QueryView query={query} what="notes" consequence="They are still there." rows={2}>
@@ -89,10 +89,10 @@ function Care({ cause, care }: { readonly cause: string; readonly care: Care }) 
 }
 
 function subjectsWords({ subjects, lettersLookedAt, isPart }: Care): string {
-  if (lettersLookedAt === 0) return "No open letter of this cause.";
+  if (lettersLookedAt === 0) return "No open dead letters with this cause.";
   return isPart
-    ? `${formatPlural(subjects, "subject")} among its newest ${formatCount(lettersLookedAt)} open letters`
-    : `${formatPlural(subjects, "subject")} in ${formatPlural(lettersLookedAt, "open letter")}`;
+    ? `${formatPlural(subjects, "subject")} among its newest ${formatCount(lettersLookedAt)} open dead letters`
+    : `${formatPlural(subjects, "subject")} in ${formatPlural(lettersLookedAt, "open dead letter")}`;
 }
 
 function Assignee(props: {
@@ -119,7 +119,7 @@ function Assignee(props: {
   if (draft === undefined) {
     return (
       <>
-        <span className={assignee ? "truncate" : "text-ink-3"}>{assignee ?? "Nobody yet"}</span>
+        <span className={assignee ? "truncate" : "text-ink-3"}>{assignee ?? "Unassigned"}</span>
         {mayChange && (
           <button
             ref={opener}
@@ -142,7 +142,7 @@ function Assignee(props: {
         aria-label="Assignee"
         value={draft}
         maxLength={NAME_MAX}
-        placeholder="Nobody"
+        placeholder="Unassigned"
         onChange={(event) => setDraft(event.target.value)}
         readOnly={isPending}
         onKeyDown={(event) => event.key === "Escape" && close()}

@@ -69,12 +69,12 @@ function CauseButton(props: {
             <Span firstAt={cause.firstAt} lastAt={cause.lastAt} />
             {cause.cameBack > 0 && (
               <Chip glyph="replay" className="text-amber" title={cameBackWords(cause)}>
-                came back
+                failed again{" "}
               </Chip>
             )}
             {cause.fromState && <Chip glyph="instances">chart state</Chip>}
             {cause.assignee && (
-              <Chip glyph="user" title={`${cause.assignee} looks after it`}>
+              <Chip glyph="user" title={`Assigned to ${cause.assignee}`}>
                 <span className="max-w-32 truncate">{cause.assignee}</span>
               </Chip>
             )}
@@ -114,10 +114,10 @@ function Span({ firstAt, lastAt }: Pick<Cause, "firstAt" | "lastAt">): ReactNode
 }
 
 function cameBackWords({ cameBack }: Cause): string {
-  return `${formatPlural(cameBack, "letter")} failed more than once`;
+  return `${formatPlural(cameBack, "dead letter")} failed more than once`;
 }
 
 function trendWords(trend: readonly number[]): string {
   const sum = trend.reduce((total, count) => total + count, 0);
-  return `${formatPlural(sum, "letter")} captured in the last 24 hours, ${trend.at(-1) ?? 0} in the last one`;
+  return `${formatPlural(sum, "dead letter")} captured in the last 24 hours, ${trend.at(-1) ?? 0} in the last hour`;
 }

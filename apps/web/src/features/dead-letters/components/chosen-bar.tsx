@@ -36,7 +36,7 @@ export function ChosenBar(props: {
     isAny
       ? actions.map(({ purpose, label }) => ({
           keys: KEYS[purpose],
-          label: `${label.replace("…", "")} what is chosen`,
+          label: `${label.replace("…", "")} the selection`,
           group: "Lists",
           run: () => freeze(purpose),
         }))
@@ -45,7 +45,7 @@ export function ChosenBar(props: {
   return (
     <div className="sticky bottom-0 z-2 flex-none border-t border-line bg-surface-2">
       {preview.isError && (
-        <Note kind="bad" className="mx-3.5 mt-2" title="The letters could not be frozen.">
+        <Note kind="bad" className="mx-3.5 mt-2" title="The selection could not be created.">
           {sentence(messageOf(preview.error))}. Nothing was changed.
         </Note>
       )}
@@ -98,5 +98,5 @@ function chosenWords({ isEverything, ids }: Chosen, count: number | undefined): 
     const all = count === undefined ? "Everything matching" : `All ${formatCount(count)} matching`;
     return ids.size === 0 ? all : `${all} except ${formatCount(ids.size)}`;
   }
-  return ids.size === 0 ? "None selected" : `${formatPlural(ids.size, "letter")} selected`;
+  return ids.size === 0 ? "None selected" : `${formatPlural(ids.size, "dead letter")} selected`;
 }

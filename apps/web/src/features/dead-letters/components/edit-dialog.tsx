@@ -48,10 +48,15 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
   });
   const isDone = real.answer?.status === "done";
   return (
-    <Dialog open onClose={onClose} label="Edit and replay 1 letter" className="m-auto w-[1020px]">
+    <Dialog
+      open
+      onClose={onClose}
+      label="Edit and replay 1 dead letter"
+      className="m-auto w-[1020px]"
+    >
       <DialogHeader
-        title="Edit and replay 1 letter"
-        sub="a new envelope with an id of its own, caused by this one"
+        title="Edit and replay 1 dead letter"
+        sub="creates a new envelope with its own id, caused by this one"
         onClose={onClose}
       />
       <div className="grid min-h-0 flex-1 overflow-y-auto narrow:grid-cols-2">
@@ -59,7 +64,7 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
           <label htmlFor="edited-data" className="mb-1 block text-12 font-strong">
             Data{" "}
             <span className="font-normal text-ink-3">
-              as JSON; a masked value that is left alone keeps its original
+              as JSON; unedited masked values keep their original
             </span>
           </label>
           <textarea
@@ -109,7 +114,7 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
               disabled={obstacle !== undefined}
               onClick={() => real.run(patch, reason)}
             >
-              Replay 1 edited letter
+              Replay 1 edited dead letter
             </Button>
           )}
         </div>
@@ -121,7 +126,7 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
 function Outcome({ run }: { readonly run: ReturnType<typeof useEditedRun> }) {
   const { answer, error, isPending } = run;
   if (error !== null && error !== undefined) {
-    return <NotDone className="mb-2.5" title="It was not asked for." error={error} />;
+    return <NotDone className="mb-2.5" title="The request was rejected." error={error} />;
   }
   if (answer?.report) {
     const { title, detail, tone } = verdictOf(answer.report);
@@ -136,8 +141,8 @@ function Outcome({ run }: { readonly run: ReturnType<typeof useEditedRun> }) {
     );
   }
   return isPending || answer ? (
-    <Note kind="info" className="mb-2.5" title="Under way.">
-      It happens as soon as a worker answers.
+    <Note kind="info" className="mb-2.5" title="In progress.">
+      It runs as soon as a worker is available.
     </Note>
   ) : null;
 }
@@ -151,10 +156,10 @@ export function obstacleOf(form: {
   readonly isUnderWay: boolean;
 }): string | undefined {
   const { problem, hasChange, outcome, reason, isUnderWay } = form;
-  if (isUnderWay) return "Under way.";
-  if (problem !== undefined) return "This is no JSON yet.";
+  if (isUnderWay) return "In progress.";
+  if (problem !== undefined) return "This is not valid JSON.";
   if (!hasChange) return "Nothing is changed: replay it as it is instead.";
-  if (outcome === undefined) return "Waits for the check.";
-  if (outcome === "refused") return "The check refused it.";
-  return reason.trim() === "" ? "Give a reason." : undefined;
+  if (outcome === undefined) return "Waiting for validation.";
+  if (outcome === "refused") return "Validation failed.";
+  return reason.trim() === "" ? "Enter a reason." : undefined;
 }

@@ -20,7 +20,7 @@ export function EditedDryRun(props: {
   return (
     <section aria-label="Check of the edit">
       <div className="px-5 pt-4 pb-3">
-        <h3 className="mb-1.5 text-13 font-semibold">What is different</h3>
+        <h3 className="mb-1.5 text-13 font-semibold">Changes</h3>
         {patch.length === 0 ? (
           <p className="text-12 text-ink-3">Nothing yet.</p>
         ) : (
@@ -56,7 +56,7 @@ export function EditedDryRun(props: {
       ) : (
         answer && (
           <Note kind="warn" className="mx-5 mb-3" title="Waiting for a worker.">
-            Only workers hold this machine’s code.
+            Only workers can run this machine’s code.
           </Note>
         )
       )}

@@ -57,7 +57,7 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
           {envelope === null ? (
             <p className="text-12 text-ink-3">
               {source === "state"
-                ? "The chart itself gave up: there is no envelope."
+                ? "The chart entered a dead-letter state, so there is no envelope."
                 : "No envelope could be read."}
             </p>
           ) : (

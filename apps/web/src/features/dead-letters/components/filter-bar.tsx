@@ -29,7 +29,7 @@ export function FilterBar(props: {
   return (
     <>
       <Segmented
-        label="Which letters"
+        label="Filter by status"
         value={filter.state ?? "open"}
         options={LETTER_STATES}
         onChange={(state) => change({ state: state === "open" ? undefined : state })}

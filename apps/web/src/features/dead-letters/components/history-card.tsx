@@ -21,7 +21,7 @@ export function HistoryCard({ letter }: { readonly letter: Letter }) {
   });
   return (
     <Card label="History" className="flex min-h-40 flex-1 flex-col overflow-hidden">
-      <CardHeader title="History" sub="of this letter">
+      <CardHeader title="History">
         <ButtonLink kind="ghost" size="sm" after="arrow" href={paths.audit({ q: letter.id })}>
           Audit
         </ButtonLink>

@@ -24,17 +24,17 @@ export function LetterPreview({ row }: { readonly row: LetterRow }) {
     deadLetters: true,
   });
   return (
-    <Card label="Selected letter" className="flex min-h-0 flex-col overflow-hidden">
+    <Card label="Selected dead letter" className="flex min-h-0 flex-col overflow-hidden">
       <CardHeader
         title={
           <span className="mono block max-w-48 truncate">{row.subject || "(no subject)"}</span>
         }
       >
         <ButtonLink size="sm" after="arrow" href={paths.deadLetter(row.id)}>
-          Open letter
+          Open dead letter
         </ButtonLink>
       </CardHeader>
-      <QueryView query={query} what="the letter" consequence="It is still there." rows={6}>
+      <QueryView query={query} what="the dead letter" consequence="It is still there." rows={6}>
         {(letter) => <Preview letter={letter} />}
       </QueryView>
     </Card>
@@ -65,7 +65,7 @@ function Preview({ letter }: { readonly letter: Letter }) {
         )}
       </Pane>
       {letter.waiting > 0 && (
-        <Pane title="Order of this subject">
+        <Pane title="Pending events">
           <p className="flex items-center gap-2 text-12 text-ink-2">
             <Glyph name="st-waiting" size="sm" className="text-teal" />
             {formatPlural(letter.waiting, "later envelope")}{" "}
@@ -100,7 +100,7 @@ function factsOf(letter: Letter): (readonly [string, ReactNode])[] {
     ...(correlationId
       ? [
           [
-            "chain",
+            "conversation",
             <Link key="c" href={correlationPath(letter, correlationId)} className="link">
               <IdText id={correlationId} copy={false} />
             </Link>,

@@ -29,7 +29,7 @@ export function LetterTable(props: {
             {chosen && (
               <Th className="w-8">
                 <Checkbox
-                  label="Choose every letter of this page"
+                  label="Select all dead letters on this page"
                   hideLabel
                   className="align-middle"
                   checked={ids.every(chosen.has)}
@@ -52,7 +52,7 @@ export function LetterTable(props: {
               {chosen && (
                 <Td onClick={(event) => event.stopPropagation()}>
                   <Checkbox
-                    label={`Choose ${row.subject}, ${row.eventType}`}
+                    label={`Select ${row.subject}, ${row.eventType}`}
                     hideLabel
                     className="align-middle"
                     checked={chosen.has(row.id)}
@@ -85,7 +85,7 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
         <span className="flex gap-1.5">
           {row.occurrences > 1 && (
             <Chip glyph="replay" className="text-amber">
-              came back, {row.occurrences}×
+              failed again, {row.occurrences}×
             </Chip>
           )}
           {row.resolvedAt && <Chip glyph="check">resolved {resolutionWords(row.resolution)}</Chip>}

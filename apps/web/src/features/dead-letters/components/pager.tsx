@@ -16,7 +16,7 @@ export function Pager(props: {
     <span className="ml-auto flex flex-none items-center gap-2">
       <span title={page.lookedEnough ? LOOKED_ENOUGH : undefined}>
         {page.lookedEnough
-          ? `${formatPlural(page.rows.length, "match", "matches")} among the next 20,000 letters`
+          ? `${formatPlural(page.rows.length, "match", "matches")} among the next 20,000 dead letters`
           : `${formatCount(page.rows.length)} shown`}
       </span>
       {!isFirst && (
@@ -31,7 +31,7 @@ export function Pager(props: {
           disabled={!next}
           onClick={() => url.set({ after: next }, "push")}
         >
-          {page.lookedEnough ? "Look further" : "Older"}
+          {page.lookedEnough ? "Search older" : "Older"}
         </Button>
       )}
     </span>
@@ -39,4 +39,4 @@ export function Pager(props: {
 }
 
 const LOOKED_ENOUGH =
-  "A part of a subject is looked for among so many letters at a time, the newest first. A replay of everything that matches takes them all.";
+  "A subject filter searches this many dead letters at a time, newest first. Replaying all matches includes the older ones too.";

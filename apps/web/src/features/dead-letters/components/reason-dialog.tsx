@@ -27,7 +27,7 @@ export function ReasonDialog(props: {
           <>
             <p className="mb-3 text-12 text-ink-2">{says}</p>
             {error !== null && error !== undefined && (
-              <NotDone className="mb-3" title="It was not done." error={error} />
+              <NotDone className="mb-3" title="The request was rejected." error={error} />
             )}
             <ReasonField value={reason} autoFocus onChange={setReason} />
           </>

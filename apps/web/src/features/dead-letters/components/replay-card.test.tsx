@@ -52,7 +52,7 @@ const draw = (
   );
 
 const replayButton = () =>
-  screen.getByRole<HTMLButtonElement>("button", { name: "Replay 1 letter" });
+  screen.getByRole<HTMLButtonElement>("button", { name: "Replay 1 dead letter" });
 const reason = () => screen.getByRole("textbox", { name: /Reason/ });
 const wouldBeProcessed = () => answer({ report: report({}) });
 
@@ -80,7 +80,7 @@ describe("ReplayCard", () => {
     expect(callsOf("deadLetters.replay")).toEqual([
       { path: "deadLetters.replay", input: { id: "l-1", reason: "mail v4 is out", force: false } },
     ]);
-    expect(screen.queryByRole("button", { name: "Replay 1 letter" })).toBeNull();
+    expect(screen.queryByRole("button", { name: "Replay 1 dead letter" })).toBeNull();
   });
 
   it("offers force only where it helps, and dry-runs with it before it replays with it", async () => {
@@ -110,7 +110,7 @@ describe("ReplayCard", () => {
       { id: "l-1", force: true },
     ]);
     expect(callsOf("deadLetters.replay")[0]?.input).toMatchObject({ force: true });
-    expect(screen.getByRole("button", { name: "Replay 1 letter" })).toBeDefined();
+    expect(screen.getByRole("button", { name: "Replay 1 dead letter" })).toBeDefined();
   });
 
   it("says that it waits for a worker, and shows the answer when one has given it", async () => {
@@ -123,7 +123,7 @@ describe("ReplayCard", () => {
           : wouldBeProcessed(),
     });
     await screen.findByText("Waiting for a worker.");
-    expect(screen.getByText("Waits for the dry run.")).toBeDefined();
+    expect(screen.getByText("Waiting for the dry run.")).toBeDefined();
 
     worker = "back";
     window.dispatchEvent(new Event("visibilitychange")); // reads again at once, as a hint would make it
@@ -132,7 +132,7 @@ describe("ReplayCard", () => {
 
   it("lets people look who may do no more, and asks nothing for them", async () => {
     const { calls } = draw({}, ["view"]);
-    await screen.findByText("The role responder may look.");
+    await screen.findByText("The role responder is read-only.");
     expect(screen.queryByRole("textbox")).toBeNull();
     expect(calls.filter(({ path }) => path.startsWith("deadLetters"))).toEqual([]);
   });
@@ -147,9 +147,9 @@ describe("ReplayCard", () => {
     await screen.findByText("Would be processed");
     fireEvent.change(reason(), { target: { value: "mail v4 is out" } });
     fireEvent.click(replayButton());
-    const failed = await screen.findByText("It is not known whether it was done.");
+    const failed = await screen.findByText("The result is unknown.");
     expect(failed.closest("[role=alert]")?.textContent).toContain("The console did not answer.");
-    expect(screen.queryByText("It was not asked for.")).toBeNull();
+    expect(screen.queryByText("The request was rejected.")).toBeNull();
     expect(reason()).toHaveProperty("value", "mail v4 is out");
   });
 
@@ -157,14 +157,14 @@ describe("ReplayCard", () => {
     draw({
       "deadLetters.dryRun": wouldBeProcessed,
       "deadLetters.replay": () => {
-        throw refusal("BAD_REQUEST", "the letter is resolved");
+        throw refusal("BAD_REQUEST", "the dead letter is resolved");
       },
     });
     await screen.findByText("Would be processed");
     fireEvent.change(reason(), { target: { value: "mail v4 is out" } });
     fireEvent.click(replayButton());
-    const failed = await screen.findByText("It was not asked for.");
-    expect(failed.closest("[role=alert]")?.textContent).toContain("The letter is resolved.");
+    const failed = await screen.findByText("The request was rejected.");
+    expect(failed.closest("[role=alert]")?.textContent).toContain("The dead letter is resolved.");
   });
 
   it("takes no resolution while a replay is under way, and keeps that in sight", async () => {
@@ -179,7 +179,9 @@ describe("ReplayCard", () => {
     fireEvent.click(replayButton());
     await screen.findByText("Waiting for a worker.");
     fireEvent.click(screen.getByRole("button", { name: "Resolve without a replay" }));
-    const resolve = screen.getByRole<HTMLButtonElement>("button", { name: "Resolve 1 letter" });
+    const resolve = screen.getByRole<HTMLButtonElement>("button", {
+      name: "Resolve 1 dead letter",
+    });
     expect(resolve.disabled).toBe(true);
     expect(screen.getByText("Waiting for a worker.")).toBeDefined();
   });

@@ -35,8 +35,8 @@ export function ReplayCard(props: {
   useKeys(
     may("dryRun")
       ? [
-          { keys: "d", label: "dry run", group: "Letter", run },
-          { keys: "r", label: "replay…", group: "Letter", run: () => reason.current?.focus() },
+          { keys: "d", label: "dry run", group: "Dead letter", run },
+          { keys: "r", label: "replay…", group: "Dead letter", run: () => reason.current?.focus() },
         ]
       : [],
   );
@@ -103,7 +103,7 @@ function DryRunBody(props: {
   if (error !== null && answer === undefined) {
     return (
       <ErrorState
-        title="The dry run could not be asked for"
+        title="The dry run could not be started"
         consequence={`${messageOf(error)}. Nothing was changed.`}
         onRetry={onRetry}
       />
@@ -118,7 +118,7 @@ function DryRunBody(props: {
     );
   }
   if (answer) return <Waiting answer={answer} />;
-  if (isRunning) return <LoadingState label="Running it without changing anything" rows={6} />;
+  if (isRunning) return <LoadingState label="Running the dry run" rows={6} />;
   return <Resolved letter={letter} />;
 }
 
@@ -126,14 +126,14 @@ function Waiting({ answer }: { readonly answer: CommandAnswer }) {
   if (answer.status === "failed") {
     return (
       <Note kind="bad" className="m-3.5" title="The dry run failed.">
-        The worker gave no report. Nothing was changed.
+        The worker returned no report. Nothing was changed.
       </Note>
     );
   }
   return (
     <Note kind="warn" className="m-3.5" title="Waiting for a worker.">
-      Only workers hold this machine’s code, and none has answered since{" "}
-      <Time at={answer.requestedAt} />. The answer appears here as soon as one does.
+      Only workers can run this machine’s code, and none has responded since{" "}
+      <Time at={answer.requestedAt} />. The result will appear here.
       <span className="mono mt-1 block text-[10.5px] text-ink-3">{answer.commandId}</span>
     </Note>
   );

@@ -18,7 +18,7 @@ import type { DryRun } from "../use-dry-run.ts";
 type Letter = RouterOutputs["deadLetters"]["get"];
 
 const WAYS = [
-  { value: "replay", label: "Replay for real" },
+  { value: "replay", label: "Replay" },
   { value: "resolve", label: "Resolve without a replay" },
 ] as const;
 
@@ -69,7 +69,7 @@ export function ReplayForm(props: {
   return (
     <section
       {...outcome}
-      aria-label="For real"
+      aria-label="Replay or resolve"
       className="flex-none border-t border-line bg-surface-2 px-3.5 pt-3 pb-3.5"
     >
       <Result answer={answer} isPending={last.isPending} error={last.error} />
@@ -77,7 +77,7 @@ export function ReplayForm(props: {
         <>
           {mayResolve && (
             <Segmented
-              label="What to do"
+              label="Action"
               value={way}
               options={isImported ? IMPORTED_WAYS : WAYS}
               onChange={setWay}
@@ -95,19 +95,19 @@ export function ReplayForm(props: {
                 disabled={obstacle !== undefined}
                 onClick={start}
               >
-                Replay 1 letter
+                Replay 1 dead letter
               </Button>
             ) : (
               <Button glyph="check" disabled={obstacle !== undefined} onClick={start}>
-                {way === "put-back" ? "Put back" : "Resolve"} 1 letter
+                {way === "put-back" ? "Put back" : "Resolve"} 1 dead letter
               </Button>
             )}
             <span className="text-12 leading-4 text-ink-3">
               {obstacle ??
                 (isImported ? IMPORTED_HINTS[way] : undefined) ??
                 (way === "replay"
-                  ? "Original bytes, same id: a second replay changes nothing."
-                  : "Nothing is sent. The letter is closed.")}
+                  ? "Replays the original bytes with the same id; a second replay has no effect."
+                  : "Nothing is sent. The dead letter is closed.")}
             </span>
           </div>
         </>
@@ -130,7 +130,7 @@ function Force({ dryRun }: { readonly dryRun: DryRun }) {
   return (
     <Checkbox
       className="mt-2"
-      label="Force: replay although this stands in the way. The dry run above then shows what would happen."
+      label="Force: replay despite the failed check. The dry run above shows the result."
       checked={dryRun.force}
       onChange={(event) => dryRun.run(event.target.checked)}
     />
@@ -145,14 +145,14 @@ function Result(props: {
 }) {
   const { answer, isPending, error } = props;
   if (error !== null && error !== undefined) {
-    return <NotDone className="mb-2.5" title="It was not asked for." error={error} />;
+    return <NotDone className="mb-2.5" title="The request was rejected." error={error} />;
   }
   if (answer === undefined)
-    return isPending ? <Note kind="info" className="mb-2.5" title="Under way." /> : null;
+    return isPending ? <Note kind="info" className="mb-2.5" title="In progress." /> : null;
   const { report, status, finishedAt, requestedAt, kind } = answer;
   if (status === "failed") {
     return (
-      <Note kind="bad" className="mb-2.5" title="It could not be done.">
+      <Note kind="bad" className="mb-2.5" title="The command failed.">
         {sentence((report?.refusals ?? []).join("; "))}
       </Note>
     );
@@ -160,7 +160,7 @@ function Result(props: {
   if (!report) {
     return (
       <Note kind="warn" className="mb-2.5" title="Waiting for a worker.">
-        Asked for <Time at={requestedAt} show="age" />; it happens as soon as one answers.
+        Requested <Time at={requestedAt} show="age" />; it runs as soon as a worker is available.
       </Note>
     );
   }

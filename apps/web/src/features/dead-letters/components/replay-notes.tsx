@@ -15,8 +15,7 @@ export function Resolved({ letter }: { readonly letter: Letter }) {
       <div>
         <b className="block text-[15px] leading-5 font-semibold">Resolved</b>
         <span className="text-12 text-ink-2">
-          <Time at={letter.resolvedAt} />, {resolutionWords(letter.resolution)}. Nothing is left to
-          do.
+          <Time at={letter.resolvedAt} />, {resolutionWords(letter.resolution)}. No action needed.
         </span>
       </div>
     </div>
@@ -26,8 +25,8 @@ export function Resolved({ letter }: { readonly letter: Letter }) {
 /** Whose role looks and no more. */
 export function NotAllowed({ roleName }: { readonly roleName: string | undefined }) {
   return (
-    <Note kind="info" className="m-3.5" title={`The role ${roleName ?? "you have"} may look.`}>
-      Dry runs and replays need the role responder.
+    <Note kind="info" className="m-3.5" title={`The role ${roleName ?? "you have"} is read-only.`}>
+      Dry runs and replays need the responder role.
     </Note>
   );
 }

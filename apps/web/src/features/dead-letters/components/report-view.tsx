@@ -37,7 +37,7 @@ export function ReportView(props: { readonly report: Report; readonly waiting: n
         </div>
       )}
       {branches.length > 0 && (
-        <Section title="What follows">
+        <Section title="Next steps">
           <ul className="text-12">
             {branches.map(({ when, states, steps }) => (
               <li key={`${when} ${states}`} className="flex gap-2 py-0.5">
@@ -81,7 +81,7 @@ function factsOf(report: Report): (readonly [string, ReactNode])[] {
             "State",
             <span key="s">
               <span className="mono">{before.states.join(", ")}</span>
-              {retries && <span className="text-ink-3"> waits for the answer</span>}
+              {retries && <span className="text-ink-3"> waiting for the result</span>}
             </span>,
           ] as const,
         ]

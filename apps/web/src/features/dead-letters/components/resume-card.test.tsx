@@ -67,7 +67,7 @@ describe("ResumeCard", () => {
     await screen.findByText("Would be processed");
     giveReason();
     fireEvent.click(resume());
-    expect(await screen.findByText("It could not be done.")).toBeDefined();
+    expect(await screen.findByText("The command failed.")).toBeDefined();
   });
 
   it("says that a dry run failed where the worker gave no report", async () => {

@@ -25,7 +25,7 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 
 const WAYS = [
   { value: "resume", label: "Resume the instance" },
-  { value: "resolve", label: "Resolve without it" },
+  { value: "resolve", label: "Resolve without resuming" },
 ] as const;
 
 /** A letter of a chart state has no envelope to replay: its instance is resumed, from right before the failure or an earlier step. */
@@ -54,8 +54,8 @@ export function ResumeCard(props: {
   useKeys(
     isWanted
       ? [
-          { keys: "d", label: "dry run", group: "Letter", run: ask },
-          { keys: "r", label: "resume…", group: "Letter", run: () => reason.current?.focus() },
+          { keys: "d", label: "dry run", group: "Dead letter", run: ask },
+          { keys: "r", label: "resume…", group: "Dead letter", run: () => reason.current?.focus() },
         ]
       : [],
   );
@@ -91,7 +91,7 @@ function DryRun({ dry, letter }: { readonly dry: Resume; readonly letter: Letter
   if (letter.resolvedAt !== null) return <Resolved letter={letter} />;
   if (dry.error !== null && dry.error !== undefined) {
     return (
-      <Note kind="bad" className="m-3.5" title="The dry run could not be asked for.">
+      <Note kind="bad" className="m-3.5" title="The dry run could not be started.">
         {sentence(messageOf(dry.error))}. Nothing was changed.
       </Note>
     );
@@ -107,15 +107,15 @@ function DryRun({ dry, letter }: { readonly dry: Resume; readonly letter: Letter
   if (dry.answer?.status === "waiting") {
     return (
       <Note kind="warn" className="m-3.5" title="Waiting for a worker.">
-        Only workers hold this machine’s code. The answer appears here as soon as one gives it.
+        Only workers can run this machine’s code. The result will appear here.
       </Note>
     );
   }
-  if (dry.isRunning) return <LoadingState label="Running it without changing anything" rows={6} />;
+  if (dry.isRunning) return <LoadingState label="Running the dry run" rows={6} />;
   if (dry.answer === undefined) return null;
   return (
     <Note kind="bad" className="m-3.5" title="The dry run failed.">
-      The worker gave no report. Nothing was changed.
+      The worker returned no report. Nothing was changed.
     </Note>
   );
 }
@@ -166,18 +166,18 @@ function ResumeForm(props: {
   return (
     <section
       {...outcome}
-      aria-label="For real"
+      aria-label="Replay or resolve"
       className="flex-none border-t border-line bg-surface-2 px-3.5 pt-3 pb-3.5"
     >
       {error !== null && error !== undefined && (
-        <NotDone className="mb-2.5" title="It was not asked for." error={error} />
+        <NotDone className="mb-2.5" title="The request was rejected." error={error} />
       )}
       {answer && <Came way={asked} answer={answer} report={real.report} />}
       {isOpen && (
         <>
           {mayResolve && (
             <Segmented
-              label="What to do"
+              label="Action"
               value={way}
               options={WAYS}
               onChange={setWay}
@@ -188,7 +188,7 @@ function ResumeForm(props: {
           {way === "resume" && (
             <TextField
               label="From revision"
-              hint="empty: right before the failure; the dry run has to be run again for it"
+              hint="defaults to just before the failure; rerun the dry run after changing it"
               inputMode="numeric"
               autoComplete="off"
               className="mb-2.5"
@@ -205,11 +205,10 @@ function ResumeForm(props: {
               disabled={obstacle !== undefined}
               onClick={start}
             >
-              {way === "resume" ? "Resume 1 instance" : "Resolve 1 letter"}
+              {way === "resume" ? "Resume 1 instance" : "Resolve 1 dead letter"}
             </Button>
             <span className="text-12 leading-4 text-ink-3">
-              {obstacle ??
-                (way === "resume" ? "It does again what it failed at." : "Nothing is sent.")}
+              {obstacle ?? (way === "resume" ? "Retries the failed step." : "Nothing is sent.")}
             </span>
           </div>
         </>
@@ -229,21 +228,22 @@ function Came(props: {
   if (!hasEnded(answer)) {
     return (
       <Note kind="warn" className="mb-2.5" title="Waiting for a worker.">
-        Asked for <Time at={answer.requestedAt} show="age" />; it happens as soon as one answers.
+        Requested <Time at={answer.requestedAt} show="age" />; it runs as soon as a worker is
+        available.
       </Note>
     );
   }
   if (way === "resolve" && answer.status === "done") {
     return (
-      <Note kind="good" className="mb-2.5" title="Resolved without it.">
+      <Note kind="good" className="mb-2.5" title="Resolved without resuming.">
         <Time at={answer.finishedAt ?? answer.requestedAt} />
       </Note>
     );
   }
   if (way === "resolve" || report === undefined) {
     return (
-      <Note kind="bad" className="mb-2.5" title="It could not be done.">
-        The worker gave no report.
+      <Note kind="bad" className="mb-2.5" title="The command failed.">
+        The worker returned no report.
       </Note>
     );
   }
@@ -267,12 +267,12 @@ function obstacleOf(form: {
   readonly isUnderWay: boolean;
 }): string | undefined {
   const { way, reason, dry, from, isUnderWay } = form;
-  if (isUnderWay) return "Under way.";
+  if (isUnderWay) return "In progress.";
   if (way === "resume") {
-    if (!from.fits) return "The revision does not fit.";
-    if (dry.isRunning || dry.report === undefined) return "Waits for the dry run.";
+    if (!from.fits) return "The revision is invalid.";
+    if (dry.isRunning || dry.report === undefined) return "Waiting for the dry run.";
     if (dry.askedRevision !== from.value) return "Run the dry run for this revision first.";
     if (dry.report.outcome === "refused") return "The dry run was refused.";
   }
-  return reason.trim() === "" ? "Give a reason." : undefined;
+  return reason.trim() === "" ? "Enter a reason." : undefined;
 }

@@ -7,10 +7,10 @@ import { Td } from "@/ui/table.tsx";
 type Schema = RouterOutputs["deadLetters"]["schema"];
 
 const ORIGINS = {
-  declared: "as declared: data that does not fit is refused",
-  inferred: "inferred from real envelopes; nobody declared it, so nothing is refused",
+  declared: "declared; invalid data is rejected",
+  inferred: "inferred from recorded envelopes; not validated",
   named: "the chart names the fields and not their types",
-  any: "any object: nobody declared a field",
+  any: "any object: no fields are declared",
 } as const;
 
 /** What the data has to look like, field by field. */
@@ -18,7 +18,7 @@ export function SchemaHelp({ schema }: { readonly schema: Schema }) {
   if (schema === null) {
     return (
       <p className="text-12 text-ink-3">
-        Its machine says nothing about this type: any data is taken as far as its logic takes it.
+        The machine declares no schema for this event type, so the data is not validated.
       </p>
     );
   }

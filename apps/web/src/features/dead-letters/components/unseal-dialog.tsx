@@ -16,7 +16,7 @@ export function UnsealDialog(props: {
   return (
     <ReasonDialog
       title={`Unseal ${redacted} masked ${redacted === 1 ? "field" : "fields"}`}
-      says="They are shown here as they were sent. Who looked, why, and at which fields stands in the audit before anything is shown."
+      says="Shows the original values. Your name, reason and the fields are recorded in the audit log first."
       button="Unseal"
       isPending={unseal.isPending}
       error={unseal.error}

@@ -31,7 +31,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
       >
         {occurrences > 1 && (
           <Chip glyph="replay" className="text-amber">
-            came back, {occurrences}×
+            failed again, {occurrences}×
           </Chip>
         )}
         <Link
@@ -56,8 +56,8 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
 }
 
 function shareWords(open: number): string {
-  if (open === 0) return "no open letter has";
-  return open === 1 ? "1 open letter has" : `${formatPlural(open, "open letter")} share`;
+  if (open === 0) return "no open dead letter has";
+  return open === 1 ? "1 open dead letter has" : `${formatPlural(open, "open dead letter")} share`;
 }
 
 function ErrorOrigin({ error, letter }: { readonly error: LetterError; readonly letter: Letter }) {
@@ -85,7 +85,7 @@ function ErrorOrigin({ error, letter }: { readonly error: LetterError; readonly 
             aria-expanded={open}
             onClick={() => setOpen(!open)}
           >
-            {formatPlural(frames.length, "frame")} of your code
+            Stack trace
           </button>
         )}
       </p>
@@ -123,7 +123,7 @@ function Attempts({ letter }: { readonly letter: Letter }) {
   const { attempts, errors } = letter;
   if (letter.source === "external" && attempts <= 1)
     return <p className="text-12 text-ink-3">Its headers record no retries.</p>;
-  if (attempts === 0) return <p className="text-12 text-ink-3">It was never tried.</p>;
+  if (attempts === 0) return <p className="text-12 text-ink-3">No attempts were made.</p>;
   const first = errors[0]?.at;
   const last = errors.at(-1)?.at;
   const shown = Math.min(attempts, TICKS_MAX);

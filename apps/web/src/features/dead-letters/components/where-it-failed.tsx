@@ -40,7 +40,7 @@ export function WhereItFailed({ letter, renderChart }: WhereProps) {
       </CardHeader>
       {chartId === null ? (
         <p className="m-auto p-3.5 text-12 text-ink-3">
-          No machine took this: there is no chart to draw.
+          No machine handled this event, so there is no chart.
         </p>
       ) : (
         <ReadChart letter={letter} chartId={chartId} renderChart={renderChart} />
@@ -55,7 +55,7 @@ function ReadChart({ letter, chartId, renderChart }: WhereProps & { readonly cha
     trpc.instances.chart.queryOptions({ chartId }, { staleTime: Number.POSITIVE_INFINITY }),
   );
   return (
-    <QueryView query={query} what="the chart" consequence="The letter is as it is." rows={4}>
+    <QueryView query={query} what="the chart" consequence="The dead letter is unaffected." rows={4}>
       {({ chart }) => <Marked letter={letter} chart={chart} renderChart={renderChart} />}
     </QueryView>
   );

@@ -49,8 +49,8 @@ export function ActButton(props: {
           <div className="px-5 py-4">
             <QueryView
               query={me}
-              what="what you may do"
-              consequence="You may be allowed to act all the same."
+              what="your permissions"
+              consequence="You may still have permission."
               rows={3}
             >
               {() => null}
@@ -71,8 +71,7 @@ function NotAllowed(props: { readonly roleName: string; readonly onClose: () => 
       <DialogHeader title="You may not act on instances" onClose={props.onClose} />
       <p className="px-5 py-4">
         Your role, {props.roleName}, is not allowed to. Sending events, resuming, skipping,
-        cancelling, rewinding and migrating need a role that may operate; whoever manages the people
-        of this console can give you one.
+        cancelling, rewinding and migrating need a role that may operate. Ask whoever manages users.
       </p>
     </Dialog>
   );

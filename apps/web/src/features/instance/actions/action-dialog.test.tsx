@@ -109,7 +109,7 @@ describe("ActionDialog", () => {
     await settle();
     expect(outcome.getByText("Waiting for a worker.")).toBeDefined();
     expect(button("Cancel the instance").disabled).toBe(true);
-    expect(screen.getByText("Under way.")).toBeDefined();
+    expect(screen.getByText("In progress.")).toBeDefined();
   });
 
   it("does again what was done only after another dry run, which is then what is seen", async () => {
@@ -118,7 +118,7 @@ describe("ActionDialog", () => {
     await screen.findByText("Done");
     expect(button("Send the event").disabled).toBe(true);
     fireEvent.click(button("Dry run again"));
-    await screen.findByText("Would be done");
+    await screen.findByText("Would succeed");
     expect(button("Send the event").disabled).toBe(false);
     expect(sent().filter(({ dryRun }) => !dryRun)).toHaveLength(1);
   });

@@ -106,7 +106,7 @@ function ActionBody({ moment, kind, onKind, onClose, renderPreview }: ActionDial
     <>
       <div className="flex-none overflow-x-auto border-b border-line px-4 py-2.5">
         <Segmented
-          label="What to do"
+          label="Action"
           value={kind}
           options={ACTION_KINDS.map((value) => ({ value, ...segmentOf(value) }))}
           onChange={choose}
@@ -142,7 +142,7 @@ function ActionBody({ moment, kind, onKind, onClose, renderPreview }: ActionDial
       </div>
       <footer className="flex min-h-14 flex-none flex-wrap items-center gap-x-2.5 gap-y-1 border-t border-line px-4 py-2">
         <span className="min-w-0 flex-1 text-12 text-ink-3" role="status">
-          {obstacle ?? "What runs is exactly what the dry run showed, or nothing at all."}
+          {obstacle ?? "The action runs exactly as the dry run showed, or not at all."}
         </span>
         <Button onClick={onClose}>Close</Button>
         <Button
@@ -210,7 +210,7 @@ function Outcome(props: {
     return (
       <NotDone
         className="m-4"
-        title="It was not asked for."
+        title="The request was rejected."
         consequence="Nothing was changed."
         error={real.error}
       />
@@ -223,13 +223,13 @@ function Outcome(props: {
   if (dryRun.error && isFresh) {
     return (
       <ErrorState
-        title="The dry run could not be asked for"
+        title="The dry run could not be started"
         consequence={`${sentence(messageOf(dryRun.error))}. Nothing was changed.`}
         onRetry={onRun}
       />
     );
   }
-  if (!isFresh) return <Quiet>What stands in the form was not tried yet.</Quiet>;
+  if (!isFresh) return <Quiet>Run a dry run of these values.</Quiet>;
   return (
     <Answered door={dryRun} moment={moment} what="The dry run" renderPreview={renderPreview} />
   );
@@ -253,7 +253,7 @@ function Answered(props: {
   }
   return hasEnded(answer) ? (
     <Note kind="bad" className="m-4" title={`${what} failed.`}>
-      The worker gave no report.
+      The worker returned no report.
     </Note>
   ) : (
     <Waiting answer={answer} />
@@ -263,8 +263,8 @@ function Answered(props: {
 function Waiting({ answer }: { readonly answer: ActionAnswer }) {
   return (
     <Note kind="warn" className="m-4" title="Waiting for a worker.">
-      Only workers hold this machine’s code, and none has answered since{" "}
-      <Time at={answer.requestedAt} />. The answer appears here as soon as one does.
+      Only workers can run this machine’s code, and none has responded since{" "}
+      <Time at={answer.requestedAt} />. The result will appear here.
       <span className="mono mt-1 block text-[10.5px] text-ink-3">{answer.commandId}</span>
     </Note>
   );

@@ -54,14 +54,14 @@ function SendFields({ moment, form, onChange, errors }: FieldsProps) {
         >
           <option value="">Choose an event</option>
           {now.length > 0 && (
-            <optgroup label="Taken in this state">
+            <optgroup label="Accepted in this state">
               {now.map((event) => (
                 <option key={event}>{event}</option>
               ))}
             </optgroup>
           )}
           {elsewhere.length > 0 && (
-            <optgroup label="Known, and not taken now">
+            <optgroup label="Not accepted in this state">
               {elsewhere.map((event) => (
                 <option key={event}>{event}</option>
               ))}
@@ -72,7 +72,7 @@ function SendFields({ moment, form, onChange, errors }: FieldsProps) {
       {any && (
         <TextField
           label={known.length > 0 ? "Or another event" : "Event"}
-          hint="the chart takes events by a wildcard"
+          hint="the chart accepts wildcard events"
           value={typed}
           onChange={(event) => {
             setTyped(event.target.value);
@@ -81,11 +81,11 @@ function SendFields({ moment, form, onChange, errors }: FieldsProps) {
         />
       )}
       {known.length === 0 && !any && (
-        <Note kind="info" title="The chart takes no event from outside." />
+        <Note kind="info" title="The chart accepts no external events." />
       )}
       <TextArea
         label="Payload"
-        hint="JSON; left empty, the event has none"
+        hint="JSON, optional"
         spellCheck={false}
         className="[&>textarea]:h-28 [&>textarea]:font-mono [&>textarea]:text-12"
         value={form.payload}
@@ -106,15 +106,15 @@ function SendFields({ moment, form, onChange, errors }: FieldsProps) {
 function ResumeFields({ moment, form, onChange }: FieldsProps) {
   const failures = failuresOf(moment.instance);
   if (failures.length === 0) {
-    return <Note kind="info" title="Nothing of this instance has failed." />;
+    return <Note kind="info" title="This instance has no failures." />;
   }
   return (
     <Choice
-      label="What to do again"
+      label="Failure to retry"
       value={form.failure}
       onChange={(event) => onChange({ failure: event.target.value })}
     >
-      <option value="">The one thing that failed</option>
+      <option value="">The only failure</option>
       {failures.map(({ value, words }) => (
         <option key={value} value={value}>
           {words}
@@ -126,7 +126,7 @@ function ResumeFields({ moment, form, onChange }: FieldsProps) {
 
 function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
   const calls = openCalls(moment.instance);
-  if (calls.length === 0) return <Note kind="info" title="It waits for no service call." />;
+  if (calls.length === 0) return <Note kind="info" title="No service call is pending." />;
   return (
     <>
       <Choice
@@ -138,12 +138,12 @@ function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
         {calls.map(({ id, ref, src, status }) => (
           <option key={id} value={calls.length > 1 ? ref : ""}>
             {src}
-            {status === "dead" ? ", gave up" : ", under way"}
+            {status === "dead" ? ", failed" : ", in flight"}
           </option>
         ))}
       </Choice>
       <TextArea
-        label="Its answer"
+        label="Result"
         hint="JSON; null if left empty"
         spellCheck={false}
         className="[&>textarea]:font-mono [&>textarea]:text-12"
@@ -161,8 +161,8 @@ function CancelFields({ moment }: FieldsProps) {
   return (
     <p className="text-12 text-ink-2">
       {open === 0 && timers.length === 0
-        ? "No call and no timer runs."
-        : `${open} open ${open === 1 ? "call" : "calls"} and ${timers.length} ${timers.length === 1 ? "timer" : "timers"} end with it.`}
+        ? "No service calls or timers are running."
+        : `${open} open ${open === 1 ? "call" : "calls"} and ${timers.length} ${timers.length === 1 ? "timer" : "timers"} will be cancelled.`}
     </p>
   );
 }
@@ -172,7 +172,7 @@ function RewindFields({ moment, form, onChange }: FieldsProps) {
   if (earlier.length === 0) return <Note kind="info" title="There is no earlier step." />;
   return (
     <Choice
-      label="Back to right after"
+      label="Rewind to after"
       value={form.revision}
       onChange={(event) => onChange({ revision: event.target.value })}
     >
@@ -191,7 +191,7 @@ function MigrateFields({ moment, form, onChange }: FieldsProps) {
   const { machineId, chartId, states } = moment.instance;
   const versions = useQuery(trpc.instances.versions.queryOptions({ machineId }));
   const others = versions.data?.rows.filter((version) => version.chartId !== chartId) ?? [];
-  if (versions.isError) return <Note kind="bad" title="The versions could not be read." />;
+  if (versions.isError) return <Note kind="bad" title="The versions could not be loaded." />;
   if (versions.data && others.length === 0) {
     return <Note kind="info" title="No other version of this chart is registered." />;
   }
@@ -202,19 +202,19 @@ function MigrateFields({ moment, form, onChange }: FieldsProps) {
         value={form.version}
         onChange={(event) => onChange({ version: event.target.value })}
       >
-        <option value="">the present one</option>
+        <option value="">current version</option>
         {others.map(({ chartId: id, version, isCurrent }) => (
           <option key={id} value={version}>
             {version}
-            {isCurrent ? ", the present one" : ""}
+            {isCurrent ? ", current" : ""}
           </option>
         ))}
       </Choice>
       {states.map((path) => (
         <TextField
           key={path}
-          label={<>Where {path} goes</>}
-          hint="if it has another name there"
+          label={<>New state for {path}</>}
+          hint="if it was renamed"
           placeholder={path}
           value={form.states[path] ?? ""}
           onChange={(event) => onChange({ states: { ...form.states, [path]: event.target.value } })}

@@ -20,37 +20,38 @@ export const ACTIONS = {
     label: "Send event",
     glyph: "send",
     verb: "Send the event",
-    means: "The instance takes the event as if it had come from outside.",
+    means: "The instance handles the event like any external event.",
   },
   resume: {
     label: "Resume",
     glyph: "replay",
     verb: "Resume the instance",
-    means: "It does once more what it failed at, under the same idempotency key.",
+    means: "Retries the failed step with the same idempotency key.",
   },
   skip: {
     label: "Skip call",
     glyph: "right",
-    verb: "Answer the call",
-    means: "The chart goes on as if the service had answered what you say here.",
+    verb: "Skip the call",
+    means: "The chart continues as if the service had returned this result.",
   },
   cancel: {
     label: "Cancel",
     glyph: "x",
     verb: "Cancel the instance",
-    means: "It ends where it stands. Nothing is undone, and it takes no event any more.",
+    means:
+      "Stops the instance in its current state. Nothing is compensated, and it accepts no more events.",
   },
   rewind: {
     label: "Rewind",
     glyph: "history",
     verb: "Rewind the instance",
-    means: "It is put back to how it was after an earlier step; what it did since is not undone.",
+    means: "Restores the instance to an earlier step. Later side effects are not undone.",
   },
   migrate: {
     label: "Migrate",
     glyph: "arrow",
     verb: "Migrate the instance",
-    means: "It goes on with another version of its chart.",
+    means: "Moves the instance to another version of its chart.",
   },
 } as const satisfies Record<ActionKind, ActionLook>;
 
@@ -82,11 +83,11 @@ export function failuresOf(instance: Pick<Instance, "calls" | "letters">): reado
     .filter(({ kind, status }) => kind === "invoke" && status === "dead")
     .map((call) => ({
       value: `call:${call.ref}`,
-      words: `${call.src} gave up: ${lastErrorOf(call) ?? "no error is recorded"}`,
+      words: `${call.src} failed: ${lastErrorOf(call) ?? "no error is recorded"}`,
     }));
   const letters = instance.letters
     .filter(({ own, resolvedAt }) => own && resolvedAt === null)
-    .map(({ id, title }) => ({ value: `letter:${id}`, words: `letter: ${title}` }));
+    .map(({ id, title }) => ({ value: `letter:${id}`, words: `dead letter: ${title}` }));
   return [...calls, ...letters];
 }
 

@@ -99,7 +99,7 @@ function Checks({ report }: { readonly report: ActionReport }) {
   const lines = checksOf(report);
   if (lines.length === 0) return null;
   return (
-    <ul aria-label="What was looked at" className="px-4 py-2 text-12 wrap-anywhere">
+    <ul aria-label="Checks" className="px-4 py-2 text-12 wrap-anywhere">
       {lines.map((line) => (
         <CheckItem key={line.text} line={line} className="py-px" />
       ))}

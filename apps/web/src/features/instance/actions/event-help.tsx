@@ -7,7 +7,7 @@ const FIELDS_SHOWN = 12;
 
 const ORIGINS = {
   declared: "as its schema declares",
-  inferred: "inferred from real envelopes; nobody declared it",
+  inferred: "inferred from recorded envelopes",
   named: "the chart names the fields, not their types",
   any: "",
 } as const;
@@ -21,23 +21,23 @@ export function EventHelp(props: {
   const { machineId, event, onFill } = props;
   const trpc = useTRPC();
   const document = useQuery(trpc.asyncapi.get.queryOptions({ kind: "machine", name: machineId }));
-  if (document.isPending) return <p className="text-12 text-ink-3">Reading what it carries…</p>;
+  if (document.isPending) return <p className="text-12 text-ink-3">Loading the payload schema…</p>;
   if (document.isError) {
-    return <p className="text-12 text-ink-3">What it carries could not be read.</p>;
+    return <p className="text-12 text-ink-3">The payload schema could not be loaded.</p>;
   }
   const message = document.data.messages.find(
     (one) => one.direction === "receives" && (one.event === event || one.type === event),
   );
   if (!message || message.data.fields.length === 0) {
-    return <p className="text-12 text-ink-3">Nobody says what {event} carries.</p>;
+    return <p className="text-12 text-ink-3">{event} has no payload schema.</p>;
   }
   const { fields, origin } = message.data;
   const top = fields.filter(({ depth }) => depth === 0);
   return (
-    <section aria-label={`What ${event} carries`} className="rounded-2 bg-surface-2 px-3 py-2">
+    <section aria-label={`Payload of ${event}`} className="rounded-2 bg-surface-2 px-3 py-2">
       <div className="flex items-center gap-2">
         <h3 className="min-w-0 flex-1 text-12">
-          <b className="font-strong">What it carries</b>{" "}
+          <b className="font-strong">Payload fields</b>{" "}
           <span className="text-ink-3">{ORIGINS[origin]}</span>
         </h3>
         <Button size="sm" onClick={() => onFill(payloadSkeleton(message))}>

@@ -47,7 +47,7 @@ describe("verdictOf", () => {
       after: { states: ["b"], status: "done" as const },
     };
     expect(verdictOf(report(move))).toMatchObject({
-      title: "Would be done",
+      title: "Would succeed",
       detail: "From a to b, and is done.",
     });
     expect(verdictOf(report({ ...move, dryRun: false })).title).toBe("Done");
@@ -83,7 +83,7 @@ describe("factLines", () => {
     expect(lines.map(({ name, value }) => [name, value])).toEqual([
       ["Would call", "chargeCard"],
       ["Would end", "reserveStock, after 5 s"],
-      ["Would resolve", "1 letter"],
+      ["Would resolve", "1 dead letter"],
     ]);
   });
 });
@@ -124,12 +124,12 @@ describe("obstacleOf", () => {
 
   it.each([
     ["Choose a step.", { missing: "Choose a step." }],
-    ["Make a dry run of this first.", { isFresh: false }],
-    ["Make a dry run of this first.", { dryRun: undefined }],
+    ["Run a dry run first.", { isFresh: false }],
+    ["Run a dry run first.", { dryRun: undefined }],
     ["The dry run was refused.", { dryRun: answer({ outcome: "refused" }) }],
-    ["Waits for the dry run.", { isRunning: true }],
-    ["Give a reason.", { reason: "  " }],
-    ["Under way.", { isUnderWay: true }],
+    ["Waiting for the dry run.", { isRunning: true }],
+    ["Enter a reason.", { reason: "  " }],
+    ["In progress.", { isUnderWay: true }],
   ])("says: %s", (words, more) => {
     expect(obstacleOf({ ...ready, ...more })).toBe(words);
   });

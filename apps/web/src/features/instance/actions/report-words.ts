@@ -19,21 +19,21 @@ export function verdictOf(report: ActionReport): Verdict {
   switch (outcome) {
     case "processed":
       return {
-        title: say("Would be done", "Done"),
+        title: say("Would succeed", "Done"),
         detail: movementWords(report),
         tone: "green",
         glyph: "st-done",
       };
     case "retrying":
       return {
-        title: say("Would call again", "Calling again"),
-        detail: `${calls(report)} ${say("would be called; what follows depends on the answer.", "is being called; the outcome appears here.")}`,
+        title: say("Would retry the call", "Retrying the call"),
+        detail: `${calls(report)} ${say("would be called; the next step depends on its result.", "is being called; the outcome appears here.")}`,
         tone: "teal",
         glyph: "call",
       };
     case "ignored":
       return {
-        title: say("Would move nothing", "Moved nothing"),
+        title: say("Would change nothing", "Changed nothing"),
         detail: "The chart has no transition for it in this state.",
         tone: "amber",
         glyph: "alert",
@@ -41,14 +41,17 @@ export function verdictOf(report: ActionReport): Verdict {
     case "dead_lettered":
       return {
         title: say("Would fail", "Failed"),
-        detail: errorWords(report) ?? say("A dead letter would be left.", "A dead letter is left."),
+        detail:
+          errorWords(report) ??
+          say("A dead letter would be created.", "A dead letter was created."),
         tone: "red",
         glyph: "st-dead",
       };
     case "cancelled":
       return {
-        title: "The call was ended",
-        detail: "Its state was left, or an operator ended it, before the service answered.",
+        title: "Call cancelled",
+        detail:
+          "The instance left the state, or an operator cancelled the call, before the service responded.",
         tone: "amber",
         glyph: "alert",
       };
@@ -103,7 +106,7 @@ export function factLines(report: ActionReport): readonly FactLine[] {
   const happens = report.outcome !== "refused" && report.outcome !== "failed";
   const versions = report.versions;
   return [
-    ...list("Puts back to", report.fromRevision ? [`step ${report.fromRevision}`] : [], false),
+    ...list("Rewinds to", report.fromRevision ? [`step ${report.fromRevision}`] : [], false),
     ...list(
       "Version",
       versions
@@ -133,7 +136,7 @@ export function factLines(report: ActionReport): readonly FactLine[] {
     ),
     ...list(
       would("resolve", "Resolved"),
-      resolves.length === 0 ? [] : [formatPlural(resolves.length, "letter")],
+      resolves.length === 0 ? [] : [formatPlural(resolves.length, "dead letter")],
       false,
     ),
     ...(happens && publications.length === 0
@@ -170,11 +173,11 @@ export function obstacleOf(state: {
   readonly reason: string;
 }): string | undefined {
   const { missing, dryRun, isFresh, isRunning, isUnderWay, reason } = state;
-  if (isUnderWay) return "Under way.";
+  if (isUnderWay) return "In progress.";
   if (missing !== undefined) return missing;
-  if (isRunning) return "Waits for the dry run.";
-  if (dryRun?.report === undefined || !isFresh) return "Make a dry run of this first.";
+  if (isRunning) return "Waiting for the dry run.";
+  if (dryRun?.report === undefined || !isFresh) return "Run a dry run first.";
   const { outcome } = dryRun.report;
   if (outcome === "refused" || outcome === "failed") return "The dry run was refused.";
-  return reason.trim() === "" ? "Give a reason." : undefined;
+  return reason.trim() === "" ? "Enter a reason." : undefined;
 }

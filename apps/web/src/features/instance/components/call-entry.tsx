@@ -59,7 +59,7 @@ function CallDetail({ entry: { call, at } }: { readonly entry: CallOf }) {
       className="pt-1 pb-1.5 pl-7"
       entries={[
         ["at", <Time key="at" at={at} show="ms" />],
-        ["asked by", `step ${call.revision}, as ${call.ref}`],
+        ["started by", `step ${call.revision}, as ${call.ref}`],
         ["attempts", call.attempts],
         [
           "idempotency key",
@@ -68,7 +68,7 @@ function CallDetail({ entry: { call, at } }: { readonly entry: CallOf }) {
           </span>,
         ],
         ...(call.output
-          ? [["answered", whole(<JsonInline value={call.output.value} />)] as const]
+          ? [["result", whole(<JsonInline value={call.output.value} />)] as const]
           : []),
         ...(late
           ? [
@@ -79,7 +79,7 @@ function CallDetail({ entry: { call, at } }: { readonly entry: CallOf }) {
                     {late.at && <Time at={late.at} show="ms" />}{" "}
                     {late.output ? <JsonInline value={late.output.value} /> : late.error}
                     {late.attempt !== undefined && ` of attempt ${late.attempt}`}
-                    <span className="text-ink-3"> moved nothing</span>
+                    <span className="text-ink-3"> was ignored</span>
                   </>,
                 ),
               ] as const,
@@ -91,7 +91,7 @@ function CallDetail({ entry: { call, at } }: { readonly entry: CallOf }) {
 }
 
 function CallWords({ entry: { call, state, attempt, error } }: { readonly entry: CallOf }) {
-  const late = call.late ? ", a late answer moved nothing" : "";
+  const late = call.late ? ", a late result was ignored" : "";
   if (error) return <span className={TONES[state]}>{error}</span>;
   if (state === "running") {
     return (
@@ -109,7 +109,7 @@ function CallWords({ entry: { call, state, attempt, error } }: { readonly entry:
   if (state === "waiting") {
     return (
       <>
-        waits for attempt {attempt + 1}
+        waiting for attempt {attempt + 1}
         {late}
       </>
     );
@@ -117,7 +117,7 @@ function CallWords({ entry: { call, state, attempt, error } }: { readonly entry:
   if (state === "cancelled") return <>cancelled, its state was left{late}</>;
   return (
     <>
-      answered{attempt > 1 && ` at attempt ${attempt}`}
+      succeeded{attempt > 1 && ` on attempt ${attempt}`}
       {late}
     </>
   );

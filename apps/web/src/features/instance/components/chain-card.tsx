@@ -16,8 +16,8 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
   const shown = published.slice(0, SHOWN_MAX);
   const count = published.length + (step?.morePublished ?? 0);
   return (
-    <Card label="Chain" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title="Chain" sub={<span className="mono">{cutMiddle(correlationId)}</span>}>
+    <Card label="Causation" className="flex min-h-0 flex-col overflow-hidden">
+      <CardHeader title="Causation" sub={<span className="mono">{cutMiddle(correlationId)}</span>}>
         <ButtonLink href={paths.conversation(correlationId)} kind="ghost" size="sm" after="arrow">
           Open
         </ButtonLink>
@@ -76,7 +76,7 @@ function EventLink(props: {
 }
 
 function causeWords(kind: string | undefined): string {
-  if (kind === "effect") return "the answer of a service";
+  if (kind === "effect") return "a service result";
   if (kind === "timer") return "a timer";
   return kind === "command" ? "an operator" : "not recorded";
 }

@@ -27,7 +27,7 @@ export function EnvelopesPanel({ moment: { instance } }: { readonly moment: Mome
                   <Time at={row.recordedAt} show="ms" className="text-12 text-ink-3" />
                 </span>
                 <span className="block truncate text-12 text-ink-3">
-                  {row.machineId ? `announced by ${row.machineId}` : `received from ${row.source}`}
+                  {row.machineId ? `published by ${row.machineId}` : `received from ${row.source}`}
                 </span>
               </Link>
             </li>

@@ -63,7 +63,7 @@ function CopyLink({ moment: { instance, step } }: { readonly moment: Moment }) {
   const words = {
     idle: step ? `Copy link to step ${step.revision}` : "Copy link",
     copied: "Link copied",
-    failed: "The browser did not copy it",
+    failed: "Copy failed",
   } as const;
   return (
     <Button

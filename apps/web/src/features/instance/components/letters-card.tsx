@@ -16,8 +16,8 @@ export function LettersCard({ instance }: { readonly instance: Instance }) {
   const open = letters.filter(({ resolvedAt }) => resolvedAt === null);
   const own = open.filter((letter) => letter.own);
   return (
-    <Card label="Letters" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title="Letters" sub={subOf(own.length, open.length, more)} />
+    <Card label="Dead letters" className="flex min-h-0 flex-col overflow-hidden">
+      <CardHeader title="Dead letters" sub={subOf(own.length, open.length, more)} />
       <div className="min-h-0 flex-1 overflow-y-auto">
         {letters.map((letter) => (
           <LetterRow key={letter.id} letter={letter} />
@@ -28,10 +28,12 @@ export function LettersCard({ instance }: { readonly instance: Instance }) {
         {more && (
           <div className="flex items-center gap-2 px-3.5 py-2 text-12 text-ink-3">
             <Button size="sm" disabled={isReading} onClick={read}>
-              More letters
+              More dead letters
             </Button>
             <span role="status">
-              {error ? "They could not be read." : `${letters.length} are listed; there are more.`}
+              {error
+                ? "They could not be loaded."
+                : `${letters.length} are listed; there are more.`}
             </span>
           </div>
         )}
@@ -44,7 +46,7 @@ export function LettersCard({ instance }: { readonly instance: Instance }) {
 function subOf(own: number, open: number, more: boolean): string | undefined {
   if (open === 0) return undefined;
   const atLeast = more ? "≥ " : "";
-  return own > 0 ? `${atLeast}${own} of this instance` : `${atLeast}${open} in the chain`;
+  return own > 0 ? `${atLeast}${own} of this instance` : `${atLeast}${open} in the conversation`;
 }
 
 function LetterRow({ letter }: { readonly letter: Letter }) {

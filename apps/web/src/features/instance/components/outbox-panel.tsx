@@ -15,18 +15,18 @@ export function OutboxPanel({ instance }: { readonly instance: Instance }) {
   const inward = waiting.filter(({ direction }) => direction === "in");
   if (waiting.length === 0) {
     return (
-      <EmptyState title="Nothing waits in the outbox." checkedAt={readAt}>
-        All that it announced was handed on, and nothing waits for it.
+      <EmptyState title="The outbox is empty." checkedAt={readAt}>
+        All its events were delivered, and none are pending for it.
       </EmptyState>
     );
   }
   return (
     <>
-      <Rows title="Announced, and not handed on yet" rows={out} readAt={readAt} />
+      <Rows title="Published, not yet delivered" rows={out} readAt={readAt} />
       <Rows title={`Waiting for ${machineId} to handle it`} rows={inward} readAt={readAt} />
       {moreWaiting && (
         <p className="px-3.5 py-2 text-12 text-ink-3">
-          The {waiting.length} that wait longest; there are more.
+          The {waiting.length} oldest; there are more.
         </p>
       )}
     </>
@@ -62,7 +62,7 @@ function Rows(props: {
                   {row.attempts > 0 && <>, {formatPlural(row.attempts, "failed attempt")}</>}
                   {row.dueAt > readAt && (
                     <>
-                      , tried in <Countdown dueAt={row.dueAt} />
+                      , next attempt in <Countdown dueAt={row.dueAt} />
                     </>
                   )}
                 </span>

@@ -13,7 +13,7 @@ describe("what can still fail", () => {
     expect(screen.getByRole("region", { name: "What can still fail" })).toBeDefined();
     expect(lines()).toEqual([
       "reserveStock now → failed",
-      "chargeCard in charge → tried again, then a dead letter",
+      "chargeCard in charge → retried, then dead-lettered",
     ]);
   });
 

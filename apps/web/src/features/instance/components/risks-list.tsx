@@ -41,6 +41,6 @@ function RiskLine({ risk: { src, state, to } }: { readonly risk: Risk }) {
 }
 
 function leadsTo(to: Risk["to"]): string {
-  if (to === undefined) return "tried again, then a dead letter";
+  if (to === undefined) return "retried, then dead-lettered";
   return to.join(" and ") || "stays";
 }

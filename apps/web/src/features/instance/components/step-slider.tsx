@@ -35,7 +35,7 @@ export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
         />
         <IconButton
           glyph="right"
-          label="One step on ( ] )"
+          label="One step forward ( ] )"
           disabled={after === undefined}
           onClick={() => onSelect(after)}
         />
@@ -65,9 +65,7 @@ export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
             follow live
           </button>
         )}
-        {moreSteps && (
-          <span className="block text-11 text-ink-3">older steps are not read yet</span>
-        )}
+        {moreSteps && <span className="block text-11 text-ink-3">older steps are not loaded</span>}
       </div>
     </div>
   );

@@ -22,9 +22,12 @@ export function StoryTabs(props: {
   const url = useUrlParams();
   const tab = TABS.find((each) => each === url.get("tab")) ?? "timeline";
   return (
-    <Card label="Story" className="flex min-h-0 flex-col overflow-hidden max-drawer:max-h-150">
+    <Card
+      label="Instance details"
+      className="flex min-h-0 flex-col overflow-hidden max-drawer:max-h-150"
+    >
       <Tabs
-        label="Story"
+        label="Instance details"
         value={tab}
         tabs={[
           { value: "timeline", label: "Timeline" },

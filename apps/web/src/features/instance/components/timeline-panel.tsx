@@ -31,18 +31,18 @@ export function TimelinePanel(props: {
         <div className="flex flex-wrap items-center gap-2 px-3.5 pb-2 text-12 text-ink-3">
           {story.more && (
             <Button size="sm" disabled={story.isReading} onClick={story.readOlder}>
-              {story.isReading ? "Reading older steps…" : "Read older steps"}
+              {story.isReading ? "Loading older steps…" : "Load older steps"}
             </Button>
           )}
           {older.more && (
             <Button size="sm" disabled={older.isReading} onClick={older.read}>
-              Read older calls
+              Load older calls
             </Button>
           )}
           <span role="status">
             {story.error || older.error
-              ? "Older ones could not be read."
-              : "Older ones are recorded and not listed yet."}
+              ? "Older ones could not be loaded."
+              : "Older entries are available."}
           </span>
         </div>
       )}

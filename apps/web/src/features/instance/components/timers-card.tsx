@@ -25,7 +25,7 @@ export function TimersCard({ moment }: { readonly moment: Moment }) {
         ))}
         {timers.length === 0 && (
           <p className="px-3.5 py-2.5 text-12 text-ink-3">
-            {status === "active" ? "None runs in this state." : "None: it has ended."}
+            {status === "active" ? "No timers in this state." : "None: the instance has finished."}
           </p>
         )}
         {moreTimers && (

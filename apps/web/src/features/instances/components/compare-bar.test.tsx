@@ -54,10 +54,10 @@ describe("choosing instances to compare", () => {
   it("leads to the two that were ticked, side by side", () => {
     render(<List />);
     expect(screen.queryByRole("button", { name: "Compare" })).toBeNull();
-    fireEvent.click(box("Choose order-42, order"));
+    fireEvent.click(box("Select order-42, order"));
     expect(says()).toContain("Choose another one of order.");
     expect(compare().hasAttribute("disabled")).toBe(true);
-    fireEvent.click(box("Choose order-41, order"));
+    fireEvent.click(box("Select order-41, order"));
     fireEvent.click(compare());
     expect(push).toHaveBeenCalledWith("/compare?a=order%2Forder-42&b=order%2Forder-41");
   });
@@ -71,13 +71,13 @@ describe("choosing instances to compare", () => {
 
   it("says why other machines, or more than two, cannot be compared", () => {
     render(<List />);
-    fireEvent.click(box("Choose order-42, order"));
-    fireEvent.click(box("Choose order-42, payment"));
+    fireEvent.click(box("Select order-42, order"));
+    fireEvent.click(box("Select order-42, payment"));
     expect(says()).toContain("Only two of one machine can be compared.");
     expect(compare().hasAttribute("disabled")).toBe(true);
-    fireEvent.click(box("Choose order-41, order"));
-    expect(says()).toBe("3 are chosen. Only two can be compared.");
-    fireEvent.click(box("Choose order-42, payment"));
+    fireEvent.click(box("Select order-41, order"));
+    expect(says()).toBe("3 are selected. Only two can be compared.");
+    fireEvent.click(box("Select order-42, payment"));
     expect(compare().hasAttribute("disabled")).toBe(false);
     fireEvent.click(screen.getByRole("button", { name: "Clear" }));
     expect(says()).toBe("");

@@ -15,7 +15,7 @@ export function CompareBar(props: {
     choice.kind === "pair" && router.push(paths.compare({ a: choice.a, b: choice.b }));
   useKeys(
     choice.kind === "pair"
-      ? [{ keys: "c", label: "compare the two that are chosen", group: "Lists", run: compare }]
+      ? [{ keys: "c", label: "compare the two selected instances", group: "Lists", run: compare }]
       : [],
   );
   // The status stands from the beginning: only what comes into one that is there already is read out.

@@ -23,7 +23,7 @@ export function ExportMenu(props: { readonly filter: InstanceFilter; readonly or
         </a>
       ))}
       <p className="px-[9px] pt-1 pb-1.5 text-11 text-ink-3">
-        All that the filters leave, not only this page.
+        Exports all matching rows, not only this page.
       </p>
     </Menu>
   );

@@ -95,7 +95,7 @@ export function FilterBar(props: {
       />
       <SpanSelect
         label="End"
-        any="Any end"
+        any="Any finish time"
         value={filter.ended}
         choices={ENDED}
         onChange={(ended) => change({ ended })}

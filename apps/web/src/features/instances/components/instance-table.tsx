@@ -34,7 +34,7 @@ export function InstanceTable(props: {
   const marked = rows.find((row) => nameOf(row) === current);
   useKeys(
     marked
-      ? [{ keys: "x", label: "choose the row", group: "Lists", run: () => onToggle(marked) }]
+      ? [{ keys: "x", label: "select the row", group: "Lists", run: () => onToggle(marked) }]
       : [],
   );
   const chosenNames = new Set(chosen.map(nameOf));
@@ -46,7 +46,7 @@ export function InstanceTable(props: {
         <thead>
           <tr className="sticky top-0 z-2 bg-surface">
             <Th className="w-8 pr-0!">
-              <span className="sr-only">Chosen</span>
+              <span className="sr-only">Selected</span>
             </Th>
             <Th>Subject</Th>
             {shown.map((column) => (
@@ -65,7 +65,7 @@ export function InstanceTable(props: {
             <Tr key={nameOf(row)} {...rowProps(nameOf(row))}>
               <Td className="pr-0!">
                 <Checkbox
-                  label={`Choose ${row.subject}, ${row.machineId}`}
+                  label={`Select ${row.subject}, ${row.machineId}`}
                   hideLabel
                   className="z-1 align-middle" // above the link, which covers its row
                   checked={chosenNames.has(nameOf(row))}
@@ -139,7 +139,7 @@ function InstanceCell(props: {
     case "letters":
       return (
         <Td className="text-red">
-          {row.openLetters > 0 && formatPlural(row.openLetters, "letter")}
+          {row.openLetters > 0 && formatPlural(row.openLetters, "dead letter")}
         </Td>
       );
     case "started":

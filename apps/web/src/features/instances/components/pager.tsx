@@ -15,7 +15,7 @@ export function Pager(props: {
   if (!page || (isFirst && !next && !page.more)) return null;
   return (
     <div className="flex flex-none items-center gap-2 border-t border-line px-3.5 py-2 text-12 text-ink-3">
-      {page.more && <span>More need attention than were looked at; these are some of them.</span>}
+      {page.more && <span>Only some of the instances that need attention are listed.</span>}
       <span className="ml-auto" />
       <Button size="sm" disabled={isFirst} onClick={() => url.set({ after: undefined }, "push")}>
         {order === "newest" ? "Newest" : "Oldest"}

@@ -27,15 +27,15 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
   return (
     <ChartCard
       title="Throughput"
-      sub="steps a second"
+      sub="steps per second"
       value={`${formatRate(rates.at(-1) ?? 0)}/s`}
       href={dispatchersOf(range)}
     >
       <TimeChart
-        label="Steps a second"
+        label="Steps per second"
         sinceMs={charts.sinceMs}
         bucketMs={charts.bucketMs}
-        series={[{ label: "steps a second", tone: "blue", values: rates }]}
+        series={[{ label: "steps per second", tone: "blue", values: rates }]}
         format={formatRate}
       />
     </ChartCard>
@@ -44,7 +44,8 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
 
 function EndsCard({ overview: { charts, completed, compensated, failed }, range }: Props) {
   const ended = completed.count + compensated.count + failed.count;
-  const share = ended === 0 ? "none ended" : `${formatPercent(completed.count / ended)} completed`;
+  const share =
+    ended === 0 ? "none finished" : `${formatPercent(completed.count / ended)} completed`;
   const series: readonly ChartSeries[] = [
     { label: "completed", tone: "green", values: charts.completed },
     { label: "compensated", tone: "violet", values: charts.compensated },
@@ -52,7 +53,7 @@ function EndsCard({ overview: { charts, completed, compensated, failed }, range 
   ];
   return (
     <ChartCard
-      title="How they ended"
+      title="Outcomes"
       sub={RANGE_WORDS[range]}
       value={share}
       href={paths.instances({ status: "done", ended: range })}
@@ -72,16 +73,16 @@ function EndsCard({ overview: { charts, completed, compensated, failed }, range 
 function RetriesCard({ overview: { charts }, range }: Props) {
   const times = charts.triedAgain.reduce((sum, count) => sum + count, 0);
   const series: readonly ChartSeries[] = [
-    { label: "tried again", tone: "amber", values: charts.triedAgain },
+    { label: "retried", tone: "amber", values: charts.triedAgain },
     { label: "dead letters", tone: "red", values: charts.deadLettered },
   ];
   return (
     <ChartCard
-      title="Retry pressure"
+      title="Retries"
       sub={RANGE_WORDS[range]}
-      value={`${formatCount(times)} tried again`}
+      value={`${formatCount(times)} retried`}
       href={dispatchersOf(range)}
-      hint={`Deliveries and service calls. ${formatPlural(charts.retriedRuns, "saga")} completed although a step had to be tried again.`}
+      hint={`Deliveries and service calls. ${formatPlural(charts.retriedRuns, "saga")} completed after retrying a step.`}
       legend={series}
     >
       <TimeChart

@@ -48,10 +48,10 @@ export function MachinesCard({
               <tr>
                 <Th>Machine</Th>
                 <Th end>In flight</Th>
-                <Th className="w-56">Where they are</Th>
+                <Th className="w-56">Status</Th>
                 <Th end>Completed</Th>
                 <Th end>Compensated</Th>
-                <Th end>Letters</Th>
+                <Th end>Dead letters</Th>
                 <Th end>Median</Th>
                 <Th end>p95</Th>
               </tr>

@@ -10,13 +10,13 @@ import type { Overview } from "../overview.ts";
 export function NeedsCard({ overview }: { readonly overview: Overview }) {
   const needs = needsYou(overview);
   return (
-    <Card label="Needs you" className="flex flex-col">
+    <Card label="Needs attention" className="flex flex-col">
       <CardHeader
-        title="Needs you"
+        title="Needs attention"
         sub={needs.length > 0 ? `${needs.length}, worst first` : undefined}
       />
       {needs.length === 0 ? (
-        <EmptyState title="Nothing needs you." checkedAt={overview.at} />
+        <EmptyState title="No action needed." checkedAt={overview.at} />
       ) : (
         <ul className="max-h-60 overflow-y-auto">
           {needs.map((need) => (

@@ -48,8 +48,8 @@ export function NumbersCard({
         value={formatCount(compensated.count)}
         detail={
           share === undefined
-            ? `none ended in ${span}`
-            : `in ${span}, ${formatPercent(share)} of those ended`
+            ? `none finished in ${span}`
+            : `in ${span}, ${formatPercent(share)} of finished`
         }
         href={paths.instances({ phase: "compensated", ended: range })}
         trend={trendOf("compensated", compensated.trend)}
@@ -61,7 +61,7 @@ export function NumbersCard({
         detail={
           stuck.oldestAt
             ? `oldest ${formatAge(at.getTime() - stuck.oldestAt.getTime())}`
-            : "nothing stands still"
+            : "none stuck"
         }
         href={paths.instances({ attention: "stuck" })}
       />
@@ -69,16 +69,14 @@ export function NumbersCard({
         state="overdue"
         label="Overdue"
         value={formatCount(overdue.count)}
-        detail={overdue.count > 0 ? `by up to ${formatDuration(overdue.byMs)}` : "nothing is late"}
+        detail={overdue.count > 0 ? `by up to ${formatDuration(overdue.byMs)}` : "none overdue"}
         href={paths.instances({ attention: "overdue" })}
       />
       <Stat
         state="dead"
         label="Dead letters"
         value={formatCount(letters.count)}
-        detail={
-          letters.count > 0 ? formatPlural(overview.causeCount, "cause") : "nothing needs you"
-        }
+        detail={letters.count > 0 ? formatPlural(overview.causeCount, "cause") : "none open"}
         href={paths.deadLetters()}
         trend={trendOf("dead", letters.trend)}
       />

@@ -51,6 +51,6 @@ describe("the numbers of the overview", () => {
     expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&phase=compensated&ended=${range}`);
     expect(hrefOf(/\/s$/)).toBe(`/pipes?range=${range}#dispatchers`);
     expect(hrefOf(/% completed$/)).toBe(`/instances?status=done&ended=${range}`);
-    expect(hrefOf(/tried again$/)).toBe(`/pipes?range=${range}#dispatchers`);
+    expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
   });
 });

@@ -12,8 +12,8 @@ import type { Overview } from "../overview.ts";
 export function PipesCard({ overview }: { readonly overview: Overview }) {
   const { queue, workersAlive } = overview;
   return (
-    <Card label="Pipes" className="flex flex-col">
-      <CardHeader title="Pipes" sub="now">
+    <Card label="Queues and workers" className="flex flex-col">
+      <CardHeader title="Queues and workers" sub="now">
         <ButtonLink href={paths.pipes()} kind="ghost" size="sm" after="arrow">
           Open
         </ButtonLink>
@@ -25,8 +25,8 @@ export function PipesCard({ overview }: { readonly overview: Overview }) {
           value={queue.oldestMs === null ? "none" : formatDuration(queue.oldestMs)}
           detail={
             queue.waiting === 0
-              ? "everything is handled"
-              : `${formatPlural(queue.waiting, "delivery", "deliveries")} to do`
+              ? "no backlog"
+              : `${formatPlural(queue.waiting, "delivery", "deliveries")} pending`
           }
         />
         <Fact
@@ -39,7 +39,7 @@ export function PipesCard({ overview }: { readonly overview: Overview }) {
             </>
           }
           tone={workersAlive === 0 ? "text-red" : undefined}
-          detail={workersAlive === 0 ? "events and commands wait" : "said so in the last 15 s"}
+          detail={workersAlive === 0 ? "events and commands wait" : "last heartbeat within 15 s"}
         />
         <Fact
           href={`${paths.pipes()}#timers`}
@@ -49,12 +49,12 @@ export function PipesCard({ overview }: { readonly overview: Overview }) {
         />
         <Fact
           href={`${paths.pipes()}#dispatchers`}
-          label="Service calls under way"
+          label="Service calls in flight"
           value={formatCount(queue.callsUnderWay)}
           detail={
             queue.retrying === 0
-              ? "no delivery waits for another try"
-              : `${formatPlural(queue.retrying, "delivery", "deliveries")} tried before`
+              ? "no deliveries awaiting retry"
+              : `${formatPlural(queue.retrying, "delivery", "deliveries")} awaiting retry`
           }
         />
       </div>

@@ -32,7 +32,7 @@ export function ActionDialog(props: {
         <div role="status" className="rounded-2 bg-surface-2 px-3 py-2 leading-[20px]">
           {wouldDo ?? (
             <span className="text-ink-3">
-              A dry run says what would happen. Nothing is changed by it.
+              A dry run shows the result without changing anything.
             </span>
           )}
         </div>

@@ -8,7 +8,7 @@ import type { Pipes } from "../pipes.ts";
 
 const PARTS = [
   { key: "handled", label: "handled", tone: "faint" },
-  { key: "triedAgain", label: "tried again", tone: "amber" },
+  { key: "triedAgain", label: "retried", tone: "amber" },
   { key: "deadLettered", label: "dead letter", tone: "red" },
 ] as const satisfies readonly (Omit<Share, "count"> & { key: string })[];
 
@@ -32,10 +32,10 @@ export function DispatchersCard(props: { readonly pipes: Pipes; readonly range: 
           <Table caption="Dispatchers">
             <thead>
               <tr>
-                <Th>For</Th>
+                <Th>Consumer</Th>
                 <Th className="w-2/5">Outcomes</Th>
                 <Th end>Handled</Th>
-                <Th end>Tried again</Th>
+                <Th end>Retried</Th>
                 <Th end>Dead letters</Th>
                 <Th end>Handled share</Th>
               </tr>

@@ -33,7 +33,7 @@ export function FeedsCard(props: {
                 <Th>Leader, fence</Th>
                 <Th className="max-drawer:hidden">Lease left</Th>
                 <Th end>Position</Th>
-                <Th end>Behind</Th>
+                <Th end>Lag</Th>
                 <Th end>Oldest</Th>
                 <Th className="w-24">Last {RANGE_WORDS[props.range]}</Th>
                 <Th>State</Th>

@@ -25,12 +25,12 @@ export function HandBackDialog(props: { readonly worker: Worker; readonly onClos
   const failed = real.error ?? dryRun.error;
   return (
     <ActionDialog
-      title={`Hand back leases of ${workerName(worker.id)}`}
+      title={`Release leases of ${workerName(worker.id)}`}
       onClose={onClose}
       wouldDo={
         held &&
         (isNothing ? (
-          "Would do nothing: it holds nothing any more."
+          "Would do nothing: the worker holds no leases."
         ) : (
           <>
             Would hand back {formatPlural(held.shards, "shard")},{" "}
@@ -43,7 +43,7 @@ export function HandBackDialog(props: { readonly worker: Worker; readonly onClos
       error={failed ? messageOf(failed) : undefined}
       isBusy={dryRun.isPending || real.isPending}
       onDryRun={() => dryRun.mutate({ workerId: worker.id, dryRun: true })}
-      verb="Hand back leases"
+      verb="Release leases"
       onDo={(reason) => real.mutate({ workerId: worker.id, dryRun: false, reason })}
     />
   );

@@ -13,7 +13,7 @@ export function LeaseCells(props: { readonly leases: readonly Lease[]; readonly 
   if (leases.length === 0) {
     return (
       <>
-        <Td className="text-amber">nobody</Td>
+        <Td className="text-amber">none</Td>
         <Td className="text-ink-3 max-drawer:hidden">none</Td>
       </>
     );

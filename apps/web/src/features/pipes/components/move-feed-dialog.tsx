@@ -63,7 +63,7 @@ export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: (
       command={`sagascope feeds move ${feed.name} --project ${feed.project} --to ${textOf(kind, text)} --reason … --yes`}
     >
       <Segmented
-        label="Where to"
+        label="Move to"
         fill
         value={kind}
         options={KINDS}
@@ -75,9 +75,7 @@ export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: (
         <TextField
           label={kind === "position" ? "Position" : "Time"}
           hint={
-            kind === "position"
-              ? "of the first event that is handed on"
-              : "such as 2026-03-01T10:00:00Z"
+            kind === "position" ? "of the first event to deliver" : "such as 2026-03-01T10:00:00Z"
           }
           value={text}
           onChange={(event) => choose(kind, event.target.value)}

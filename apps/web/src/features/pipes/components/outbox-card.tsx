@@ -21,20 +21,20 @@ export function OutboxCard(props: { readonly pipes: Pipes; readonly range: Chart
         title="Outbox"
         sub={
           isCut
-            ? "of the oldest 100,000 deliveries; more wait"
-            : "relays, and machines with something to do"
+            ? "of the oldest 100,000 deliveries; more are pending"
+            : "relays, and machines with a backlog"
         }
       />
       {outbox.length === 0 ? (
-        <EmptyState title="Nothing waits." checkedAt={now}>
-          Every event was handled by all who take it. No relay is declared.
+        <EmptyState title="No backlog." checkedAt={now}>
+          Every event was handled by its consumers. No relay is declared.
         </EmptyState>
       ) : (
         <div className="overflow-x-auto">
           <Table caption="Outbox">
             <thead>
               <tr>
-                <Th>For</Th>
+                <Th>Consumer</Th>
                 <Th>Topic</Th>
                 <Th className="max-drawer:hidden">Project</Th>
                 <Th end>Waiting</Th>

@@ -23,7 +23,7 @@ export function TrendCards(props: { readonly pipes: Pipes; readonly range: Chart
       >
         <TimeChart
           {...axis}
-          label="Deliveries that waited"
+          label="Pending deliveries"
           series={[{ label: "waiting", tone: "blue", values: all.waiting }]}
           format={formatCount}
         />
@@ -48,8 +48,8 @@ export function TrendCards(props: { readonly pipes: Pipes; readonly range: Chart
 /** What a point of the chart is. */
 const SPANS = {
   "1h": `last ${RANGE_WORDS["1h"]}`,
-  "24h": `last ${RANGE_WORDS["24h"]}, most of each hour`,
-  "7d": `last ${RANGE_WORDS["7d"]}, most of each 4 h`,
+  "24h": `last ${RANGE_WORDS["24h"]}, peak per hour`,
+  "7d": `last ${RANGE_WORDS["7d"]}, peak per 4 h`,
 } as const satisfies Record<ChartRange, string>;
 
 function TrendCard(props: {

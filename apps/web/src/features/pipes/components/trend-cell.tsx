@@ -12,7 +12,7 @@ export function TrendCell(props: {
       {props.values ? (
         <Sparkline values={props.values} height={18} from={0} className="min-w-16" />
       ) : (
-        <span className="sr-only">nothing waited</span>
+        <span className="sr-only">no backlog</span>
       )}
     </Td>
   );

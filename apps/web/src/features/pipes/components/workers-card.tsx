@@ -20,7 +20,7 @@ export function WorkersCard(props: {
   ).size;
   return (
     <Card label="Workers" className="flex flex-none flex-col overflow-hidden">
-      <CardHeader title="Workers" sub="with the shards of lanes that each has leased">
+      <CardHeader title="Workers" sub="and their leased shards">
         {versions > 1 && (
           <ToneChip tone="amber" glyph="alert">
             {versions} versions
@@ -28,8 +28,8 @@ export function WorkersCard(props: {
         )}
       </CardHeader>
       {workers.length === 0 ? (
-        <EmptyState title="No worker runs." checkedAt={now} because="filtered">
-          Events and commands wait until one does: npx sagascope worker
+        <EmptyState title="No worker is running." checkedAt={now} because="filtered">
+          Events and commands wait until you start one: npx sagascope worker
         </EmptyState>
       ) : (
         <div className="overflow-x-auto">
@@ -99,9 +99,9 @@ function WorkerRow(props: {
             <Button
               size="sm"
               onClick={() => onHandBack(worker)}
-              aria-label={`Hand back leases of ${workerName(worker.id)}`}
+              aria-label={`Release leases of ${workerName(worker.id)}`}
             >
-              Hand back…
+              Release…
             </Button>
           )}
         </Td>

@@ -11,7 +11,7 @@ const JOB = {
 
 const controls = (job: Job) => <JobControls job={job} mayChange roleName="responder" />;
 const rate = () => screen.getByRole<HTMLInputElement>("textbox", { name: /Rate/ });
-const atOnce = () => screen.getByRole<HTMLInputElement>("textbox", { name: /At once/ });
+const atOnce = () => screen.getByRole<HTMLInputElement>("textbox", { name: /Concurrency/ });
 
 afterEach(cleanup);
 

@@ -14,11 +14,14 @@ import { type Job, pauseWords } from "../job-words.ts";
 type Change = "pause" | "resume" | "cancel";
 
 const CHANGES: Readonly<Record<Change, { readonly label: string; readonly says: string }>> = {
-  pause: { label: "Pause", says: "Nothing more is handed out. What workers have in hand ends." },
-  resume: { label: "Resume", says: "It goes on where it stopped, and counts failures anew." },
+  pause: { label: "Pause", says: "No more work is dispatched. In-flight work finishes." },
+  resume: {
+    label: "Resume",
+    says: "The job continues where it stopped and resets its failure count.",
+  },
   cancel: {
     label: "Cancel the job",
-    says: "It ends for good. Letters that wait stay as they are.",
+    says: "The job stops permanently. Remaining items are left unchanged.",
   },
 };
 
@@ -38,13 +41,13 @@ export function JobControls(props: {
       : [],
   );
   return (
-    <Card label="Pace" className="flex-none">
-      <CardHeader title="Pace" />
+    <Card label="Limits" className="flex-none">
+      <CardHeader title="Limits" />
       <div className="px-3.5 py-2.5">
         {canChange ? <PaceForm job={job} /> : <PaceFacts job={job} />}
         {!mayChange && roleName !== undefined && job.state !== "done" && (
-          <Note kind="info" className="mt-2.5" title={`The role ${roleName} may look.`}>
-            Changing a job needs the role responder.
+          <Note kind="info" className="mt-2.5" title={`The role ${roleName} is read-only.`}>
+            Changing a job needs the responder role.
           </Note>
         )}
         {canChange && (
@@ -69,10 +72,10 @@ function PaceFacts({ job }: { readonly job: Job }) {
   return (
     <KeyValues
       entries={[
-        ["rate", job.ratePerSecond === null ? "no limit" : `${job.ratePerSecond} a second`],
-        ["at once", formatCount(job.parallel)],
-        ["canary", job.canary === 0 ? "none" : formatCount(job.canary)],
-        ["pauses", pauseWords(job)],
+        ["rate limit", job.ratePerSecond === null ? "no limit" : `${job.ratePerSecond} per second`],
+        ["concurrency", formatCount(job.parallel)],
+        ["canary size", job.canary === 0 ? "none" : formatCount(job.canary)],
+        ["auto-pause", pauseWords(job)],
       ]}
     />
   );
@@ -107,8 +110,8 @@ function PaceForm({ job }: { readonly job: Job }) {
     <form onSubmit={submit}>
       <div className="grid grid-cols-2 gap-2.5">
         <TextField
-          label="Rate"
-          hint="a second"
+          label="Rate limit"
+          hint="per second"
           placeholder="no limit"
           inputMode="decimal"
           autoComplete="off"
@@ -116,8 +119,7 @@ function PaceForm({ job }: { readonly job: Job }) {
           onChange={(event) => setTyped({ ...typed, rate: event.target.value })}
         />
         <TextField
-          label="At once"
-          hint="letters"
+          label="Concurrency"
           inputMode="numeric"
           autoComplete="off"
           value={parallel}
@@ -126,9 +128,9 @@ function PaceForm({ job }: { readonly job: Job }) {
       </div>
       <div className="mt-2 flex items-center gap-2.5">
         <Button size="sm" type="submit" disabled={isSame || !fits || setPace.isPending}>
-          Set pace
+          Save limits
         </Button>
-        <span className="text-12 text-ink-3">pauses: {pauseWords(job)}</span>
+        <span className="text-12 text-ink-3">auto-pause: {pauseWords(job)}</span>
       </div>
       <Failure error={setPace.error} />
     </form>
@@ -165,10 +167,10 @@ function ChangeForm(props: {
           disabled={act.isPending || (needsReason && reason.trim() === "")}
           onClick={() => act.mutate({ id: job.id, change, reason: reason || undefined })}
         >
-          {change === "cancel" ? "Cancel for good" : `${label} now`}
+          {change === "cancel" ? "Cancel permanently" : `${label} now`}
         </Button>
         <Button size="sm" kind="ghost" onClick={onDone}>
-          Leave it
+          Back
         </Button>
       </div>
       <Failure error={act.error} />

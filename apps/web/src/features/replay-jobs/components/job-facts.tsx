@@ -9,16 +9,16 @@ export function JobFacts({ job }: { readonly job: Job }) {
   const left = Object.entries(job.leftOut);
   return (
     <Card label="Selection" className="flex-none">
-      <CardHeader title="Selection" sub="frozen; never changed" />
+      <CardHeader title="Selection" sub="frozen" />
       <div className="px-3.5 py-2.5">
         <KeyValues
           entries={[
             [
-              "letters",
-              `${formatPlural(job.letters, "letter")} of ${formatPlural(job.subjects, "subject")}`,
+              "selected",
+              `${formatPlural(job.letters, "dead letter")} of ${formatPlural(job.subjects, "subject")}`,
             ],
             [
-              "found by",
+              "filter",
               <span key="f" title={filterWords(job.filter)}>
                 {filterWords(job.filter)}
               </span>,
@@ -28,7 +28,7 @@ export function JobFacts({ job }: { readonly job: Job }) {
             ...(left.length > 0
               ? [
                   [
-                    "left out",
+                    "excluded",
                     left.map(([source, count]) => `${formatCount(count)} of ${source}s`).join(", "),
                   ] as const,
                 ]

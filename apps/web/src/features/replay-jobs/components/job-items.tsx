@@ -43,10 +43,10 @@ export function JobItems({ job }: { readonly job: Job }) {
   );
   const last = rows.length === PAGE_ROWS ? rows.at(-1)?.ordinal : undefined;
   return (
-    <Card label="Letters" className="flex min-h-96 flex-col overflow-hidden drawer:min-h-0">
+    <Card label="Dead letters" className="flex min-h-96 flex-col overflow-hidden drawer:min-h-0">
       <div className="flex flex-none items-center gap-2 overflow-x-auto border-b border-line px-2.5 py-1.5">
         <Segmented
-          label="Which letters"
+          label="Filter by status"
           value={which}
           options={whichOptions(job, which)}
           onChange={(value) =>
@@ -54,15 +54,15 @@ export function JobItems({ job }: { readonly job: Job }) {
           }
         />
       </div>
-      <QueryView query={query} what="letters" consequence="The job goes on." rows={10}>
+      <QueryView query={query} what="dead letters" consequence="The job is unaffected." rows={10}>
         {(items) =>
           items.length > 0 ? (
             <div className="min-h-0 flex-1 overflow-auto">
               <ItemTable items={items} job={job} rowProps={keys.rowProps} onSelect={keys.select} />
             </div>
           ) : (
-            <EmptyState title="No such letter in this job." because="filtered">
-              {after > 0 ? "There is none further on." : "Choose another filter above."}
+            <EmptyState title="No matching dead letters in this job." because="filtered">
+              {after > 0 ? "No more results." : "Choose another filter above."}
             </EmptyState>
           )
         }
@@ -97,15 +97,15 @@ function ItemTable(props: {
 }) {
   const { items, job, rowProps, onSelect } = props;
   return (
-    <Table caption="Letters of the job">
+    <Table caption="Dead letters in the job">
       <thead>
         <tr className="sticky top-0 z-[1] bg-surface">
           <Th end>No.</Th>
-          <Th>Letter</Th>
+          <Th>Dead letter</Th>
           <Th>Type</Th>
           <Th>Instance</Th>
           <Th>Outcome</Th>
-          <Th>Why</Th>
+          <Th>Details</Th>
         </tr>
       </thead>
       <tbody>

@@ -12,8 +12,8 @@ describe("browserName", () => {
       "Mozilla/5.0 (Macintosh; Intel Mac OS X 15_0) AppleWebKit/605.1 (KHTML, like Gecko) Version/18.0 Safari/605.1",
       "Safari on macOS",
     ],
-    ["curl/8.1", "Something that is no browser we know"],
-    [null, "Something that is no browser we know"],
+    ["curl/8.1", "Unknown client"],
+    [null, "Unknown client"],
   ])("reads %s", (userAgent, name) => {
     expect(browserName(userAgent)).toBe(name);
   });

@@ -20,6 +20,6 @@ export function browserName(userAgent: string | null): string {
   const name = (table: typeof BROWSERS) =>
     table.find(([pattern]) => pattern.test(userAgent ?? ""))?.[1];
   const [browser, system] = [name(BROWSERS), name(SYSTEMS)];
-  if (browser === undefined) return "Something that is no browser we know";
+  if (browser === undefined) return "Unknown client";
   return system === undefined ? browser : `${browser} on ${system}`;
 }

@@ -40,7 +40,7 @@ export function Enrolment(props: {
         </code>
       </div>
       <TextField
-        label="Code that it shows"
+        label="Code from the app"
         name="code"
         inputMode="numeric"
         autoComplete="one-time-code"
@@ -51,7 +51,7 @@ export function Enrolment(props: {
       {verify.error && <Note kind="bad">{verify.error.message}</Note>}
       <div className="flex justify-end">
         <Button type="submit" kind="solid" disabled={verify.isPending}>
-          Switch it on
+          Enable second factor
         </Button>
       </div>
     </form>

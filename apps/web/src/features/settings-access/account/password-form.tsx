@@ -34,7 +34,7 @@ export function PasswordForm() {
       <CardHeader title="Password" />
       <form className="flex flex-col gap-3 p-3.5" onSubmit={submit}>
         <TextField
-          label="Present password"
+          label="Current password"
           name="current"
           type="password"
           autoComplete="current-password"

@@ -11,13 +11,13 @@ export function RecoveryCodes(props: {
 }) {
   return (
     <div className="flex flex-col gap-3">
-      <Note kind="warn" title="Keep these recovery codes now.">
+      <Note kind="warn" title="Save these recovery codes now.">
         Each works once in place of a code, and they are not shown again.
       </Note>
       <SecretOnce label="Recovery codes" secret={props.codes.join(" ")} />
       <div className="flex justify-end">
         <Button kind="solid" onClick={props.onDone}>
-          I have kept them
+          I have saved them
         </Button>
       </div>
     </div>

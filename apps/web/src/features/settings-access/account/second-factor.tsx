@@ -51,7 +51,7 @@ function SetUp({ onKey }: { readonly onKey: (key: EnrolmentKey) => void }) {
   });
   return (
     <PasswordAsked
-      words="With it, a password alone opens nothing. You need an authenticator app."
+      words="Requires a code in addition to your password. You need an authenticator app."
       error={enable.error?.message}
       isPending={enable.isPending}
       actions={[{ words: "Set up", run: (password) => enable.mutate(password) }]}
@@ -74,7 +74,7 @@ function Keep(props: {
   });
   return (
     <PasswordAsked
-      words="A code is asked for at every sign-in."
+      words="A code is required at every sign-in."
       error={(renew.error ?? remove.error)?.message}
       isPending={renew.isPending || remove.isPending}
       actions={[

@@ -4,14 +4,14 @@ type Permission = RouterOutputs["session"]["me"]["permissions"][number];
 
 /** What each permission lets people do, in words. */
 export const PERMISSION_WORDS = {
-  view: "look at every page",
-  dryRun: "ask what a replay would do",
+  view: "view every page",
+  dryRun: "run dry runs",
   replay: "replay dead letters",
   resolve: "close, archive and assign dead letters",
   operate: "act on instances",
   readAudit: "read the audit",
   unseal: "see masked fields",
-  replayEdited: "replay with other data",
+  replayEdited: "edit and replay",
   administer: "administer users, roles, tokens and settings",
 } as const satisfies Record<Permission, string>;
 

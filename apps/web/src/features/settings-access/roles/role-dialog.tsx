@@ -56,7 +56,7 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
       {!role && (
         <TextField
           label="Name"
-          hint="small letters, digits and hyphens"
+          hint="lowercase characters, digits and hyphens"
           name="name"
           required
           pattern="[a-z][a-z0-9\-]{0,39}"
@@ -64,13 +64,13 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
         />
       )}
       <TextField
-        label="What it is for"
+        label="Description"
         name="description"
         maxLength={200}
         defaultValue={role?.description}
       />
       <Boxes
-        legend="May"
+        legend="Permissions"
         name="permission"
         boxes={ALL_PERMISSIONS.map((each) => ({ value: each, words: PERMISSION_WORDS[each] }))}
         checked={role?.permissions ?? ["view"]}
@@ -78,7 +78,7 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
       <fieldset className="flex flex-col gap-2">
         <legend className="mb-1 text-12 font-strong">Machines</legend>
         <Checkbox
-          label="Only some machines: nothing else is shown, and what cannot be told apart is refused"
+          label="Limit to some machines: other data is hidden, and pages that cannot be filtered by machine are denied"
           checked={isLimited}
           onChange={(event) => setLimited(event.target.checked)}
         />

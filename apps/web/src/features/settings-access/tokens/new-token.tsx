@@ -41,7 +41,7 @@ function MakeToken({ onClose }: { readonly onClose: () => void }) {
   if (token === undefined) return <TokenForm onDone={setToken} />;
   return (
     <div className="flex flex-col gap-3 p-5">
-      <Note kind="info" title="Keep it now.">
+      <Note kind="info" title="Copy it now.">
         Only its hash is stored, so it is not shown again.
       </Note>
       <SecretOnce label="Token" secret={token} />
@@ -86,7 +86,7 @@ function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
         autoFocus
       />
       <fieldset>
-        <legend className="mb-1 text-12 font-strong">May</legend>
+        <legend className="mb-1 text-12 font-strong">Scope</legend>
         <div className="flex flex-col gap-2">
           {Object.entries(SCOPE_WORDS).map(([scope, words]) => (
             <Checkbox key={scope} label={words} name="scope" value={scope} />
@@ -104,7 +104,7 @@ function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
       {create.error && <Note kind="bad">{messageOf(create.error)}</Note>}
       <div className="flex justify-end">
         <Button type="submit" kind="solid" disabled={create.isPending}>
-          Make the token
+          Create token
         </Button>
       </div>
     </form>

@@ -30,7 +30,7 @@ export function RevokeToken(props: {
     <Dialog open={token !== undefined} onClose={onClose} label={label}>
       <DialogHeader title={label} onClose={onClose} />
       <div className="flex flex-col gap-3 p-5">
-        <p>Whatever uses it is refused from now on. This cannot be taken back.</p>
+        <p>Requests with this token will be rejected. This cannot be undone.</p>
         {revoke.error && <Note kind="bad">{messageOf(revoke.error)}</Note>}
         <div className="flex justify-end">
           <Button

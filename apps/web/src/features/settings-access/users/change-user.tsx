@@ -54,13 +54,13 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
         }
       >
         <Button size="sm" disabled={isPending} onClick={() => reset({ id })}>
-          Make a link
+          Create link
         </Button>
       </Row>
       {user.hasSecondFactor && (
         <Row
           title="Second factor"
-          says="For who lost it: the password alone will do, until they set up another"
+          says="If it is lost: the password alone works until they set up a new one"
         >
           {button("removeSecondFactor", "Remove")}
         </Row>
@@ -101,7 +101,7 @@ function RoleRow(props: {
   const names = roles.data?.map(({ name }) => name) ?? [];
   return (
     <Row title="Role" says={roles.data?.find(({ name }) => name === role)?.description ?? ""}>
-      <LabelledSelect hideLabel label="Role of this person" value={role} onChange={setRole}>
+      <LabelledSelect hideLabel label="Role of this user" value={role} onChange={setRole}>
         {[...new Set([...names, role])].map((name) => (
           <option key={name} value={name}>
             {name || "none"}
@@ -113,7 +113,7 @@ function RoleRow(props: {
         disabled={props.disabled || role === props.user.role}
         onClick={() => props.onChange(role)}
       >
-        Give role
+        Change role
       </Button>
     </Row>
   );

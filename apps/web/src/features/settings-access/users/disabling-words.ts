@@ -12,6 +12,6 @@ export function disablingWords({
   const stays =
     ofServices === 0
       ? ""
-      : `. Goes on for services, until revoked under API tokens: ${formatPlural(ofServices, "token")} they made`;
-  return `Ends ${ends}, and keeps them out${stays}`;
+      : `. Still valid for services until revoked under API tokens: ${formatPlural(ofServices, "token")} they made`;
+  return `Ends ${ends}, and blocks sign-in${stays}`;
 }

@@ -15,7 +15,7 @@ beforeAll(() => {
 afterEach(cleanup);
 
 const invite = (open: boolean) => <InviteUser open={open} onClose={() => {}} />;
-const make = () => screen.getByRole("button", { name: "Make a link" });
+const make = () => screen.getByRole("button", { name: "Create link" });
 
 describe("InviteUser", () => {
   it("shows no link of somebody before to whoever invites the next person", async () => {

@@ -15,8 +15,8 @@ import { OneTimeLink } from "./one-time-link.tsx";
 /** Add somebody and show their one-time link. */
 export function InviteUser(props: { readonly open: boolean; readonly onClose: () => void }) {
   return (
-    <Dialog open={props.open} onClose={props.onClose} label="Invite somebody">
-      <DialogHeader title="Invite somebody" onClose={props.onClose} />
+    <Dialog open={props.open} onClose={props.onClose} label="Invite a user">
+      <DialogHeader title="Invite a user" onClose={props.onClose} />
       <Invitation onClose={props.onClose} />
     </Dialog>
   );
@@ -71,7 +71,7 @@ function InviteForm({ onDone }: { readonly onDone: (token: string) => void }) {
       {invite.error && <Note kind="bad">{messageOf(invite.error)}</Note>}
       <div className="flex justify-end">
         <Button type="submit" kind="solid" disabled={invite.isPending}>
-          Make a link
+          Create link
         </Button>
       </div>
     </form>

@@ -13,7 +13,7 @@ export function OneTimeLink(props: {
   const days = props.days === 1 ? "a day" : `${props.days} days`;
   return (
     <div className="flex flex-col gap-3 p-5">
-      <Note kind="info" title="Give this link to them yourself.">
+      <Note kind="info" title="Send this link to the user yourself.">
         It works once, for {days}, and is not shown again.
       </Note>
       <SecretOnce label="One-time link" secret={`${window.location.origin}/link#${props.token}`} />

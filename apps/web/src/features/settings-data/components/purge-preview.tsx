@@ -33,8 +33,8 @@ export function PurgePreview() {
     setAsked(days);
   };
   return (
-    <Card label="What would go">
-      <CardHeader title="What would go" sub="if so many days were kept; nothing goes" />
+    <Card label="Purge preview">
+      <CardHeader title="Purge preview" sub="for a retention period in days; nothing is deleted" />
       <form onSubmit={submit} className="flex flex-wrap items-end gap-3 p-3.5">
         {KEPT.map((what) => (
           <TextField
@@ -43,13 +43,13 @@ export function PurgePreview() {
             hint="days"
             className="w-28"
             inputMode="numeric"
-            placeholder="for ever"
+            placeholder="forever"
             value={days[what]}
             onChange={(event) => setDays({ ...days, [what]: event.target.value })}
           />
         ))}
         <Button type="submit" disabled={preview.isFetching}>
-          Show what would go
+          Preview purge
         </Button>
       </form>
       {preview.isError && (
@@ -65,12 +65,14 @@ export function PurgePreview() {
               <code className="mono min-w-0 flex-1 truncate">{name}</code>
               <span>
                 {heldBy
-                  ? `stays: held by ${heldBy}`
+                  ? `kept: in use by ${heldBy}`
                   : `${kind === "partition" ? "all of about " : ""}${formatCount(rows)} rows`}
               </span>
             </li>
           ))}
-          {preview.data.purged.length === 0 && <li className="text-ink-3">Nothing would go.</li>}
+          {preview.data.purged.length === 0 && (
+            <li className="text-ink-3">Nothing would be deleted.</li>
+          )}
         </ul>
       )}
     </Card>

@@ -9,13 +9,13 @@ const RULES: RouterOutputs["settings"]["redactionRules"] = [
 const read: ReadPage = {
   page: <RulesCard />,
   path: "settings.redactionRules",
-  unreadable: "The rules in force",
-  consequence: "What is masked is not known here; it is masked all the same.",
+  unreadable: "The active rules",
+  consequence: "Redaction still applies.",
   answer: RULES,
   shown: "shop",
   none: {
     answer: [],
-    words: "No worker has said yet what its project masks. The built-in rules hold.",
+    words: "No worker has reported its redaction rules yet. The built-in rules apply.",
   },
 };
 

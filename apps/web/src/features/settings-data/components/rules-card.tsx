@@ -17,8 +17,8 @@ export function RulesCard() {
   return (
     <QueryView
       query={query}
-      what="the rules in force"
-      consequence="What is masked is not known here; it is masked all the same."
+      what="the active rules"
+      consequence="Redaction still applies."
       rows={3}
     >
       {(rules) => <RulesTable rules={rules} />}
@@ -28,24 +28,24 @@ export function RulesCard() {
 
 function RulesTable({ rules }: { readonly rules: Rules }) {
   return (
-    <Card label="Rules in force">
-      <CardHeader title="Rules in force" sub="as each project's last worker said" />
+    <Card label="Active rules">
+      <CardHeader title="Active rules" sub="as last reported by each project's workers" />
       {rules.length === 0 ? (
         <EmptyState
-          title="No worker has said yet what its project masks. The built-in rules hold."
+          title="No worker has reported its redaction rules yet. The built-in rules apply."
           because="filtered"
         />
       ) : (
         <ScrollArea className="max-h-[40dvh] overflow-auto">
-          <Table caption="Rules in force">
+          <Table caption="Active rules">
             <thead>
               <tr>
                 <Th>Project</Th>
-                <Th>Data of</Th>
+                <Th>Applies to</Th>
                 <Th>Masked names</Th>
-                <Th>Names left alone</Th>
+                <Th>Exempt names</Th>
                 <Th>Values</Th>
-                <Th end>Said</Th>
+                <Th end>Reported</Th>
               </tr>
             </thead>
             <tbody>

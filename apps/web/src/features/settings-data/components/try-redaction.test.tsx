@@ -22,7 +22,7 @@ describe("TryRedaction", () => {
       ...RULES,
       [PATH]: () => SILENCE,
     });
-    expect(screen.getByText("Nothing was tried out yet.")).toBeDefined();
+    expect(screen.getByText("No preview yet.")).toBeDefined();
     expect(callsOf(PATH)).toEqual([]);
 
     fireEvent.click(show());
@@ -69,11 +69,11 @@ describe("TryRedaction", () => {
       [PATH]: () => preview([]),
     });
     const choose = (value: string) =>
-      fireEvent.change(screen.getByLabelText("By which rules"), { target: { value } });
+      fireEvent.change(screen.getByLabelText("Rule set"), { target: { value } });
     fireEvent.change(screen.getByLabelText(/^Mask these names/), {
       target: { value: "lot, bin," },
     });
-    await screen.findByText("By the rules of order");
+    await screen.findByText("Rules of order");
     for (const value of ["typed", "shared", "machine order"]) {
       choose(value);
       await expect.poll(() => show().disabled).toBe(false);

@@ -59,18 +59,18 @@ export function TryRedaction() {
             error={preview.isError ? messageOf(preview.error) : undefined}
           />
           <Select
-            label="By which rules"
+            label="Rule set"
             className="self-start"
             value={by}
             onChange={(event) => setBy(event.target.value)}
           >
-            <option value={TYPED}>By the built-in rules, changed below</option>
-            <option value={SHARED}>By everybody's rules, as envelopes are</option>
+            <option value={TYPED}>Built-in rules, with the changes below</option>
+            <option value={SHARED}>All machines' rules, as for envelopes</option>
             {rules.map(
               ({ machineId }) =>
                 machineId !== undefined && (
                   <option key={machineId} value={`${OF_MACHINE}${machineId}`}>
-                    By the rules of {machineId}
+                    Rules of {machineId}
                   </option>
                 ),
             )}
@@ -79,18 +79,18 @@ export function TryRedaction() {
             <>
               <TextField
                 label="Mask these names, too"
-                hint="extraKeys of a project, set apart by commas"
+                hint="extraKeys of a project, comma-separated"
                 value={extraKeys}
                 onChange={(event) => setExtraKeys(event.target.value)}
               />
               <TextField
-                label="Leave these names alone"
+                label="Exempt names"
                 hint="allowedKeys"
                 value={allowedKeys}
                 onChange={(event) => setAllowedKeys(event.target.value)}
               />
               <Checkbox
-                label="Mask mail addresses in texts"
+                label="Mask email addresses in text"
                 checked={emails}
                 onChange={(event) => setEmails(event.target.checked)}
               />
@@ -103,9 +103,9 @@ export function TryRedaction() {
           </div>
         </form>
       </Card>
-      <Card label="What people see" className="flex flex-col">
+      <Card label="Redacted result" className="flex flex-col">
         <CardHeader
-          title="What people see"
+          title="Redacted result"
           sub={
             preview.data && formatPlural(preview.data.masked.length, "part masked", "parts masked")
           }
@@ -113,7 +113,7 @@ export function TryRedaction() {
         {preview.data ? (
           <Shown preview={preview.data} />
         ) : (
-          <EmptyState title="Nothing was tried out yet." because="filtered" />
+          <EmptyState title="No preview yet." because="filtered" />
         )}
       </Card>
     </div>
@@ -130,9 +130,7 @@ function Shown({ preview: { text, masked } }: { readonly preview: Preview }) {
         {masked.map(({ path, by }) => (
           <li key={path} className="flex gap-2 leading-[22px]">
             <code className="mono min-w-0 flex-1 truncate">{path === "" ? "the whole" : path}</code>
-            <span className="text-ink-2">
-              {by === "key" ? "by its name" : "by what it looks like"}
-            </span>
+            <span className="text-ink-2">{by === "key" ? "by its name" : "by its format"}</span>
           </li>
         ))}
         {masked.length === 0 && <li className="text-ink-3">Nothing is masked.</li>}

@@ -37,9 +37,9 @@ export function ArchiveForm(props: {
           <Note
             kind="good"
             className="mb-3"
-            title={`${formatPlural(act.data.length, "letter")} ${isRestore ? "restored" : "archived"}.`}
+            title={`${formatPlural(act.data.length, "dead letter")} ${isRestore ? "restored" : "archived"}.`}
           >
-            {act.data.length < letters && "The others were there already, or are open again."}
+            {act.data.length < letters && "The others already had that status, or have reopened."}
           </Note>
         )}
         <SelectionFacts selection={selection} />
@@ -48,8 +48,8 @@ export function ArchiveForm(props: {
         </div>
         <p className="mt-2.5 text-12 text-ink-2">
           {isRestore
-            ? "They are listed among the resolved ones again."
-            : "They are kept, and listed only under Archived. One that fails again is open again."}
+            ? "They are listed under Resolved again."
+            : "They are kept and listed under Archived. A dead letter reopens if its work fails again."}
         </p>
         <ConsentFields {...{ selection, reason, typed }} onReason={setReason} onTyped={setTyped} />
       </div>

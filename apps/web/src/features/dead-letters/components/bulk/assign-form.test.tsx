@@ -23,18 +23,18 @@ describe("AssignForm", () => {
     const { callsOf } = drawWithAnswers(<AssignForm selection={SELECTION} onClose={() => {}} />, {
       "deadLetters.assignSelection": () => ["cause-1", "cause-2"],
     });
-    const who = screen.getByRole("textbox", { name: /Who looks after/ });
+    const who = screen.getByRole("textbox", { name: /Assignee/ });
     const button = screen.getByRole<HTMLButtonElement>("button", { name: "Assign causes" });
     fireEvent.change(who, { target: { value: "Mara" } });
     fireEvent.change(screen.getByRole("textbox", { name: /Reason/ }), {
       target: { value: "hers" },
     });
     fireEvent.click(button);
-    await screen.findByText(/Mara looks after them now/);
+    await screen.findByText(/now assigned to mara/);
     expect(button.disabled).toBe(true);
 
     fireEvent.change(who, { target: { value: "Ilja" } });
-    expect(screen.getByText(/Mara looks after them now/)).toBeDefined();
+    expect(screen.getByText(/now assigned to mara/)).toBeDefined();
     expect(screen.queryByText(/Ilja looks after them now/)).toBeNull();
     expect(button.disabled).toBe(false);
     expect(callsOf("deadLetters.assignSelection")).toHaveLength(1);

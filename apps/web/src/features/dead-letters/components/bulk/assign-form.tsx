@@ -47,7 +47,7 @@ export function AssignForm(props: { readonly selection: Selection; readonly onCl
             className="mb-3"
             title={`${formatPlural(assign.data.length, "cause")}:`}
           >
-            {given === undefined ? "nobody looks after them now" : `${given} looks after them now`}.
+            {given === undefined ? "now unassigned" : `now assigned to ${given}`}.
           </Note>
         )}
         <SelectionFacts selection={selection} />
@@ -55,8 +55,8 @@ export function AssignForm(props: { readonly selection: Selection; readonly onCl
           <SelectionKinds selection={selection} />
         </div>
         <TextField
-          label="Who looks after these causes"
-          hint="empty for nobody"
+          label="Assignee"
+          hint="leave empty to unassign"
           className="mt-3.5"
           value={assignee}
           maxLength={NAME_MAX}

@@ -26,8 +26,8 @@ export function BulkDialog({ id, onClose }: { readonly id: string; readonly onCl
     >
       <DialogHeader title={title} sub={query.data && createdWords(query.data)} onClose={onClose} />
       {query.isError && isNotFound(query.error) ? (
-        <EmptyState title="There is no such selection." because="filtered">
-          Choose the letters again: nothing was changed.
+        <EmptyState title="Selection not found." because="filtered">
+          Select the dead letters again. Nothing was changed.
         </EmptyState>
       ) : (
         <QueryView query={query} what="the selection" consequence="Nothing was changed." rows={6}>

@@ -22,8 +22,8 @@ export function ConsentFields(props: {
       />
       {selection.letters > TYPED_ABOVE && (
         <TextField
-          label={`Type ${selection.letters} to go on`}
-          hint={formatPlural(selection.letters, "letter")}
+          label={`Type ${selection.letters} to confirm`}
+          hint={formatPlural(selection.letters, "dead letter")}
           className="w-56"
           inputMode="numeric"
           autoComplete="off"

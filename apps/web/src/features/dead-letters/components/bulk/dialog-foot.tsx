@@ -14,11 +14,11 @@ export function DialogFoot(props: {
   return (
     <footer className="flex-none border-t border-line px-5 py-3">
       {error !== null && error !== undefined && (
-        <NotDone className="mb-2.5" title="It was not begun." error={error} />
+        <NotDone className="mb-2.5" title="The request was rejected." error={error} />
       )}
       <div className="flex flex-wrap items-center gap-2.5">
         <span className="min-w-0 flex-1 text-12 leading-4 text-ink-3">
-          {obstacle ?? "Everything is there."}
+          {obstacle ?? "Ready."}
           {aside}
         </span>
         <Button onClick={onClose}>Cancel</Button>

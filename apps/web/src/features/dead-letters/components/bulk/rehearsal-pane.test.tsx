@@ -26,7 +26,7 @@ describe("RehearsalPane", () => {
     };
     await readAgain();
     expect((await screen.findByRole("alert")).textContent).toContain(
-      "Why could not be read anew: the database did not answer.",
+      "The failure details could not be refreshed: the database did not answer.",
     );
   });
 });

@@ -45,7 +45,7 @@ export function RehearsalPane(props: {
         )}
       </header>
       {error !== null && error !== undefined && (
-        <Note kind="bad" className="mb-2.5" title="The dry run could not be asked for.">
+        <Note kind="bad" className="mb-2.5" title="The dry run could not be started.">
           {sentence(messageOf(error))}. Nothing was changed.
         </Note>
       )}
@@ -53,12 +53,12 @@ export function RehearsalPane(props: {
         <Outcomes job={rehearsal} />
       ) : (
         <p className="text-12 text-ink-3">
-          {selection.letters === 0 ? "There is nothing to rehearse." : "Asking the workers…"}
+          {selection.letters === 0 ? "The selection is empty." : "Waiting for a worker…"}
         </p>
       )}
       <Note kind="info" className="mt-3">
-        What runs is exactly these letters. Services are called for real. One that somebody else
-        replays first changes nothing.
+        Only these dead letters are replayed, and the replay calls your services. Any that another
+        user replays first are skipped.
       </Note>
       {handOver && (
         <Note kind="info" className="mt-3">
@@ -79,13 +79,13 @@ function Outcomes({ job }: { readonly job: Job }) {
       <Distribution
         shares={[
           ...lines.map(({ label, count, tone }) => ({ label, count, tone })),
-          { label: "not rehearsed yet", count: job.letters - ended, tone: "faint" },
+          { label: "not checked yet", count: job.letters - ended, tone: "faint" },
         ]}
       />
       <p role="status" className="mt-1.5 text-12 text-ink-3">
         {ended < job.letters
-          ? `${formatCount(ended)} of ${formatPlural(job.letters, "letter")} rehearsed${job.state === "running" ? "…" : ""}`
-          : `${formatPlural(ended, "letter")} rehearsed; nothing was changed`}
+          ? `${formatCount(ended)} of ${formatPlural(job.letters, "dead letter")} checked${job.state === "running" ? "…" : ""}`
+          : `${formatPlural(ended, "dead letter")} checked; nothing was changed`}
       </p>
       <ul className="mt-2 text-12">
         {lines.map(({ outcome, label, count, tone }) => (
@@ -116,7 +116,7 @@ function Whys({ job, count }: { readonly job: Job; readonly count: number }) {
   );
   const whys = new Map<string, number>();
   for (const { why, outcome } of query.data ?? []) {
-    const words = why ?? outcome ?? "not said";
+    const words = why ?? outcome ?? "not specified";
     whys.set(words, (whys.get(words) ?? 0) + 1);
   }
   const first = [...whys].sort(([, one], [, other]) => other - one).slice(0, WHYS_SHOWN);
@@ -124,7 +124,8 @@ function Whys({ job, count }: { readonly job: Job; readonly count: number }) {
     <div className="mt-2 text-12">
       {query.isError && (
         <p role="alert" className="text-red">
-          Why could not be read{query.data && " anew"}: {messageOf(query.error)}.
+          The failure details could not be {query.data ? "refreshed" : "loaded"}:{" "}
+          {messageOf(query.error)}.
         </p>
       )}
       <ul className="text-ink-2">
@@ -141,7 +142,7 @@ function Whys({ job, count }: { readonly job: Job; readonly count: number }) {
         className="mt-1"
         href={paths.replayJob(job.id, { which: "notThrough" })}
       >
-        These {formatPlural(count, "letter")}
+        These {formatPlural(count, "dead letter")}
       </ButtonLink>
     </div>
   );

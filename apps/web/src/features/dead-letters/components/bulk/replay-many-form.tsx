@@ -50,7 +50,7 @@ export function ReplayManyForm(props: {
   const numbers = numbersOf(pace);
   const obstacle =
     running !== undefined
-      ? "Somebody is replaying it already."
+      ? "This selection is already being replayed."
       : bulkObstacle({
           ...{ selection, reason, typed, rehearsal, numbersFit: numbers !== undefined },
           isPending: start.isPending || start.isSuccess,
@@ -65,21 +65,20 @@ export function ReplayManyForm(props: {
           <SelectionFacts selection={selection} />
           <div className="mt-3.5 grid grid-cols-3 gap-2.5">
             <NumberField
-              label="First"
-              hint="letters"
+              label="Canary size"
               value={pace.canary}
               onChange={(canary) => setPace({ ...pace, canary })}
             />
             <NumberField
-              label="Then"
-              hint="a second"
+              label="Rate limit"
+              hint="per second"
               placeholder="no limit"
               value={pace.rate}
               onChange={(rate) => setPace({ ...pace, rate })}
             />
             <NumberField
-              label="Pause when"
-              hint="% fail"
+              label="Pause above"
+              hint="% failed"
               value={pace.pauseAt}
               onChange={(pauseAt) => setPace({ ...pace, pauseAt })}
             />
@@ -87,11 +86,11 @@ export function ReplayManyForm(props: {
           <p className="mt-1.5 text-12 text-ink-3">
             {numbers?.ratePerSecond &&
               `About ${formatDuration((letters / numbers.ratePerSecond) * SECOND_MS)}. `}
-            Letters of one subject run in their order. Pause or cancel at any time.
+            Dead letters of one subject run in order. Pause or cancel at any time.
           </p>
           <Checkbox
             className="mt-2"
-            label="Force: replay although a chart changed, or only the redacted form is left"
+            label="Force: replay even if the chart changed or only the redacted data remains"
             checked={force}
             onChange={(event) => setForce(event.target.checked)}
           />
@@ -102,8 +101,8 @@ export function ReplayManyForm(props: {
               onTyped={setTyped}
             />
           ) : (
-            <Note kind="info" className="mt-3" title="You may rehearse it.">
-              A real replay needs the role responder.
+            <Note kind="info" className="mt-3" title="You can only run a dry run.">
+              A real replay needs the responder role.
             </Note>
           )}
         </div>
@@ -143,7 +142,11 @@ export function ReplayManyForm(props: {
 
 function Running({ job }: { readonly job: Job }) {
   return (
-    <Note kind="warn" className="mb-3" title={`${job.actor} is replaying these letters already.`}>
+    <Note
+      kind="warn"
+      className="mb-3"
+      title={`${job.actor} is replaying these dead letters already.`}
+    >
       <Link href={paths.replayJob(job.id)} className="link">
         Open the job
       </Link>
@@ -153,7 +156,7 @@ function Running({ job }: { readonly job: Job }) {
 
 function NumberField(props: {
   readonly label: string;
-  readonly hint: string;
+  readonly hint?: string;
   readonly value: string;
   readonly placeholder?: string;
   readonly onChange: (value: string) => void;

@@ -37,7 +37,8 @@ export function ResolveForm(props: {
           <SelectionKinds selection={selection} />
         </div>
         <p className="mt-2.5 text-12 text-ink-2">
-          Nothing is sent and no instance moves. What was dealt with meanwhile is passed over.
+          Nothing is sent and no instance changes. Dead letters that are already resolved are
+          skipped.
         </p>
         <ConsentFields {...{ selection, reason, typed }} onReason={setReason} onTyped={setTyped} />
       </div>

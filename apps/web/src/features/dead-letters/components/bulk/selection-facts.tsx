@@ -17,7 +17,7 @@ export function SelectionFacts({ selection }: { readonly selection: Selection })
           [
             "selection",
             <span key="s">
-              <b className="font-strong">{formatPlural(letters, "letter")}</b> of{" "}
+              <b className="font-strong">{formatPlural(letters, "dead letter")}</b> of{" "}
               {formatPlural(subjects, "subject")}
             </span>,
           ],
@@ -25,7 +25,7 @@ export function SelectionFacts({ selection }: { readonly selection: Selection })
             "cut-off",
             <span key="c">
               <Time at={cutOffAt} />
-              <span className="text-ink-3">; letters captured later are not in it</span>
+              <span className="text-ink-3">; dead letters captured later are excluded</span>
             </span>,
           ],
           ["hash", <IdText key="h" id={hash} />],
@@ -73,9 +73,7 @@ function LetterNames(props: {
 export function SelectionKinds({ selection }: { readonly selection: Selection }) {
   const { kinds, moreKinds } = selection;
   if (kinds === undefined) {
-    return (
-      <p className="text-12 text-ink-3">Too many letters to look through: not sorted by cause.</p>
-    );
+    return <p className="text-12 text-ink-3">The selection is too large to group by cause.</p>;
   }
   return (
     <ul aria-label="What is selected" className="max-h-40 overflow-y-auto text-12">

@@ -83,8 +83,11 @@ function ActionChart({ facts, plan }: ActionPreview) {
 
 function OlderVersion(props: { readonly version: string; readonly presentVersion: string }) {
   return (
-    <Note kind="info" title={`Drawn is version ${props.version}, as it was at this step.`}>
-      The instance has been put on version {props.presentVersion} since.
+    <Note
+      kind="info"
+      title={`Showing version ${props.version}, which the instance used at this step.`}
+    >
+      The instance has since been migrated to version {props.presentVersion}.
     </Note>
   );
 }
@@ -92,8 +95,8 @@ function OlderVersion(props: { readonly version: string; readonly presentVersion
 function NewerVersion({ version, sameStructure }: NonNullable<ChartSlot["newerVersion"]>) {
   return (
     <Note kind="info" title={`Version ${version} is registered.`}>
-      This instance goes on with the chart it started with; the structure is{" "}
-      {sameStructure ? "the same" : "another one"}.
+      This instance continues on the chart it started with; the structure is{" "}
+      {sameStructure ? "the same" : "different"}.
     </Note>
   );
 }
