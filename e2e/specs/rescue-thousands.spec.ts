@@ -11,7 +11,7 @@ const OWN = `bulk-${Date.now()}-`;
 const LIVE = `${OWN}live-`;
 /** Orders whose card company is away: the group that is rescued. */
 const GROUP = 200;
-const CARD = "ServiceUnavailableError: card answered <n>";
+const CARD = "ServiceUnavailableError: card answered 503";
 /** Of each of the five other causes. */
 const OTHERS_EACH = sized(20, 360);
 const CANARY = 10;
@@ -44,11 +44,11 @@ test.describe("rescue one group among many dead letters", () => {
       .poll(() => database.openLetters(OWN), GIVEN_UP)
       .toEqual({
         [CARD]: GROUP,
-        'Error: no route takes type "…" on topic "…"': OTHERS_EACH,
+        "Error: no route takes type 'shop.order.plaec' on topic 'commands'": OTHERS_EACH,
         "InvalidOrderError: card must be an object": OTHERS_EACH,
         "InvalidOrderError: lines must be a list with at least one line": OTHERS_EACH,
-        "InvalidOrderError: total must be a whole number of at least <n>": OTHERS_EACH,
-        'InvalidOrderError: currency "…" is not one of EUR, GBP, USD': OTHERS_EACH,
+        "InvalidOrderError: total must be a whole number of at least 1": OTHERS_EACH,
+        "InvalidOrderError: currency 'XXX' is not one of EUR, GBP, USD": OTHERS_EACH,
       });
     await world.change({ card: { down: false } });
     const traffic = startTraffic(till, LIVE);
@@ -236,7 +236,7 @@ const NONE: Counts = { succeeded: 0, failed: 0, held: 0, skipped: 0, open: 0, wa
 function countsOnScreen(told: Readonly<Record<string, number>>): Counts {
   return {
     succeeded: told.Succeeded ?? 0,
-    failed: told["Failed again"] ?? 0,
+    failed: told.Failed ?? 0,
     held: told["Held back"] ?? 0,
     skipped: told.Skipped ?? 0,
     open: told["In flight"] ?? 0,
@@ -285,6 +285,6 @@ async function secondOperator(browser: Browser, baseURL: string | undefined, pag
   const context = await browser.newContext({ baseURL: baseURL ?? "", storageState: undefined });
   const theirs = await context.newPage();
   await settingsPages(theirs).setPassword(link, "a lighthouse keeper 1858");
-  await expect(theirs.locator("summary")).toContainText("Olga Perator");
+  await expect(theirs.getByRole("complementary")).toContainText("Olga Perator");
   return theirs;
 }

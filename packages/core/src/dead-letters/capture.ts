@@ -31,6 +31,7 @@ export interface LetterCapture {
 export const MESSAGE_CHARACTERS_MAX = 1000;
 const NAME_CHARACTERS_MAX = 200;
 const STACK_FRAMES_MAX = 6;
+const CAUSES_MAX = 5;
 
 /** An error as a letter and a timeline keep it: scrubbed, bounded, with the first frames of the user's own code. */
 export function toErrorRecord(
@@ -44,6 +45,10 @@ export function toErrorRecord(
 ): ErrorRecord {
   const cause = rootOf(error);
   const message = storable(context.scrub(cause.message), MESSAGE_CHARACTERS_MAX);
+  const causes = causesOf(cause).map(({ name, message: text }) => ({
+    name: storable(context.scrub(name), NAME_CHARACTERS_MAX),
+    message: storable(context.scrub(text), MESSAGE_CHARACTERS_MAX),
+  }));
   const frames = userFramesOf(cause.stack);
   // A message of many lines reaches into the stack, and may look like a frame.
   const stack = frames === undefined ? undefined : storable(context.scrub(frames));
@@ -54,6 +59,7 @@ export function toErrorRecord(
     attempt: context.attempt,
     ...(context.source === undefined ? {} : { source: context.source }),
     ...(stack === undefined ? {} : { stack }),
+    ...(causes.length === 0 ? {} : { causes }),
   };
 }
 
@@ -76,6 +82,29 @@ function rootOf(error: unknown): ErrorFacts {
   if (!(error instanceof Error)) return { name: "Error", message: String(error) };
   const wrapped = (error as { code?: unknown }).code === "STEP_FAILED" && error.cause !== undefined;
   return wrapped ? rootOf(error.cause) : error;
+}
+
+/** The `cause` chain, outermost first. An `AggregateError` continues with its first error. Messages that a wrapper repeats are left out. */
+function causesOf(error: ErrorFacts): readonly ErrorFacts[] {
+  const chain = [error];
+  let current: unknown = error;
+  try {
+    for (let depth = 0; depth < CAUSES_MAX; depth += 1) {
+      const { cause } = current as { readonly cause?: unknown };
+      current = cause ?? (current instanceof AggregateError ? current.errors[0] : undefined);
+      if (current === undefined || current === null) break;
+      const { name, message } =
+        typeof current === "string"
+          ? { name: "Error", message: current }
+          : (current as Record<string, unknown>);
+      if (typeof message !== "string" || chain.some((outer) => outer.message.includes(message)))
+        continue;
+      chain.push({ name: typeof name === "string" ? name : "Error", message });
+    }
+  } catch {
+    // A getter threw. The dead letter must still be written, with the chain so far.
+  }
+  return chain.slice(1);
 }
 
 function userFramesOf(stack: string | undefined): string | undefined {

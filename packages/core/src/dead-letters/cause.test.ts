@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { toErrorRecord } from "./capture.ts";
 import { causeOf } from "./cause.ts";
 import { normaliseMessage } from "./normalise-message.ts";
+import { statusCodesOf } from "./status-codes.ts";
 
 describe("normaliseMessage", () => {
   it.each([
@@ -30,10 +32,96 @@ describe("causeOf", () => {
 
   it("is one for letters that differ only in values, and another for another consumer", () => {
     const other = { ...letter, error: { name: "TemplateNotFound", message: 'no template "b"' } };
-    expect(causeOf(other)).toEqual(causeOf(letter));
+    expect(causeOf(other).fingerprint).toBe(causeOf(letter).fingerprint);
     expect(causeOf({ ...letter, consumer: "sms" }).fingerprint).not.toBe(
       causeOf(letter).fingerprint,
     );
-    expect(causeOf(letter).title).toBe('TemplateNotFound: no template "…"');
+    expect(causeOf(letter).title).toBe('TemplateNotFound: no template "a"');
+  });
+
+  const of = (message: string, more: object = {}) =>
+    causeOf({ ...letter, error: { name: "Error", message }, ...more }).fingerprint;
+
+  it("separates status codes, but not durations", () => {
+    expect(of("card answered 503 after 120 ms")).toBe(of("card answered 503 after 450 ms"));
+    expect(of("card answered 503 after 120 ms")).not.toBe(of("card answered 429 after 120 ms"));
+  });
+
+  it("separates event types, unless a relay fails them all alike", () => {
+    expect(of("no route", { eventType: "a.b" })).not.toBe(of("no route", { eventType: "a.c" }));
+    const relay = (eventType: string, message: string) =>
+      of(message, { source: "relay", eventType });
+    expect(relay("a.b", "broker is down")).toBe(relay("a.c", "broker is down"));
+    expect(relay("a.b", "no schema 'a.b'")).not.toBe(relay("a.c", "no schema 'a.c'"));
+  });
+
+  it("starts with the fingerprint that earlier releases stored, under which notes are kept", () => {
+    expect(of("card answered 503")).toMatch(/^d875c1a48a6ac63d4fd219cf29e8b402\.[0-9a-f]{8}$/);
+  });
+
+  it("names and separates the errors underneath a generic one", () => {
+    const fetching = (message: string) =>
+      causeOf({
+        ...letter,
+        error: { name: "TypeError", message: "fetch failed", causes: [{ name: "Error", message }] },
+      });
+    const refused = fetching("connect ECONNREFUSED 10.0.0.1:443");
+    expect(refused.title).toBe("TypeError: fetch failed: connect ECONNREFUSED 10.0.0.1:443");
+    expect(refused.fingerprint).toBe(fetching("connect ECONNREFUSED 10.0.0.2:443").fingerprint);
+    expect(refused.fingerprint).not.toBe(fetching("certificate has expired").fingerprint);
+  });
+});
+
+describe("statusCodesOf", () => {
+  it.each([
+    ["Request failed with status code 404", ["404"]],
+    ["HTTP/1.1 502 from upstream", ["502"]],
+    ["the carrier responded with 429.", ["429"]],
+    ["550 5.1.1 no such user", ["550"]],
+    ["upstream error (504)", ["504"]],
+    ["SQLSTATE[23505]: duplicate key", ["23505"]],
+    ["process ended with exit code 137", ["137"]],
+    ["query returned 500 rows", []],
+    ["received 404.50 instead of 410.00", []],
+    ["order 503 timed out after 400 ms", []],
+    ["unknown postal code 40210", []],
+  ])("finds the codes in %j", (message, codes) => {
+    expect(statusCodesOf(message)).toEqual(codes);
+  });
+});
+
+describe("an error's cause chain", () => {
+  const causesOf = (error: unknown) =>
+    toErrorRecord(error, {
+      attempt: 1,
+      at: new Date(0),
+      scrub: (text) => text.replace("hunter2", "[redacted]"),
+    }).causes;
+
+  it("is recorded outermost first and scrubbed", () => {
+    const cause = new RangeError("login failed", { cause: "password hunter2 is wrong" });
+    expect(causesOf(new Error("charge failed", { cause }))).toEqual([
+      { name: "RangeError", message: "login failed" },
+      { name: "Error", message: "password [redacted] is wrong" },
+    ]);
+  });
+
+  it("looks inside an AggregateError, as fetch throws for a host with several addresses", () => {
+    const cause = new AggregateError([new Error("connect ECONNREFUSED")], "");
+    expect(causesOf(new TypeError("fetch failed", { cause }))).toEqual([
+      { name: "Error", message: "connect ECONNREFUSED" },
+    ]);
+  });
+
+  it("ends at a cycle or a getter that throws", () => {
+    const loop = new Error("loop");
+    loop.cause = loop;
+    expect(causesOf(loop)).toBeUndefined();
+    const cause = {
+      get message(): string {
+        throw new Error("no");
+      },
+    };
+    expect(causesOf(new Error("outer", { cause }))).toBeUndefined();
   });
 });

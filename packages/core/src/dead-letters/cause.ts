@@ -1,24 +1,34 @@
 import { createHash } from "node:crypto";
 import type { CauseFacts, CauseRule } from "../projects/cause-rule.ts";
+import { errorLineOf } from "./error-line.ts";
 import { normaliseMessage } from "./normalise-message.ts";
+import { statusCodesOf } from "./status-codes.ts";
 
 const TITLE_CHARACTERS_MAX = 160;
 const FINGERPRINT_DIGITS = 32;
+const VARIANT_DIGITS = 8;
 
 /** What every error of one cause has in common. */
 export interface Cause {
+  /**
+   * `<family>` or `<family>.<variant>`. The family hashes the masked message; the variant hashes the status codes, event type and
+   * underlying error. Stored dead letters may have only a family, whose notes and assignee apply to all its variants.
+   */
   readonly fingerprint: string;
-  /** Readable, with what varies masked: `TemplateNotFound: no template "…"`. */
+  /** This dead letter's own error, on one line: `TemplateNotFound: no template "welcome"`. */
   readonly title: string;
 }
 
 /**
  * The cause of a letter: its reason, error name and message with ids, times, addresses, quoted values and numbers
- * masked, so that a thousand letters of one fault are one group.
+ * masked, so that a thousand letters of one fault are one group. Status codes and event types are kept apart.
  *
  * @param rule - a project's own, asked first; one that throws is passed over, since a letter must be written
  */
-export function causeOf(letter: CauseFacts, rule?: CauseRule): Cause {
+export function causeOf(
+  letter: CauseFacts & { readonly source?: string },
+  rule?: CauseRule,
+): Cause {
   const ruled = ask(rule, letter);
   if (ruled !== undefined) {
     return {
@@ -26,12 +36,27 @@ export function causeOf(letter: CauseFacts, rule?: CauseRule): Cause {
       title: cut(ruled.title ?? ruled.key),
     };
   }
-  const title = letter.error
-    ? `${letter.error.name}: ${normaliseMessage(letter.error.message)}`
+  const { error } = letter;
+  const pattern = error
+    ? `${error.name}: ${normaliseMessage(error.message)}`
     : `${letter.reason} ${letter.eventType}`;
+  const family = fingerprintOf([letter.consumer, letter.reason, pattern]);
+  if (error === undefined) return { fingerprint: family, title: cut(pattern) };
+  const root = error.causes?.at(-1);
+  // A destination that is down fails every event type alike, which is one cause.
+  const isOutbound = letter.source === "relay" || letter.source === "feed";
+  const variant = [
+    ...(isOutbound && !error.message.includes(letter.eventType) ? [] : [letter.eventType]),
+    ...statusCodesOf(error.message),
+    ...(root ? [root.name, normaliseMessage(root.message), ...statusCodesOf(root.message)] : []),
+  ];
+  const lines = [error, ...(root ? [root] : [])].map(({ message }) => errorLineOf(message));
   return {
-    fingerprint: fingerprintOf([letter.consumer, letter.reason, title]),
-    title: cut(title),
+    fingerprint:
+      variant.length === 0
+        ? family
+        : `${family}.${fingerprintOf(variant).slice(0, VARIANT_DIGITS)}`,
+    title: cut([error.name, ...lines].filter((part) => part !== "").join(": ")),
   };
 }
 
@@ -52,5 +77,5 @@ function fingerprintOf(parts: readonly string[]): string {
 }
 
 function cut(title: string): string {
-  return title.slice(0, TITLE_CHARACTERS_MAX);
+  return title.slice(0, TITLE_CHARACTERS_MAX).replace(/\p{Cs}$/u, "");
 }

@@ -10,6 +10,7 @@ export interface LetterContents {
   readonly redactedPaths: readonly string[];
   readonly snapshot: JsonValue;
   readonly errors: readonly ErrorRecord[];
+  readonly causeTitle?: string;
 }
 
 /**
@@ -26,21 +27,25 @@ export function maskLetter<Contents extends LetterContents>(
     envelope: envelope.value,
     redactedPaths: [...new Set([...letter.redactedPaths, ...envelope.paths])],
     snapshot: maskWhole(letter.snapshot, redactor).value,
+    ...(letter.causeTitle === undefined
+      ? {}
+      : { causeTitle: redactor.redactText(letter.causeTitle) }),
     errors: letter.errors.map((error) => maskError(error, redactor)),
   };
 }
 
 /** One error of a letter's chain, masked once more. */
-export function maskError<One extends Pick<ErrorRecord, "name" | "message" | "stack">>(
+export function maskError<One extends Pick<ErrorRecord, "name" | "message" | "stack" | "causes">>(
   error: One,
   redactor: Redactor,
 ): One {
-  const { name, message, stack } = error;
+  const { name, message, stack, causes } = error;
   return {
     ...error,
     name: redactor.redactText(name),
     message: redactor.redactText(message),
     ...(stack === undefined ? {} : { stack: redactor.redactText(stack) }),
+    ...(causes === undefined ? {} : { causes: causes.map((cause) => maskError(cause, redactor)) }),
   };
 }
 

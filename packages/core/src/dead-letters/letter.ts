@@ -33,6 +33,8 @@ export interface ErrorRecord {
   readonly source?: string;
   /** First frames of the user's own code. */
   readonly stack?: string;
+  /** The `error.cause` chain, outermost first; absent if there is none. */
+  readonly causes?: readonly { readonly name: string; readonly message: string }[];
 }
 
 /** A dead letter as it is captured: redacted for people, sealed for replay. */

@@ -5,7 +5,12 @@ export interface CauseFacts {
   readonly consumer: string;
   readonly eventType: string;
   /** The last error, where there was one. */
-  readonly error?: { readonly name: string; readonly message: string };
+  readonly error?: {
+    readonly name: string;
+    readonly message: string;
+    /** Its `error.cause` chain, outermost first. */
+    readonly causes?: readonly { readonly name: string; readonly message: string }[];
+  };
 }
 
 /** A cause as a project's own rule tells it. */

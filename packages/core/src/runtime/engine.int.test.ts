@@ -236,7 +236,7 @@ describe("the engine over Postgres", () => {
     const letter = await letterOf("o-6");
 
     expect(letter).toMatchObject({ reason: "max_attempts", attempts: 2, occurrences: 1 });
-    expect(letter.cause_title).toBe('Error: no such currency "…"');
+    expect(letter.cause_title).toBe('Error: no such currency "XXX"');
     const command = await run(letter.id, true, "is it still broken?");
     expect(command?.result).toMatchObject({ outcome: "dead_lettered" });
     expect(await letterOf("o-6")).toMatchObject({ id: letter.id, occurrences: 2, attempts: 1 });

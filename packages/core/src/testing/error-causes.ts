@@ -201,8 +201,7 @@ export const ERROR_CAUSES: readonly ErrorCause[] = [
     "Error",
     dotnet(
       "System.Net.Http.HttpRequestException",
-      (n) =>
-        `Response status code does not indicate success: ${n.number(99) + 500} for order ${n.number()}`,
+      (n) => `Response status code does not indicate success: 503 for order ${n.number()}`,
     ),
   ),
   cause(

@@ -1,6 +1,10 @@
 import pg from "pg";
 import { NotByMachineError } from "./errors.ts";
 
+/** The causes of the machines' dead letters, and the families whose notes they inherit. */
+const OWN_CAUSES = `fingerprint IN (
+  SELECT unnest(ARRAY[d.fingerprint, split_part(d.fingerprint, '.', 1)]) FROM sagascope.dead_letter d WHERE d.machine_id = ANY($M))`;
+
 /** What somebody who may only see some machines may read of each table; `$M` stands for their names. What is not here, is refused. */
 const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   instance: "machine_id = ANY($M)",
@@ -13,10 +17,8 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   machine_version: "machine_id = ANY($M)",
   dead_letter: "machine_id = ANY($M)",
   dead_letter_occurrence: "letter_id IN ($LETTERS)",
-  letter_group:
-    "fingerprint IN (SELECT fingerprint FROM sagascope.dead_letter WHERE machine_id = ANY($M))",
-  letter_note:
-    "fingerprint IN (SELECT fingerprint FROM sagascope.dead_letter WHERE machine_id = ANY($M))",
+  letter_group: OWN_CAUSES,
+  letter_note: OWN_CAUSES,
   // Counted by who took it: a machine shares its name with no relay or feed.
   letter_tally: "consumer = ANY($M)",
   letter_tally_change: "consumer = ANY($M)",

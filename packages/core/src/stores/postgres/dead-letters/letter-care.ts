@@ -5,15 +5,16 @@ import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import type { Sql, SqlPool } from "../sql.ts";
+import { withFamily } from "./cause-sql.ts";
 
 const NOTE_CHARACTERS_MAX = 4_000;
 const NAME_CHARACTERS_MAX = 200;
 
 const FIND_CARE = `
   SELECT g.assignee, g.assigned_by AS "assignedBy", g.assigned_at AS "assignedAt"
-  FROM sagascope.letter_group g WHERE g.fingerprint = $1`;
+  FROM sagascope.letter_group g WHERE g.fingerprint IN ${withFamily("$1")} ORDER BY g.assigned_at DESC LIMIT 1`;
 const LIST_NOTES = `
-  SELECT id, at, author, note FROM sagascope.letter_note WHERE fingerprint = $1 ORDER BY at, id LIMIT 500`;
+  SELECT id, at, author, note FROM sagascope.letter_note WHERE fingerprint IN ${withFamily("$1")} ORDER BY at, id LIMIT 500`;
 const ASSIGN = `
   INSERT INTO sagascope.letter_group (fingerprint, assignee, assigned_by) VALUES ($1, $2, $3)
   ON CONFLICT (fingerprint) DO UPDATE

@@ -12,6 +12,8 @@ export interface LetterSearch {
   readonly eventType?: string;
   /** Captured then or later. Counting and listing begin at the start of that hour, some days ago at that of the day, in UTC. */
   readonly capturedFrom?: Date;
+  /** An exact range, used instead of `capturedFrom`. Counts then read the dead letters in the range rather than the tallies. */
+  readonly capturedWithin?: { readonly from?: Date; readonly before?: Date };
   /** A part of the subject, in any case. */
   readonly subject?: string;
 }
@@ -40,15 +42,32 @@ const SAME = `
   AND ($3::text IS NULL OR fingerprint = $3) AND ($4::text IS NULL OR event_type = $4)`;
 
 /** All but the subject, as a condition on `dead_letter` whose values are {@link searchValues}. */
-export function letterCondition({ state }: Pick<LetterSearch, "state">): string {
-  return `${STATES[state]} AND ${SAME} AND ($5::timestamptz IS NULL OR captured_at >= $5)`;
+export function letterCondition({
+  state,
+  capturedWithin,
+}: Pick<LetterSearch, "state" | "capturedWithin">): string {
+  const captured = capturedWithin
+    ? "captured_at >= ($5::timestamptz[])[1] AND captured_at < ($5::timestamptz[])[2]"
+    : "($5::timestamptz IS NULL OR captured_at >= $5)";
+  return `${STATES[state]} AND ${SAME} AND ${captured}`;
 }
 
 /** The values of $1 to $6. */
 export function searchValues(search: LetterSearch): readonly unknown[] {
-  const { consumer, reason, cause, eventType, capturedFrom, subject } = search;
+  const {
+    consumer,
+    reason,
+    cause,
+    eventType,
+    capturedFrom,
+    capturedWithin: exact,
+    subject,
+  } = search;
   const from = capturedFrom === undefined ? undefined : talliedFrom(capturedFrom, new Date());
-  return [consumer, reason, cause, eventType, from, subject || undefined].map(
+  const range =
+    exact &&
+    `{${exact.from?.toISOString() ?? "-infinity"},${exact.before?.toISOString() ?? "infinity"}}`;
+  return [consumer, reason, cause, eventType, range ?? from, subject || undefined].map(
     (value) => value ?? null,
   );
 }
@@ -65,11 +84,10 @@ export function talliedFrom(from: Date, now: Date): Date {
 }
 
 /** The letters whose subject fits, of those that are looked through. */
-export function matchingLetters(search: Pick<LetterSearch, "state">): string {
+export function matchingLetters(search: Pick<LetterSearch, "state" | "capturedWithin">): string {
   return `
     SELECT * FROM (
-      SELECT fingerprint, consumer, reason, event_type, source, captured_at, last_seen_at, cause_title, occurrences,
-             subject, sagascope.letter_state(resolved_at, archived_at) AS state
+      SELECT fingerprint, consumer, reason, event_type, source, captured_at, last_seen_at, cause_title, errors, occurrences, subject, sagascope.letter_state(resolved_at, archived_at) AS state
       FROM sagascope.dead_letter WHERE ${letterCondition(search)}
       ORDER BY captured_at DESC, id LIMIT ${LOOKED_THROUGH_MAX}
     ) newest WHERE position(lower($6) IN lower(subject)) > 0`;
@@ -93,8 +111,15 @@ export function letterSums(search: LetterSearch): string {
     FROM (${tallies(search)}) tally GROUP BY ${columns} HAVING sum(letters) > 0`;
 }
 
-/** Rows of both tables of tallies, in one view of the store. */
-export function tallies({ state }: Pick<LetterSearch, "state">): string {
+/** Rows of both tables of tallies, in one view of the store; for an exact range, one such row per dead letter. */
+export function tallies(search: Pick<LetterSearch, "state" | "capturedWithin">): string {
+  const { state, capturedWithin } = search;
+  if (capturedWithin) {
+    return `
+      SELECT fingerprint, consumer, reason, event_type, source, sagascope.letter_state(resolved_at, archived_at) AS state,
+             date_trunc('hour', captured_at, 'UTC') AS hour, 1 AS letters, (occurrences > 1)::int AS came_back
+      FROM sagascope.dead_letter WHERE ${letterCondition(search)} AND $6::text IS NULL`;
+  }
   const of = (table: string) => `
     SELECT fingerprint, consumer, reason, event_type, source, state, hour, letters, came_back
     FROM sagascope.${table}

@@ -1,4 +1,5 @@
 import type { Sql } from "../sql.ts";
+import { CAUSE_TITLE, withFamily } from "./cause-sql.ts";
 import {
   type LetterSearch,
   letterCondition,
@@ -7,6 +8,7 @@ import {
   searchValues,
   tallies,
 } from "./letter-condition.ts";
+import { maskTexts } from "./mask-texts.ts";
 
 const TREND_HOURS = 24;
 const NAMES_MAX = 5;
@@ -42,14 +44,14 @@ const SPANS = (search: LetterSearch) => `
   SELECT c.fingerprint, latest.cause_title AS title, latest.last_seen_at AS "lastAt", first.captured_at AS "firstAt"
   FROM counted c
   CROSS JOIN LATERAL (
-    SELECT cause_title, last_seen_at FROM sagascope.dead_letter
+    SELECT ${CAUSE_TITLE} AS cause_title, last_seen_at FROM sagascope.dead_letter
     WHERE fingerprint = c.fingerprint AND ${letterCondition(search)} ORDER BY last_seen_at DESC LIMIT 1) latest
   CROSS JOIN LATERAL (
     SELECT captured_at FROM sagascope.dead_letter
     WHERE fingerprint = c.fingerprint AND ${letterCondition(search)} ORDER BY captured_at LIMIT 1) first`;
 
 const SPANS_OF_MATCHING = (search: LetterSearch) => `
-  SELECT fingerprint, (array_agg(cause_title ORDER BY last_seen_at DESC))[1] AS title, max(last_seen_at) AS "lastAt",
+  SELECT fingerprint, (array_agg(${CAUSE_TITLE} ORDER BY last_seen_at DESC))[1] AS title, max(last_seen_at) AS "lastAt",
          min(captured_at) AS "firstAt"
   FROM (${matchingLetters(search)}) matching GROUP BY fingerprint`;
 
@@ -64,10 +66,12 @@ const LIST_GROUPS = (search: LetterSearch) => `
   )
   SELECT c.*, s.title, s."firstAt", s."lastAt", g.assignee, n.notes, n."lastNote"
   FROM counted c JOIN (${search.subject ? SPANS_OF_MATCHING(search) : SPANS(search)}) s USING (fingerprint)
-  LEFT JOIN sagascope.letter_group g USING (fingerprint)
+  LEFT JOIN LATERAL (
+    SELECT assignee FROM sagascope.letter_group WHERE fingerprint IN ${withFamily("c.fingerprint")}
+    ORDER BY assigned_at DESC LIMIT 1) g ON true
   CROSS JOIN LATERAL (
     SELECT count(*)::int AS notes, (array_agg(json_build_object('author', author, 'note', note) ORDER BY at DESC))[1] AS "lastNote"
-    FROM sagascope.letter_note WHERE fingerprint = c.fingerprint) n
+    FROM sagascope.letter_note WHERE fingerprint IN ${withFamily("c.fingerprint")}) n
   ORDER BY s."lastAt" DESC, fingerprint LIMIT $7`;
 
 const LIST_HOURS = (search: LetterSearch) => `
@@ -102,7 +106,7 @@ export async function listLetterGroups(
     ...values,
     fingerprints,
   ]);
-  return groups.map((group) => ({
+  return (await maskTexts(sql, groups, "title")).map((group) => ({
     ...group,
     trend: trendOf(hours.filter(({ fingerprint }) => fingerprint === group.fingerprint)),
   }));

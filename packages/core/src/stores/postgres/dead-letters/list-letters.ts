@@ -1,6 +1,7 @@
 import type { DeadLetterSource, ErrorRecord } from "../../../dead-letters/letter.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { Sql } from "../sql.ts";
+import { maskTexts } from "./mask-texts.ts";
 
 /** See {@link LetterSummary}. */
 export const SUMMARY_COLUMNS = `
@@ -59,7 +60,7 @@ export interface LetterView extends LetterSummary {
 }
 
 /** Dead letters in the order they were captured; open ones unless asked for all. */
-export function listLetters(
+export async function listLetters(
   sql: Sql,
   filter: {
     readonly all: boolean;
@@ -71,13 +72,14 @@ export function listLetters(
     readonly limit: number;
   },
 ): Promise<readonly LetterSummary[]> {
-  return sql.query<LetterSummary>("list dead letters", LIST_LETTERS, [
+  const letters = await sql.query<LetterSummary>("list dead letters", LIST_LETTERS, [
     filter.all || filter.archived === true,
     filter.machineId ?? null,
     filter.limit,
     filter.archived === true,
     filter.cause ?? null,
   ]);
+  return maskTexts(sql, letters, "causeTitle");
 }
 
 /** One dead letter with its redacted envelope, snapshot and errors. */

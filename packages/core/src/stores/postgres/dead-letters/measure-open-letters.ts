@@ -1,4 +1,5 @@
 import type { Sql } from "../sql.ts";
+import { CAUSE_TITLE } from "./cause-sql.ts";
 
 /** Spans of time, from a whole hour or day in UTC on, that letters are counted in. */
 export interface LetterSpans {
@@ -68,7 +69,7 @@ const CAUSES = `
   SELECT c.*, latest.cause_title AS title, latest.last_seen_at AS "lastAt", first.captured_at AS "firstAt"
   FROM counted c
   CROSS JOIN LATERAL (
-    SELECT cause_title, last_seen_at FROM sagascope.dead_letter
+    SELECT ${CAUSE_TITLE} AS cause_title, last_seen_at FROM sagascope.dead_letter
     WHERE fingerprint = c.fingerprint AND resolved_at IS NULL ORDER BY last_seen_at DESC LIMIT 1) latest
   CROSS JOIN LATERAL (
     SELECT captured_at FROM sagascope.dead_letter

@@ -8,6 +8,7 @@ import {
 } from "./letter-condition.ts";
 import type { LetterSummary } from "./list-letters.ts";
 import { SUMMARY_COLUMNS } from "./list-letters.ts";
+import { maskTexts } from "./mask-texts.ts";
 
 /** A letter as a list shows it. */
 export interface FoundLetter extends LetterSummary {
@@ -76,7 +77,7 @@ export async function searchLetters(
   const values = [...searchValues(search), ...after, limit + 1];
   const found = await sql.query<Row>("search letters", text, values);
   const fitting = found.filter(({ fits }) => fits);
-  const shown = fitting.slice(0, limit);
+  const shown = await maskTexts(sql, fitting.slice(0, limit), "causeTitle");
   const lookedEnough = fitting.length <= limit && found.some(({ fits }) => !fits);
   const last = fitting.length > limit ? shown.at(-1) : lookedEnough ? found.at(-1) : undefined;
   return {

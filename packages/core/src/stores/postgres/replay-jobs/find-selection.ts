@@ -1,5 +1,7 @@
 import type { LetterSelection } from "../../../engine/replay-jobs.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import { CAUSE_TITLE } from "../dead-letters/cause-sql.ts";
+import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";
 
 /** Describing more letters than this would keep somebody waiting who only wants to see what they chose. */
@@ -23,7 +25,7 @@ const FIND_SELECTION = `
 
 /** Whatever is deleted by now is in none of the kinds. */
 const LIST_KINDS = `
-  SELECT l.fingerprint, (array_agg(l.cause_title ORDER BY l.last_seen_at DESC))[1] AS "causeTitle", l.consumer,
+  SELECT l.fingerprint, (array_agg(${CAUSE_TITLE} ORDER BY l.last_seen_at DESC))[1] AS "causeTitle", l.consumer,
          l.source, count(*)::int AS letters
   FROM sagascope.letter_selection_item i JOIN sagascope.dead_letter l ON l.id = i.letter_id
   WHERE i.selection_no = $1
@@ -73,5 +75,9 @@ export async function findSelection(sql: Sql, id: string): Promise<SelectionView
   if (selection.letters > DESCRIBED_MAX)
     return { ...selection, kinds: undefined, moreKinds: false };
   const kinds = await sql.query<SelectionKind>("describe selection", LIST_KINDS, [no]);
-  return { ...selection, kinds: kinds.slice(0, KINDS_MAX), moreKinds: kinds.length > KINDS_MAX };
+  return {
+    ...selection,
+    kinds: await maskTexts(sql, kinds.slice(0, KINDS_MAX), "causeTitle"),
+    moreKinds: kinds.length > KINDS_MAX,
+  };
 }

@@ -1,5 +1,6 @@
 import type { JobKind, JobState } from "../../../engine/replay-jobs.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";
 
 const VIEW_COLUMNS = `
@@ -20,11 +21,14 @@ const LIST_JOBS = `
   ORDER BY j.created_at DESC, j.id DESC LIMIT $1`;
 const FIND_JOB = `SELECT ${VIEW_COLUMNS} ${FROM} WHERE j.id = $1`;
 
-/** In the order of the selection. Why a letter was refused or failed again stands in its command's report. */
+/** In the order of the selection. The failure is in the command's report or, for a retried service call, in the occurrence that followed. */
 const itemsText = (condition: string) => `
   SELECT i.ordinal, i.letter_id AS "letterId", l.subject, l.consumer, l.machine_id AS "machineId",
          l.event_type AS "eventType", l.cause_title AS "causeTitle", i.state, i.outcome, i.command_id AS "commandId",
-         coalesce(c.result -> 'error' ->> 'message', c.result -> 'refusals' ->> 0) AS why
+         coalesce(c.result -> 'error' ->> 'message', c.result -> 'refusals' ->> 0, (
+           SELECT o.errors -> -1 ->> 'message' FROM sagascope.dead_letter_occurrence o
+           WHERE i.outcome = 'dead_lettered' AND o.letter_id = i.letter_id AND o.at >= c.requested_at
+           ORDER BY o.number LIMIT 1)) AS why
   FROM sagascope.replay_item i
   LEFT JOIN sagascope.dead_letter l ON l.id = i.letter_id
   LEFT JOIN sagascope.operator_command c ON c.id = i.command_id
@@ -114,7 +118,7 @@ export async function findReplayJob(sql: Sql, id: string): Promise<ReplayJobView
 }
 
 /** Letters of a job after a place in it: those that did not come through unless asked for others. */
-export function listReplayItems(
+export async function listReplayItems(
   sql: Sql,
   page: {
     readonly jobId: string;
@@ -125,5 +129,10 @@ export function listReplayItems(
 ): Promise<readonly ReplayItemView[]> {
   const { jobId, afterOrdinal = 0, which = "notThrough", limit } = page;
   const text = itemsText(ITEM_CONDITIONS[which]);
-  return sql.query<ReplayItemView>("list letters of job", text, [jobId, afterOrdinal, limit]);
+  const items = await sql.query<ReplayItemView>("list letters of job", text, [
+    jobId,
+    afterOrdinal,
+    limit,
+  ]);
+  return maskTexts(sql, items, "causeTitle", "why");
 }

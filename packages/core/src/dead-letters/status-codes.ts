@@ -1,0 +1,25 @@
+import { errorLineOf } from "./error-line.ts";
+
+/** What may follow a status code. Any other lowercase word makes the number a quantity: `returned 500 rows`. */
+const END = String.raw`(?![\w%]|[.,:-]\d| (?!(?:from|for|after|on|in|at|to|when|while|and|with)\b)[a-z])`;
+
+/** Where a number is a status code. Each pattern captures it and is linear in the text. */
+const STATUS_CODES: readonly RegExp[] = [
+  /\b(?:status(?:[ _]?code)?|(?:error|exit|response)[ _]?code|errno|http(?:\/[\d.]{1,3}| ?error)?)\W{1,4}(\d{1,5})(?![\w-]|[.,]\d)/gi,
+  new RegExp(
+    String.raw`\b(?:[Aa]nswered|[Rr]esponded|[Rr]eturned|[Rr]eplied|[Rr]eceived|[Ff]ailed|[Gg]ot|[Ee]rror|[Cc]ode)(?: with)?(?: an?)?[:=]? ?([345]\d\d)${END}`,
+    "g",
+  ),
+  /\bSQLSTATE\W{1,4}(\d[\dA-Z]{4})\b/g,
+  /^([45]\d\d)(?=$|:| [A-Z\d])/g,
+  /[([]([45]\d\d)[)\]]/g,
+];
+
+/** The HTTP, SMTP, SQL and exit codes in an error message, sorted. Amounts, durations and ids are not codes. */
+export function statusCodesOf(message: string): readonly string[] {
+  const line = errorLineOf(message);
+  const codes = STATUS_CODES.flatMap((pattern) =>
+    [...line.matchAll(pattern)].flatMap(([, code]) => code ?? []),
+  );
+  return [...new Set(codes)].sort();
+}

@@ -1,0 +1,19 @@
+import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import type { Sql } from "../sql.ts";
+
+/** Masks fields that quote an error message by today's redaction rules, which may be stricter than those at capture. */
+export async function maskTexts<Row extends object>(
+  sql: Sql,
+  rows: readonly Row[],
+  ...fields: readonly (keyof Row)[]
+): Promise<Row[]> {
+  if (rows.length === 0) return [];
+  const { shared } = await readDisplayRedaction(sql);
+  return rows.map((row) => {
+    const masked = fields.flatMap((field) => {
+      const text = row[field];
+      return typeof text === "string" ? [[field, shared.redactText(text)]] : [];
+    });
+    return { ...row, ...Object.fromEntries(masked) };
+  });
+}
