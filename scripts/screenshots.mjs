@@ -1,5 +1,5 @@
 // `npm run screenshots`: brings up a house, fills it with a few orders and takes a picture of every page in both themes
-// at 1440×900, to docs/images/<page>.<theme>.png. No part of `npm test`.
+// at 1440×900, to e2e/test-results/screenshots. Those in docs/images are renewed in place. Not part of `npm test`.
 const { requireNode } = await import("./steps/node-version.mjs");
 requireNode(process.versions.node);
 const { ensureInstalled } = await import("./steps/install.mjs");

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
 import type { Page } from "@playwright/test";
 import { consoleRoutes, isOfRoute } from "../fixtures/console-routes.ts";
@@ -8,7 +9,13 @@ import { orderDetails, type Till } from "../fixtures/till.ts";
 import type { World } from "../fixtures/world.ts";
 import type { OperationsPages } from "../pages/operations-pages.ts";
 
-const IMAGES = path.join(ROOT, "docs/images");
+/** A picture that the docs use is renewed in place. All others are only for review, and are not committed. */
+function fileOf(name: string, theme: string): string {
+  const inDocs = path.join(ROOT, "docs/images", `${name}.${theme}.png`);
+  return existsSync(inDocs)
+    ? inDocs
+    : path.join(ROOT, "e2e/test-results/screenshots", `${name}.${theme}.png`);
+}
 /** Nobody delivers there: the saga undoes what it has done. */
 const NOWHERE = { street: "Lighthouse 1", postcode: "99999", city: "Skerry", country: "NO" };
 /** Long enough to change the weather while a shipment is being booked. */
@@ -81,7 +88,7 @@ test("takes a picture of every page in light and in dark", async ({
       await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
       await expect(shell.theme).toHaveAttribute("data-theme", theme);
       await expect(shell.loading).toHaveCount(0);
-      await page.screenshot({ path: path.join(IMAGES, `${name}.${theme}.png`) });
+      await page.screenshot({ path: fileOf(name, theme) });
     }
   };
 
@@ -164,7 +171,7 @@ async function takeBare(page: Page, name: string): Promise<void> {
     await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
     await page.reload();
     await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
-    await page.screenshot({ path: path.join(IMAGES, `${name}.${theme}.png`) });
+    await page.screenshot({ path: fileOf(name, theme) });
   }
 }
 
