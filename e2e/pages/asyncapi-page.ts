@@ -52,7 +52,7 @@ export function asyncapiPage(page: Page) {
     async forget() {
       await page.getByRole("button", { name: "Delete this import…" }).click();
       const question = page.getByRole("dialog", { name: "Delete this import" });
-      await question.getByRole("button", { name: /^Forget \d+ version/ }).click();
+      await question.getByRole("button", { name: /^Delete \d+ version/ }).click();
     },
     /** In the list of documents. */
     service: (name: string) => page.getByRole("link", { name, exact: true }),

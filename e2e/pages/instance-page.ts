@@ -49,8 +49,8 @@ export function instancePage(page: Page) {
       outcome: page.getByRole("region", { name: "Dry run" }),
       doIt: page.getByRole("button", { name: /^(Send|Resume|Skip|Rewind|Cancel) the/ }),
     },
-    exportMenu: page.locator("summary", { hasText: "Export the chart" }),
-    saveAs: (kind: "SVG" | "PNG") => page.getByRole("button", { name: `Save as ${kind}` }),
+    exportMenu: page.getByRole("button", { name: "Export the chart" }),
+    saveAs: (kind: "SVG" | "PNG") => page.getByRole("menuitem", { name: `Save as ${kind}` }),
     conversation: page.getByRole("link", { name: "Conversation", exact: true }),
     noInstance: page.getByText(/ has no instance for /),
     /** Leave a mark that a page that is loaded anew has lost, and tell whether it is still there. */

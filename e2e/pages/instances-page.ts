@@ -3,7 +3,8 @@ import type { Page } from "@playwright/test";
 /** The list of instances. */
 export function instancesPage(page: Page) {
   const table = page.getByRole("table", { name: "Instances" });
-  const menu = (name: string | RegExp) => page.locator("summary", { hasText: name });
+  const menu = (name: string | RegExp) =>
+    page.getByRole("main").locator("button[aria-haspopup]", { hasText: name });
   return {
     open: (query = "") => page.goto(`/instances${query}`),
     table,
@@ -23,13 +24,14 @@ export function instancesPage(page: Page) {
       page.getByRole("combobox", { name: label }),
     clear: page.getByRole("button", { name: "Clear filters" }).first(),
     menu,
-    column: (label: string) => page.getByRole("checkbox", { name: label, exact: true }),
+    column: (label: string) => page.getByRole("menuitemcheckbox", { name: label, exact: true }),
     viewName: page.getByRole("textbox", { name: "Save this view as" }),
     forEveryone: page.getByRole("checkbox", { name: /Share with everyone/ }),
     keepView: page.getByRole("button", { name: /^(Save|Share) view$/ }),
     view: (name: string) => page.getByRole("link", { name, exact: true }),
     removeView: (name: string) => page.getByRole("button", { name: `Remove ${name}` }),
-    export: (format: "CSV" | "JSON") => page.getByRole("link", { name: new RegExp(`^${format}`) }),
+    export: (format: "CSV" | "JSON") =>
+      page.getByRole("menuitem", { name: new RegExp(`^${format}`) }),
   };
 }
 

@@ -28,11 +28,11 @@ export function lettersPage(page: Page) {
     empty: page.getByText(/^No (matching )?dead letters\.$/),
     choose: (subject: string) =>
       table
-        .getByRole("checkbox", { name: new RegExp(`^Choose ${subject},`) })
+        .getByRole("checkbox", { name: new RegExp(`^Select ${subject},`) })
         .check({ force: true }),
     exclude: (subject: string) =>
       table
-        .getByRole("checkbox", { name: new RegExp(`^Choose ${subject},`) })
+        .getByRole("checkbox", { name: new RegExp(`^Select ${subject},`) })
         .uncheck({ force: true }),
     chooseEverything: () => list.getByRole("button", { name: /^Select all/ }).click(),
     act: (name: string) => list.getByRole("button", { name, exact: true }).click(),

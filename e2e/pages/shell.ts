@@ -14,7 +14,7 @@ export type Place =
 export function shell(page: Page) {
   const rail = page.getByRole("navigation", { name: "Main" });
   const palette = page.getByRole("dialog", { name: "Search" });
-  const person = page.locator("summary", { hasText: "admin" });
+  const person = page.getByRole("complementary").getByRole("button", { name: /admin$/ });
   const place = (name: Place) => rail.getByRole("link", { name });
   return {
     place,
@@ -24,7 +24,7 @@ export function shell(page: Page) {
     person,
     signOut: async () => {
       await person.click();
-      await page.getByRole("button", { name: "Sign out" }).click();
+      await page.getByRole("menuitem", { name: "Sign out" }).click();
     },
     searchButton: page.getByRole("banner").getByRole("button", { name: /^Search/ }),
     palette,

@@ -100,6 +100,9 @@ test.describe("one instance and its story", () => {
     await expect(instance.actions.dialog.locator("input, select, textarea").first()).toBeFocused();
     await page.keyboard.press("Escape");
     await expect(instance.actions.dialog).toHaveCount(0);
+    await instance.open("fulfil", "order-705", "?rev=1");
+    await instance.act.click(); // on a past step, this offers to rewind to it
+    await expect(instance.actions.step).toHaveValue("1");
     await instance.open("fulfil", "order-705", "?act=rewind");
     await expect(instance.actions.step).toBeFocused();
     await instance.open("fulfil", "order-705", "?act=cancel"); // which asks for nothing but why

@@ -47,7 +47,7 @@ test.describe("instances", () => {
     await instances.open("?q=order-70&machine=order&order=oldest");
     await expect(instances.rows).toHaveCount(ORDERS.length + 1);
     await instances.choose("order-7003", "order");
-    await expect(instances.chosen).toHaveText(/^order-7003 is chosen\./);
+    await expect(instances.chosen).toHaveText(/^order-7003 is selected\./);
     await expect(instances.compare).toBeDisabled();
     await instances.choose("order-7005", "order");
     await instances.compare.click();

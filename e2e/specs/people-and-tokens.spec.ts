@@ -30,7 +30,7 @@ test.describe("people", () => {
     const hers = await otherBrowser(browser, baseURL);
     const her = settingsPages(hers);
     await her.setPassword(link, PASSWORD);
-    await expect(hers.locator("summary")).toContainText("Vi Ewer");
+    await expect(hers.getByRole("complementary")).toContainText("Vi Ewer");
     await her.openUsers();
     await expect(her.notForYou).toBeVisible();
     await her.openTokens();
@@ -78,7 +78,7 @@ test.describe("people", () => {
     });
     const theirs = await otherBrowser(browser, baseURL);
     await settingsPages(theirs).setPassword(link, PASSWORD);
-    await expect(theirs.locator("summary")).toContainText("fulfil-only");
+    await expect(theirs.getByRole("complementary")).toContainText("fulfil-only");
     const machines = await theirs.request.get("/api/trpc/instances.machines");
     const { result } = await machines.json();
     expect(result.data.json).toMatchObject({ machines: [{ machineId: "fulfil" }], count: 1 });
@@ -131,7 +131,7 @@ test("one's own account lists its sessions and ends the others", async ({
   const other = await otherBrowser(browser, baseURL);
   await other.goto("/sign-in");
   await accountPages(other).signIn(ADMIN);
-  await expect(other.locator("summary")).toContainText(ADMIN.name);
+  await expect(other.getByRole("complementary")).toContainText(ADMIN.name);
 
   await page.goto("/settings/account");
   await expect(page.getByText("This one")).toBeVisible();

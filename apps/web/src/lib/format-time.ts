@@ -70,3 +70,9 @@ export function formatFull(at: Date, zone: string): string {
     timeZoneName: "short",
   }).format(at);
 }
+
+/** The short name of a zone at an instant: `UTC`, `CET`, `GMT-5`. */
+export function formatZone(at: Date, zone: string): string {
+  const parts = formatFor(zone, "zone", { timeZoneName: "short" }).formatToParts(at);
+  return parts.find(({ type }) => type === "timeZoneName")?.value ?? zone;
+}

@@ -48,14 +48,4 @@ export function useNow(pace: "seconds" | "tenths" | "still" = "seconds"): Date |
   return useSyncExternalStore(pace === "still" ? never : ticker.subscribe, ticker.now, absent);
 }
 
-let localZone: string | undefined;
-const zoneOfBrowser = () => {
-  localZone ??= Intl.DateTimeFormat().resolvedOptions().timeZone;
-  return localZone;
-};
-const zoneOfServer = () => "UTC";
-
-/** The reader's time zone; UTC on the server and while hydrating. */
-export function useTimeZone(): string {
-  return useSyncExternalStore(never, zoneOfBrowser, zoneOfServer);
-}
+export { useTimeZone } from "./time-zone.ts";

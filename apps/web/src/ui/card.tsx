@@ -27,11 +27,13 @@ export function CardHeader(props: {
   return (
     <header
       className={cx(
-        "flex h-9.5 flex-none items-center gap-2 border-b border-line pr-2 pl-3.5",
+        "flex h-9.5 flex-none items-center gap-2 border-b border-line pr-2 pl-3.5 max-narrow:h-auto max-narrow:min-h-9.5 max-narrow:flex-wrap max-narrow:gap-y-0.5 max-narrow:py-1.5",
         props.className,
       )}
     >
-      <h2 className="flex-none text-13 font-semibold tracking-[-.005em]">{props.title}</h2>
+      <h2 className="max-w-full flex-none text-13 font-semibold tracking-[-.005em]">
+        {props.title}
+      </h2>
       {props.sub && <span className="min-w-0 truncate text-12 text-ink-3">{props.sub}</span>}
       {props.children && (
         // Controls stand 8 px from the edge, so that their outline is as far away as the title; mere words as far as the title.
@@ -65,7 +67,9 @@ export function KeyValues(props: {
       {props.entries.map(([name, value]) => (
         <div key={name} className="contents">
           <dt className="whitespace-nowrap text-ink-3">{name}</dt>
-          <dd className="truncate">{value}</dd>
+          <dd className="truncate max-narrow:wrap-anywhere max-narrow:whitespace-normal">
+            {value}
+          </dd>
         </div>
       ))}
     </dl>

@@ -50,7 +50,7 @@ export function Answers(props: { readonly label: string; readonly answers: reado
   return (
     <section
       aria-label={props.label}
-      className="grid flex-none grid-cols-2 rounded-3 border border-line bg-surface shadow-1 drawer:grid-flow-col drawer:auto-cols-fr drawer:grid-cols-none"
+      className="grid flex-none grid-cols-1 narrow:grid-cols-2 rounded-3 border border-line bg-surface shadow-1 drawer:grid-flow-col drawer:auto-cols-fr drawer:grid-cols-none"
     >
       {props.answers.map(({ question, answer, detail, tone }) => (
         <div
@@ -58,10 +58,14 @@ export function Answers(props: { readonly label: string; readonly answers: reado
           className="min-w-0 border-line px-3.5 pt-2 pb-[9px] drawer:not-first:border-l"
         >
           <Label>{question}</Label>
-          <div className={cx("truncate leading-[19px] font-strong", tone && ANSWER_TONES[tone])}>
+          <div
+            className={cx("wrap-anywhere leading-[19px] font-strong", tone && ANSWER_TONES[tone])}
+          >
             {answer}
           </div>
-          {detail && <div className="truncate text-12 leading-[17px] text-ink-2">{detail}</div>}
+          {detail && (
+            <div className="wrap-anywhere text-12 leading-[17px] text-ink-2">{detail}</div>
+          )}
         </div>
       ))}
     </section>

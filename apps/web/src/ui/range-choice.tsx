@@ -3,13 +3,18 @@ import { Segmented } from "./segmented.tsx";
 
 /** How far back the charts of a page look. */
 export function RangeChoice(props: {
-  readonly value: ChartRange;
+  readonly value: ChartRange | undefined;
   readonly onChange: (range: ChartRange) => void;
 }) {
   return (
     <>
       <span className="text-12 text-ink-2">Time range</span>
-      <Segmented label="Time range" options={CHART_RANGES} {...props} />
+      <Segmented<ChartRange | "">
+        label="Time range"
+        options={CHART_RANGES}
+        value={props.value ?? ""}
+        onChange={(range) => range !== "" && props.onChange(range)}
+      />
     </>
   );
 }

@@ -10,6 +10,7 @@ import { AppShell, type AppShellProps } from "@/features/shell/app-shell.tsx";
 import type { ShellUser } from "@/features/shell/nav-entry.ts";
 import { signOut } from "@/features/sign-in/sign-in.ts";
 import { useLiveState } from "@/trpc/live-provider.tsx";
+import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { navEntries } from "./nav.ts";
@@ -22,7 +23,7 @@ export function ConsoleFrame(props: { readonly user: ShellUser; readonly childre
   const { state, waiting, pause, resume } = useLiveState();
   const search = usePaletteSearch();
   useRememberPlaces();
-  const { data: counts } = useLiveQuery(
+  const { data: counts, error } = useLiveQuery(
     trpc.shell.counts.queryOptions(),
     { anyInstance: true, deadLetters: true, workers: true },
     { intervalMs: REFRESH_MS },
@@ -33,13 +34,13 @@ export function ConsoleFrame(props: { readonly user: ShellUser; readonly childre
       nav={navEntries(counts ?? {})}
       user={props.user}
       onSignOut={signOut}
-      live={state}
+      live={error && state !== "paused" ? "unavailable" : state}
       waiting={waiting}
       onToggleLive={state === "paused" ? resume : pause}
       search={search}
       renderPreview={renderPreview}
       usePins={usePalettePins}
-      banner={bannersOf(state, counts?.workersAlive)}
+      banner={bannersOf(state, counts?.workersAlive, error ? messageOf(error) : undefined)}
     >
       {props.children}
     </AppShell>

@@ -28,7 +28,7 @@ export function navEntries(counts: {
     { href: paths.replayJobs(), label: "Replay jobs", glyph: "replay", key: "r" },
     { href: paths.asyncapi(), label: "AsyncAPI", glyph: "asyncapi", key: "a" },
     { href: paths.pipes(), label: "Queues and workers", glyph: "pipes", key: "p" },
-    { href: paths.alerts(), label: "Alerts", glyph: "alert", key: "r" },
+    { href: paths.alerts(), label: "Alerts", glyph: "alert", key: "l" },
     { href: paths.audit(), label: "Audit", glyph: "audit", group: "more" },
     { href: paths.settings(), label: "Settings", glyph: "settings", group: "more" },
   ];

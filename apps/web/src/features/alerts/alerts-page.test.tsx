@@ -1,4 +1,4 @@
-import { cleanup, screen } from "@testing-library/react";
+import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
 import { AlertsPage } from "./alerts-page.tsx";
@@ -15,6 +15,36 @@ const RULE = {
 afterEach(cleanup);
 
 describe("AlertsPage", () => {
+  it.each([
+    [[], ALERTS, "Nothing is monitored: there are no rules."],
+    [[{ ...RULE, enabled: false }], ALERTS, "Nothing is monitored: all rules are disabled."],
+    [
+      [RULE],
+      { ...ALERTS, watch: {} },
+      "Alert status is unknown until the rules are evaluated again.",
+    ],
+  ])("does not report all clear while nothing is evaluated (%#)", async (rules, alerts, words) => {
+    drawWithAnswers(<AlertsPage />, {
+      "session.me": () => ({ permissions: [], role: "viewer" }),
+      "alerts.list": () => alerts,
+      "alerts.rules": () => rules,
+    });
+    await screen.findByText(words);
+    expect(screen.queryByText("No active alerts.")).toBeNull();
+  });
+
+  it("offers an admin the basic rules that are missing", async () => {
+    const { callsOf } = drawWithAnswers(<AlertsPage />, {
+      "session.me": () => ({ permissions: ["administer"], role: "admin" }),
+      "alerts.list": () => ALERTS,
+      "alerts.rules": () => [RULE],
+    });
+    fireEvent.click(await screen.findByRole("button", { name: "Add No worker" }));
+    await expect
+      .poll(() => callsOf("alerts.saveRule"))
+      .toMatchObject([{ input: { signal: "no-worker", threshold: 1, enabled: true } }]);
+    expect(screen.queryByRole("button", { name: "Add New dead letters" })).toBeNull();
+  });
   it("shows a rule that somebody else made, without a reload", async () => {
     let rules: readonly object[] = [];
     const { hint } = drawWithAnswers(<AlertsPage />, {

@@ -13,7 +13,8 @@ import type { Rule } from "./alert-words.ts";
 import { AlertsCard } from "./components/alerts-card.tsx";
 import { RuleDialog } from "./components/rule-dialog.tsx";
 import { RulesCard } from "./components/rules-card.tsx";
-import { WatchLine } from "./components/watch-line.tsx";
+import { SuggestedRules } from "./components/suggested-rules.tsx";
+import { isEvaluated, WatchLine } from "./components/watch-line.tsx";
 
 /** Alerts are evaluated every five seconds; a notice goes out with the look after it. */
 const REFRESH_MS = 5_000;
@@ -48,20 +49,46 @@ export function AlertsPage() {
         {(list) => (
           <>
             <AlertsCard
-              title="Now"
+              title="Active"
               alerts={list.open}
               leftOut={list.openLeftOut}
-              empty="Nothing is wrong."
+              {...whenEmpty(rules.data, isEvaluated(list.watch.evaluatedAt, list.at))}
               checkedAt={list.watch.evaluatedAt}
             />
             <QueryView query={rules} what="rules" consequence="Some may be there." rows={4}>
-              {(all) => <RulesCard rules={all} onEdit={mayEdit ? setEdited : undefined} />}
+              {(all) => (
+                <>
+                  <RulesCard rules={all} onEdit={mayEdit ? setEdited : undefined} />
+                  {mayEdit && <SuggestedRules rules={all} />}
+                </>
+              )}
             </QueryView>
-            <AlertsCard title="Before" alerts={list.past} leftOut={0} empty="No past alerts." />
+            <AlertsCard
+              title="History"
+              isMonitored={false}
+              alerts={list.past}
+              leftOut={0}
+              empty="No past alerts."
+            />
           </>
         )}
       </QueryView>
       <RuleDialog edited={edited} onClose={() => setEdited(undefined)} />
     </>
   );
+}
+
+/** What an empty list of active alerts means. It is good news only while enabled rules are being evaluated. */
+function whenEmpty(
+  rules: readonly Rule[] | undefined,
+  isWatched: boolean,
+): { readonly empty: string; readonly isMonitored: boolean } {
+  const unmonitored = (empty: string) => ({ empty, isMonitored: false });
+  if (rules === undefined) return unmonitored("No active alerts.");
+  if (rules.length === 0) return unmonitored("Nothing is monitored: there are no rules.");
+  if (!rules.some(({ enabled }) => enabled))
+    return unmonitored("Nothing is monitored: all rules are disabled.");
+  return isWatched
+    ? { empty: "No active alerts.", isMonitored: true }
+    : unmonitored("Alert status is unknown until the rules are evaluated again.");
 }

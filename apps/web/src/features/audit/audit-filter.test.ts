@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { filterOf, filterWords, isNarrowed, localOf, urlInstantOf } from "./audit-filter.ts";
+import { filterOf, filterWords, isNarrowed } from "./audit-filter.ts";
 
 const urlOf = (query: string) => {
   const params = new URLSearchParams(query);
@@ -20,15 +20,10 @@ describe("the filter of the audit", () => {
     expect(isNarrowed(filterOf(urlOf("from=yesterday&before=")))).toBe(false);
   });
 
-  it("gives back the instant that was chosen in local time", () => {
-    const at = new Date(2026, 10, 30, 8, 14);
-    expect(localOf(at)).toBe("2026-11-30T08:14");
-    expect(urlInstantOf(localOf(at))).toBe(at.toISOString());
-    expect([localOf(undefined), urlInstantOf("")]).toEqual(["", undefined]);
-  });
-
   it("can be said in words", () => {
-    const from = new Date(2026, 10, 30, 8);
-    expect(filterWords({ action: "replay", from })).toBe("action replay, from 2026-11-30 08:00");
+    const from = new Date("2026-11-30T08:00:00Z");
+    expect(filterWords({ action: "replay", from })).toBe(
+      "action replay, from 2026-11-30 08:00 UTC",
+    );
   });
 });

@@ -1,3 +1,4 @@
+import { exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
@@ -36,30 +37,13 @@ export function filterWords({ actor, action, q, from, before }: AuditFilter): st
     actor && `actor ${actor}`,
     action && `action ${action}`,
     q && `text “${q}”`,
-    from && `from ${spaced(from)}`,
-    before && `before ${spaced(before)}`,
+    ...exactRangeWords({ from: from?.toISOString(), before: before?.toISOString() }),
   ];
   return words.filter(Boolean).join(", ");
-}
-
-/** An instant for a field in which one writes local time, to the minute. */
-export function localOf(at: Date | undefined): string {
-  if (at === undefined) return "";
-  const shifted = new Date(at.getTime() - at.getTimezoneOffset() * 60_000);
-  return shifted.toISOString().slice(0, "2026-11-30T08:14".length);
-}
-
-/** Local time of such a field as the URL has it: the same instant wherever the link is opened. */
-export function urlInstantOf(local: string): string | undefined {
-  return instantOf(local)?.toISOString();
 }
 
 function instantOf(text: string | undefined): Date | undefined {
   if (!text) return undefined;
   const at = new Date(text);
   return Number.isNaN(at.getTime()) ? undefined : at;
-}
-
-function spaced(at: Date): string {
-  return localOf(at).replace("T", " ");
 }

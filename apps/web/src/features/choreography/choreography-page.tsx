@@ -11,6 +11,7 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { ChoreographyView } from "./choreography.ts";
+import { hoursCounted } from "./choreography.ts";
 import { FindingsCard } from "./components/findings-card.tsx";
 import { LinksTable } from "./components/links-table.tsx";
 import { MapDrawing } from "./components/map-drawing.tsx";
@@ -109,10 +110,14 @@ function CountedSince({ view }: { readonly view: ChoreographyView }) {
       {formatPlural(view.links.length, "link")}; envelopes{" "}
       {view.isCut ? (
         <>
-          since <Time at={view.since} />, as far as they can be counted
+          since <Time at={view.since} /> (only the newest are counted)
+        </>
+      ) : hoursCounted(view, Date.now()) < 23.9 ? (
+        <>
+          since <Time at={view.since} />
         </>
       ) : (
-        "of 24 h"
+        "in the last 24 h"
       )}
     </>
   );

@@ -4,19 +4,19 @@ import { hoursCounted, orphansOf, rateWords } from "./choreography.ts";
 describe("rateWords", () => {
   it("says how often something comes in the unit that fits", () => {
     expect(rateWords(0, 24)).toBe("");
-    expect(rateWords(2, 24)).toBe("2/day");
-    expect(rateWords(84, 24)).toBe("3.5/h");
-    expect(rateWords(17_280, 24)).toBe("12/min");
-    expect(rateWords(20_000, 0.1)).toBe("3,333/min");
+    expect(rateWords(2, 24)).toBe("2 per day");
+    expect(rateWords(84, 24)).toBe("3.5 per h");
+    expect(rateWords(17_280, 24)).toBe("12 per min");
+    expect(rateWords(20_000, 0.1)).toBe("3,333 per min");
   });
 });
 
 describe("hoursCounted", () => {
-  it("is at least a tenth, and changes only every six minutes", () => {
+  it("is the time that the counts cover, and at least a minute", () => {
     const since = new Date(0);
-    expect(hoursCounted({ since }, 5)).toBe(0.1);
+    expect(rateWords(59, hoursCounted({ since }, 180_000))).toBe("20 per min");
+    expect(rateWords(1, hoursCounted({ since }, 5))).toBe("1 per min");
     expect(hoursCounted({ since }, 86_400_000)).toBe(24);
-    expect(hoursCounted({ since }, 86_401_000)).toBe(24);
   });
 });
 

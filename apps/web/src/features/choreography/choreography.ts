@@ -59,17 +59,17 @@ export function nameOf(nodes: readonly MapNode[], id: string): string {
 
 const HOUR_MS = 3_600_000;
 
-/** How many hours the counts of a map are of, to a tenth: what is counted anew each second is not another map. */
+/** The hours that the counts cover. At least a minute, so that one early event is not extrapolated into a high rate. */
 export function hoursCounted({ since }: Pick<ChoreographyView, "since">, nowMs: number): number {
-  return Math.max(1, Math.round((nowMs - since.getTime()) / (HOUR_MS / 10))) / 10;
+  return Math.max(1 / 60, (nowMs - since.getTime()) / HOUR_MS);
 }
 
-/** How often something comes: `12/min`, `3.5/h`, `2/day`; nothing for what did not come. */
+/** The average rate: `12 per min`, `3.5 per h`, `2 per day`; empty for a count of zero. */
 export function rateWords(count: number, hours: number): string {
   if (count === 0) return "";
   const perHour = count / hours;
-  if (perHour >= 60) return `${rounded(perHour / 60)}/min`;
-  return perHour >= 1 ? `${rounded(perHour)}/h` : `${rounded(perHour * 24)}/day`;
+  if (perHour >= 60) return `${rounded(perHour / 60)} per min`;
+  return perHour >= 1 ? `${rounded(perHour)} per h` : `${rounded(perHour * 24)} per day`;
 }
 
 function rounded(rate: number): string {

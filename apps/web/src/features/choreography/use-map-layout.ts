@@ -1,14 +1,14 @@
 "use client";
 
 import { useEffect, useMemo, useState } from "react";
-import { type ChoreographyView, hoursCounted } from "./choreography.ts";
+import type { ChoreographyView } from "./choreography.ts";
 import { layoutMap } from "./layout/layout-map.ts";
 import type { MapLayout } from "./layout/map-layout.ts";
 
 /** Where the layout of the map stands. */
 export type MapLayoutState =
   | { readonly kind: "working" }
-  | { readonly kind: "ready"; readonly layout: MapLayout }
+  | { readonly kind: "ready"; readonly layouts: readonly [MapLayout, MapLayout] }
   | { readonly kind: "failed"; readonly reason: string };
 
 /**
@@ -17,14 +17,14 @@ export type MapLayoutState =
  */
 export function useMapLayout(view: ChoreographyView): MapLayoutState {
   const { nodes, links } = view;
-  const hours = hoursCounted(view, Date.now());
+
   const [state, setState] = useState<MapLayoutState>({ kind: "working" });
-  const key = useMemo(() => JSON.stringify([nodes, links, hours]), [nodes, links, hours]);
+  const key = useMemo(() => JSON.stringify([nodes, links]), [nodes, links]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a map that says the same is not laid out again, even as another object
   useEffect(() => {
     let isCurrent = true;
-    layoutMap(nodes, links, hours).then(
-      (layout) => isCurrent && setState({ kind: "ready", layout }),
+    Promise.all([layoutMap(nodes, links, "RIGHT"), layoutMap(nodes, links, "DOWN")]).then(
+      (layouts) => isCurrent && setState({ kind: "ready", layouts }),
       (error: unknown) =>
         isCurrent &&
         setState({

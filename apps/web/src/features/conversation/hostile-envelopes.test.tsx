@@ -25,7 +25,7 @@ describe("an envelope of a conversation", () => {
         const html = drawStill(dock, (cache, trpc) =>
           cache.setQueryData(trpc.envelopes.get.queryKey({ id }), view as never),
         );
-        expect(html).not.toContain("Reading the envelope");
+        expect(html).not.toContain("Loading the envelope");
         expect(dangersIn(html), JSON.stringify(envelope).slice(0, 2_000)).toEqual([]);
         shown += 1;
         if (html.includes("__pwned")) told += 1;

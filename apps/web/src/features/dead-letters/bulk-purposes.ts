@@ -41,6 +41,11 @@ export function previewOf(
   { isEverything, ids }: Pick<Chosen, "isEverything" | "ids">,
 ): RouterInputs["replayJobs"]["preview"] {
   if (!isEverything) return { purpose, ids: [...ids] };
-  const { state: _state, ...narrowed } = filter;
+  const { state: _state, from, before, ...rest } = filter;
+  const narrowed = {
+    ...rest,
+    ...(from ? { capturedFrom: new Date(from) } : {}),
+    ...(before ? { capturedBefore: new Date(before) } : {}),
+  };
   return { purpose, ...narrowed, ...(ids.size > 0 ? { exceptIds: [...ids] } : {}) };
 }

@@ -33,7 +33,7 @@ describe("the page of a letter", () => {
             cache.setQueryData(trpc.session.me.queryKey(), ADMIN as never);
           },
         );
-        expect(html).not.toContain("Reading the dead letter");
+        expect(html).not.toContain("Loading the dead letter");
         expect(dangersIn(html), JSON.stringify(state).slice(0, 2_000)).toEqual([]);
         shown += 1;
         if (html.includes("__pwned")) told += 1;

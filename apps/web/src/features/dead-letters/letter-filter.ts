@@ -1,3 +1,4 @@
+import { exactRangeOf, exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
@@ -14,6 +15,8 @@ export const LETTER_STATES = [
 
 /** How far back letters are looked for. */
 export const SINCE = [
+  { value: "15m", label: "Last 15 minutes" },
+  { value: "1h", label: "Last hour" },
   { value: "24h", label: "Last 24 hours" },
   { value: "7d", label: "Last 7 days" },
   { value: "30d", label: "Last 30 days" },
@@ -26,6 +29,8 @@ export const NO_FILTER = {
   reason: undefined,
   type: undefined,
   since: undefined,
+  from: undefined,
+  before: undefined,
   cause: undefined,
   q: undefined,
   after: undefined,
@@ -39,6 +44,7 @@ export function filterOf(url: UrlParams): LetterFilter & { readonly state: strin
     reason: url.get("reason"),
     type: url.get("type"),
     since: SINCE.find(({ value }) => value === url.get("since"))?.value,
+    ...exactRangeOf(url),
     cause: url.get("cause"),
     q: url.get("q"),
   };
@@ -62,6 +68,7 @@ export function filterWords(filter: LetterFilter): string {
     reason && `reason ${reason}`,
     type && `type ${type}`,
     SINCE.find(({ value }) => value === since)?.label.toLowerCase(),
+    ...exactRangeWords(filter),
     cause && "one cause",
     q && `subject with “${q}”`,
   ]

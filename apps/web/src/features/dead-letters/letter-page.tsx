@@ -60,11 +60,11 @@ function Shown(props: {
   return (
     <>
       <LetterTitle letter={letter} mayArchive={permissions?.includes("resolve") ?? false} />
-      <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_380px] wide:grid-cols-[minmax(0,1fr)_440px]">
+      <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_380px] wide:grid-cols-[minmax(0,1fr)_440px]">
         <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
           <WhatWentWrong letter={letter} />
           {!isBrokerMessage(letter) && <WhereItFailed letter={letter} renderChart={renderChart} />}
-          <div className="grid min-h-56 flex-[5] grid-cols-1 gap-3.5 narrow:grid-cols-2">
+          <div className="grid min-h-56 flex-[4.5] grid-cols-1 gap-3.5 narrow:grid-cols-2">
             <EnvelopeCard letter={letter} mayUnseal={permissions?.includes("unseal") ?? false} />
             <div className="flex min-h-0 flex-col gap-3.5">
               <HistoryCard letter={letter} />
@@ -89,7 +89,10 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
       title={
         <span className="flex items-center gap-2.5">
           <Glyph name="st-dead" className={resolvedAt ? "text-ink-3" : "text-red"} />
-          <span className="max-w-[48ch] truncate" title={titleOf(letter)}>
+          <span
+            className="line-clamp-3 min-w-0 narrow:line-clamp-1 narrow:max-w-[48ch]"
+            title={titleOf(letter)}
+          >
             {titleOf(letter)}
           </span>
         </span>

@@ -7,7 +7,7 @@ const REASONS: Readonly<Record<string, string>> = {
   instance_done: "the instance had already finished",
   no_instance: "its instance was never started",
   idempotency_mismatch: "the id was already used for different content",
-  dead_letter_state: "the chart entered a dead-letter state",
+  dead_letter_state: "entered a dead-letter state",
   imported: "another service dead-lettered it",
   missing_machine: "the machine is not registered",
 };

@@ -77,7 +77,7 @@ export function LettersPage() {
         </span>
         <FilterBar filter={filter} url={url} facets={facets.data} />
       </PageTitle>
-      <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[300px_minmax(0,1fr)] huge:grid-cols-[340px_minmax(0,1fr)]">
+      <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[300px_minmax(0,1fr)] huge:grid-cols-[340px_minmax(0,1fr)]">
         <CausesCard query={causes} filter={filter} url={url} facets={answerOf(facets)} />
         <LettersPane
           query={letters}

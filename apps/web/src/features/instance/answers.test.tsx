@@ -69,7 +69,7 @@ describe("answersOf", () => {
     const [, , , afterwards] = read(
       makeMoment({ status: "done", states: ["completed"], calls: [dead] }),
     );
-    expect(afterwards).toMatch(/gave up/);
+    expect(afterwards).toMatch(/failed after/);
   });
 
   it("says whom an idle instance waits for", () => {

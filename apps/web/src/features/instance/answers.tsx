@@ -116,6 +116,8 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
     return { question, answer: "not evaluated for past steps", detail: "Follow live to see." };
   const call = instance.calls.findLast(({ status }) => status === "pending" || status === "dead");
   if (call) return { question, ...callInTheWay(call, now) };
+  const letter = instance.letters.find(({ own, resolvedAt }) => own && resolvedAt === null);
+  if (letter) return { question, answer: "an open dead letter", detail: letter.title, tone: "red" };
   if (instance.status !== "active") {
     return { question, answer: "nothing", detail: "No action needed." };
   }

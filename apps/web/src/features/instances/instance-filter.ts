@@ -1,3 +1,4 @@
+import { exactRangeOf, exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
@@ -33,6 +34,7 @@ export const STATUSES = [
 
 /** How long ago they started, with the words for it. */
 export const AGES = [
+  { value: "under-15m", label: "Started in the last 15 minutes" },
   { value: "under-1h", label: "Started in the last hour" },
   { value: "under-1d", label: "Started in the last day" },
   { value: "under-7d", label: "Started in the last 7 days" },
@@ -43,6 +45,7 @@ export const AGES = [
 
 /** When they ended, with the words for it. */
 export const ENDED = [
+  { value: "15m", label: "Finished in the last 15 minutes" },
   { value: "1h", label: "Finished in the last hour" },
   { value: "24h", label: "Finished in the last 24 hours" },
   { value: "7d", label: "Finished in the last 7 days" },
@@ -61,6 +64,8 @@ export const FILTER_PARAMS = [
   "status",
   "phase",
   "age",
+  "from",
+  "before",
   "ended",
   "attention",
 ] as const satisfies readonly (keyof InstanceFilter)[];
@@ -78,6 +83,7 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
     phase: choiceOf(PHASES, url.get("phase")),
     status: choiceOf(STATUSES, url.get("status")),
     age: choiceOf(AGES, url.get("age")),
+    ...exactRangeOf(url),
     ended: choiceOf(ENDED, url.get("ended")),
     attention: ATTENTIONS.find((value) => value === url.get("attention")),
   };
@@ -102,6 +108,8 @@ export function filterWords(filter: InstanceFilter): string {
     if (name === "field") return [];
     if (name === "value") return [`${filter.field ?? "any field"} “${value}”`];
     if (name === "age" || name === "ended") return wordsOf([...AGES, ...ENDED], value);
+    if (name === "from" || name === "before")
+      return `started ${exactRangeWords({ [name]: value })}`;
     if (name === "attention") return [value === "letters" ? "with dead letters" : value];
     return [`${name} ${value}`];
   }).join(", ");

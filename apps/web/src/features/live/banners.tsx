@@ -1,9 +1,22 @@
 import type { ReactNode } from "react";
+import { sentence } from "@/lib/sentence.ts";
 import type { LiveState } from "@/trpc/live-store.ts";
 import { Note } from "@/ui/note.tsx";
 
 /** What every page has to say first: that nobody works, or that changes arrive late. Nothing when all is well. */
-export function bannersOf(state: LiveState, workersAlive: number | undefined): ReactNode {
+export function bannersOf(
+  state: LiveState,
+  workersAlive: number | undefined,
+  failure?: string,
+): ReactNode {
+  if (failure !== undefined) {
+    return (
+      <Note kind="bad" title="The console cannot load data.">
+        {sentence(failure)}. This page may be out of date; it refreshes when the connection is
+        restored.
+      </Note>
+    );
+  }
   if (workersAlive !== 0 && state !== "stale") return undefined;
   return (
     <>

@@ -29,6 +29,12 @@ describe("needsYou", () => {
     expect(read({})).toEqual([]);
   });
 
+  it("does not report all clear without a worker, even with no backlog", () => {
+    expect(read({ workersAlive: 0 })).toEqual([
+      "No live worker: events and timers are not processed",
+    ]);
+  });
+
   it.each([
     [1, "1 instance of payment is stuck in capturing: a service call failed permanently"],
     [2, "2 instances of payment are stuck in capturing: a service call failed permanently"],

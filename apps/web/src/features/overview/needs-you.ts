@@ -23,10 +23,27 @@ const WAIT_LATE_MS = 10_000; // an envelope that nobody took up for so long is n
 /** What needs a person, the worst first: nobody works, letters that grow, what is stuck, what is late, what waits. */
 export function needsYou(overview: Overview): Need[] {
   return [
+    ...workerNeeds(overview),
     ...waitingNeeds(overview),
     ...causeNeeds(overview),
     ...stuckNeeds(overview),
     ...overdueNeeds(overview),
+  ];
+}
+
+/** Without a worker nothing is processed, even while no backlog has built up yet. */
+function workerNeeds(overview: Overview): Need[] {
+  if (overview.workersAlive > 0 || waitingNeeds(overview).length > 0) return [];
+  const action = { label: "Workers", href: `${paths.pipes()}#workers` };
+  return [
+    {
+      key: "workers",
+      state: "failed",
+      what: "No live worker:",
+      detail: "events and timers are not processed",
+      since: undefined,
+      action,
+    },
   ];
 }
 

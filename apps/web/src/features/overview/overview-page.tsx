@@ -21,9 +21,9 @@ const REFRESH_MS = 1_000; // sums over whole tables: no one reads them four time
 export function OverviewPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
-  const range = chartRangeOf(url.get("range"), "24h");
+  const chosen = chartRangeOf(url.get("range"), undefined);
   const query = useLiveQuery(
-    trpc.overview.get.queryOptions({ range }, { placeholderData: (old) => old }),
+    trpc.overview.get.queryOptions({ range: chosen }, { placeholderData: (old) => old }),
     { anyInstance: true, deadLetters: true, workers: true },
     { intervalMs: REFRESH_MS },
   );
@@ -33,8 +33,8 @@ export function OverviewPage() {
         title="Overview"
         actions={
           <RangeChoice
-            value={range}
-            onChange={(next) => url.set({ range: next === "24h" ? undefined : next })}
+            value={chosen ?? query.data?.range}
+            onChange={(range) => url.set({ range })}
           />
         }
       />
@@ -42,14 +42,14 @@ export function OverviewPage() {
         {(overview) => (
           <>
             <StalledNotes stalled={overview.stalled} />
-            <NumbersCard overview={overview} range={range} />
-            <ChartsRow overview={overview} range={range} />
+            <NumbersCard overview={overview} range={overview.range} />
+            <ChartsRow overview={overview} range={overview.range} />
             <div className="grid min-h-0 flex-none gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]">
               <NeedsCard overview={overview} />
-              <CausesCard overview={overview} range={range} />
+              <CausesCard overview={overview} range={overview.range} />
             </div>
             <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]">
-              <MachinesCard overview={overview} range={range} />
+              <MachinesCard overview={overview} range={overview.range} />
               <PipesCard overview={overview} />
             </div>
           </>

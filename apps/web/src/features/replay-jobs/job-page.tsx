@@ -87,7 +87,7 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
             : "The job paused automatically. Check the failures before you resume; resuming resets the failure count."}
         </Note>
       )}
-      <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">
+      <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">
         <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">
           <JobProgress job={job} />
           {isMoving(job) && <SpeedLine job={job} speed={speed} />}

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import {
   filterWords,
+  itemDetails,
   itemLook,
   type Job,
   jobTitle,
@@ -16,8 +17,16 @@ describe("words about a job", () => {
     expect(jobTitle({ kind: "resolve", dryRun: false, letters: 209 })).toBe(
       "Resolution of 209 dead letters",
     );
-    expect(stateLook({ state: "running", canaryPassed: false, open: 5 }).label).toBe("Canary");
-    expect(stateLook({ state: "running", canaryPassed: true, open: 5 }).label).toBe("Running");
+    const running = {
+      state: "running",
+      dryRun: false,
+      succeeded: 0,
+      failed: 0,
+      held: 0,
+      skipped: 0,
+    } as const;
+    expect(stateLook({ ...running, canaryPassed: false }).label).toBe("Canary");
+    expect(stateLook({ ...running, canaryPassed: true }).label).toBe("Running");
     expect(pauseWords({ pauseShare: 0.2 })).toBe("when more than 20 % fail");
     expect(pauseWords({ pauseShare: 1 })).toBe("never");
   });
@@ -67,5 +76,31 @@ describe("speedOf", () => {
         { atMs: 2_000, ended: 25 },
       ]),
     ).toBe(10);
+  });
+});
+
+describe("a finished job", () => {
+  const job = {
+    state: "done",
+    canaryPassed: true,
+    dryRun: false,
+    succeeded: 0,
+    failed: 0,
+    held: 0,
+    skipped: 0,
+  } as const;
+
+  it.each([
+    [{ succeeded: 78 }, "Done", "green"],
+    [{ failed: 78 }, "Failed", "red"],
+    [{ failed: 78, dryRun: true }, "Would fail", "red"],
+    [{ succeeded: 77, failed: 1 }, "Partly failed", "amber"],
+    [{ skipped: 78 }, "All skipped", "plain"],
+  ])("with %j is %s", (counts, label, tone) => {
+    expect(stateLook({ ...job, ...counts })).toMatchObject({ label, tone });
+  });
+
+  it.each(["failed", "held", "skipped"])("explains a %s item that has no error", (state) => {
+    expect(itemDetails({ state, outcome: null, why: null })).toMatch(/\.$/);
   });
 });

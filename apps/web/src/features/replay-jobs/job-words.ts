@@ -32,8 +32,10 @@ interface StateLook {
   readonly glyph: GlyphName;
 }
 
-/** How a job stands; a canary is a part of running. */
-export function stateLook(job: Pick<Job, "state" | "canaryPassed" | "open">): StateLook {
+/** A job's status. A finished job is green only if nothing failed. */
+export function stateLook(
+  job: Pick<Job, "state" | "canaryPassed" | "succeeded" | "failed" | "held" | "skipped" | "dryRun">,
+): StateLook {
   switch (job.state) {
     case "running":
       return job.canaryPassed
@@ -44,7 +46,18 @@ export function stateLook(job: Pick<Job, "state" | "canaryPassed" | "open">): St
     case "cancelled":
       return { label: "Cancelled", tone: "plain", glyph: "x" };
     case "done":
-      return { label: "Done", tone: "green", glyph: "st-done" };
+      if (job.failed + job.held === 0) {
+        return job.succeeded === 0 && job.skipped > 0
+          ? { label: "All skipped", tone: "plain", glyph: "minus" }
+          : { label: "Done", tone: "green", glyph: "st-done" };
+      }
+      return job.succeeded === 0
+        ? { label: job.dryRun ? "Would fail" : "Failed", tone: "red", glyph: "st-failed" }
+        : {
+            label: job.dryRun ? "Some would fail" : "Partly failed",
+            tone: "amber",
+            glyph: "alert",
+          };
   }
 }
 
@@ -68,12 +81,12 @@ export function sharesOf(job: Job): readonly Share[] {
 
 /** What it means here that a letter succeeded. */
 export function succeededWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
-  if (dryRun) return "would succeed";
+  if (dryRun) return "passed";
   return kind === "resolve" ? "resolved" : "succeeded";
 }
 
 function failedWords({ dryRun }: Pick<Job, "dryRun">): string {
-  return dryRun ? "would fail" : "failed again";
+  return dryRun ? "would fail" : "failed";
 }
 
 /** When a job pauses by itself. */
@@ -157,4 +170,21 @@ export function filterWords(filter: Readonly<Record<string, unknown>>): string {
     ([name, value]) => `${names[name] ?? name} ${String(value)}`,
   );
   return parts.length === 0 ? "all open dead letters" : parts.join(", ");
+}
+
+const EXPLANATIONS: Readonly<Record<string, string>> = {
+  held: "An earlier dead letter of this subject failed.",
+  skipped: "Already resolved or deleted.",
+  ignored: "The chart has no transition for it in the current state.",
+  lost: "The command was deleted before its result was recorded.",
+  failed: "No error was recorded; see the dead letter’s history.",
+};
+
+/** Why an item did not succeed: its error, or else what its status means. */
+export function itemDetails(item: {
+  readonly state: string;
+  readonly outcome: string | null;
+  readonly why: string | null;
+}): string | undefined {
+  return item.why ?? EXPLANATIONS[item.outcome ?? ""] ?? EXPLANATIONS[item.state];
 }

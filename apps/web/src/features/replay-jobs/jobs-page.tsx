@@ -106,11 +106,13 @@ function JobTable(props: {
       <thead>
         <tr className="sticky top-0 z-[1] bg-surface">
           <Th>Job</Th>
-          <Th>State</Th>
+          <Th>Status</Th>
           <Th className="w-56">Dead letters</Th>
-          <Th>Reason</Th>
+          <Th className="max-narrow:hidden">Reason</Th>
           <Th className="max-drawer:hidden">By</Th>
-          <Th end>Started</Th>
+          <Th end className="max-narrow:hidden">
+            Started
+          </Th>
         </tr>
       </thead>
       <tbody>
@@ -139,14 +141,17 @@ function JobCells({ job }: { readonly job: Job }) {
             {label}
           </ToneChip>
           {job.state === "paused" && (
-            <span className="max-w-56 truncate text-ink-2" title={job.why ?? undefined}>
+            <span
+              className="max-w-56 truncate text-ink-2 max-narrow:hidden"
+              title={job.why ?? undefined}
+            >
               {job.why}
             </span>
           )}
         </span>
       </Td>
       <Td>
-        <span className="block text-11 text-ink-3">
+        <span className="block text-11 text-ink-3 max-narrow:whitespace-normal">
           {formatCount(endedOf(job))} of {formatCount(job.letters)}
           {job.failed > 0 && (
             <b className="font-strong text-red"> {formatCount(job.failed)} failed</b>
@@ -154,13 +159,16 @@ function JobCells({ job }: { readonly job: Job }) {
         </span>
         <Distribution shares={sharesOf(job)} />
       </Td>
-      <Td className="max-w-64 truncate text-ink-2" title={job.reason ?? undefined}>
+      <Td
+        className="max-w-64 truncate text-ink-2 max-narrow:hidden"
+        title={job.reason ?? undefined}
+      >
         {job.reason ?? <span className="text-ink-3">nothing is changed</span>}
       </Td>
       <Td className="max-w-44 truncate text-ink-2 max-drawer:hidden" title={job.actor}>
         {job.actor}
       </Td>
-      <Td end className="text-ink-3">
+      <Td end className="text-ink-3 max-narrow:hidden">
         <Time at={job.createdAt} />
       </Td>
     </>

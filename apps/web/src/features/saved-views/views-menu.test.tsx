@@ -1,4 +1,4 @@
-import { cleanup, screen } from "@testing-library/react";
+import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
 import { ViewsMenu } from "./views-menu.tsx";
@@ -23,7 +23,8 @@ async function drawMenu(count: number): Promise<void> {
     "session.me": () => ({ role: "viewer", permissions: ["view"] }),
     "views.list": () => ({ views: [VIEW], count }),
   });
-  await screen.findByText("Stuck"); // there, though the menu is closed
+  fireEvent.click(screen.getByRole("button", { name: "Views" }));
+  await screen.findByText("Stuck");
 }
 
 describe("the menu of views", () => {

@@ -5,7 +5,7 @@ import { cutWords } from "@/lib/cut-words.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { Label } from "@/ui/card.tsx";
-import { Menu, MenuSeparator } from "@/ui/menu.tsx";
+import { MenuPanel, MenuSeparator } from "@/ui/menu.tsx";
 import { SaveViewForm } from "./save-view-form.tsx";
 import { useViews, type ViewPage } from "./use-views.ts";
 import { ViewLine } from "./view-line.tsx";
@@ -27,11 +27,11 @@ export function ViewsMenu({ page }: { readonly page: ViewPage }) {
     { title: "Shared", of: known?.filter((view) => view.shared) ?? [] },
   ].filter(({ of }) => of.length > 0);
   return (
-    <Menu
+    <MenuPanel
+      label="Saved views"
       button={current ? `View: ${current.name}` : "Views"}
       buttonClassName={BUTTON}
       align="right"
-      stays
     >
       {views.views.isError && (
         <p role="alert" className="px-[9px] py-1.5 text-12 text-red">
@@ -71,6 +71,6 @@ export function ViewsMenu({ page }: { readonly page: ViewPage }) {
       )}
       {groups.length > 0 && <MenuSeparator />}
       <SaveViewForm page={page} query={query} views={views} />
-    </Menu>
+    </MenuPanel>
   );
 }

@@ -19,6 +19,11 @@ const LOOKS = {
     dot: "bg-surface ring-2 ring-inset ring-ink-3",
     hint: "Updates are paused. Click to resume.",
   },
+  unavailable: {
+    word: "Not live",
+    dot: "bg-red shadow-[0_0_0_3px_var(--red-tint)]",
+    hint: "The console cannot load data; retrying.",
+  },
   stale: {
     word: "Not live",
     dot: "bg-amber shadow-[0_0_0_3px_var(--amber-tint)]",
@@ -39,7 +44,7 @@ export function LiveDot() {
       aria-pressed={live !== "paused"}
       className={cx(
         "inline-flex h-6.5 flex-none items-center gap-[7px] rounded-2 px-[9px] text-12 whitespace-nowrap",
-        live === "stale" ? "text-amber" : "text-ink-2",
+        live === "unavailable" ? "text-red" : live === "stale" ? "text-amber" : "text-ink-2",
         onToggleLive && "hover:bg-surface-3",
       )}
     >

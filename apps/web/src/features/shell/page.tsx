@@ -7,6 +7,7 @@ import { Glyph } from "../../ui/glyph.tsx";
 import { Kbd } from "../../ui/kbd.tsx";
 import { LiveDot } from "./live-dot.tsx";
 import { useShell } from "./shell-context.ts";
+import { ZoneSwitch } from "./zone-switch.tsx";
 
 /** One step of the way to this page; the last one has no link. */
 export interface Crumb {
@@ -16,24 +17,26 @@ export interface Crumb {
 
 /**
  * A page inside the shell: the bar with the way here, search and live dot, and under it the content.
- * `fit` keeps the page to one screen so that its panels scroll inside (from 1100 px up); `flow` lets it grow.
+ * `fit` keeps the page to one screen so that its panels scroll inside (from 1100 px up); `tall` leaves more room for a chart; `flow` lets it grow.
  */
 export function Page(props: {
   readonly crumbs: readonly Crumb[];
-  readonly layout?: "fit" | "flow";
+  readonly layout?: "fit" | "tall" | "flow";
   readonly children: ReactNode;
 }) {
   return (
     <>
-      <header className="sticky top-0 z-10 flex h-12 flex-none items-center gap-3 border-b border-line bg-bg pr-4 pl-5">
+      <header className="sticky top-0 z-10 flex h-12 flex-none items-center gap-3 border-b border-line bg-bg pr-4 pl-5 max-narrow:gap-1 max-narrow:pr-1 max-narrow:pl-2.5">
         <Crumbs crumbs={props.crumbs} />
         <SearchButton />
-        <LiveDot />
+        <ZoneSwitch /> <LiveDot />
       </header>
       <main
         id="content"
         className={cx(
-          "flex flex-none flex-col gap-3.5 px-5 pt-4 pb-5",
+          "flex flex-none flex-col gap-3.5 px-5 pt-4 pb-5 max-narrow:px-2.5",
+          props.layout === "tall" &&
+            "drawer:h-[1040px] drawer:min-h-0 drawer:flex-[1_0_1040px] drawer:overflow-hidden",
           props.layout === "fit" &&
             "drawer:h-[852px] drawer:min-h-0 drawer:flex-[1_0_852px] drawer:overflow-hidden",
         )}

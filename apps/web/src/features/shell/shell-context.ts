@@ -3,7 +3,7 @@
 import { createContext, useContext } from "react";
 
 /** Whether the page follows what happens: `connecting` until it does, `paused` by a person, `stale` because the stream broke. */
-export type LiveState = "connecting" | "live" | "paused" | "stale";
+export type LiveState = "connecting" | "live" | "paused" | "stale" | "unavailable";
 
 /** What the shell gives to the pages inside it. */
 export interface Shell {

@@ -1,4 +1,4 @@
-import { cleanup, render, screen } from "@testing-library/react";
+import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { UserMenu } from "./user-menu.tsx";
 
@@ -8,7 +8,8 @@ describe("UserMenu", () => {
   it("leads to what the person did, not to what everybody did", () => {
     const user = { name: "Mara Kovač", email: "mara+oncall@shop.example", role: "admin" };
     render(<UserMenu user={user} auditHref="/audit" onKeys={() => {}} />);
-    const link = screen.getByRole("link", { name: "My activity", hidden: true });
+    fireEvent.keyDown(screen.getByRole("button"), { key: "Enter" });
+    const link = screen.getByRole("menuitem", { name: "My activity" });
     const { pathname, searchParams } = new URL(link.getAttribute("href") ?? "", "http://console");
     expect(pathname).toBe("/audit");
     expect(searchParams.get("actor")).toBe("mara+oncall@shop.example");

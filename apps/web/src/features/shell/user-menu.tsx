@@ -16,7 +16,7 @@ export function UserMenu(props: {
   return (
     <Menu
       side="up"
-      buttonClassName="mt-1.5 flex h-10 items-center gap-[9px] rounded-2 px-1.5 hover:bg-surface-3 group-open/menu:bg-surface-3"
+      buttonClassName="mt-1.5 flex h-10 w-full items-center gap-[9px] rounded-2 px-1.5 text-left hover:bg-surface-3 aria-expanded:bg-surface-3 max-wide:px-1"
       button={<UserButton user={user} />}
     >
       <div className="-mx-[5px] mb-[5px] border-b border-line px-3.5 pt-[5px] pb-2 leading-[18px]">

@@ -64,7 +64,7 @@ function hasFocusedUse(target: EventTarget | null): boolean {
 
 /** In a modal dialog the page behind has no keys. */
 function dialogIsOpen(): boolean {
-  return document.querySelector("dialog[open]") !== null;
+  return document.querySelector("dialog[open], [role=menu]") !== null;
 }
 
 function isTyping(target: EventTarget | null): boolean {

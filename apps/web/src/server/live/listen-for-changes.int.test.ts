@@ -34,7 +34,11 @@ describe("listenForChanges", () => {
     await database.pool.query(
       "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'sagascope-live' AND datname = current_database()",
     );
-    await vi.waitFor(() => expect(changes[3]).toMatchObject({ everything: true }), WAIT);
+    // Once when the connection is lost, so that pages notice an outage, and once when it is back.
+    await vi.waitFor(
+      () => expect(changes.slice(3)).toMatchObject([{ everything: true }, { everything: true }]),
+      WAIT,
+    );
     expect(listening.isConnected()).toBe(true);
 
     await listening.stop();

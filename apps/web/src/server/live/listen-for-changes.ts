@@ -43,6 +43,8 @@ export function listenForChanges(
         onChange(EVERYTHING);
       },
       onLost() {
+        // Pages reload at once, and so find out whether the database is gone.
+        if (connected && !stopped) onChange(EVERYTHING);
         connected = false;
       },
       onUnsupported() {

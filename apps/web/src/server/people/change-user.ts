@@ -27,7 +27,7 @@ const ACTIONS = {
  * person does: they know them.
  *
  * @throws {AccessNotFoundError} if there is no such user
- * @throws {AccessRefusedError} if it is the actor's own role or access, or nobody would be left who may administer
+ * @throws {AccessRefusedError} if it is the actor's own role or access, or at least one admin must remain
  */
 export async function changeUser(
   prisma: PrismaClient,

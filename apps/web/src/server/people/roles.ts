@@ -79,7 +79,7 @@ export async function listRoles(prisma: PrismaClient): Promise<readonly RoleView
 /**
  * Make a role, or change the one of that name; its people have the change with their next request.
  *
- * @throws {AccessRefusedError} if it could not work, or nobody would be left who may administer
+ * @throws {AccessRefusedError} if it could not work, or at least one admin must remain
  */
 export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInput): Promise<void> {
   if (role.machines.length > 0 && role.permissions.includes("administer")) {

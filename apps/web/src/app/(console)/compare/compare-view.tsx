@@ -19,7 +19,7 @@ export function CompareView() {
 
 function VersionChart({ graph, differences }: ChartSide) {
   const marks = useMemo(() => ({ ...NO_MARKS, differences }), [differences]);
-  return <ChartDrawing graph={graph} marks={marks} keys={false} whole />;
+  return <ChartDrawing graph={graph} marks={marks} keys={false} />;
 }
 
 function InstanceChart({ own, other }: InstanceSide) {
@@ -31,13 +31,7 @@ function InstanceChart({ own, other }: InstanceSide) {
   );
   const { structureHash } = own.drawn;
   return (
-    <ChartDrawing
-      graph={facts.graph}
-      structureHash={structureHash}
-      marks={marks}
-      keys={false}
-      whole
-    />
+    <ChartDrawing graph={facts.graph} structureHash={structureHash} marks={marks} keys={false} />
   );
 }
 

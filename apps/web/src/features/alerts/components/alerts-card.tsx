@@ -15,6 +15,8 @@ export function AlertsCard(props: {
   readonly leftOut: number;
   readonly empty: string;
   readonly checkedAt?: Date;
+  /** Whether an empty list is good news. It is not while nothing is monitored. */
+  readonly isMonitored: boolean;
 }) {
   const { title, alerts, leftOut, empty, checkedAt } = props;
   return (
@@ -24,7 +26,12 @@ export function AlertsCard(props: {
         sub={alerts.length > 0 ? `${alerts.length + leftOut}` : undefined}
       />
       {alerts.length === 0 ? (
-        <EmptyState title={empty} checkedAt={checkedAt} className="min-h-28" />
+        <EmptyState
+          title={empty}
+          checkedAt={props.isMonitored ? checkedAt : undefined}
+          because={props.isMonitored ? "empty" : "none"}
+          className="min-h-28"
+        />
       ) : (
         <ul>
           {alerts.map((alert) => (

@@ -10,7 +10,7 @@ export function WatchLine(props: {
   readonly at: Date;
 }) {
   const { owner, evaluatedAt } = props.watch;
-  if (evaluatedAt === undefined || props.at.getTime() - evaluatedAt.getTime() > SILENT_MS) {
+  if (evaluatedAt === undefined || !isEvaluated(evaluatedAt, props.at)) {
     return (
       <span role="alert" className="flex items-center gap-1.5 text-12 font-medium text-red">
         <Glyph name="alert" size="sm" />
@@ -24,4 +24,9 @@ export function WatchLine(props: {
       {owner?.startsWith("console:") ? "the console" : "a worker"}
     </span>
   );
+}
+
+/** Whether the rules were evaluated recently enough for an empty list of alerts to mean anything. */
+export function isEvaluated(evaluatedAt: Date | undefined, now: Date): boolean {
+  return evaluatedAt !== undefined && now.getTime() - evaluatedAt.getTime() <= SILENT_MS;
 }

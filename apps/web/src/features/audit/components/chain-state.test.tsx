@@ -31,6 +31,19 @@ describe("LastCheck", () => {
     expect(
       await screen.findByText(/could not be loaded: the database did not answer/),
     ).toBeDefined();
-    expect(screen.queryByText(/Nobody/)).toBeNull();
+  });
+
+  it("does not contradict the automatic verification before any manual check", async () => {
+    drawWithAnswers(
+      <>
+        <ChainState />
+        <LastCheck />
+      </>,
+      { "audit.verification": () => WHOLE, "audit.lastCheck": () => null },
+    );
+    await screen.findByText(/All 12 rows verified/);
+    expect(document.body.textContent).toMatch(
+      /^All 12 rows verified\s*automatically at [^a-z]*(Jan 1970)?Check now$/,
+    );
   });
 });

@@ -38,7 +38,7 @@ export function ChainState() {
       <Glyph name={isSound ? "st-done" : "alert"} size="sm" />
       {words}
       <span className="font-normal text-ink-3">
-        checked <Time at={query.data.checkedAt} />
+        automatically at <Time at={query.data.checkedAt} />
         {query.isError && `; not since: ${messageOf(query.error)}`}
       </span>
     </span>

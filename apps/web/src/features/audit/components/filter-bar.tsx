@@ -2,10 +2,18 @@ import { cutWords } from "@/lib/cut-words.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
-import { MomentInput, Select } from "@/ui/field.tsx";
+import { Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
-import { type AuditFilter, localOf, urlInstantOf } from "../audit-filter.ts";
+import { TimeFilter } from "@/ui/time-filter.tsx";
+import type { AuditFilter } from "../audit-filter.ts";
 import { actionWords } from "../audit-words.ts";
+
+/** A preset becomes an exact start time, so that a link and an export cover the same entries later. */
+const LAST_MINUTES = [
+  { value: "15", label: "Last 15 minutes" },
+  { value: "60", label: "Last hour" },
+  { value: "1440", label: "Last 24 hours" },
+] as const;
 
 /** What the audit is narrowed to. Every change begins at the first page. */
 export function FilterBar(props: {
@@ -41,16 +49,19 @@ export function FilterBar(props: {
         wordsOf={actionWords}
         onChange={(action) => url.set({ action, after: undefined }, "push")}
       />
-      <MomentInput
-        label="From"
-        value={localOf(filter.from)}
-        onChange={({ target }) => url.set({ from: urlInstantOf(target.value), after: undefined })}
-      />
-      <MomentInput
-        label="Before"
-        value={localOf(filter.before)}
-        onChange={({ target }) => url.set({ before: urlInstantOf(target.value), after: undefined })}
-      />
+      <TimeFilter
+        label="Time"
+        any="Any time"
+        presets={LAST_MINUTES}
+        value={{ from: filter.from?.toISOString(), before: filter.before?.toISOString() }}
+        onChange={({ preset, from, before }) =>
+          url.set({
+            from: preset ? new Date(Date.now() - Number(preset) * 60_000).toISOString() : from,
+            before,
+            after: undefined,
+          })
+        }
+      />{" "}
       {onClear && (
         <Button kind="ghost" size="sm" onClick={onClear}>
           Clear filters

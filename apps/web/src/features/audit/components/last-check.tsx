@@ -32,15 +32,13 @@ export function LastCheck() {
           <span className="text-red">It could not be checked: {messageOf(check.error)}.</span>
         ) : last ? (
           <>
-            Last checked by {last.by} <Time at={last.at} />,{" "}
+            Last manual check by {last.by} <Time at={last.at} />,{" "}
             <span className={cx(last.brokenSeq !== undefined && "text-red")}>
               {checkWords(last)}
             </span>
           </>
-        ) : query.isError ? (
-          `Who had it checked last could not be loaded: ${messageOf(query.error)}.`
         ) : (
-          last === null && "Nobody has had it checked yet"
+          query.isError && `The last manual check could not be loaded: ${messageOf(query.error)}.`
         )}
       </span>
       <Button size="sm" disabled={check.isPending} onClick={() => check.mutate()}>

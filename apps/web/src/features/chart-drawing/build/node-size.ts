@@ -12,7 +12,7 @@ const MONO_PX = 11;
 const LABEL_PX = 11;
 const RIGHT = 10;
 const COUNT_CHIP = 34;
-const WIDTH_MIN = 112;
+const WIDTH_MIN = 120;
 const WIDTH_MAX = 260;
 const FINAL_WIDTH_MIN = 86;
 const FINAL_RIGHT = 16;
@@ -36,7 +36,7 @@ export function nodeSize(state: Pick<GraphState, "kind" | "name" | "invokes" | "
   const pill = state.afters.length > 0;
   return {
     width,
-    height: lines === 0 ? (pill ? 48 : 44) : 48 + lines * INVOKE_LINE + (pill ? 8 : 0),
+    height: lines === 0 ? (pill ? 56 : 44) : 48 + lines * INVOKE_LINE + (pill ? 8 : 0),
   };
 }
 

@@ -45,4 +45,6 @@ export interface ChartLayout {
   readonly notes: readonly { readonly text: string; readonly at: Point }[];
   /** How it was laid out, for people who wonder and for tests. */
   readonly by: "saga" | "elk" | "tracks";
+  /** The same chart from top to bottom, for canvases that it fits better. */
+  readonly vertical?: ChartLayout;
 }

@@ -12,7 +12,7 @@ const REGION_TOP = 30;
 
 const ROOT_OPTIONS: LayoutOptions = {
   "elk.algorithm": "layered",
-  "elk.direction": "RIGHT",
+
   "elk.hierarchyHandling": "INCLUDE_CHILDREN",
   "elk.edgeRouting": "ORTHOGONAL",
   "elk.json.edgeCoords": "ROOT",
@@ -41,6 +41,18 @@ const SPACING: LayoutOptions = {
   "elk.layered.edgeLabels.sideSelection": "ALWAYS_UP",
 };
 
+/** Which way a chart flows. */
+export type Direction = "RIGHT" | "DOWN";
+
+/** Labels stand beside vertical arrows and space the layers by themselves. */
+const BY_DIRECTION: Readonly<Record<Direction, LayoutOptions>> = {
+  RIGHT: {},
+  DOWN: {
+    "elk.layered.spacing.nodeNodeBetweenLayers": "12",
+    "elk.layered.spacing.edgeNodeBetweenLayers": "12",
+  },
+};
+
 /** ELK's name for a state; the root's path is empty, which ELK does not take. */
 export function nodeId(path: string): string {
   return `state:${path}`;
@@ -52,22 +64,28 @@ export function startId(parent: string | undefined): string {
 }
 
 /** The drawing as ELK wants it; coordinates come back from the drawing's corner, for arrows too. */
-export function elkGraph(drawing: Drawing): ElkNode {
+export function elkGraph(drawing: Drawing, direction: Direction = "RIGHT"): ElkNode {
   return {
     id: "drawing",
-    layoutOptions: { ...ROOT_OPTIONS, ...SPACING, ...CARE },
-    children: childrenOf(drawing, undefined),
+    layoutOptions: {
+      ...ROOT_OPTIONS,
+      ...SPACING,
+      ...CARE,
+      ...BY_DIRECTION[direction],
+      "elk.direction": direction,
+    },
+    children: childrenOf(drawing, undefined, direction),
     edges: [...drawing.starts.map(startEdge), ...drawing.edges.map(elkEdge)],
   };
 }
 
-function childrenOf(drawing: Drawing, parent: string | undefined): ElkNode[] {
+function childrenOf(drawing: Drawing, parent: string | undefined, direction: Direction): ElkNode[] {
   const starts = drawing.starts
     .filter((start) => start.parent === parent)
     .map((start) => ({ id: startId(start.parent), width: START_SIZE, height: START_SIZE }));
   const nodes = drawing.nodes
     .filter((node) => node.parent === parent)
-    .map((node) => (node.isContainer ? container(drawing, node) : leaf(node)));
+    .map((node) => (node.isContainer ? container(drawing, node, direction) : leaf(node)));
   return [...starts, ...nodes];
 }
 
@@ -75,22 +93,26 @@ function leaf({ path, width, height }: DrawingNode): ElkNode {
   return { id: nodeId(path), width, height };
 }
 
-function container(drawing: Drawing, node: DrawingNode): ElkNode {
-  const top = node.isRegion ? REGION_TOP : CONTAINER_TOP;
+function container(drawing: Drawing, node: DrawingNode, direction: Direction): ElkNode {
+  const isDown = direction === "DOWN";
+  const top = isDown ? CONTAINER_SIDE : node.isRegion ? REGION_TOP : CONTAINER_TOP;
   const bottom = node.hasTimer ? CONTAINER_SIDE + 8 : CONTAINER_SIDE;
   const nameWidth = titleWidth(node) + 2 * TITLE_LEFT;
-  const padding = `[top=${top},left=${CONTAINER_SIDE},bottom=${bottom},right=${CONTAINER_SIDE}]`;
+  // Arrows enter a vertical chart's containers from above, so the title gets a margin at the left instead.
+  const left = isDown ? Math.ceil(nameWidth) - TITLE_LEFT + 4 : CONTAINER_SIDE;
+  const padding = `[top=${top},left=${left},bottom=${bottom},right=${CONTAINER_SIDE}]`;
   return {
     id: nodeId(node.path),
     layoutOptions: {
       ...SPACING,
       ...CARE,
+      ...BY_DIRECTION[direction],
       "elk.padding": node.kind === "parallel" ? REGIONS_PADDING : padding,
       "elk.spacing.nodeNode": node.kind === "parallel" ? "6" : "34",
       "elk.nodeSize.constraints": "MINIMUM_SIZE",
       "elk.nodeSize.minimum": `(${Math.ceil(nameWidth)}, 60)`,
     },
-    children: childrenOf(drawing, node.path),
+    children: childrenOf(drawing, node.path, direction),
   };
 }
 

@@ -14,9 +14,9 @@ export const TITLE_LEFT = 14;
 const TITLE_TOP = 10;
 const TITLE_PX = 11;
 const REGION_TITLE_TOP = 6;
-const REGION_TITLE_PX = 10;
+const REGION_TITLE_PX = 11;
 const TITLE_HEIGHT = 16;
-const FACT_PX = 10;
+const FACT_PX = 11;
 /** A glyph before a title, and the gap after it; also the gap before the facts. */
 const TITLE_GLYPH = 18;
 const TITLE_GAP = 6;

@@ -18,6 +18,7 @@ const node = (layout: ChartLayout, path: string): PlacedNode => {
 /** Nothing lies on anything else, everything in its container, every arrow from its source to its target. */
 function expectClean(layout: ChartLayout) {
   expect(faultsOf(layout)).toEqual([]);
+  if (layout.vertical) expect(faultsOf(layout.vertical)).toEqual([]);
 }
 
 describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
@@ -130,6 +131,18 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     const froms = layout.edges.map(({ from, to }) => `${from} ${to}`);
     expect(froms).toEqual(expect.arrayContaining([" z", "a a.b", "a.b a.b", "z a.back"]));
     for (const edge of layout.edges) expect(edge.points.length, edge.id).toBeGreaterThanOrEqual(2);
+  });
+
+  it("also lays out a nested chart from top to bottom, for narrow canvases", async () => {
+    const inner = { initial: "b", states: { b: { on: { NEXT: "c" } }, c: {} }, on: { END: "z" } };
+    const layout = await layoutOf({
+      id: "tall",
+      initial: "a",
+      states: { a: { on: { GO: "open" } }, open: inner, z: {} },
+    });
+    expectClean(layout);
+    expect(layout.vertical?.width).toBeLessThan(layout.width / 2);
+    expect(layout.vertical?.height).toBeGreaterThan(layout.height);
   });
 
   it("falls back to tracks where ELK gives up", async () => {

@@ -45,7 +45,7 @@ describe("layouts of a worker", () => {
     const both = await Promise.all([layout(small), layout(large)]);
     expect(both).toEqual([await layoutChart(small), await layoutChart(large)]);
     expect(both.map(({ by }) => by)).toEqual(["elk", "tracks"]);
-    expect(passed.filter((kind) => kind === "elk")).toHaveLength(2);
+    expect(passed.filter((kind) => kind === "elk")).toHaveLength(4);
   });
 
   it("are made without ELK where it gives up", async () => {

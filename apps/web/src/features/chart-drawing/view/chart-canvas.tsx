@@ -1,7 +1,29 @@
 "use client";
 
-import { Panel, ReactFlow, useReactFlow, useStoreApi, ViewportPortal } from "@xyflow/react";
-import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useRef } from "react";
+import {
+  Panel,
+  ReactFlow,
+  useReactFlow,
+  useStore,
+  useStoreApi,
+  ViewportPortal,
+} from "@xyflow/react";
+import {
+  type KeyboardEvent,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+} from "react";
+import {
+  bestFitting,
+  fittingViewport,
+  overflows,
+  type Place,
+  READABLE_ZOOM,
+  showingViewport,
+} from "@/lib/viewport.ts";
 import { useKeys } from "../../../lib/keys/use-keys.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import type { ChartLayout } from "../layout/chart-layout.ts";
@@ -10,17 +32,13 @@ import { ArrowLayer } from "./arrow-layer.tsx";
 import type { ChartDrawingProps } from "./chart-drawing.tsx";
 import { ChartMap } from "./chart-map.tsx";
 import { type MoveKey, neighbourOf, nestedOf } from "./neighbour-of.ts";
+import { openingFocus } from "./opening-focus.ts";
 import { StateButtons } from "./state-buttons.tsx";
 import { StateLayer } from "./state-layer.tsx";
 import { Tokens } from "./tokens.tsx";
-import { fittingViewport, type Place, showingViewport } from "./viewport.ts";
 
-/** A chart with more states than this has a map of itself in its corner. */
-const MINIMAP_FROM = 40;
 const ZOOM_MIN = 0.15;
 const ZOOM_MAX = 2;
-/** At first a chart is shown whole down to this zoom, and a larger one only in part; `0` shows all of it. */
-const FIRST_MIN = 0.48;
 
 interface CanvasProps extends ChartDrawingProps {
   readonly layout: ChartLayout;
@@ -35,13 +53,18 @@ const NONE: never[] = [];
 
 /** The drawing on a surface that pans and zooms. */
 export function ChartCanvas(props: CanvasProps) {
-  const { layout, marks, selected, onSelect, keys = true, whole = false } = props;
+  const { marks, selected, onSelect, keys = true } = props;
+  const layout = useFittingLayout(props.layout);
+  const isCut = useStore(
+    ({ width, height, transform }) =>
+      width > 0 && overflows(layout, { clientWidth: width, clientHeight: height }, transform[2]),
+  );
   const wrapper = useRef<HTMLDivElement>(null);
   const { fit, fitFirst, show, zoomIn, zoomOut, onMoved } = useViewport(
     layout,
     marks,
     wrapper,
-    whole ? ZOOM_MIN : FIRST_MIN,
+
     selected,
   );
   const move = useArrowMoves(layout, show, wrapper);
@@ -79,9 +102,7 @@ export function ChartCanvas(props: CanvasProps) {
           <Tokens layout={layout} marks={marks} />
           <WhenThere run={fitFirst} />
         </ViewportPortal>
-        {layout.nodes.length > MINIMAP_FROM && (
-          <ChartMap layout={layout} marks={marks} onMoved={onMoved} />
-        )}
+        {isCut && <ChartMap layout={layout} marks={marks} onMoved={onMoved} />}
         <Panel position="bottom-left" className="m-2! flex rounded-2 bg-surface shadow-2">
           <IconButton glyph="minus" label="Zoom out" onClick={() => zoomOut()} />
           <IconButton glyph="plus" label="Zoom in" onClick={() => zoomIn()} />
@@ -90,6 +111,22 @@ export function ChartCanvas(props: CanvasProps) {
       </ReactFlow>
       {keys && <ZoomKeys fit={fit} zoomIn={zoomIn} zoomOut={zoomOut} />}
     </div>
+  );
+}
+
+/** The orientation that suits the canvas. Only a new width reconsiders it, so opening a state's details does not turn the chart. */
+function useFittingLayout(layout: ChartLayout): ChartLayout {
+  const store = useStoreApi();
+  const clientWidth = useStore(({ width }) => width);
+  return useMemo(
+    () =>
+      layout.vertical
+        ? bestFitting([layout, layout.vertical], {
+            clientWidth,
+            clientHeight: store.getState().height,
+          })
+        : layout,
+    [layout, clientWidth, store],
   );
 }
 
@@ -124,13 +161,13 @@ function useViewport(
   layout: ChartLayout,
   marks: ChartMarks,
   wrapper: React.RefObject<HTMLDivElement | null>,
-  firstZoomMin: number,
+
   selected: string | undefined,
 ) {
   const { setViewport, getViewport, zoomIn, zoomOut } = useReactFlow();
   const store = useStoreApi();
-  const latestTokens = useRef(marks.tokens);
-  latestTokens.current = marks.tokens;
+  const latestMarks = useRef(marks);
+  latestMarks.current = marks;
   const latestSelected = useRef(selected);
   latestSelected.current = selected;
   const wasMoved = useRef(false);
@@ -138,7 +175,7 @@ function useViewport(
 
   const fitIn = useCallback(
     (place: Place, zoomMin: number) => {
-      const focused = latestSelected.current ? [latestSelected.current] : latestTokens.current;
+      const focused = openingFocus(layout, latestMarks.current, latestSelected.current);
       void setViewport(fittingViewport(layout, place, zoomMin, focused));
     },
     [setViewport, layout],
@@ -150,8 +187,8 @@ function useViewport(
   const fitFirst = useCallback(() => {
     // As React Flow measured it while it was empty: measured now, all of the chart would be laid out at a zoom that is not kept.
     const { width, height } = store.getState();
-    if (!wasMoved.current) fitIn({ clientWidth: width, clientHeight: height }, firstZoomMin);
-  }, [fitIn, firstZoomMin, store]);
+    if (!wasMoved.current) fitIn({ clientWidth: width, clientHeight: height }, READABLE_ZOOM);
+  }, [fitIn, store]);
   const show = useCallback(
     (path: string) => {
       const node = layout.nodes.find((one) => one.path === path);
@@ -164,11 +201,17 @@ function useViewport(
     const box = wrapper.current;
     if (!box) return;
     const observer = new ResizeObserver(
-      () => wasMoved.current || fit(isWhole.current ? ZOOM_MIN : firstZoomMin),
+      () => wasMoved.current || fit(isWhole.current ? ZOOM_MIN : READABLE_ZOOM),
     );
     observer.observe(box);
     return () => observer.disconnect();
-  }, [fit, wrapper, firstZoomMin]);
+  }, [fit, wrapper]);
+  // Follow the token while it moves, live or by the step slider, until the user pans.
+  const token = marks.tokens[0];
+  useEffect(() => {
+    if (token !== undefined && latestSelected.current === undefined && !wasMoved.current)
+      show(token);
+  }, [token, show]);
   const onMoved = useCallback(() => {
     wasMoved.current = true;
   }, []);

@@ -1,10 +1,12 @@
 "use client";
 
 import { Panel, type ReactFlowState, useReactFlow, useStore } from "@xyflow/react";
-import { memo, type PointerEvent, useEffect, useRef } from "react";
+import { memo, type PointerEvent, useEffect, useMemo, useRef } from "react";
+import { minimapCorner, minimapSize } from "@/lib/viewport.ts";
 import type { ChartLayout } from "../layout/chart-layout.ts";
 import type { ChartMarks } from "../marks/chart-marks.ts";
 import { centredOn, mapShapes, outOfSight } from "./map-shapes.ts";
+import { openingFocus } from "./opening-focus.ts";
 
 /** A turn of the wheel by this many pixels doubles the zoom or halves it. */
 const WHEEL_PX = 300;
@@ -20,6 +22,14 @@ export function ChartMap(props: {
   const map = useRef<SVGSVGElement>(null);
   const { getZoom, setViewport, zoomTo } = useReactFlow();
   const place = usePlace();
+  const { clientWidth, clientHeight } = place;
+  const corner = useMemo(() => {
+    const boxes = [
+      ...layout.nodes.filter(({ isContainer }) => !isContainer).map(({ box }) => box),
+      ...layout.edges.flatMap(({ label }) => label?.box ?? []),
+    ];
+    return minimapCorner(layout, { clientWidth, clientHeight }, boxes, openingFocus(layout, marks));
+  }, [layout, marks, clientWidth, clientHeight]);
   const look = (event: PointerEvent<SVGSVGElement>) => {
     const matrix = map.current?.getScreenCTM();
     if (event.buttons !== 1 || !matrix) return;
@@ -39,11 +49,10 @@ export function ChartMap(props: {
     return () => element.removeEventListener("wheel", zoom);
   }, [getZoom, zoomTo, onMoved]);
   return (
-    <Panel position="bottom-right" className="rounded-2 bg-surface shadow-2">
+    <Panel position={corner} className="m-2! rounded-2 bg-surface p-1 shadow-2">
       <svg
         ref={map}
-        width={180}
-        height={96}
+        {...minimapSize(layout, place)}
         viewBox={`0 0 ${layout.width} ${layout.height}`}
         role="img"
         aria-label="Map of the chart"
@@ -77,6 +86,8 @@ function OutOfSight({ layout }: { readonly layout: ChartLayout }) {
       d={outOfSight(layout, usePlace(), { x, y, zoom })}
       fill="color-mix(in srgb, var(--bg) 70%, transparent)"
       fillRule="evenodd"
+      stroke="var(--line-control)"
+      vectorEffect="non-scaling-stroke"
     />
   );
 }

@@ -52,7 +52,7 @@ export function ContainerNode(props: {
       <div
         className={cx(
           "relative flex max-w-full items-center gap-1.5 truncate px-3.5 leading-4",
-          node.isRegion ? "pt-1.5 text-10 text-ink-3" : "pt-2.5 text-11 font-semibold",
+          node.isRegion ? "pt-1.5 text-11 text-ink-3" : "pt-2.5 text-11 font-semibold",
           !node.isRegion &&
             (hue ? NAMES[hue] : name === "unreachable" ? "text-ink-3" : "text-ink-2"),
         )}
@@ -76,5 +76,5 @@ function ContainerFact({ node, mark }: { readonly node: PlacedNode; readonly mar
     mark?.visits ? `${mark.visits}×` : undefined,
     ...node.invokes.map((invoke) => invoke.src),
   ].filter(Boolean);
-  return <span className="text-10 font-normal text-ink-3">{facts.join(", ")}</span>;
+  return <span className="text-11 font-normal text-ink-3">{facts.join(", ")}</span>;
 }

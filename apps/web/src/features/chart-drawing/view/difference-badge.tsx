@@ -16,29 +16,26 @@ const EDGES = {
   only: "border-ink-2",
 } as const satisfies Record<Difference, string>;
 
-/** A container's stands above its name; that of a state below it, or it would cover the name of the container around. */
-const PLACES = { container: "-top-[14px]", state: "-bottom-[15px]" } as const;
-
-/** Says on the left of a state's edge how it differs from the chart beside it. */
+/** How a state differs from the chart beside it. A leaf has only the sign, on its corner: words would cover the labels of its arrows. */
 export function DifferenceBadge({
   difference,
   of,
 }: {
   readonly difference: Difference;
-  readonly of: keyof typeof PLACES;
+  readonly of: "container" | "state";
 }) {
   const { sign, label } = DIFFERENCES[difference];
   return (
     <span
       className={cx(
-        "absolute left-2 z-10 inline-flex h-4.5 items-center gap-1 rounded-full border bg-surface px-[7px] text-[10.5px] leading-none font-strong whitespace-nowrap",
-        PLACES[of],
+        "absolute z-10 inline-flex h-4.5 items-center justify-center gap-1 rounded-full border bg-surface text-[11px] leading-none font-strong whitespace-nowrap",
+        of === "container" ? "-top-[14px] left-2 px-[7px]" : "-top-[9px] -left-[9px] w-4.5",
         DIFFERENCE_TEXT[difference],
         EDGES[difference],
       )}
     >
       <span aria-hidden="true">{sign}</span>
-      {label.toLowerCase()}
+      {of === "container" && label.toLowerCase()}
     </span>
   );
 }

@@ -1,8 +1,8 @@
+import type { Place, Viewport } from "@/lib/viewport.ts";
 import type { Box } from "../../../lib/geometry.ts";
 import { lookOf } from "../../../ui/state-table.ts";
 import type { ChartLayout, PlacedNode } from "../layout/chart-layout.ts";
 import type { ChartMarks } from "../marks/chart-marks.ts";
-import type { Place, Viewport } from "./viewport.ts";
 
 const DIFFERENCE_COLOURS = {
   added: "var(--green)",
@@ -17,7 +17,9 @@ export function mapShapes(
   marks: ChartMarks,
 ): readonly { readonly colour: string; readonly path: string }[] {
   const paths = new Map<string, string>();
-  for (const node of layout.nodes) {
+  for (const node of layout.nodes.toSorted(
+    (one, other) => Number(other.isContainer) - Number(one.isContainer),
+  )) {
     const colour = colourOf(node, marks);
     paths.set(colour, (paths.get(colour) ?? "") + outline(node.box));
   }

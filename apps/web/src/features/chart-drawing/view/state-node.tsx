@@ -84,7 +84,7 @@ function pillPlace(node: Pick<DrawingNode, "width">): string {
 
 function VisitCount({ count }: { readonly count: number }) {
   return (
-    <span className="flex h-4 min-w-[26px] flex-none items-center justify-center rounded-1 bg-surface-3 px-1 text-10 leading-none text-ink-2">
+    <span className="flex h-4 min-w-[26px] flex-none items-center justify-center rounded-1 bg-surface-3 px-1 text-11 leading-none text-ink-2">
       {count}×
     </span>
   );
@@ -122,7 +122,7 @@ function FactLine({ fact }: { readonly fact: Fact }) {
   const tone = fact.kind === "text" ? fact.tone : undefined;
   return (
     <div
-      className={cx("truncate pl-5 text-10 leading-[15px]", tone ? FACT_TONES[tone] : "text-ink-3")}
+      className={cx("truncate pl-5 text-11 leading-[15px]", tone ? FACT_TONES[tone] : "text-ink-3")}
     >
       {factWords(fact, zone)}
     </div>

@@ -1,5 +1,6 @@
 import { chartGraph, parseChart } from "@sagascope/core/charts";
 import { beforeAll, describe, expect, it } from "vitest";
+import { fittingViewport, showingViewport } from "@/lib/viewport.ts";
 import sagas from "../../../../../../packages/core/golden/sagas.json" with { type: "json" };
 import { buildDrawing } from "../build/build-drawing.ts";
 import type { ChartLayout } from "../layout/chart-layout.ts";
@@ -7,8 +8,8 @@ import { layoutChart } from "../layout/layout-chart.ts";
 import { layoutInTracks } from "../layout/layout-in-tracks.ts";
 import { NO_MARKS } from "../marks/chart-marks.ts";
 import { neighbourOf, nestedOf } from "./neighbour-of.ts";
+import { openingFocus } from "./opening-focus.ts";
 import { arrowMark, labelTexts, tokensOf } from "./styled-chart.ts";
-import { fittingViewport, showingViewport } from "./viewport.ts";
 
 let layout: ChartLayout;
 beforeAll(async () => {
@@ -45,14 +46,26 @@ describe("fittingViewport", () => {
   const chart = { width: 800, height: 300, nodes: [] };
 
   it("shows all of a chart in the middle of its place", () => {
-    expect(fittingViewport(chart, place, 0.1, [])).toEqual({ zoom: 0.5, x: 0, y: 75 });
+    expect(fittingViewport(chart, place, 0.1)).toEqual({ zoom: 0.5, x: 0, y: 75 });
   });
 
   it("keeps a large chart readable and starts where its token is", () => {
-    expect(fittingViewport(chart, place, 1, [])).toEqual({ zoom: 1, x: 0, y: 0 });
+    expect(fittingViewport(chart, place, 1)).toEqual({ zoom: 1, x: 0, y: 0 });
     const token = layout.nodes.find(({ path }) => path === "completed")?.path ?? "";
-    const view = fittingViewport(layout, place, 1, [token]);
+    const view = fittingViewport(
+      layout,
+      place,
+      1,
+      openingFocus(layout, { ...NO_MARKS, tokens: [token] }),
+    );
     expect(view.x).toBe(400 - layout.width);
+  });
+
+  it("opens on the first difference when there is no instance, and else on the start", () => {
+    const boxOf = (path: string) => layout.nodes.find((node) => node.path === path)?.box;
+    const differences = { states: { completed: "added" }, transitions: {} } as const;
+    expect(openingFocus(layout, { ...NO_MARKS, differences })).toBe(boxOf("completed"));
+    expect(openingFocus(layout, NO_MARKS)).toBe(boxOf("idle"));
   });
 
   it("moves only if what is to be seen is out of sight", () => {

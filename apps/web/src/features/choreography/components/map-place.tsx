@@ -1,3 +1,4 @@
+import { Handle, type Node, type NodeProps, Position } from "@xyflow/react";
 import { cx } from "@/lib/cx.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import type { Box } from "@/lib/geometry.ts";
@@ -5,23 +6,34 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { StateOutline } from "@/ui/state-outline.tsx";
 import { type MapNode, NODE_KINDS } from "../choreography.ts";
 
-/** A machine, a service of other people, or who takes what is published; its letters stand on its upper edge. */
-export function MapPlace(props: {
-  readonly node: MapNode;
-  readonly box: Box;
-  readonly isSelected: boolean;
-  readonly isFaint: boolean;
-  readonly orphans: Orphans | undefined;
-  readonly onSelect: () => void;
-}) {
-  const { node, box, isSelected, isFaint, orphans, onSelect } = props;
+/** The React Flow node for a machine, an external service, a relay or a feed. */ export type PlaceNode =
+  Node<
+    {
+      readonly node: MapNode;
+      readonly box: Box;
+      readonly isSelected: boolean;
+      readonly isFaint: boolean;
+      readonly orphans: Orphans | undefined;
+      readonly onSelect: () => void;
+      readonly onFocus: () => void;
+    },
+    "place"
+  >;
+
+/** A node of the map; its findings and dead letters are counted inside it, clear of the edges. */
+export function MapPlace({ data }: NodeProps<PlaceNode>) {
+  const { node, box, isSelected, isFaint, orphans, onSelect, onFocus } = data;
   const { glyph } = NODE_KINDS[node.kind];
   const isMachine = node.kind === "machine";
   return (
-    <div
-      className="absolute"
-      style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
-    >
+    <div className="pointer-events-auto relative size-full">
+      <Handle type="target" position={Position.Top} isConnectable={false} className="invisible" />
+      <Handle
+        type="source"
+        position={Position.Bottom}
+        isConnectable={false}
+        className="invisible"
+      />
       {isMachine ? (
         <StateOutline
           outline={isSelected ? "visited" : "rest"}
@@ -39,12 +51,13 @@ export function MapPlace(props: {
         aria-label={placeWords(node, orphans)}
         title={node.name}
         onClick={onSelect}
+        onFocus={({ currentTarget }) => currentTarget.matches(":focus-visible") && onFocus()}
         className={cx(
           "relative flex h-full w-full flex-col justify-center rounded-2! px-2.5 text-left",
           isSelected && "outline-2 outline-offset-2 outline-focus",
         )}
       >
-        <span className="flex w-full items-center gap-1.5">
+        <span className={cx("flex w-full items-center gap-1.5", node.openLetters > 0 && "pr-14")}>
           <Glyph name={glyph} size="sm" className="text-ink-3" />
           <b
             className={cx(
@@ -55,21 +68,27 @@ export function MapPlace(props: {
             {node.name}
           </b>
         </span>{" "}
-        <span className={cx("w-full truncate text-11", isFaint ? "text-ink-3" : "text-ink-2")}>
+        <span
+          className={cx(
+            "w-full truncate text-11",
+            orphans && "pr-11",
+            isFaint ? "text-ink-3" : "text-ink-2",
+          )}
+        >
           {factsOf(node)}
         </span>
       </button>
       {orphans && (
         <span
           title={orphanWords(orphans)}
-          className="absolute -top-2.5 left-1.5 inline-flex h-5 items-center gap-1 rounded-full border border-amber bg-surface px-[7px] text-10 leading-none font-strong text-amber"
+          className="absolute right-1.5 bottom-1.5 inline-flex h-4.5 items-center gap-1 rounded-full border border-amber bg-surface px-[7px] text-11 leading-none font-strong text-amber"
         >
           <Glyph name="gap" size="sm" />
           {formatCount(orphans.unheard + orphans.unsaid)}
         </span>
       )}
       {node.openLetters > 0 && (
-        <span className="absolute -top-2.5 right-1.5 inline-flex h-5 items-center gap-1 rounded-full border border-red bg-surface px-[7px] text-10 leading-none font-strong text-red">
+        <span className="pointer-events-none absolute top-2 right-1.5 inline-flex h-4.5 items-center gap-1 rounded-full border border-red bg-surface px-[7px] text-11 leading-none font-strong text-red">
           <Glyph name="st-dead" size="sm" />
           {formatCount(node.openLetters)}
         </span>

@@ -48,49 +48,55 @@ describe("arrows of the map", () => {
     expect(bundlesOf(links)[0]?.look).toBe(look);
   });
 
-  it("say how often each type came, how fast, and how many failed", () => {
+  it("say how often each type came and how many failed", () => {
     const [bundle] = bundlesOf([link("a", "b", "one", { count: 48, openLetters: 2 })]);
-    expect(bundle && linesOf(bundle, 24)).toEqual([
-      { text: "one", count: "48, 2/h, 2 dead letters" },
-    ]);
+    expect(bundle && linesOf(bundle)).toEqual([{ text: "one", count: "48, 2 failed" }]);
   });
 
   it("name a few types, and say how many more there are", () => {
     const types = ["one", "two", "three", "four", "five", "six"];
     const [bundle] = bundlesOf(types.map((type, at) => link("a", "b", type, { count: 6 - at })));
-    expect(bundle && linesOf(bundle, 24)).toEqual([
-      { text: "one", count: "6, 6/day" },
-      { text: "two", count: "5, 5/day" },
-      { text: "three", count: "4, 4/day" },
+    expect(bundle && linesOf(bundle)).toEqual([
+      { text: "one", count: "6" },
+      { text: "two", count: "5" },
+      { text: "three", count: "4" },
       { text: "and 3 more", count: "" },
     ]);
   });
 });
 
 describe("the layout of the map", () => {
-  it("lays no place or label over another, whatever tells whatever", async () => {
-    const names = fc.uniqueArray(fc.constantFrom(..."abcdefghij"), { minLength: 1, maxLength: 10 });
-    const drawings = names.chain((all) =>
-      fc.record({
-        names: fc.constant(all),
-        pairs: fc.array(fc.tuple(fc.constantFrom(...all), fc.constantFrom(...all), fc.nat(3)), {
-          maxLength: 16,
+  it.each(["RIGHT", "DOWN"] as const)(
+    "lays no node or label over another, direction %s",
+    async (direction) => {
+      const names = fc.uniqueArray(fc.constantFrom(..."abcdefghij"), {
+        minLength: 1,
+        maxLength: 10,
+      });
+      const drawings = names.chain((all) =>
+        fc.record({
+          names: fc.constant(all),
+          pairs: fc.array(fc.tuple(fc.constantFrom(...all), fc.constantFrom(...all), fc.nat(3)), {
+            maxLength: 16,
+          }),
         }),
-      }),
-    );
-    await fc.assert(
-      fc.asyncProperty(drawings, async ({ names: all, pairs }) => {
-        const links = pairs.map(([from, to, n]) => link(from, to, `type.${n}.of.some.length`));
-        const layout = await layoutMap(all.map(node), links, 24, (graph) => elk.layout(graph));
-        const places = layout.nodes.map(({ box }) => box);
-        const labels = layout.bundles.flatMap(({ label }) => label ?? []);
-        const boxes = [...places, ...labels];
-        for (const [at, box] of boxes.entries()) {
-          expect(boxes.slice(at + 1).filter((other) => overlap(box, other))).toEqual([]);
-        }
-        for (const { points } of layout.bundles) expect(points.length).toBeGreaterThan(1);
-      }),
-      { numRuns: sized(10, 40) },
-    );
-  });
+      );
+      await fc.assert(
+        fc.asyncProperty(drawings, async ({ names: all, pairs }) => {
+          const links = pairs.map(([from, to, n]) => link(from, to, `type.${n}.of.some.length`));
+          const layout = await layoutMap(all.map(node), links, direction, (graph) =>
+            elk.layout(graph),
+          );
+          const places = layout.nodes.map(({ box }) => box);
+          const labels = layout.bundles.flatMap(({ label }) => label ?? []);
+          const boxes = [...places, ...labels];
+          for (const [at, box] of boxes.entries()) {
+            expect(boxes.slice(at + 1).filter((other) => overlap(box, other))).toEqual([]);
+          }
+          for (const { points } of layout.bundles) expect(points.length).toBeGreaterThan(1);
+        }),
+        { numRuns: sized(10, 40) },
+      );
+    },
+  );
 });

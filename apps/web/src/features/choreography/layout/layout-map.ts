@@ -1,21 +1,15 @@
 import type { ElkExtendedEdge, ElkNode } from "elkjs/lib/elk-api.js";
 import { type RunElk, runElk } from "../../../lib/elk/elk-engine.ts";
-import { formatCount, formatPlural } from "../../../lib/format-number.ts";
+import { formatCount } from "../../../lib/format-number.ts";
 import { textWidth } from "../../../lib/text-width.ts";
-import {
-  bundlesOf,
-  type LinkBundle,
-  type MapLink,
-  type MapNode,
-  rateWords,
-} from "../choreography.ts";
+import { bundlesOf, type LinkBundle, type MapLink, type MapNode } from "../choreography.ts";
 import type { BundleLine, MapLayout, PlacedBundle } from "./map-layout.ts";
 
 /** Size of a place on the map. */
 export const PLACE = { width: 176, height: 54 } as const;
 /** Height of a line beside an arrow. */
 export const LINE_HEIGHT = 14;
-const LABEL_PX = 10.5;
+const LABEL_PX = 11;
 /** Types written beside an arrow; of more, how many more there are. */
 const LINES_MAX = 4;
 /** Room for a type beside an arrow; longer ones are cut in the middle of the word. */
@@ -23,7 +17,7 @@ const TYPE_MAX = 34;
 
 const OPTIONS = {
   "elk.algorithm": "layered",
-  "elk.direction": "RIGHT",
+
   "elk.edgeRouting": "ORTHOGONAL",
   "elk.padding": "[top=24,left=16,bottom=24,right=16]",
   "elk.spacing.nodeNode": "40",
@@ -38,41 +32,52 @@ const OPTIONS = {
   "elk.layered.edgeLabels.sideSelection": "ALWAYS_UP",
 } as const;
 
-/** Lay the map out from left to right along what is said, so that causes stand before effects. @param hours - what its counts are of */
+/** Labels stand beside vertical edges and space the layers by themselves. */
+const VERTICAL = {
+  "elk.spacing.nodeNode": "24",
+  "elk.layered.spacing.nodeNodeBetweenLayers": "18",
+  "elk.layered.spacing.edgeNodeBetweenLayers": "16",
+} as const;
+
+/** Lay the map out in a direction, with producers before their consumers. */
 export async function layoutMap(
   nodes: readonly MapNode[],
   links: readonly MapLink[],
-  hours: number,
+  direction: "RIGHT" | "DOWN",
   run: RunElk = runElk,
 ): Promise<MapLayout> {
   const bundles = bundlesOf(links);
   const placed = await run({
     id: "map",
-    layoutOptions: OPTIONS,
+    layoutOptions: {
+      ...OPTIONS,
+      "elk.direction": direction,
+      ...(direction === "DOWN" && VERTICAL),
+    },
     children: nodes.map(({ id }) => ({ id, ...PLACE })),
-    edges: bundles.map((bundle) => edgeOf(bundle, hours)),
+    edges: bundles.map(edgeOf),
   });
-  return readMap(nodes, bundles, placed, hours);
+  return readMap(nodes, bundles, placed);
 }
 
 /** What is written beside an arrow: its busiest types with how often each came, and how many of them failed. */
-export function linesOf({ links }: LinkBundle, hours: number): readonly BundleLine[] {
+export function linesOf({ links }: LinkBundle): readonly BundleLine[] {
   const shown = links.length > LINES_MAX ? links.slice(0, LINES_MAX - 1) : links;
   const more = links.length - shown.length;
   const lines = shown.map(({ type, count, openLetters }) => {
     const short = type.length > TYPE_MAX ? `${type.slice(0, TYPE_MAX - 1)}…` : type;
     const facts = [
       count > 0 && formatCount(count),
-      rateWords(count, hours),
-      openLetters > 0 && formatPlural(openLetters, "dead letter"),
+
+      openLetters > 0 && `${formatCount(openLetters)} failed`,
     ];
     return { text: short, count: facts.filter(Boolean).join(", ") };
   });
   return more > 0 ? [...lines, { text: `and ${more} more`, count: "" }] : lines;
 }
 
-function edgeOf(bundle: LinkBundle, hours: number): ElkExtendedEdge {
-  const lines = linesOf(bundle, hours);
+function edgeOf(bundle: LinkBundle): ElkExtendedEdge {
+  const lines = linesOf(bundle);
   const width = Math.max(
     ...lines.map(({ text, count }) => textWidth(`${text}  ${count}`, "label", LABEL_PX)),
   );
@@ -94,7 +99,6 @@ function readMap(
   nodes: readonly MapNode[],
   bundles: readonly LinkBundle[],
   placed: ElkNode,
-  hours: number,
 ): MapLayout {
   const boxes = new Map((placed.children ?? []).map((child) => [child.id, child]));
   const edges = new Map((placed.edges ?? []).map((edge) => [edge.id, edge]));
@@ -105,20 +109,16 @@ function readMap(
       const { x = 0, y = 0 } = boxes.get(node.id) ?? {};
       return { node, box: { x, y, ...PLACE } };
     }),
-    bundles: bundles.map((bundle) => placeBundle(bundle, edges.get(bundle.id), hours)),
+    bundles: bundles.map((bundle) => placeBundle(bundle, edges.get(bundle.id))),
   };
 }
 
-function placeBundle(
-  bundle: LinkBundle,
-  edge: ElkExtendedEdge | undefined,
-  hours: number,
-): PlacedBundle {
+function placeBundle(bundle: LinkBundle, edge: ElkExtendedEdge | undefined): PlacedBundle {
   const [label] = edge?.labels ?? [];
   const { x = 0, y = 0, width = 0, height = 0 } = label ?? {};
   return {
     bundle,
-    lines: linesOf(bundle, hours),
+    lines: linesOf(bundle),
     label: label && { x, y, width, height },
     points: (edge?.sections ?? []).flatMap(({ startPoint, bendPoints, endPoint }) => [
       startPoint,

@@ -51,7 +51,7 @@ function CauseButton(props: {
       )}
     >
       <span className="flex items-baseline gap-2">
-        <b className="truncate font-strong" title={cause.title}>
+        <b className="line-clamp-3 min-w-0 font-strong wrap-anywhere" title={cause.title}>
           {text}
         </b>
         <b className="ml-auto flex-none font-semibold">{formatCount(cause.letters)}</b>

@@ -59,7 +59,7 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
         sub="creates a new envelope with its own id, caused by this one"
         onClose={onClose}
       />
-      <div className="grid min-h-0 flex-1 overflow-y-auto narrow:grid-cols-2">
+      <div className="grid min-h-0 flex-1 grid-cols-1 overflow-y-auto narrow:grid-cols-2">
         <div className="px-5 py-4">
           <label htmlFor="edited-data" className="mb-1 block text-12 font-strong">
             Data{" "}
@@ -104,8 +104,10 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
       <footer className="flex-none border-t border-line px-5 py-3">
         <Outcome run={real} />
         {!isDone && <ReasonField value={reason} onChange={setReason} />}
-        <div className="mt-2.5 flex items-center gap-2.5">
-          <span className="min-w-0 flex-1 text-12 text-ink-3">{isDone ? "" : obstacle}</span>
+        <div className="mt-2.5 flex flex-wrap items-center justify-end gap-2.5">
+          <span className="min-w-0 flex-1 text-12 text-ink-3 max-narrow:basis-full">
+            {isDone ? "" : obstacle}
+          </span>
           <Button onClick={onClose}>{isDone ? "Close" : "Cancel"}</Button>
           {!isDone && (
             <Button

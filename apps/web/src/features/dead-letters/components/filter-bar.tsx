@@ -5,6 +5,7 @@ import { Button } from "@/ui/button.tsx";
 import { Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
+import { TimeFilter } from "@/ui/time-filter.tsx";
 import {
   isNarrowed,
   LETTER_STATES,
@@ -56,18 +57,13 @@ export function FilterBar(props: {
         facets={facets?.types}
         onChange={(type) => change({ type })}
       />
-      <Select
+      <TimeFilter
         label="Captured"
-        value={filter.since ?? ""}
-        onChange={(event) => change({ since: event.target.value || undefined })}
-      >
-        <option value="">Any time</option>
-        {SINCE.map(({ value, label }) => (
-          <option key={value} value={value}>
-            {label}
-          </option>
-        ))}
-      </Select>
+        any="Any time"
+        presets={SINCE}
+        value={{ preset: filter.since, from: filter.from, before: filter.before }}
+        onChange={({ preset, from, before }) => change({ since: preset, from, before })}
+      />
       <FilterInput
         label="Subject contains"
         placeholder="Subject contains…"

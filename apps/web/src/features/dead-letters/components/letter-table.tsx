@@ -38,9 +38,9 @@ export function LetterTable(props: {
               </Th>
             )}
             <Th>Subject</Th>
-            <Th>Type</Th>
-            <Th>Machine</Th>
-            <Th>
+            <Th className="max-narrow:hidden">Type</Th>{" "}
+            <Th className="max-narrow:hidden">Machine</Th>{" "}
+            <Th className="max-narrow:hidden">
               <span className="sr-only">Notes</span>
             </Th>
             <Th end>Captured</Th>
@@ -77,11 +77,11 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
           {row.subject || "(no subject)"}
         </Link>
       </Td>
-      <Td className="mono max-w-52 truncate text-ink-2" title={row.eventType}>
+      <Td className="mono max-w-52 truncate text-ink-2 max-narrow:hidden" title={row.eventType}>
         {row.eventType}
       </Td>
-      <Td className="text-ink-2">{machineWords(row)}</Td>
-      <Td>
+      <Td className="text-ink-2 max-narrow:hidden">{machineWords(row)}</Td>{" "}
+      <Td className="max-narrow:hidden">
         <span className="flex gap-1.5">
           {row.occurrences > 1 && (
             <Chip glyph="replay" className="text-amber">

@@ -83,6 +83,22 @@ describe("ReplayCard", () => {
     expect(screen.queryByRole("button", { name: "Replay 1 dead letter" })).toBeNull();
   });
 
+  it("drops the dry run's prediction once the dead letter is resolved", async () => {
+    const { draw: redraw } = draw({
+      "deadLetters.dryRun": () => answer({ report: report({ outcome: "retrying" }) }),
+    });
+    await screen.findByText("Would be retried");
+    redraw(
+      <ReplayCard
+        letter={{ ...LETTER, resolvedAt: new Date(1), resolution: "replayed" }}
+        permissions={RESPONDER}
+        roleName="responder"
+      />,
+    );
+    expect(screen.getByText("Resolved")).toBeDefined();
+    expect(screen.queryByText("Would be retried")).toBeNull();
+  });
+
   it("offers force only where it helps, and dry-runs with it before it replays with it", async () => {
     const detail = "version moved from 3 to 4";
     const refused = report({

@@ -32,6 +32,11 @@ export function ReplayCard(props: {
   const reason = useRef<HTMLTextAreaElement>(null);
   const [isEditing, setIsEditing] = useState(false);
   const run = () => dryRun.run(dryRun.force);
+  // A dry run from before the dead letter was resolved predicts something that will no longer happen.
+  const isOutdated =
+    letter.resolvedAt !== null &&
+    dryRun.answer !== undefined &&
+    dryRun.answer.requestedAt <= letter.resolvedAt;
   useKeys(
     may("dryRun")
       ? [
@@ -42,7 +47,7 @@ export function ReplayCard(props: {
   );
   return (
     <Card label="Replay" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title="Dry run" sub={<DryRunSub answer={dryRun.answer} />}>
+      <CardHeader title="Dry run" sub={!isOutdated && <DryRunSub answer={dryRun.answer} />}>
         {may("dryRun") && (
           <Button size="sm" glyph="flask" onClick={run} disabled={dryRun.isRunning}>
             {dryRun.answer ? "Run again" : "Run"}
@@ -52,6 +57,8 @@ export function ReplayCard(props: {
       <div className="min-h-0 flex-1 overflow-y-auto">
         {permissions !== undefined && !may("dryRun") ? (
           <NotAllowed roleName={roleName} />
+        ) : isOutdated ? (
+          <Resolved letter={letter} />
         ) : (
           <DryRunBody dryRun={dryRun} letter={letter} onRetry={run} />
         )}

@@ -87,7 +87,7 @@ export function ReplayForm(props: {
           )}
           <ReasonField ref={reasonRef} value={reason} onChange={setReason} />
           {way === "replay" && <Force dryRun={dryRun} />}
-          <div className="mt-2.5 flex items-center gap-2.5">
+          <div className="mt-2.5 flex items-center gap-2.5 max-narrow:flex-wrap">
             {way === "replay" ? (
               <Button
                 kind="danger"

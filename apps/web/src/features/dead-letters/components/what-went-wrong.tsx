@@ -46,6 +46,19 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
           <p className="mono text-13 font-medium break-words">
             {last ? `${last.name}: ${last.message}` : reasonWords(reason)}
           </p>
+          {last?.causes && (
+            <ol aria-label="Caused by" className="mt-1 text-12">
+              {last.causes.map(({ name, message }, depth) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: redaction can make two causes equal
+                <li key={depth} className="break-words">
+                  <span className="text-ink-3">caused by</span>{" "}
+                  <span className="mono">
+                    {name}: {message}
+                  </span>
+                </li>
+              ))}
+            </ol>
+          )}
           {last && <ErrorOrigin error={last} letter={letter} />}
           <EarlierErrors errors={errors} />
         </div>
@@ -111,7 +124,7 @@ function EarlierErrors({ errors }: { readonly errors: readonly LetterError[] }) 
     <ul className="mt-1 max-h-16 overflow-y-auto text-12 text-ink-2">
       {distinct.map((text) => (
         <li key={text} className="flex gap-2">
-          <span className="text-ink-3">before</span>
+          <span className="text-ink-3">earlier</span>
           <span className="mono min-w-0 break-words">{text}</span>
         </li>
       ))}

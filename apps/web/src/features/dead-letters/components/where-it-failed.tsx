@@ -21,7 +21,7 @@ export function WhereItFailed({ letter, renderChart }: WhereProps) {
   return (
     <Card
       label="Where it failed"
-      className="flex min-h-64 flex-[4] flex-col overflow-hidden max-drawer:h-88 max-drawer:flex-none"
+      className="flex min-h-64 flex-[5] flex-col overflow-hidden max-drawer:h-88 max-drawer:flex-none"
     >
       <CardHeader
         title="Where it failed"

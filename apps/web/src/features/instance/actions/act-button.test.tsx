@@ -1,4 +1,4 @@
-import { cleanup, screen } from "@testing-library/react";
+import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { drawWithAnswers, refusal } from "@/trpc/testing/draw-with-answers.tsx";
 import { makeMoment } from "../testing/make-instance.ts";
@@ -19,6 +19,17 @@ afterEach(cleanup);
 const button = <ActButton moment={makeMoment()} renderPreview={() => null} />;
 
 describe("ActButton", () => {
+  it.each([
+    [1, "?act=rewind"],
+    [undefined, "?act=send"],
+  ])("on past step %s opens %s", (pastRevision, search) => {
+    drawWithAnswers(
+      <ActButton moment={makeMoment()} pastRevision={pastRevision} renderPreview={() => null} />,
+      { "session.me": () => ({ role: "viewer", permissions: [] }) },
+    );
+    fireEvent.click(screen.getByRole("button", { name: "Act…" }));
+    expect(location.search).toBe(search);
+  });
   it("says that it could not be read what one may do, and offers to try again", async () => {
     drawWithAnswers(button, {
       "session.me": () => {

@@ -16,16 +16,19 @@ const PARAM = "act";
 /** Opens the actions; which one is looked at stands in the URL. Who may not act is told so, and why. */
 export function ActButton(props: {
   readonly moment: Moment;
+  /** The past step that the page shows, which is offered as the target of a rewind. */
+  readonly pastRevision?: number | undefined;
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }) {
-  const { moment, renderPreview } = props;
+  const { moment, pastRevision, renderPreview } = props;
   const trpc = useTRPC();
   const url = useUrlParams();
   const me = useQuery(
     trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
   );
   const kind = readActionKind(url.get(PARAM));
-  const open = () => url.set({ [PARAM]: likelyAction(moment) });
+  const open = () =>
+    url.set({ [PARAM]: likelyAction({ ...moment, isLive: pastRevision === undefined }) });
   const close = () => url.set({ [PARAM]: undefined });
   useKeys([{ keys: "a", label: "act on it…", group: "Instance", run: open }]);
   const mayOperate = me.data?.permissions.includes("operate");
@@ -37,6 +40,7 @@ export function ActButton(props: {
       {kind !== undefined && mayOperate === true && (
         <ActionDialog
           moment={moment}
+          pastRevision={pastRevision}
           kind={kind}
           onKind={(next) => url.set({ [PARAM]: next })}
           onClose={close}

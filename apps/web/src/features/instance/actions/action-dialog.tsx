@@ -25,6 +25,8 @@ const TITLE = "Act on this instance";
 
 interface ActionDialogProps {
   readonly moment: Moment;
+  /** The past step that the page shows: the preselected target of a rewind. */
+  readonly pastRevision?: number | undefined;
   readonly kind: ActionKind;
   readonly onKind: (kind: ActionKind) => void;
   readonly onClose: () => void;
@@ -59,8 +61,18 @@ export function ActionDialog(props: ActionDialogProps) {
   );
 }
 
-function ActionBody({ moment, kind, onKind, onClose, renderPreview }: ActionDialogProps) {
-  const [form, setForm] = useState<ActionForm>(() => firstForm(moment));
+function ActionBody({
+  moment,
+  pastRevision,
+  kind,
+  onKind,
+  onClose,
+  renderPreview,
+}: ActionDialogProps) {
+  const [form, setForm] = useState<ActionForm>({
+    ...EMPTY_FORM,
+    revision: String(pastRevision ?? ""),
+  });
   const [reason, setReason] = useState("");
   const dryRun = useAction(moment.instance);
   const real = useAction(moment.instance);
@@ -169,11 +181,6 @@ function ActionBody({ moment, kind, onKind, onClose, renderPreview }: ActionDial
 function segmentOf(kind: ActionKind) {
   const { label, glyph } = ACTIONS[kind];
   return { label, glyph };
-}
-
-/** In the past, the step that is looked at is what one would go back to. */
-function firstForm({ isLive, step }: Moment): ActionForm {
-  return isLive || !step ? EMPTY_FORM : { ...EMPTY_FORM, revision: String(step.revision) };
 }
 
 /** The event, where it was chosen from the list; one that is being typed is nobody's choice yet. */

@@ -38,7 +38,11 @@ export function InstanceTitle(props: {
           <ButtonLink href={paths.conversation(correlationId)} glyph="conversation">
             Conversation
           </ButtonLink>
-          <ActButton moment={now} renderPreview={renderPreview} />
+          <ActButton
+            moment={now}
+            pastRevision={moment.isLive ? undefined : moment.step?.revision}
+            renderPreview={renderPreview}
+          />
         </>
       }
     >

@@ -1,6 +1,5 @@
 import { startTransition, useOptimistic } from "react";
-import { Checkbox } from "@/ui/field.tsx";
-import { Menu } from "@/ui/menu.tsx";
+import { Menu, MenuCheckItem } from "@/ui/menu.tsx";
 import { COLUMNS, type ColumnId } from "../columns.ts";
 import { MENU_BUTTON } from "./menu-button.ts";
 
@@ -19,18 +18,12 @@ export function ColumnsMenu(props: {
       onChange(next);
     });
   return (
-    <Menu button="Columns" buttonClassName={MENU_BUTTON} align="right" stays>
-      <fieldset aria-label="Columns" className="flex flex-col gap-0.5">
-        {COLUMNS.map(({ id, label }) => (
-          <Checkbox
-            key={id}
-            label={label}
-            checked={shown.includes(id)}
-            onChange={() => toggle(id)}
-            className="h-7.5 rounded-1 px-[9px] hover:bg-surface-3"
-          />
-        ))}
-      </fieldset>
+    <Menu button="Columns" buttonClassName={MENU_BUTTON} align="right">
+      {COLUMNS.map(({ id, label }) => (
+        <MenuCheckItem key={id} checked={shown.includes(id)} onSelect={() => toggle(id)} stays>
+          {label}
+        </MenuCheckItem>
+      ))}
     </Menu>
   );
 }

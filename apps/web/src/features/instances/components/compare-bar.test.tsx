@@ -55,7 +55,7 @@ describe("choosing instances to compare", () => {
     render(<List />);
     expect(screen.queryByRole("button", { name: "Compare" })).toBeNull();
     fireEvent.click(box("Select order-42, order"));
-    expect(says()).toContain("Choose another one of order.");
+    expect(says()).toContain("Select another instance of order.");
     expect(compare().hasAttribute("disabled")).toBe(true);
     fireEvent.click(box("Select order-41, order"));
     fireEvent.click(compare());

@@ -1,5 +1,5 @@
 import { paths } from "@/lib/paths.ts";
-import { Menu } from "@/ui/menu.tsx";
+import { Menu, MenuItem } from "@/ui/menu.tsx";
 import type { InstanceFilter, Order } from "../instance-filter.ts";
 import { MENU_BUTTON } from "./menu-button.ts";
 
@@ -13,14 +13,13 @@ export function ExportMenu(props: { readonly filter: InstanceFilter; readonly or
   return (
     <Menu button="Export" buttonClassName={MENU_BUTTON} align="right">
       {FORMATS.map(({ format, label, what }) => (
-        <a
+        <MenuItem
           key={format}
           href={paths.exportInstances({ format, order: props.order, ...props.filter })}
           download
-          className="flex h-7.5 items-center gap-1.5 rounded-1 px-[9px] hover:bg-surface-3"
         >
           {label} <span className="text-ink-3">{what}</span>
-        </a>
+        </MenuItem>
       ))}
       <p className="px-[9px] pt-1 pb-1.5 text-11 text-ink-3">
         Exports all matching rows, not only this page.

@@ -4,6 +4,7 @@ import { Button } from "@/ui/button.tsx";
 import { Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
+import { TimeFilter } from "@/ui/time-filter.tsx";
 import {
   AGES,
   ENDED,
@@ -86,12 +87,12 @@ export function FilterBar(props: {
         words={PHASES}
         onChange={(phase) => change({ phase })}
       />
-      <SpanSelect
+      <TimeFilter
         label="Age"
         any="Any age"
-        value={filter.age}
-        choices={AGES}
-        onChange={(age) => change({ age })}
+        presets={AGES}
+        value={{ preset: filter.age, from: filter.from, before: filter.before }}
+        onChange={({ preset, from, before }) => change({ age: preset, from, before })}
       />
       <SpanSelect
         label="End"

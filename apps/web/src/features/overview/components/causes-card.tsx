@@ -21,7 +21,7 @@ export function CausesCard({
     <Card label="Dead letters by cause" className="flex flex-col">
       <CardHeader
         title="Dead letters by cause"
-        sub={`captured in ${RANGE_WORDS[letterRangeOf(range)]}`}
+        sub={`open; trend over ${RANGE_WORDS[letterRangeOf(range)]}`}
       >
         {letters.count > 0 && (
           <ButtonLink href={paths.deadLetters()} kind="ghost" size="sm" after="arrow">

@@ -28,7 +28,7 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
     <ChartCard
       title="Throughput"
       sub="steps per second"
-      value={`${formatRate(rates.at(-1) ?? 0)}/s`}
+      value={`${formatRate(rates.at(-1) ?? 0)} per s`}
       href={dispatchersOf(range)}
     >
       <TimeChart

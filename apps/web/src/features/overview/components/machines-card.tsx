@@ -31,7 +31,7 @@ export function MachinesCard({
     <Card label="Machines" className="flex flex-col">
       <CardHeader
         title="Machines"
-        sub={`${formatPlural(machines.length, "running chart")}, ended in ${RANGE_WORDS[range]}`}
+        sub={`${formatPlural(machines.length, "running chart")}, finished in ${RANGE_WORDS[range]}`}
       >
         <span className="max-narrow:hidden">
           <Legend entries={PARTS} />

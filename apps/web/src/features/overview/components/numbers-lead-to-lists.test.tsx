@@ -49,7 +49,7 @@ describe("the numbers of the overview", () => {
     expect(hrefOf(/^Compensated/)).toBe(`/instances?phase=compensated&ended=${range}`);
     expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&phase=completed&ended=${range}`);
     expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&phase=compensated&ended=${range}`);
-    expect(hrefOf(/\/s$/)).toBe(`/pipes?range=${range}#dispatchers`);
+    expect(hrefOf(/ per s$/)).toBe(`/pipes?range=${range}#dispatchers`);
     expect(hrefOf(/% completed$/)).toBe(`/instances?status=done&ended=${range}`);
     expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
   });

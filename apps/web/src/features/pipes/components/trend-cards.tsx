@@ -47,6 +47,7 @@ export function TrendCards(props: { readonly pipes: Pipes; readonly range: Chart
 
 /** What a point of the chart is. */
 const SPANS = {
+  "15m": `last ${RANGE_WORDS["15m"]}`,
   "1h": `last ${RANGE_WORDS["1h"]}`,
   "24h": `last ${RANGE_WORDS["24h"]}, peak per hour`,
   "7d": `last ${RANGE_WORDS["7d"]}, peak per 4 h`,

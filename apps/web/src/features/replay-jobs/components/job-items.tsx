@@ -12,7 +12,7 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
-import { itemLook, type Job, type Which, whichOptions } from "../job-words.ts";
+import { itemDetails, itemLook, type Job, type Which, whichOptions } from "../job-words.ts";
 
 type Item = RouterOutputs["replayJobs"]["items"][number];
 
@@ -100,12 +100,14 @@ function ItemTable(props: {
     <Table caption="Dead letters in the job">
       <thead>
         <tr className="sticky top-0 z-[1] bg-surface">
-          <Th end>No.</Th>
+          <Th end className="max-narrow:hidden">
+            No.
+          </Th>
           <Th>Dead letter</Th>
-          <Th>Type</Th>
-          <Th>Instance</Th>
+          <Th className="max-narrow:hidden">Type</Th>{" "}
+          <Th className="max-narrow:hidden">Instance</Th>
           <Th>Outcome</Th>
-          <Th>Details</Th>
+          <Th className="max-narrow:hidden">Details</Th>
         </tr>
       </thead>
       <tbody>
@@ -123,11 +125,12 @@ function ItemTable(props: {
 }
 
 function ItemCells({ item, job }: { readonly item: Item; readonly job: Job }) {
-  const { ordinal, letterId, subject, machineId, consumer, eventType, why } = item;
+  const { ordinal, letterId, subject, machineId, consumer, eventType } = item;
+  const why = itemDetails(item);
   const { label, tone } = itemLook(item, job);
   return (
     <>
-      <Td end className="text-ink-3">
+      <Td end className="text-ink-3 max-narrow:hidden">
         {formatCount(ordinal)}
       </Td>
       <Td className="max-w-44 truncate">
@@ -139,10 +142,13 @@ function ItemCells({ item, job }: { readonly item: Item; readonly job: Job }) {
           </Link>
         )}
       </Td>
-      <Td className="mono max-w-48 truncate text-ink-2" title={eventType ?? undefined}>
+      <Td
+        className="mono max-w-48 truncate text-ink-2 max-narrow:hidden"
+        title={eventType ?? undefined}
+      >
         {eventType}
       </Td>
-      <Td className="max-w-36 truncate">
+      <Td className="max-w-36 truncate max-narrow:hidden">
         {machineId && subject !== null ? (
           <Link href={paths.instance(machineId, subject)} className="link mono">
             {machineId}
@@ -151,8 +157,11 @@ function ItemCells({ item, job }: { readonly item: Item; readonly job: Job }) {
           <span className="text-ink-3">{consumer}</span>
         )}
       </Td>
-      <Td className={TONE_TEXT[tone]}>{label}</Td>
-      <Td className="w-full max-w-0 truncate text-ink-2" title={why ?? undefined}>
+      <Td className={`${TONE_TEXT[tone]} max-narrow:py-1.5 max-narrow:whitespace-normal`}>
+        {label}
+        {why && <span className="block wrap-anywhere text-ink-2 narrow:hidden">{why}</span>}
+      </Td>
+      <Td className="w-full max-w-0 truncate text-ink-2 max-narrow:hidden" title={why}>
         {why}
       </Td>
     </>

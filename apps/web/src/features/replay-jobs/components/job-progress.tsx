@@ -5,7 +5,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Distribution } from "@/ui/meter.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
-import { type Job, sharesOf } from "../job-words.ts";
+import { type Job, sharesOf, stateLook } from "../job-words.ts";
 
 /** Preview, canary, run, end; and how many letters are where. */
 export function JobProgress({ job }: { readonly job: Job }) {
@@ -42,6 +42,7 @@ function percentOf(job: Job): number {
 
 function Phases({ job }: { readonly job: Job }) {
   const ended = job.state === "done" || job.state === "cancelled";
+  const look = stateLook(job);
   const hasCanary = job.canary > 0;
   const phases = [
     { name: "Preview", isDone: true, isNow: false },
@@ -54,8 +55,12 @@ function Phases({ job }: { readonly job: Job }) {
           },
         ]
       : []),
-    { name: "Run", isDone: ended && job.canaryPassed, isNow: job.canaryPassed && !ended },
-    { name: job.state === "cancelled" ? "Cancelled" : "Done", isDone: ended, isNow: false },
+    {
+      name: "Run",
+      isDone: job.state === "done" && job.canaryPassed,
+      isNow: job.canaryPassed && !ended,
+    },
+    { name: ended ? look.label : "Done", isDone: ended, isNow: false },
   ];
   return (
     <ol aria-label="Phases" className="flex flex-wrap items-center gap-x-1.5 text-12">
@@ -66,7 +71,12 @@ function Phases({ job }: { readonly job: Job }) {
           className={cx("flex items-center gap-1.5", isNow ? "font-strong" : "text-ink-3")}
         >
           {at > 0 && <Glyph name="right" size="xs" className="text-ink-3" />}
-          {isDone && <Glyph name="check" size="xs" className="text-green" />}
+          {isDone &&
+            (at === phases.length - 1 ? (
+              <Glyph name={look.glyph} size="xs" className={TONE_TEXT[look.tone]} />
+            ) : (
+              <Glyph name="check" size="xs" />
+            ))}
           {name}
         </li>
       ))}

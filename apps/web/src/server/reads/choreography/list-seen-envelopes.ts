@@ -13,6 +13,7 @@ export const OTHER_SENDERS = "other senders";
 
 /** What was recorded lately, by sender and type, and since when it was counted. */
 export interface Recent {
+  /** 24 hours ago, or the oldest envelope counted if that is later: rates divide by the time since. */
   readonly since: Date;
   /** The span was cut short of 24 hours, since more envelopes than can be counted came. */
   readonly isCut: boolean;
@@ -50,7 +51,7 @@ export async function listRecentEnvelopes(prisma: PrismaClient): Promise<Recent>
       FROM newest, span WHERE recorded_at >= day_ago
       GROUP BY 1, 2, 3, 4 ORDER BY 5 DESC LIMIT ${GROUPS_MAX}
     )
-    SELECT CASE WHEN scanned = ${SCANNED_MAX} THEN greatest(day_ago, oldest) ELSE day_ago END AS since,
+    SELECT greatest(day_ago, oldest) AS since,
            scanned = ${SCANNED_MAX} AND oldest > day_ago AS "isCut",
            coalesce((SELECT json_agg(json_build_object('machineId', machine_id, 'source', source, 'topic', topic, 'type', type,
              'count', count, 'lastAt', last_at)) FROM groups), '[]') AS groups

@@ -8,6 +8,10 @@ const errorSchema = z.object({
   attempt: z.number().int().catch(0),
   source: z.string().optional().catch(undefined),
   stack: z.string().optional().catch(undefined),
+  causes: z
+    .array(z.object({ name: z.string(), message: z.string() }))
+    .optional()
+    .catch(undefined),
 });
 
 /** One error of a letter's chain; scrubbed when it was captured, and once more by the rules of now. */

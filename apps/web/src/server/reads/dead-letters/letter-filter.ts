@@ -1,10 +1,11 @@
 import { LETTER_STATES, type LetterSearch } from "@sagascope/core/postgres";
 import { z } from "zod";
+import { instantSchema } from "../instant-schema.ts";
 
 const HOUR_MS = 3_600_000;
 
 /** How far back letters may be looked for, in hours. */
-const SINCE_HOURS = { "24h": 24, "7d": 7 * 24, "30d": 30 * 24 } as const;
+const SINCE_HOURS = { "15m": 0.25, "1h": 1, "24h": 24, "7d": 7 * 24, "30d": 30 * 24 } as const;
 
 /** What a list of dead letters may be narrowed to; all of it stands in the page's URL. */
 export const letterFilterSchema = z.object({
@@ -16,7 +17,11 @@ export const letterFilterSchema = z.object({
   cause: z.string().max(100).optional(),
   type: z.string().max(1_024).optional(),
   /** Captured within this time. */
-  since: z.enum(["24h", "7d", "30d"]).optional(),
+  since: z.enum(["15m", "1h", "24h", "7d", "30d"]).optional(),
+  /** Captured at or after this instant; overrides `since`. */
+  from: instantSchema.optional(),
+  /** Captured before this instant. */
+  before: instantSchema.optional(),
   /** A part of the subject. */
   q: z.string().trim().max(1_024).optional(),
 });
@@ -25,16 +30,17 @@ export const letterFilterSchema = z.object({
 export type LetterFilter = z.infer<typeof letterFilterSchema>;
 
 /** When the letters of a filter begin; undefined if it does not say. */
-export function capturedFromOf(
-  { since }: Pick<LetterFilter, "since">,
-  now: Date,
-): Date | undefined {
+function capturedFromOf({ since, from }: LetterFilter, now: Date): Date | undefined {
+  if (from !== undefined) return new Date(from);
   return since && new Date(now.getTime() - SINCE_HOURS[since] * HOUR_MS);
 }
 
 /** A filter as core searches by it. */
 export function searchOf(filter: LetterFilter, now: Date): LetterSearch {
-  const { state, machine, reason, cause, type, q } = filter;
+  const { state, machine, reason, cause, type, q, since, from, before } = filter;
+  const capturedFrom = capturedFromOf(filter, now);
+  // Tallies are hourly, which is too coarse for these.
+  const isExact = from !== undefined || before !== undefined || since === "15m" || since === "1h";
   return {
     state,
     consumer: machine,
@@ -42,6 +48,9 @@ export function searchOf(filter: LetterFilter, now: Date): LetterSearch {
     cause,
     eventType: type,
     subject: q,
-    capturedFrom: capturedFromOf(filter, now),
+    capturedFrom,
+    capturedWithin: isExact
+      ? { from: capturedFrom, before: before === undefined ? undefined : new Date(before) }
+      : undefined,
   };
 }

@@ -1,5 +1,6 @@
 import { Prisma } from "@sagascope/database";
 import { z } from "zod";
+import { instantSchema } from "../instant-schema.ts";
 import { bucketsOf, overviewRangeSchema } from "../overview/overview-range.ts";
 import { endsIn } from "../search/subject-endings.ts";
 import type { SubjectPatterns } from "../search/subject-patterns.ts";
@@ -16,7 +17,15 @@ export const PHASES = [
   "failed",
   "cancelled",
 ] as const;
-const AGES = ["under-1h", "under-1d", "under-7d", "over-1h", "over-1d", "over-7d"] as const;
+const AGES = [
+  "under-15m",
+  "under-1h",
+  "under-1d",
+  "under-7d",
+  "over-1h",
+  "over-1d",
+  "over-7d",
+] as const;
 
 /** What a list of instances may be narrowed to; all of it stands in the page's URL. */
 export const instanceFilterSchema = z.object({
@@ -29,6 +38,10 @@ export const instanceFilterSchema = z.object({
   status: z.enum(STATUSES).optional(),
   /** How long ago it started. */
   age: z.enum(AGES).optional(),
+  /** Started at or after this instant. */
+  from: instantSchema.optional(),
+  /** Started before this instant. */
+  before: instantSchema.optional(),
   /** When it ended: in the spans that Overview counts ends in, so that a number there leads to its list. */
   ended: overviewRangeSchema.optional(),
   attention: z.enum(["stuck", "overdue", "letters"]).optional(),
@@ -60,18 +73,28 @@ export function subjectCondition({ prefixes, endings }: SubjectPatterns): Prisma
 }
 
 /** Whether a filter asks for more than where instances stand and whether they need a person. */
-export function isConditional({ age, ended, state, q, value }: InstanceFilter): boolean {
-  return age !== undefined || ended !== undefined || Boolean(state || q || value);
+export function isConditional({
+  age,
+  from,
+  before,
+  ended,
+  state,
+  q,
+  value,
+}: InstanceFilter): boolean {
+  return age !== undefined || ended !== undefined || Boolean(from || before || state || q || value);
 }
 
 /** What a filter asks of a row `i` beside where it stands: its age, its end, its state, its subject. */
 export function conditionOf(
-  { age, ended, field, value }: InstanceFilter,
+  { age, from, before, ended, field, value }: InstanceFilter,
   patterns: SubjectPatterns | undefined,
   states: readonly string[] | undefined,
 ): Prisma.Sql {
   const parts = [
     age && ageCondition(age),
+    from && Prisma.sql`i.started_at >= ${new Date(from)}::timestamptz`,
+    before && Prisma.sql`i.started_at < ${new Date(before)}::timestamptz`,
     ended && endedCondition(ended),
     states && Prisma.sql`i.states && ${[...states]}::text[]`,
     value && fieldCondition(field, value),
@@ -80,7 +103,7 @@ export function conditionOf(
   return parts.length === 0 ? Prisma.sql`true` : Prisma.join(parts, " AND ");
 }
 
-const INTERVALS = { "1h": "1 hour", "1d": "1 day", "7d": "7 days" } as const;
+const INTERVALS = { "15m": "15 minutes", "1h": "1 hour", "1d": "1 day", "7d": "7 days" } as const;
 
 function ageCondition(age: NonNullable<InstanceFilter["age"]>): Prisma.Sql {
   const [side, span] = age.split("-") as ["under" | "over", keyof typeof INTERVALS];

@@ -7,6 +7,7 @@ import {
 import type { PrismaClient } from "@sagascope/database";
 import { countOverdue } from "../attention/count-overdue.ts";
 import { listStuckGroups } from "../attention/list-stuck-groups.ts";
+import { readRedaction } from "../redacted.ts";
 import { countWorkersAlive } from "../workers/count-workers-alive.ts";
 import { buildOverview, type Overview } from "./build-overview.ts";
 import { countActiveInstances } from "./count-active-instances.ts";
@@ -59,6 +60,11 @@ export async function getOverview(
     countWorkersAlive(prisma),
     listStalledWork(sql),
   ]);
+  const { shared } = await readRedaction(prisma);
+  const causes = letters.causes.map((cause) => ({
+    ...cause,
+    title: shared.redactText(cause.title),
+  }));
   return buildOverview(buckets, {
     machines: machines.map(({ machineId, machineVersion }) => ({
       machineId,
@@ -69,7 +75,7 @@ export async function getOverview(
     durations,
     stuck,
     overdue,
-    letters,
+    letters: { ...letters, causes },
     letterSpans: letterSpans.count,
     queue,
     workersAlive,

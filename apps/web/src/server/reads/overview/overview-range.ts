@@ -5,13 +5,14 @@ const HOUR_MS = 3_600_000;
 
 /** How far back charts look, and the spans of the engine's counts that they add up. */
 const RANGES = {
+  "15m": { spanMs: 15 * MINUTE_MS, bucketMs: MINUTE_MS, grain: "minute", grainMs: MINUTE_MS },
   "1h": { spanMs: HOUR_MS, bucketMs: MINUTE_MS, grain: "minute", grainMs: MINUTE_MS },
   "24h": { spanMs: 24 * HOUR_MS, bucketMs: HOUR_MS, grain: "hour", grainMs: HOUR_MS },
   "7d": { spanMs: 7 * 24 * HOUR_MS, bucketMs: 4 * HOUR_MS, grain: "hour", grainMs: HOUR_MS },
 } as const;
 
 /** See `RANGES`. */
-export const overviewRangeSchema = z.enum(["1h", "24h", "7d"]);
+export const overviewRangeSchema = z.enum(["15m", "1h", "24h", "7d"]);
 export type OverviewRange = z.infer<typeof overviewRangeSchema>;
 
 /** A span of time cut into buckets of one length, at whole minutes or hours in UTC. */

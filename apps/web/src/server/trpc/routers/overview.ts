@@ -1,10 +1,15 @@
 import { z } from "zod";
+import { fittingRange } from "../../reads/overview/fitting-range.ts";
 import { getOverview } from "../../reads/overview/get-overview.ts";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
 import { readProcedure, router } from "../init.ts";
 
 export const overviewRouter = router({
   get: readProcedure()
-    .input(z.object({ range: overviewRangeSchema }))
-    .query(({ ctx, input }) => getOverview(ctx.prisma, input.range, new Date())),
+    .input(z.object({ range: overviewRangeSchema.optional() }))
+    .query(async ({ ctx, input }) => {
+      const now = new Date();
+      const range = input.range ?? (await fittingRange(ctx.prisma, now));
+      return { ...(await getOverview(ctx.prisma, range, now)), range };
+    }),
 });

@@ -30,12 +30,12 @@ describe("AssignForm", () => {
       target: { value: "hers" },
     });
     fireEvent.click(button);
-    await screen.findByText(/now assigned to mara/);
+    await screen.findByText(/now assigned to Mara/);
     expect(button.disabled).toBe(true);
 
     fireEvent.change(who, { target: { value: "Ilja" } });
-    expect(screen.getByText(/now assigned to mara/)).toBeDefined();
-    expect(screen.queryByText(/Ilja looks after them now/)).toBeNull();
+    expect(screen.getByText(/now assigned to Mara/)).toBeDefined();
+    expect(screen.queryByText(/now assigned to Ilja/)).toBeNull();
     expect(button.disabled).toBe(false);
     expect(callsOf("deadLetters.assignSelection")).toHaveLength(1);
   });

@@ -17,7 +17,7 @@ export function DialogFoot(props: {
         <NotDone className="mb-2.5" title="The request was rejected." error={error} />
       )}
       <div className="flex flex-wrap items-center gap-2.5">
-        <span className="min-w-0 flex-1 text-12 leading-4 text-ink-3">
+        <span className="min-w-0 flex-1 text-12 leading-4 text-ink-3 max-narrow:basis-full">
           {obstacle ?? "Ready."}
           {aside}
         </span>

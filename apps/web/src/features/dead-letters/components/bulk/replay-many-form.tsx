@@ -59,11 +59,11 @@ export function ReplayManyForm(props: {
   const command = commandWords(selection, pace);
   return (
     <>
-      <div className="grid min-h-0 flex-1 overflow-y-auto narrow:grid-cols-2">
+      <div className="grid min-h-0 flex-1 grid-cols-1 overflow-y-auto narrow:grid-cols-2">
         <div className="px-5 py-4">
           {running && <Running job={running} />}
           <SelectionFacts selection={selection} />
-          <div className="mt-3.5 grid grid-cols-3 gap-2.5">
+          <div className="mt-3.5 grid items-end gap-2.5 narrow:grid-cols-3">
             <NumberField
               label="Canary size"
               value={pace.canary}

@@ -78,7 +78,7 @@ function ActionChart({ facts, plan }: ActionPreview) {
     () => (plan === undefined ? marksOf(facts) : plannedMarks(facts, plan)),
     [facts, plan],
   );
-  return <ChartDrawing graph={facts.graph} marks={marks} legend={false} keys={false} whole />;
+  return <ChartDrawing graph={facts.graph} marks={marks} legend={false} keys={false} />;
 }
 
 function OlderVersion(props: { readonly version: string; readonly presentVersion: string }) {

@@ -1,0 +1,58 @@
+"use client";
+import { useMutation } from "@tanstack/react-query";
+import { NotDone } from "@/trpc/not-done.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { Button } from "@/ui/button.tsx";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { type Rule, SIGNALS, type Signal } from "../alert-words.ts";
+import { useAfterChange } from "./edit-dialog.tsx";
+
+const SUGGESTIONS: readonly (readonly [Signal, string])[] = [
+  ["new-letter", "A consumer dead-lettered work in the last 5 minutes."],
+  ["no-worker", "A project has no live worker."],
+  ["oldest-waiting", "An event has been pending for a minute."],
+  ["stuck-compensation", "A saga cannot finish compensating."],
+];
+
+/** The basic signals that have no rule yet, each added with one click at its default threshold. */
+export function SuggestedRules({ rules }: { readonly rules: readonly Rule[] }) {
+  const trpc = useTRPC();
+  const onSuccess = useAfterChange(() => {});
+  const save = useMutation(trpc.alerts.saveRule.mutationOptions({ onSuccess }));
+  const missing = SUGGESTIONS.filter(([signal]) => !rules.some((rule) => rule.signal === signal));
+  if (missing.length === 0) return null;
+  const add = (signal: Signal) => {
+    const { label: name, from: threshold } = SIGNALS[signal];
+    save.mutate({ id: "", name, signal, threshold, channels: [], enabled: true });
+  };
+  return (
+    <Card label="Suggestions">
+      <CardHeader title="Suggested rules" sub="add a channel to a rule to be notified" />
+      {save.error && (
+        <NotDone className="m-3.5" title="The rule was not added." error={save.error} />
+      )}
+      <ul>
+        {missing.map(([signal, when]) => (
+          <li
+            key={signal}
+            className="flex items-center gap-3 border-line px-3.5 py-2 not-last:border-b"
+          >
+            <span className="min-w-0 flex-1">
+              <b className="mr-1.5 font-strong">{SIGNALS[signal].label}</b>{" "}
+              <span className="text-ink-2">{when}</span>
+            </span>
+            <Button
+              size="sm"
+              glyph="plus"
+              aria-label={`Add ${SIGNALS[signal].label}`}
+              disabled={save.isPending}
+              onClick={() => add(signal)}
+            >
+              Add
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}

@@ -1,0 +1,168 @@
+"use client";
+import "@xyflow/react/dist/base.css";
+import { MiniMap, Panel, ReactFlow, useReactFlow, useStore } from "@xyflow/react";
+import { useEffect, useMemo, useState } from "react";
+import type { Box } from "@/lib/geometry.ts";
+import { useKeys } from "@/lib/keys/use-keys.ts";
+import {
+  bestFitting,
+  fittingViewport,
+  minimapCorner,
+  minimapSize,
+  overflows,
+  READABLE_ZOOM,
+  showingViewport,
+} from "@/lib/viewport.ts";
+import { IconButton } from "@/ui/button.tsx";
+import { type ChoreographyView, orphansOf } from "../choreography.ts";
+import type { MapLayout } from "../layout/map-layout.ts";
+import { type BundleEdge, MapEdge } from "./map-edge.tsx";
+import { MapPlace, type PlaceNode } from "./map-place.tsx";
+
+const NODE_TYPES = { place: MapPlace };
+const EDGE_TYPES = { bundle: MapEdge };
+const NO_BADGE = { hideAttribution: true };
+const ZOOM_MIN = 0.15;
+
+/** What the map shows, and which node is selected. */
+export interface MapProps {
+  readonly data: ChoreographyView;
+  readonly selected: string | undefined;
+  readonly onSelect: (id: string | undefined) => void;
+}
+
+/** The map as React Flow nodes and edges. It opens at a readable zoom, with a minimap if it does not fit. */
+export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLayout, MapLayout] }) {
+  const { data, layouts, selected, onSelect } = props;
+  const flow = useReactFlow();
+  const clientWidth = useStore(({ width }) => width);
+  const clientHeight = useStore(({ height }) => height);
+  const place = useMemo(() => ({ clientWidth, clientHeight }), [clientWidth, clientHeight]);
+  const layout = bestFitting(layouts, place);
+  const isCut = useStore(
+    ({ transform }) => clientWidth > 0 && overflows(layout, place, transform[2]),
+  );
+  // The smallest zoom to fit the map with; undefined once the user has panned or zoomed.
+  const [zoomMin, setZoomMin] = useState<number | undefined>(READABLE_ZOOM);
+  const focus = focusOf(layout, selected);
+  useEffect(() => {
+    if (zoomMin !== undefined)
+      void flow.setViewport(fittingViewport(layout, place, zoomMin, focus));
+  }, [flow, layout, place, zoomMin, focus]);
+  const byHand = (move: () => unknown) => () => {
+    setZoomMin(undefined);
+    move();
+  };
+  const zoomIn = byHand(flow.zoomIn);
+  const zoomOut = byHand(flow.zoomOut);
+  const fit = () => setZoomMin(ZOOM_MIN);
+  useKeys([
+    { keys: "+", label: "zoom in", group: "Map", run: zoomIn },
+    { keys: "=", label: "zoom in", group: "Map", run: zoomIn },
+    { keys: "-", label: "zoom out", group: "Map", run: zoomOut },
+    { keys: "0", label: "fit the map", group: "Map", run: fit },
+  ]);
+
+  const edges = edgesOf(layout, selected);
+  const near = new Set(
+    edges.flatMap((edge) => (edge.data?.isTouched ? [edge.source, edge.target] : [])),
+  );
+  const orphans = orphansOf(data);
+  const nodes = layout.nodes.map(({ node, box }): PlaceNode => {
+    const { x, y, ...size } = box;
+    const isSelected = node.id === selected;
+    return {
+      id: node.id,
+      type: "place",
+      position: { x, y },
+      ...size,
+      measured: size, // without it, React Flow drops the edges of an updated node until it has measured it again
+      data: {
+        node,
+        box,
+        isSelected,
+        isFaint: selected !== undefined && !isSelected && !near.has(node.id),
+        orphans: node.kind === "machine" ? orphans.get(node.name) : undefined,
+        onSelect: () => onSelect(isSelected ? undefined : node.id),
+        onFocus: byHand(() => flow.setViewport(showingViewport(box, place, flow.getViewport()))),
+      },
+    };
+  });
+  return (
+    <div className="relative min-h-0 flex-1">
+      <ReactFlow
+        className="absolute! inset-0 [--xy-background-color:transparent]"
+        aria-label="Choreography map"
+        nodes={nodes}
+        edges={edges}
+        nodeTypes={NODE_TYPES}
+        edgeTypes={EDGE_TYPES}
+        nodesDraggable={false}
+        nodesConnectable={false}
+        nodesFocusable={false}
+        edgesFocusable={false}
+        elementsSelectable={false}
+        zoomOnDoubleClick={false}
+        panActivationKeyCode={null}
+        disableKeyboardA11y
+        minZoom={ZOOM_MIN}
+        proOptions={NO_BADGE}
+        onMove={(event) => event && setZoomMin(undefined)}
+      >
+        {isCut && (
+          <div className="contents" onPointerDownCapture={() => setZoomMin(undefined)}>
+            <MiniMap<PlaceNode>
+              pannable
+              position={minimapCorner(
+                layout,
+                place,
+                layout.nodes.map(({ box }) => box),
+                focus,
+              )}
+              ariaLabel="Minimap"
+              className="m-2! overflow-hidden rounded-2 shadow-2"
+              style={minimapSize(layout, place)}
+              bgColor="var(--surface)"
+              maskColor="color-mix(in srgb, var(--bg) 70%, transparent)"
+              maskStrokeColor="var(--line-control)"
+              nodeColor={(node) =>
+                node.data.node.openLetters > 0 ? "var(--red)" : "var(--line-control)"
+              }
+            />
+          </div>
+        )}
+        <Panel position="bottom-left" className="m-2! flex rounded-2 bg-surface shadow-2">
+          <IconButton glyph="minus" label="Zoom out" onClick={zoomOut} />
+          <IconButton glyph="plus" label="Zoom in" onClick={zoomIn} />
+          <IconButton glyph="fit" label="Fit" onClick={fit} />
+        </Panel>
+      </ReactFlow>
+    </div>
+  );
+}
+
+function edgesOf({ bundles, nodes }: MapLayout, selected: string | undefined): BundleEdge[] {
+  const names = new Map(nodes.map(({ node }) => [node.id, node.name]));
+  return bundles.map((placed) => {
+    const { id, from: source, to: target } = placed.bundle;
+    const isTouched = source === selected || target === selected;
+    const data = { placed, isTouched, isFaint: selected !== undefined && !isTouched };
+    return {
+      id,
+      type: "bundle",
+      source,
+      target,
+      ariaLabel: `${names.get(source)} to ${names.get(target)}`,
+      data,
+    };
+  });
+}
+
+/** The selected node, or else the one with the most connections. Traffic does not change it, so the map stays still. */
+function focusOf({ nodes, bundles }: MapLayout, selected: string | undefined): Box | undefined {
+  const degree = new Map<string, number>();
+  for (const id of bundles.flatMap(({ bundle }) => [bundle.from, bundle.to]))
+    degree.set(id, (degree.get(id) ?? 0) + 1);
+  const rank = (id: string) => (id === selected ? Number.MAX_SAFE_INTEGER : (degree.get(id) ?? 0));
+  return nodes.toSorted((one, other) => rank(other.node.id) - rank(one.node.id))[0]?.box;
+}

@@ -1,0 +1,120 @@
+import { type Box, centreOf, overlap } from "./geometry.ts";
+
+/** What part of the drawing is seen: its zoom, and where its corner lies in the window. */
+export interface Viewport {
+  readonly x: number;
+  readonly y: number;
+  readonly zoom: number;
+}
+
+/** The place that a chart is shown in; an element has these. */
+export interface Place {
+  readonly clientWidth: number;
+  readonly clientHeight: number;
+}
+
+/** The smallest text of a drawing is 11 px, so a drawing never opens smaller than this. */
+export const READABLE_ZOOM = 1;
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The layout of which most is visible at a readable zoom; the first of equals. */
+export function bestFitting<Layout extends Size>(
+  layouts: readonly [Layout, ...Layout[]],
+  place: Place,
+): Layout {
+  const visible = ({ width, height }: Size) =>
+    Math.min(1, place.clientWidth / (width * READABLE_ZOOM)) *
+    Math.min(1, place.clientHeight / (height * READABLE_ZOOM));
+  return layouts.reduce((best, layout) => (visible(layout) > visible(best) ? layout : best));
+}
+
+/** Whether a drawing is larger than its canvas at a zoom, and so needs a minimap. */
+export function overflows({ width, height }: Size, place: Place, zoom: number): boolean {
+  return width * zoom > place.clientWidth + 1 || height * zoom > place.clientHeight + 1;
+}
+
+/** The size of a minimap with the drawing's proportions, at most a quarter of the canvas in each direction. */
+export function minimapSize({ width, height }: Size, place: Place): Size {
+  const scale = Math.min(
+    Math.min(180, place.clientWidth / 4) / width,
+    Math.min(120, place.clientHeight / 4) / height,
+  );
+  return { width: Math.max(32, width * scale), height: Math.max(24, height * scale) };
+}
+
+const CORNERS = ["bottom-right", "top-right", "top-left"] as const;
+/** The margin and padding around a minimap. */
+const MINIMAP_MARGIN = 20;
+
+/** The corner for a minimap that keeps `focus` in view and covers the fewest `boxes`. The fourth corner holds the zoom buttons. */
+export function minimapCorner(
+  layout: Size,
+  place: Place,
+  boxes: readonly Box[],
+  focus: Box | undefined,
+): (typeof CORNERS)[number] {
+  const view = fittingViewport(layout, place, READABLE_ZOOM, focus);
+  const size = minimapSize(layout, place);
+  const [width, height] = [size.width + MINIMAP_MARGIN, size.height + MINIMAP_MARGIN];
+  const cost = (corner: (typeof CORNERS)[number]) => {
+    const left = corner === "top-left" ? 0 : place.clientWidth - width;
+    const top = corner === "bottom-right" ? place.clientHeight - height : 0;
+    const covered = {
+      x: (left - view.x) / view.zoom,
+      y: (top - view.y) / view.zoom,
+      width: width / view.zoom,
+      height: height / view.zoom,
+    };
+    if (focus && overlap(covered, focus)) return Number.POSITIVE_INFINITY;
+    return boxes.filter((box) => overlap(covered, box)).length;
+  };
+  return CORNERS.reduce((best, corner) => (cost(corner) < cost(best) ? corner : best));
+}
+
+/** Small charts are not blown up. */
+const FIT_MAX = 1.1;
+
+/**
+ * The whole chart in the middle of its place. If that would be smaller than `zoomMin`, the part around `box` at that
+ * zoom, and never beyond the chart's ends.
+ */
+export function fittingViewport(layout: Size, place: Place, zoomMin: number, box?: Box): Viewport {
+  const { clientWidth: width, clientHeight: height } = place;
+  const whole = Math.min(width / layout.width, height / layout.height, FIT_MAX);
+  const zoom = Math.max(whole, zoomMin);
+  const focus = box ? centreOf(box) : { x: 0, y: 0 };
+  return {
+    zoom,
+    x: offset(width, layout.width * zoom, focus.x * zoom),
+    y: offset(height, layout.height * zoom, focus.y * zoom),
+  };
+}
+
+/** Centred if it fits; else with the focus in the middle, as far as the ends allow. */
+function offset(room: number, size: number, focus: number): number {
+  if (size <= room) return (room - size) / 2;
+  return Math.min(0, Math.max(room - size, room / 2 - focus));
+}
+
+/** The same viewport if a box is in sight, else one with the box in the middle. */
+export function showingViewport(box: Box, place: Place, now: Viewport): Viewport {
+  const left = box.x * now.zoom + now.x;
+  const top = box.y * now.zoom + now.y;
+  const width = box.width * now.zoom;
+  const height = box.height * now.zoom;
+  const inSight =
+    left >= 0 &&
+    top >= 0 &&
+    left + width <= place.clientWidth &&
+    top + height <= place.clientHeight;
+  if (inSight) return now;
+  return {
+    zoom: now.zoom,
+    x: now.x + place.clientWidth / 2 - left - width / 2,
+    y: now.y + place.clientHeight / 2 - top - height / 2,
+  };
+}
