@@ -55,7 +55,9 @@ test.describe("the conversation of an order", () => {
     await page.keyboard.press("3");
     await expect(conversation.drawing("waterfall")).toBeVisible();
     await expect.poll(conversation.types).toEqual(CHAIN);
-    await expect(conversation.box("order.placed")).toHaveAccessibleName(/taken by payment after/);
+    await expect(conversation.box("order.placed")).toHaveAccessibleName(
+      /consumed by payment after/,
+    );
 
     await conversation.box("shop.order.place").focus();
     await page.keyboard.press("ArrowRight");

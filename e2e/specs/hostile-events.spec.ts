@@ -48,7 +48,7 @@ function watch(page: Page): { expectText(place: string): Promise<void> } {
 async function open(page: Page, place: string): Promise<void> {
   await page.goto(place);
   await expect(page.getByRole("main")).toBeVisible();
-  await expect(page.getByRole("main")).not.toContainText("Reading");
+  await expect(page.getByRole("main")).not.toContainText("Loading");
 }
 
 async function send(house: House, headers: Readonly<Record<string, string>>, body: Uint8Array) {
@@ -88,7 +88,7 @@ test("an instance, a letter and an envelope show what an event held as text", as
     await expect(story).toContainText(SHOWN);
     for (const tab of await story.getByRole("tab").all()) {
       await tab.click();
-      await expect(story).not.toContainText("Reading");
+      await expect(story).not.toContainText("Loading");
       await expectText(`${instance} ${await tab.textContent()}`);
     }
     await open(page, `/dead-letters/${letters[0]}`);
@@ -97,7 +97,7 @@ test("an instance, a letter and an envelope show what an event held as text", as
     for (const { id, correlationId } of events) {
       await open(page, `/conversations/${segment(correlationId)}?event=${segment(id)}`);
       const dock = page.getByRole("region", { name: "Envelope" });
-      await expect(dock).not.toContainText("Reading");
+      await expect(dock).not.toContainText("Loading");
       await expect(dock).toContainText(SHOWN);
       await expectText("the envelope");
     }
@@ -136,7 +136,7 @@ test("whatever hostile requests lead to is text wherever it is opened", async ({
     for (const { id, correlationId } of events) {
       await open(page, `/conversations/${segment(correlationId)}?event=${segment(id)}`);
       const dock = page.getByRole("region", { name: "Envelope" });
-      await expect(dock).not.toContainText("Reading");
+      await expect(dock).not.toContainText("Loading");
       await expectText(`envelope ${id}`);
     }
     for (const { machine, subject } of instances) {

@@ -64,7 +64,7 @@ test("no page runs or draws what is in an event: it is text", async ({ page, hou
   for (const place of places) {
     await page.goto(place);
     await expect(page.getByRole("main")).toBeVisible();
-    await expect(page.getByRole("main")).not.toContainText("Reading");
+    await expect(page.getByRole("main")).not.toContainText("Loading");
     expect(await page.evaluate("'__pwned' in window"), place).toBe(false);
     expect(await page.locator("img[src=x], main script, svg[onload]").count(), place).toBe(0);
   }
