@@ -235,7 +235,7 @@ test.describe("by keyboard alone, from outside", () => {
     await page.keyboard.press("Enter");
     await expect(shell.person).toBeVisible();
     await keys.press(shell.person);
-    await keys.press(page.getByRole("button", { name: "Sign out" }));
+    await keys.press(page.getByRole("menuitem", { name: "Sign out" }));
     await expect(account.signInTitle).toBeVisible();
   });
 });
