@@ -61,6 +61,44 @@ afterEach(cleanup);
 vi.setConfig({ testTimeout: 60_000 }); // a slow machine is no failure
 
 describe("ReplayCard", () => {
+  it("shows where an imported message would go without predicting its handler, and puts it back", async () => {
+    const delivery = {
+      ...{ kind: "replay" as const, destination: "queue 'billing'", consumers: 2, bytes: 14 },
+      ...{ sha256: "ab12", removedHeaders: ["x-death"], message: { body: { note: "invoice-42" } } },
+    };
+    const putBack = { ...delivery, kind: "put-back" as const, destination: "queue 'billing.dlq'" };
+    const { callsOf } = drawWithAnswers(
+      <ReplayCard
+        letter={{ ...LETTER, source: "external" }}
+        permissions={RESPONDER}
+        roleName="responder"
+      />,
+      {
+        "deadLetters.dryRun": () => answer({ report: report({ delivery }) }),
+        "deadLetters.putBack": () =>
+          answer({
+            kind: "put-back",
+            dryRun: false,
+            report: report({ dryRun: false, delivery: putBack }),
+          }),
+      },
+    );
+    await screen.findByText(/cannot predict what the other service/);
+    const shown = screen.getByRole("region", { name: "Delivery" }).textContent;
+    for (const text of ["queue 'billing'", "Consumers2", "x-death", "invoice-42"])
+      expect(shown).toContain(text);
+
+    fireEvent.click(screen.getByText("Put back"));
+    fireEvent.change(reason(), { target: { value: "undo" } });
+    fireEvent.click(screen.getByRole("button", { name: "Put back 1 dead letter" }));
+    await screen.findByText(/The message is in queue 'billing.dlq' again/);
+    expect(callsOf("deadLetters.putBack")[0]?.input).toEqual({
+      id: "l-1",
+      reason: "undo",
+      dryRun: false,
+    });
+  });
+
   it("asks for one dry run when it opens, and replays only with a reason of one's own", async () => {
     const { callsOf } = draw({
       "deadLetters.dryRun": wouldBeProcessed,
