@@ -60,7 +60,7 @@ export interface Broker {
   input?(address: BrokerAddress, group: string): BrokerInput;
   /** The same to publish to. */
   output?(address: BrokerAddress): BrokerOutput;
-  /** An existing queue or stream with exactly a topic's name, which `subscribe` and `publish` do not use. */
+  /** An existing queue or stream with a topic's name, with or without the broker's prefix, which `subscribe` and `publish` do not use. */
   findNamesake?(topic: string): Promise<BrokerAddress | undefined>;
   /** Envelopes received and buffered, not yet dispatched. */
   held(topic: string): number;

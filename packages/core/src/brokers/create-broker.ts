@@ -118,15 +118,15 @@ export function createBroker(
       };
     },
     async findNamesake(topic) {
-      const address = existing.namesake?.(topic);
-      try {
-        if (address !== undefined)
+      for (const address of existing.namesakes?.(topic) ?? []) {
+        try {
           await existing.input({ ...address, dedicated: true }, "").check();
-        return address;
-      } catch (error) {
-        if (error instanceof BrokerAddressMissingError) return undefined;
-        throw error;
+          return address;
+        } catch (error) {
+          if (!(error instanceof BrokerAddressMissingError)) throw error;
+        }
       }
+      return undefined;
     },
   });
 

@@ -46,8 +46,8 @@ export interface ExistingDriver {
     group: string,
   ): Omit<BrokerInput, "subscribe"> & { open(inflow: Inflow): BrokerSource };
   output(address: BrokerAddress): Endpoint & { publish(message: AddressedMessage): Promise<void> };
-  /** The address that a user who names this topic may have meant. Absent if topics keep their names. */
-  namesake?(topic: string): BrokerAddress;
+  /** The addresses that a user who names this topic may have meant. Absent if topics keep their names. */
+  namesakes?(topic: string): readonly BrokerAddress[];
 }
 
 /** A message for an existing address. */

@@ -22,7 +22,7 @@ export function natsExisting(
       return names;
     });
   return {
-    namesake: (stream) => ({ stream }),
+    namesakes: (stream) => [{ stream }],
     input(address, group) {
       checkAddress(NAME, address, [[["stream"], ["subject", "group", "dedicated"]]]);
       const { stream = "", subject, dedicated } = address;

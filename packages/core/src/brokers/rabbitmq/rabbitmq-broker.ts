@@ -101,7 +101,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
       addresses: perShard(shards, (shard) => queueOf(topic, shard)),
       vhost,
     }),
-    existing: rabbitExisting(publishing, consuming, vhost),
+    existing: rabbitExisting(publishing, consuming, vhost, prefix),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },

@@ -14,6 +14,7 @@ export function rabbitExisting(
   publishing: RabbitConnection,
   consuming: RabbitConnection,
   vhost: string,
+  prefix: string,
 ): ExistingDriver {
   const check = async ({ queue, exchange = "" }: BrokerAddress): Promise<void> => {
     if (queue !== undefined) await consuming.ask(`queue '${queue}'`, (on) => on.checkQueue(queue));
@@ -23,7 +24,7 @@ export function rabbitExisting(
     queue === undefined ? undefined : { protocol: "amqp" as const, addresses: [queue], vhost };
 
   return {
-    namesake: (queue) => ({ queue }),
+    namesakes: (topic) => [{ queue: topic }, { queue: `${prefix}.${topic}` }],
     input(address, group) {
       checkAddress(NAME, address, [[["queue"], ["dedicated"]], [["exchange", "routingKey"]]]);
       const { exchange, routingKey = "", queue = `${group}.${exchange}.${routingKey}` } = address;

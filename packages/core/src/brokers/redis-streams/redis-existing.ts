@@ -10,13 +10,13 @@ import { createRedisShard, type SendRedis } from "./redis-shard.ts";
 const POLL_MS = 25;
 
 /** Existing streams. An input has a consumer group of its own, and never deletes or trims entries. */
-export function redisExisting(send: SendRedis, leaseMs: number): ExistingDriver {
+export function redisExisting(send: SendRedis, leaseMs: number, keyPrefix: string): ExistingDriver {
   const missing = (key: string) => new BrokerAddressMissingError(NAME, `stream '${key}'`);
   const check = async (key: string): Promise<void> => {
     if (String(await send(["TYPE", key])) !== "stream") throw missing(key);
   };
   return {
-    namesake: (stream) => ({ stream }),
+    namesakes: (topic) => [{ stream: topic }, { stream: `${keyPrefix}:${topic}` }],
     input(address, ownGroup) {
       checkAddress(NAME, address, [[["stream"], ["field", "group", "dedicated"]]]);
       const { stream: key = "", field, group = ownGroup } = address;

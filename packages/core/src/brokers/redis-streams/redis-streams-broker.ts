@@ -93,7 +93,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
       if (Number(/cluster_size:(\d+)/.exec(String(cluster))?.[1]) > 1)
         throw new BrokerNotReadyError(NAME, CLUSTER_HELP);
     },
-    existing: redisExisting(send, leaseMs),
+    existing: redisExisting(send, leaseMs, keyPrefix),
     close,
   };
 }

@@ -27,7 +27,7 @@ export function sqsExisting(
     check: async () => void (await sqs.urlOf(queue)),
   });
   return {
-    namesake: (queue) => ({ queue }),
+    namesakes: (queue) => [{ queue }],
     input(address) {
       checkAddress(NAME, address, [[["queue"], ["dedicated"]]]);
       const { queue = "" } = address;
