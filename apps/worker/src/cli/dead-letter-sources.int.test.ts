@@ -75,6 +75,13 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     const { stdout } = await dlq("replay", letters[0].id);
     for (const text of [`queue '${origin}'`, "cannot be predicted", '"password":"***"'])
       expect(stdout).toContain(text);
+    const edit = '[{"op":"add","path":"/data/a","value":1}]';
+    expect((await dlq("replay", letters[0].id, "--edit", edit)).stderr).toContain(
+      "an imported message is replayed byte for byte and cannot be edited",
+    );
+    expect((await dlq("put-back", "--source", "biling")).stdout).toBe(
+      "no open dead letters have the source 'biling'",
+    );
     const putBack = ["put-back", "--source", "billing"];
     expect(await dlq(...putBack)).toMatchObject({
       code: 2,

@@ -108,7 +108,9 @@ async function planReplay(
         deps,
         command,
         letter,
-        `dead letters of source '${letter.source}' cannot be edited`,
+        letter.source === "external"
+          ? "an imported message is replayed byte for byte and cannot be edited"
+          : `dead letters of source '${letter.source}' cannot be edited`,
       );
     }
     const plan = letter.source === "external" ? planExternalReplay : planHandoverReplay;

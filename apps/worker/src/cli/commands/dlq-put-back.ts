@@ -46,7 +46,8 @@ export const dlqPutBack: Command = {
     const text = act.dryRun
       ? `would put back ${count === PAGE ? "at least " : ""}${count} dead letter(s)`
       : `put back ${count} dead letter(s)`;
-    output.result({ source, dryRun: act.dryRun, count }, text);
+    const none = `no open dead letters have the source '${source}'`;
+    output.result({ source, dryRun: act.dryRun, count }, count === 0 ? none : text);
   },
 };
 
