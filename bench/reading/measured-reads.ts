@@ -1,4 +1,4 @@
-import { fromPg } from "@sagascope/core/postgres";
+import { diagnoseSubject, fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { getConversation } from "../../apps/web/src/server/reads/conversations/get-conversation.ts";
@@ -11,6 +11,7 @@ import { listInstances } from "../../apps/web/src/server/reads/instances/list-in
 import { getOverview } from "../../apps/web/src/server/reads/overview/get-overview.ts";
 import { getPipes } from "../../apps/web/src/server/reads/pipes/get-pipes.ts";
 import { search } from "../../apps/web/src/server/reads/search/search.ts";
+import { listTimeline } from "../../apps/web/src/server/reads/subjects/list-timeline.ts";
 import { TENANT_ORDERS_FROM } from "../seeding/seed-statements.ts";
 
 /** One read of the console, as its pages ask for it. */
@@ -87,6 +88,16 @@ export function measuredReads(envelope: string): readonly MeasuredRead[] {
         run: ({ prisma }) => search(prisma, text),
       }),
     ),
+    {
+      kind: "search",
+      what: "a subject's diagnosis",
+      run: ({ pool }) => diagnoseSubject(fromPg(pool), "order-42"),
+    },
+    {
+      kind: "search",
+      what: "a subject's timeline",
+      run: ({ prisma }) => listTimeline(prisma, "order-42"),
+    },
     ...INSTANCE_FILTERS.map(
       (filter): MeasuredRead => ({
         kind: "list",

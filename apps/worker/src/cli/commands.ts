@@ -25,6 +25,7 @@ import {
   instancesSkip,
 } from "./commands/instance-actions.ts";
 import { instancesList, instancesShow } from "./commands/instances.ts";
+import { instancesSelect } from "./commands/instances-select.ts";
 import { migrate } from "./commands/migrate.ts";
 import { outboxPurge, outboxStats } from "./commands/outbox.ts";
 import { outboxLetters } from "./commands/outbox-letters.ts";
@@ -65,6 +66,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "instances cancel": instancesCancel,
   "instances rewind": instancesRewind,
   "instances migrate": instancesMigrate,
+  "instances select": instancesSelect,
   "dlq list": dlqList,
   "dlq show": dlqShow,
   "dlq replay": dlqReplay,

@@ -20,7 +20,12 @@ export function jobText(job: ReplayJobView): string {
   return fieldsText([
     [job.dryRun ? "dry run" : "replay job", job.id],
     ["state", job.why === null || job.state === "done" ? job.state : `${job.state}, ${job.why}`],
-    ["letters", `${job.letters} of ${job.subjects} subject(s)`],
+    ...(job.machineId
+      ? ([
+          ["action", JSON.stringify(job.action)],
+          ["instances", `${job.letters} of ${job.machineId}`],
+        ] as const)
+      : ([["letters", `${job.letters} of ${job.subjects} subject(s)`]] as const)),
     ["succeeded", String(job.succeeded)],
     ["failed", String(job.failed)],
     ["held back", String(job.held)],
@@ -39,7 +44,11 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
     jobs.map((job) => [
       job.id,
       job.state,
-      job.dryRun ? "rehearsal" : "replay",
+      job.machineId
+        ? `${job.kind}${job.dryRun ? " (dry run)" : ""}`
+        : job.dryRun
+          ? "rehearsal"
+          : "replay",
       String(job.letters),
       String(job.succeeded),
       String(job.failed + job.held),
@@ -52,6 +61,15 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
 }
 
 export function itemsText(items: readonly ReplayItemView[]): string {
+  if (items[0]?.letterId === "") {
+    const rows = items.map(({ subject, state, outcome, why }) => [
+      subject ?? "-",
+      state,
+      outcome ?? "-",
+      why ?? "-",
+    ]);
+    return tableText(["SUBJECT", "STATE", "OUTCOME", "REASON"], rows, "");
+  }
   return tableText(
     ["LETTER", "SUBJECT", "STATE", "OUTCOME", "CAUSE"],
     items.map((item) => [

@@ -23,8 +23,17 @@ export interface LetterFilter {
 export const SELECTION_PURPOSES = ["replay", "resolve", "archive", "restore", "assign"] as const;
 export type SelectionPurpose = (typeof SELECTION_PURPOSES)[number];
 
-/** What a job does to its letters. */
-export type JobKind = Extract<SelectionPurpose, "replay" | "resolve">;
+/** The actions that a job can apply to many instances. */
+export const BULK_ACTIONS = ["send", "resume", "cancel", "migrate"] as const;
+export type BulkActionKind = (typeof BULK_ACTIONS)[number];
+
+/** What a job does to its dead letters or instances. */
+export type JobKind = Extract<SelectionPurpose, "replay" | "resolve"> | BulkActionKind;
+
+/** Whether a job or selection is of instances. Its `letters` then count instances. */
+export function isBulkAction(kind: string): kind is BulkActionKind {
+  return BULK_ACTIONS.some((action) => action === kind);
+}
 
 /** Dead letters as they were when somebody looked: what is replayed is what was seen. */
 export interface LetterSelection {

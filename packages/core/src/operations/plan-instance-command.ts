@@ -88,7 +88,8 @@ async function planAction(
 /** @returns the action, or what is wrong with it */
 function actionOf(command: CommandRecord, kind: InstanceActionKind): InstanceAction | string {
   try {
-    return parseInstanceAction(kind, command.parameters);
+    const { jobId: _job, ...parameters } = command.parameters;
+    return parseInstanceAction(kind, parameters);
   } catch (error) {
     if (error instanceof OperationRefusedError) return error.message;
     throw error;

@@ -1,4 +1,5 @@
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { REHEARSED_MIN, TYPED_ABOVE } from "@/lib/job-start.ts";
 import { endedOf, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Tone } from "@/ui/state-table.ts";
@@ -9,10 +10,6 @@ export type Selection = RouterOutputs["replayJobs"]["selection"];
 /** A job over one. */
 export type Job = RouterOutputs["replayJobs"]["get"];
 
-/** Above this the count has to be typed: a number that nobody read is no consent. */
-export const TYPED_ABOVE = 100;
-/** So many letters have to be rehearsed before a replay; all of them where there are fewer. */
-export const REHEARSED_MIN = 1_000;
 /** Each stands in the audit by itself. */
 export const ARCHIVED_MAX = 10_000;
 

@@ -12,6 +12,7 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { columnsOf, writeColumns } from "./columns.ts";
 import { type ChosenInstance, toggleChosen } from "./compare-choice.ts";
+import { BulkActionButton } from "./components/bulk-action-button.tsx";
 import { ColumnsMenu } from "./components/columns-menu.tsx";
 import { CompareBar } from "./components/compare-bar.tsx";
 import { ExportMenu } from "./components/export-menu.tsx";
@@ -69,6 +70,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
         sub={count}
         actions={
           <>
+            <BulkActionButton filter={filter} chosen={chosen} />
             {views}
             <ColumnsMenu
               columns={columns}

@@ -14,10 +14,13 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Time } from "@/ui/time.tsx";
+import { ApplyButton } from "./components/apply-button.tsx";
+import { InstanceJobFacts } from "./components/instance-job-facts.tsx";
 import { JobControls } from "./components/job-controls.tsx";
 import { JobFacts } from "./components/job-facts.tsx";
 import { JobItems } from "./components/job-items.tsx";
 import { JobProgress } from "./components/job-progress.tsx";
+import { isOfInstances } from "./instance-job-words.ts";
 import { isMoving, type Job, jobTitle, stateLook } from "./job-words.ts";
 import { useSpeed } from "./use-speed.ts";
 
@@ -52,18 +55,21 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
   );
   const speed = useSpeed(job, seenAtMs);
   const { tone, glyph, label } = stateLook(job);
-  const mayChange = me.data?.permissions.includes("replay") ?? false;
+  const mayChange =
+    me.data?.permissions.includes(isOfInstances(job) ? "operate" : "replay") ?? false;
   return (
     <>
       <PageTitle
         title={jobTitle(job)}
         actions={
-          job.kind === "replay" &&
-          job.dryRun && (
-            <ButtonLink glyph="replay" href={paths.deadLetters({ selection: job.selectionId })}>
-              Replay these dead letters…
-            </ButtonLink>
-          )
+          isOfInstances(job)
+            ? job.dryRun && mayChange && <ApplyButton job={job} />
+            : job.kind === "replay" &&
+              job.dryRun && (
+                <ButtonLink glyph="replay" href={paths.deadLetters({ selection: job.selectionId })}>
+                  Replay these dead letters…
+                </ButtonLink>
+              )
         }
       >
         <ToneChip tone={tone} glyph={glyph}>
@@ -92,7 +98,7 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
           <JobProgress job={job} />
           {isMoving(job) && <SpeedLine job={job} speed={speed} />}
           <JobControls job={job} mayChange={mayChange} roleName={me.data?.role} />
-          <JobFacts job={job} />
+          {isOfInstances(job) ? <InstanceJobFacts job={job} /> : <JobFacts job={job} />}
         </div>
         <JobItems job={job} />
       </div>

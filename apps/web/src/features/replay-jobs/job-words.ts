@@ -5,6 +5,7 @@ import type { RouterInputs, RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { Share } from "@/ui/meter.tsx";
 import type { Tone } from "@/ui/state-table.ts";
+import { isOfInstances } from "./instance-job-words.ts";
 
 /** A bulk replay, a rehearsal of one, or letters being resolved. */
 export type Job = RouterOutputs["replayJobs"]["get"];
@@ -17,11 +18,14 @@ export function jobTitle({
   dryRun,
   letters,
 }: Pick<Job, "kind" | "dryRun" | "letters">): string {
+  if (isOfInstances({ kind }))
+    return `${kindWords({ kind, dryRun })} of ${formatPlural(letters, "instance")}`;
   return `${kindWords({ kind, dryRun })} of ${formatPlural(letters, "dead letter")}`;
 }
 
 /** What kind of job it is. */
 export function kindWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
+  if (isOfInstances({ kind })) return dryRun ? `Dry run: bulk ${kind}` : `Bulk ${kind}`;
   if (dryRun) return "Dry run";
   return kind === "resolve" ? "Resolution" : "Replay";
 }
@@ -148,6 +152,8 @@ export function itemLook(
 ): { readonly label: string; readonly tone: Tone } {
   const look = ITEM_STATES[state] ?? { label: state, tone: "plain" as const };
   if (outcome === null) return look;
+  if (isOfInstances({ kind }) && outcome === "processed")
+    return { ...look, label: dryRun ? "would be applied" : "applied" };
   if (kind === "resolve" && outcome === "processed") return { ...look, label: "resolved" };
   const words = OUTCOMES[outcome];
   return { ...look, label: words ? words[dryRun ? "dry" : "real"] : outcome };

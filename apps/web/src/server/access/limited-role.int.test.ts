@@ -268,7 +268,7 @@ describe("somebody who may only see one machine", () => {
   it("may do to their own machine what is told apart by machine", async () => {
     const ids = { ids: ["letter-open"], machine: "parcel" };
     for (const path of ACTIONS_BY_MACHINE) {
-      if (path.startsWith("replayJobs.") && path !== "replayJobs.preview") continue; // below
+      if (/^(replay|instance)Jobs\.(?!preview)/.test(path)) continue; // below, and in instance-job.int.test.ts
       const input = { ...asked("open"), ...ids };
       expect(await isWithinMachines(database, path, input, ["parcel"]), path).toBe(true);
     }

@@ -62,6 +62,11 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "replayJobs.rehearse": ofSelection,
   "replayJobs.start": ofSelection,
   "replayJobs.change": ofJob,
+  "instanceJobs.preview": ofFilter,
+  "instanceJobs.dryRun": ofSelection,
+  "instanceJobs.start": ofSelection,
+  "instanceJobs.change": ofJob,
+  "instanceJobs.setPace": ofJob,
 };
 
 /** What a person keeps for themselves, or tries out on what they typed, which is no machine's. */
@@ -114,7 +119,8 @@ async function machinesOfSelection(
      FROM sagascope.letter_selection s
      JOIN sagascope.letter_selection_item i ON i.selection_no = s.no
      JOIN sagascope.dead_letter d ON d.id = i.letter_id
-     WHERE ${condition}`,
+     WHERE ${condition}
+     UNION SELECT s.machine_id FROM sagascope.letter_selection s WHERE s.machine_id IS NOT NULL AND ${condition}`,
     [textOf(id)],
   );
   return rows.map(({ machine }) => machine);

@@ -50,10 +50,12 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   setting: "key = 'asyncapi.public'",
   // One that retention is taking away has lost its hash, and with it letters that would say whose it is.
   letter_selection:
-    "hash <> '' AND NOT EXISTS ($OTHERS WHERE i.selection_no = letter_selection.no AND $OTHER)",
-  letter_selection_item: "letter_id IN ($LETTERS)",
-  replay_job: "NOT EXISTS ($OTHERS WHERE i.selection_no = replay_job.selection_no AND $OTHER)",
-  replay_item: "letter_id IN ($LETTERS)",
+    "hash <> '' AND (machine_id = ANY($M) OR (machine_id IS NULL AND NOT EXISTS ($OTHERS WHERE i.selection_no = letter_selection.no AND $OTHER)))",
+  letter_selection_item: "letter_id IN ($LETTERS) OR selection_no IN ($SELECTIONS)",
+  replay_job: `selection_no IN ($SELECTIONS)
+    OR (kind IN ('replay', 'resolve') AND NOT EXISTS ($OTHERS WHERE i.selection_no = replay_job.selection_no AND $OTHER))`,
+  replay_item:
+    "letter_id IN ($LETTERS) OR job_no IN (SELECT no FROM sagascope.replay_job WHERE selection_no IN ($SELECTIONS))",
 };
 
 /** Functions of ours that read no table. */
@@ -66,6 +68,8 @@ const PURE_FUNCTIONS: ReadonlySet<string> = new Set([
 ]);
 
 const LETTERS = "SELECT id FROM sagascope.dead_letter WHERE machine_id = ANY($M)";
+/** Selections of instances, each of one machine. */
+const SELECTIONS = "SELECT no FROM sagascope.letter_selection WHERE machine_id = ANY($M)";
 const OTHERS = `SELECT 1 FROM sagascope.letter_selection_item i
   LEFT JOIN sagascope.dead_letter d ON d.id = i.letter_id`;
 const OTHER = "(d.machine_id IS NULL OR d.machine_id <> ALL($M))";
@@ -102,6 +106,7 @@ export function narrowSql(text: string, machines: readonly string[]): string {
 function expressionOf(table: string, names: string): string {
   const rows = (ROWS_BY_TABLE[table] ?? "false")
     .replaceAll("$LETTERS", LETTERS)
+    .replaceAll("$SELECTIONS", SELECTIONS)
     .replaceAll("$OTHERS", OTHERS)
     .replaceAll("$OTHER", OTHER)
     .replaceAll("$M", () => names);

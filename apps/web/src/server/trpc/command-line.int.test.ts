@@ -99,6 +99,41 @@ describe("the command line with a token", () => {
     });
   });
 
+  it("diagnoses a subject, and applies a bulk action to instances", async () => {
+    const token = await tokenFor("operate");
+    await publish(database.pool, "commands", "pay", "many-1", { n: 1 });
+    await eventually(
+      "its instance",
+      async () =>
+        (await database.prisma.instance.findFirst({ where: { subject: "many-1" } })) ?? undefined,
+    );
+    expect((await cli(token, "diagnose", "many-1")).stdout).toContain("till is waiting for pay.");
+    const seen = await cli(
+      token,
+      "instances",
+      "select",
+      "cancel",
+      "--machine",
+      "till",
+      "--subjects",
+      "many-1",
+      "--json",
+    );
+    const { id, hash } = JSON.parse(seen.stdout);
+    const run = await cli(
+      token,
+      "replay-job",
+      "start",
+      id,
+      "--hash",
+      hash,
+      "--wait",
+      "1m",
+      "--json",
+    );
+    expect(JSON.parse(run.stdout)).toMatchObject({ kind: "cancel", dryRun: true, succeeded: 1 });
+  });
+
   it("replays a selection in bulk", async () => {
     const token = await tokenFor("operate");
     for (const n of [1, 2, 3]) await letterOf(`bulk-${n}`);

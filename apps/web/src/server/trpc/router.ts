@@ -8,6 +8,7 @@ import { commandLineRouter } from "./routers/command-line.ts";
 import { conversationsRouter } from "./routers/conversations.ts";
 import { deadLettersRouter } from "./routers/dead-letters.ts";
 import { envelopesRouter } from "./routers/envelopes.ts";
+import { instanceJobsRouter } from "./routers/instance-jobs.ts";
 import { instancesRouter } from "./routers/instances.ts";
 import { liveRouter } from "./routers/live.ts";
 import { machinesRouter } from "./routers/machines.ts";
@@ -38,6 +39,7 @@ export const appRouter = router({
   conversations: conversationsRouter,
   deadLetters: deadLettersRouter,
   envelopes: envelopesRouter,
+  instanceJobs: instanceJobsRouter,
   instances: instancesRouter,
   live: liveRouter,
   machines: machinesRouter,

@@ -139,7 +139,8 @@ async function act(invocation: Invocation, key: string, asked: InstanceAction): 
   throwUnlessDone(asked.kind, report);
 }
 
-async function readPayload({ options, cwd }: Invocation) {
+/** The JSON of `--payload` or `--payload-file`. */
+export async function readPayload({ options, cwd }: Invocation) {
   const file = textOf(options, "payload-file");
   const text = textOf(options, "payload");
   if (file === undefined) return jsonOf("--payload", text);

@@ -9,7 +9,8 @@ import { fieldsText, tableText, timeText } from "../table-text.ts";
 import { diagnosisText } from "./diagnose.ts";
 
 const LIST_LIMIT = 50;
-const PHASES = [
+/** The values of `--phase`. */
+export const PHASES = [
   "running",
   "compensating",
   "completed",
@@ -20,8 +21,7 @@ const PHASES = [
 
 /** `sagascope instances show` */
 export const instancesShow: Command = {
-  summary:
-    "Show an instance's current state and how it got there; secrets in its context are masked.",
+  summary: "Show an instance's current state and its diagnosis; secrets in its context are masked.",
   usage: "KEY | MACHINE SUBJECT",
   options: DOOR_OPTIONS,
   help: DOOR_HELP,

@@ -68,7 +68,7 @@ export const replayJobPreview: Command = {
 
 /** `sagascope replay-job start` */
 export const replayJobStart: Command = {
-  summary: "Replay a frozen selection of dead letters (dry run by default).",
+  summary: "Run a frozen selection of dead letters or instances (dry run by default).",
   usage:
     "SELECTION --hash HASH [--no-dry-run --yes --reason TEXT] [--canary 5] [--rate N] [--parallel 32] [--pause-at 20] [--force] [--wait 10m]",
   options: {

@@ -26,9 +26,22 @@ export function consoleDoor(api: ConsoleApi): OperatorDoor {
     note: (cause, note, reason) => api.mutate("deadLetters.note", { cause, note, reason }),
     preview: (project, { consumer: machine, eventType: type, subject: q, ...filter }) =>
       api.mutate("replayJobs.preview", { project, machine, type, q, ...filter }),
-    startJob: ({ dryRun = true, ...request }) =>
-      api.mutate(dryRun ? "replayJobs.rehearse" : "replayJobs.start", request),
-    changeJob: (id, change, reason) => api.mutate("replayJobs.change", { id, change, reason }),
+    selectInstances: (filter, action) => api.mutate("instanceJobs.preview", { ...filter, action }),
+    async startJob({ dryRun = true, ...request }) {
+      const { selectionId: id } = request;
+      const ofInstances = await api.query("instanceJobs.selection", { id });
+      if (ofInstances)
+        return api.mutate(dryRun ? "instanceJobs.dryRun" : "instanceJobs.start", request);
+      return api.mutate(dryRun ? "replayJobs.rehearse" : "replayJobs.start", request);
+    },
+    async changeJob(id, change, reason) {
+      const job = await orUndefined(api.query<ReplayJobView>("replayJobs.get", { id }));
+      return api.mutate(job?.machineId ? "instanceJobs.change" : "replayJobs.change", {
+        id,
+        change,
+        reason,
+      });
+    },
     listJobs: (limit) => api.query("replayJobs.list", { limit }),
     findJob: (id) => orUndefined(api.query<ReplayJobView>("replayJobs.get", { id })),
     listItems: (id, all, limit) =>

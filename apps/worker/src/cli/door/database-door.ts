@@ -7,7 +7,9 @@ import {
   findLetterCare,
   findLetterView,
   findReplayJob,
+  freezeInstances,
   freezeSelection,
+  listInstanceTargets,
   listLetterGroups,
   listLetters,
   listReplayItems,
@@ -59,6 +61,17 @@ export function databaseDoor(
     async preview(named, filter) {
       const project = await chooseLetterProject(sql, named, filter);
       return freezeSelection(sql, { project, filter, actor });
+    },
+    async selectInstances(filter, action) {
+      const targets = await listInstanceTargets(sql, filter, action);
+      const kept = { ...filter, subjects: filter.subjects?.length };
+      return freezeInstances(sql, {
+        machineId: filter.machine,
+        action,
+        targets,
+        filter: kept,
+        actor,
+      });
     },
     async startJob(request) {
       return getJob(sql, await startReplayJob(sql, { ...request, actor }));

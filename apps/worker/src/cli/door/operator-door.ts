@@ -2,6 +2,9 @@ import type { EditStep, ReplayReport } from "@sagascope/core";
 import type {
   AuditFilter,
   AuditView,
+  BulkAction,
+  InstanceSelection,
+  InstanceTargetFilter,
   JobChange,
   JobRequest,
   LetterCare,
@@ -67,6 +70,7 @@ export interface OperatorDoor extends EngineDoor {
   assign(fingerprint: string, assignee: string | undefined, reason?: string): Promise<void>;
   note(fingerprint: string, note: string, reason?: string): Promise<void>;
   preview(project: string | undefined, filter: LetterFilter): Promise<LetterSelection>;
+  selectInstances(filter: InstanceTargetFilter, action: BulkAction): Promise<InstanceSelection>;
   startJob(request: Omit<JobRequest, "actor">): Promise<ReplayJobView>;
   changeJob(id: string, change: JobChange, reason: string | undefined): Promise<ReplayJobView>;
   listJobs(limit: number): Promise<readonly ReplayJobView[]>;

@@ -1,9 +1,10 @@
-import type {
-  JobKind,
-  JobSettings,
-  JobState,
-  LetterFilter,
-  SelectionPurpose,
+import {
+  isBulkAction,
+  type JobKind,
+  type JobSettings,
+  type JobState,
+  type LetterFilter,
+  type SelectionPurpose,
 } from "../../engine/replay-jobs.ts";
 import type { AuditEntry } from "../../engine/step-commit.ts";
 import type { JsonObject } from "../../kernel/json.ts";
@@ -72,8 +73,12 @@ export function requirePace({ parallel, ratePerSecond }: JobPace): void {
  *
  * @throws {ReplayRefusedError} if the selection was frozen for something that is no job
  */
-export function jobKindOf(purpose: SelectionPurpose, meant?: JobKind): JobKind {
+export function jobKindOf(purpose: SelectionPurpose | JobKind, meant?: JobKind): JobKind {
   const isMeant = meant === undefined || meant === purpose;
+  if (isBulkAction(purpose)) {
+    if (isMeant) return purpose;
+    throw refused(`the selection is of instances, and was frozen for the action '${purpose}'`);
+  }
   if (isMeant && (purpose === "replay" || purpose === "resolve")) return purpose;
   throw refused(
     `the selection was frozen to ${purpose} its dead letters: preview it again for a job`,

@@ -1,4 +1,5 @@
 export {
+  isBulkAction,
   type LetterFilter,
   type LetterSelection,
   SELECTION_PURPOSES,
@@ -12,6 +13,12 @@ export type {
 } from "../../operations/command-request.ts";
 export type { SubjectDiagnosis } from "../../operations/diagnosis/diagnose.ts";
 export type { Diagnosis } from "../../operations/diagnosis/diagnosis.ts";
+export {
+  appliesToFailed,
+  type BulkAction,
+  type InstanceTarget,
+  SELECTED_INSTANCES_MAX,
+} from "../../operations/jobs/bulk-action.ts";
 export {
   JOB_CHANGES,
   type JobChange,
@@ -176,7 +183,16 @@ export { readDisplayRedaction } from "./projects/read-redaction.ts";
 export { registerProject } from "./projects/register-project.ts";
 export { changeReplayJob } from "./replay-jobs/change-job.ts";
 export { findSelection, type SelectionView } from "./replay-jobs/find-selection.ts";
+export {
+  findInstanceSelection,
+  freezeInstances,
+  type InstanceSelection,
+} from "./replay-jobs/freeze-instances.ts";
 export { freezeSelection } from "./replay-jobs/freeze-selection.ts";
+export {
+  type InstanceTargetFilter,
+  listInstanceTargets,
+} from "./replay-jobs/list-instance-targets.ts";
 export {
   findReplayJob,
   JOB_ITEM_FILTERS,

@@ -9,6 +9,7 @@ import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
+import { isOfInstances } from "../instance-job-words.ts";
 import { type Job, pauseWords } from "../job-words.ts";
 
 type Change = "pause" | "resume" | "cancel";
@@ -89,7 +90,7 @@ function PaceForm({ job }: { readonly job: Job }) {
   const rate = typed.rate ?? (job.ratePerSecond === null ? "" : String(job.ratePerSecond));
   const parallel = typed.parallel ?? String(job.parallel);
   const setPace = useMutation(
-    trpc.replayJobs.setPace.mutationOptions({
+    (isOfInstances(job) ? trpc.instanceJobs : trpc.replayJobs).setPace.mutationOptions({
       onSuccess: (changed) =>
         queryClient.setQueryData(trpc.replayJobs.get.queryKey({ id: job.id }), changed),
     }),
@@ -147,7 +148,7 @@ function ChangeForm(props: {
   const queryClient = useQueryClient();
   const [reason, setReason] = useState("");
   const act = useMutation(
-    trpc.replayJobs.change.mutationOptions({
+    (isOfInstances(job) ? trpc.instanceJobs : trpc.replayJobs).change.mutationOptions({
       onSuccess: (changed) => {
         queryClient.setQueryData(trpc.replayJobs.get.queryKey({ id: job.id }), changed);
         onDone();

@@ -12,6 +12,7 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { isOfInstances } from "../instance-job-words.ts";
 import { itemDetails, itemLook, type Job, type Which, whichOptions } from "../job-words.ts";
 
 type Item = RouterOutputs["replayJobs"]["items"][number];
@@ -35,15 +36,13 @@ export function JobItems({ job }: { readonly job: Job }) {
     { intervalMs: REFRESH_MS },
   );
   const rows = query.data ?? [];
-  const keys = useRowKeys(
-    rows.map(({ ordinal, letterId }) => ({
-      id: String(ordinal),
-      href: paths.deadLetter(letterId),
-    })),
-  );
+  const keys = useRowKeys(rows.map((item) => ({ id: String(item.ordinal), href: hrefOf(item) })));
   const last = rows.length === PAGE_ROWS ? rows.at(-1)?.ordinal : undefined;
   return (
-    <Card label="Dead letters" className="flex min-h-96 flex-col overflow-hidden drawer:min-h-0">
+    <Card
+      label={isOfInstances(job) ? "Instances" : "Dead letters"}
+      className="flex min-h-96 flex-col overflow-hidden drawer:min-h-0"
+    >
       <div className="flex flex-none items-center gap-2 overflow-x-auto border-b border-line px-2.5 py-1.5">
         <Segmented
           label="Filter by status"
@@ -61,7 +60,14 @@ export function JobItems({ job }: { readonly job: Job }) {
               <ItemTable items={items} job={job} rowProps={keys.rowProps} onSelect={keys.select} />
             </div>
           ) : (
-            <EmptyState title="No matching dead letters in this job." because="filtered">
+            <EmptyState
+              title={
+                isOfInstances(job)
+                  ? "No matching instances in this job."
+                  : "No matching dead letters in this job."
+              }
+              because="filtered"
+            >
               {after > 0 ? "No more results." : "Choose another filter above."}
             </EmptyState>
           )
@@ -97,14 +103,14 @@ function ItemTable(props: {
 }) {
   const { items, job, rowProps, onSelect } = props;
   return (
-    <Table caption="Dead letters in the job">
+    <Table caption={isOfInstances(job) ? "Instances in the job" : "Dead letters in the job"}>
       <thead>
         <tr className="sticky top-0 z-[1] bg-surface">
           <Th end className="max-narrow:hidden">
             No.
           </Th>
-          <Th>Dead letter</Th>
-          <Th className="max-narrow:hidden">Type</Th>{" "}
+          <Th>{isOfInstances(job) ? "Subject" : "Dead letter"}</Th>
+          {!isOfInstances(job) && <Th className="max-narrow:hidden">Type</Th>}
           <Th className="max-narrow:hidden">Instance</Th>
           <Th>Outcome</Th>
           <Th className="max-narrow:hidden">Details</Th>
@@ -137,17 +143,19 @@ function ItemCells({ item, job }: { readonly item: Item; readonly job: Job }) {
         {subject === null ? (
           <span className="mono text-ink-3">{letterId}, deleted</span>
         ) : (
-          <Link href={paths.deadLetter(letterId)} className="mono font-strong hover:underline">
+          <Link href={hrefOf(item)} className="mono font-strong hover:underline">
             {subject}
           </Link>
         )}
       </Td>
-      <Td
-        className="mono max-w-48 truncate text-ink-2 max-narrow:hidden"
-        title={eventType ?? undefined}
-      >
-        {eventType}
-      </Td>
+      {!isOfInstances(job) && (
+        <Td
+          className="mono max-w-48 truncate text-ink-2 max-narrow:hidden"
+          title={eventType ?? undefined}
+        >
+          {eventType}
+        </Td>
+      )}
       <Td className="max-w-36 truncate max-narrow:hidden">
         {machineId && subject !== null ? (
           <Link href={paths.instance(machineId, subject)} className="link mono">
@@ -166,4 +174,10 @@ function ItemCells({ item, job }: { readonly item: Item; readonly job: Job }) {
       </Td>
     </>
   );
+}
+
+function hrefOf({ letterId, machineId, subject }: Item): string {
+  return letterId === ""
+    ? paths.instance(machineId ?? "", subject ?? "")
+    : paths.deadLetter(letterId);
 }

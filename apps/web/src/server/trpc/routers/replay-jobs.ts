@@ -5,6 +5,7 @@ import {
   SELECTION_PURPOSES,
 } from "@sagascope/core/postgres";
 import { z } from "zod";
+import { requireJobOf } from "../../operations/instance-job.ts";
 import {
   changeJob,
   getJob,
@@ -127,10 +128,16 @@ export const replayJobsRouter = router({
         reason,
       }),
     )
-    .mutation(({ ctx, input }) => setPace(ctx.pool, ctx.actor, input)),
+    .mutation(async ({ ctx, input }) => {
+      await requireJobOf(ctx.pool, input.id, "dead letters");
+      return setPace(ctx.pool, ctx.actor, input);
+    }),
 
   /** Pause it, let it go on, or end it. */
   change: protectedProcedure("replay")
     .input(z.object({ id, change: z.enum(JOB_CHANGES), reason }))
-    .mutation(({ ctx, input }) => changeJob(ctx.pool, ctx.actor, input)),
+    .mutation(async ({ ctx, input }) => {
+      await requireJobOf(ctx.pool, input.id, "dead letters");
+      return changeJob(ctx.pool, ctx.actor, input);
+    }),
 });

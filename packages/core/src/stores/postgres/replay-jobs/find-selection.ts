@@ -21,7 +21,7 @@ const FIND_SELECTION = `
          created_by AS "createdBy", coalesce(cardinality(excluded_ids), 0) AS "excludedCount",
          ${named(`ARRAY(SELECT letter_id FROM sagascope.letter_selection_item WHERE selection_no = s.no AND ordinal <= ${SAMPLE_MAX})`)} AS sample,
          ${named(`s.excluded_ids[1:${EXCLUDED_MAX}]`)} AS excluded
-  FROM sagascope.letter_selection s WHERE id = $1`;
+  FROM sagascope.letter_selection s WHERE id = $1 AND machine_id IS NULL`;
 
 /** Whatever is deleted by now is in none of the kinds. */
 const LIST_KINDS = `

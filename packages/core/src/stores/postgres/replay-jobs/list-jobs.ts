@@ -9,7 +9,7 @@ const VIEW_COLUMNS = `
   j.open, j.succeeded, j.failed, j.held, j.skipped,
   j.letters - j.open - j.succeeded - j.failed - j.held - j.skipped AS waiting, j.outcomes,
   j.handed_out AS "handedOut", j.created_at AS "createdAt", j.finished_at AS "finishedAt", s.id AS "selectionId", s.hash, s.filter,
-  s.cut_off_at AS "cutOffAt", s.subjects, s.left_out AS "leftOut"`;
+  s.cut_off_at AS "cutOffAt", s.subjects, s.left_out AS "leftOut", s.machine_id AS "machineId", s.action`;
 const FROM =
   "FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no";
 
@@ -21,11 +21,22 @@ const LIST_JOBS = `
   ORDER BY j.created_at DESC, j.id DESC LIMIT $1`;
 const FIND_JOB = `SELECT ${VIEW_COLUMNS} ${FROM} WHERE j.id = $1`;
 
+const MACHINE_OF_JOB = `SELECT s.machine_id ${FROM} WHERE j.id = $1`;
+const WHY_OF_INSTANCE = `
+  CASE WHEN i.subject IS NULL THEN NULL
+       WHEN i.state = 'skipped' THEN 'the instance changed or was deleted after it was selected'
+       WHEN i.outcome = 'ignored' THEN c.result -> 'warnings' ->> 0
+       WHEN i.outcome = 'dead_lettered' THEN (
+         SELECT d.errors -> -1 ->> 'message' FROM sagascope.dead_letter d
+         WHERE d.subject = i.subject AND d.machine_id = c.target ->> 'machineId' AND d.last_seen_at >= c.requested_at
+         ORDER BY d.last_seen_at LIMIT 1) END`;
+
 /** In the order of the selection. The failure is in the command's report or, for a retried service call, in the occurrence that followed. */
 const itemsText = (condition: string) => `
-  SELECT i.ordinal, i.letter_id AS "letterId", l.subject, l.consumer, l.machine_id AS "machineId",
+  SELECT i.ordinal, coalesce(i.letter_id, '') AS "letterId", coalesce(l.subject, i.subject) AS subject, l.consumer,
+         coalesce(l.machine_id, CASE WHEN i.subject IS NOT NULL THEN (${MACHINE_OF_JOB}) END) AS "machineId",
          l.event_type AS "eventType", l.cause_title AS "causeTitle", i.state, i.outcome, i.command_id AS "commandId",
-         coalesce(c.result -> 'error' ->> 'message', c.result -> 'refusals' ->> 0, (
+         coalesce(c.result -> 'error' ->> 'message', c.result -> 'refusals' ->> 0, ${WHY_OF_INSTANCE}, (
            SELECT o.errors -> -1 ->> 'message' FROM sagascope.dead_letter_occurrence o
            WHERE i.outcome = 'dead_lettered' AND o.letter_id = i.letter_id AND o.at >= c.requested_at
            ORDER BY o.number LIMIT 1)) AS why
@@ -84,11 +95,15 @@ export interface ReplayJobView {
   readonly cutOffAt: Date;
   readonly subjects: number;
   readonly leftOut: Readonly<Record<string, number>>;
+  /** Of a job on instances, whose `letters` count instances: their machine, and the masked action. */
+  readonly machineId?: string | null;
+  readonly action?: JsonObject | null;
 }
 
 /** One letter of a job. */
 export interface ReplayItemView {
   readonly ordinal: number;
+  /** Empty for an instance. */
   readonly letterId: string;
   /** Of the letter, as what follows: null once it is deleted. */
   readonly subject: string | null;

@@ -1,5 +1,6 @@
-import type { SelectionPurpose } from "../../../engine/replay-jobs.ts";
+import type { JobKind, SelectionPurpose } from "../../../engine/replay-jobs.ts";
 import { newId } from "../../../kernel/ids.ts";
+import type { JsonObject } from "../../../kernel/json.ts";
 import { ReplayRefusedError } from "../../../operations/errors.ts";
 import {
   alreadyProblem,
@@ -15,8 +16,8 @@ import type { Sql, SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
 
-const FIND_SELECTION =
-  "SELECT project, purpose, letters, hash FROM sagascope.letter_selection WHERE id = $1";
+const FIND_SELECTION = `
+  SELECT project, purpose, letters, hash, machine_id AS "machineId", action, filter FROM sagascope.letter_selection WHERE id = $1`;
 /** Retention, too, changes the hash of a selection that it begins to take away. */
 const ANOTHER_HASH = "replay-job: the selection's hash does not match: preview it again";
 /** Of a selection, the real one that is under way. */
@@ -34,8 +35,8 @@ const START = `
     FROM sagascope.letter_selection WHERE id = $2 AND hash = $11
     RETURNING no, selection_no
   ), items AS (
-    INSERT INTO sagascope.replay_item (job_no, ordinal, letter_id, lane, turn, state)
-    SELECT job.no, i.ordinal, i.letter_id, i.lane, i.turn, CASE WHEN i.turn = 1 THEN 'ready' ELSE 'blocked' END
+    INSERT INTO sagascope.replay_item (job_no, ordinal, letter_id, subject, revision, lane, turn, state)
+    SELECT job.no, i.ordinal, i.letter_id, i.subject, i.revision, i.lane, i.turn, CASE WHEN i.turn = 1 THEN 'ready' ELSE 'blocked' END
     FROM job JOIN sagascope.letter_selection_item i ON i.selection_no = job.selection_no
   )
   SELECT no FROM job`;
@@ -44,13 +45,20 @@ const WAKE = `SELECT pg_notify('${COMMANDS_CHANNEL}', $1), pg_notify('sagascope_
 
 interface Selection {
   readonly project: string;
-  readonly purpose: SelectionPurpose;
+  readonly purpose: SelectionPurpose | JobKind;
   readonly letters: number;
   readonly hash: string;
 }
 
+/** What only a selection of instances has. */
+interface InstanceColumns {
+  readonly machineId: string | null;
+  readonly action: JsonObject | null;
+  readonly filter: JsonObject;
+}
+
 /**
- * Begin to replay or resolve a frozen selection, or to rehearse that. Workers do it; a real one stands in the audit.
+ * Start the job that a selection of dead letters or instances was frozen for, or its dry run. Workers do it; a real one stands in the audit.
  *
  * @returns the job's id
  * @throws {ReplayRefusedError} if there is no such selection, its hash is another, it is being replayed already, or a
@@ -100,7 +108,9 @@ export async function startReplayJob(sql: SqlPool, request: JobRequest): Promise
 const noSelection = (id: string) => `replay-job: no selection with id '${id}'`;
 
 async function getSelection(tx: Sql, { selectionId, hash, kind }: JobRequest): Promise<Selection> {
-  const [found] = await tx.query<Selection>("find selection", FIND_SELECTION, [selectionId]);
+  const [found] = await tx.query<Selection & InstanceColumns>("find selection", FIND_SELECTION, [
+    selectionId,
+  ]);
   if (found === undefined) {
     throw new ReplayRefusedError(noSelection(selectionId));
   }
@@ -108,5 +118,6 @@ async function getSelection(tx: Sql, { selectionId, hash, kind }: JobRequest): P
     throw new ReplayRefusedError(ANOTHER_HASH);
   }
   jobKindOf(found.purpose, kind);
-  return found;
+  const { machineId, action: _action, filter: _filter, ...ofLetters } = found;
+  return machineId === null ? ofLetters : found;
 }

@@ -1,7 +1,8 @@
 import { formatPlural } from "@/lib/format-number.ts";
+import { TYPED_ABOVE } from "@/lib/job-start.ts";
 import { TextField } from "@/ui/field.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
-import { type Selection, TYPED_ABOVE } from "../../bulk-words.ts";
+import type { Selection } from "../../bulk-words.ts";
 
 /** Why, and for many letters their number once more. Neither is ever filled in for somebody. */
 export function ConsentFields(props: {

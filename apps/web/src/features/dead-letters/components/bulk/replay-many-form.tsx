@@ -3,6 +3,7 @@ import Link from "next/link";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
+import { numbersOf } from "@/lib/job-start.ts";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -170,30 +171,4 @@ function NumberField(props: {
       onChange={(event) => onChange(event.target.value)}
     />
   );
-}
-
-interface Numbers {
-  readonly canary: number;
-  readonly ratePerSecond?: number;
-  readonly pauseShare: number;
-}
-
-/** What was typed as the job takes it; undefined if a number is none. Bounds are the server's to say. */
-function numbersOf(pace: {
-  readonly canary: string;
-  readonly rate: string;
-  readonly pauseAt: string;
-}): Numbers | undefined {
-  const canary = Number(pace.canary);
-  const rate = pace.rate.trim() === "" ? undefined : Number(pace.rate);
-  const pauseAt = Number(pace.pauseAt);
-  const isWhole = pace.canary.trim() !== "" && Number.isInteger(canary) && canary >= 0;
-  const isRate = rate === undefined || (Number.isFinite(rate) && rate > 0);
-  const isShare = pace.pauseAt.trim() !== "" && pauseAt >= 0 && pauseAt <= 100;
-  if (!isWhole || !isRate || !isShare) return undefined;
-  return {
-    canary,
-    pauseShare: pauseAt / 100,
-    ...(rate === undefined ? {} : { ratePerSecond: rate }),
-  };
 }

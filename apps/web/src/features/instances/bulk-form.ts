@@ -1,0 +1,59 @@
+import { parseExact } from "@sagascope/core/json-text";
+import type { RouterInputs } from "@/trpc/react.tsx";
+import type { ChosenInstance } from "./compare-choice.ts";
+import type { InstanceFilter } from "./instance-filter.ts";
+
+type Preview = RouterInputs["instanceJobs"]["preview"];
+
+/** What is typed into the bulk dialog. */
+export interface BulkForm {
+  readonly kind: Preview["action"]["kind"];
+  readonly event: string;
+  readonly payload: string;
+  readonly version: string;
+  readonly states: string;
+}
+
+/** Which instances a bulk action is for: the ticked rows, or else all that the filter finds. A string says why there are none. */
+export function targetOf(
+  filter: InstanceFilter,
+  chosen: readonly ChosenInstance[],
+): Omit<Preview, "action"> | string {
+  const [machine, ...others] = new Set(chosen.map(({ machineId }) => machineId));
+  if (others.length > 0)
+    return "The ticked instances belong to several machines. Tick those of one machine.";
+  if (machine !== undefined) return { machine, subjects: chosen.map(({ subject }) => subject) };
+  if (filter.machine === undefined) return "Filter by a machine, or tick instances of one machine.";
+  return { ...filter, machine: filter.machine };
+}
+
+/** The form as an action. A string says what is wrong with it. */
+export function actionOf({
+  kind,
+  event,
+  payload,
+  version,
+  states,
+}: BulkForm): Preview["action"] | string {
+  if (kind === "resume" || kind === "cancel") return { kind };
+  if (kind === "migrate") {
+    const pairs = states
+      .split(",")
+      .filter((pair) => pair.trim() !== "")
+      .map((pair) => pair.split("=").map((side) => side.trim()));
+    if (pairs.some((pair) => pair.length !== 2 || pair.includes("")))
+      return "Write the state mapping as old=new, separated by commas.";
+    return {
+      kind,
+      version: version || undefined,
+      states: pairs.length === 0 ? undefined : Object.fromEntries(pairs),
+    };
+  }
+  if (event.trim() === "") return "Enter an event.";
+  if (payload.trim() === "") return { kind, event: event.trim() };
+  try {
+    return { kind, event: event.trim(), payload: parseExact(payload) };
+  } catch {
+    return "The payload is not valid JSON.";
+  }
+}

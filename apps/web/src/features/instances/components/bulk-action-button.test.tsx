@@ -1,0 +1,47 @@
+import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
+import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
+import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { BulkActionButton } from "./bulk-action-button.tsx";
+
+const push = vi.hoisted(() => vi.fn());
+vi.mock("next/navigation", () => ({ useRouter: () => ({ push }) }));
+
+const FILTER = { machine: "order", state: "open" };
+
+async function startDryRun(instances: number) {
+  const drawn = drawWithAnswers(<BulkActionButton filter={FILTER} chosen={[]} />, {
+    "session.me": () => ({ permissions: ["operate"] }),
+    "instances.versions": () => ({ rows: [] }),
+    "instanceJobs.preview": () => ({ id: "s-1", hash: "h", instances }),
+    "instanceJobs.dryRun": () => ({ id: "j-1" }),
+  });
+  fireEvent.click(await screen.findByText("Bulk action…"));
+  fireEvent.click(screen.getByText("Send"));
+  fireEvent.change(screen.getByLabelText("Event"), { target: { value: "GO" } });
+  fireEvent.click(screen.getByText("Start dry run"));
+  return drawn;
+}
+
+beforeAll(() => {
+  HTMLDialogElement.prototype.showModal = function show() {
+    this.open = true;
+  };
+});
+afterEach(cleanup);
+
+describe("BulkActionButton", () => {
+  it("freezes the filter with the action, and opens its dry run", async () => {
+    const { callsOf } = await startDryRun(3);
+    await waitFor(() => expect(push).toHaveBeenCalledWith("/replay-jobs/j-1"));
+    expect(callsOf("instanceJobs.preview")[0]?.input).toEqual({
+      ...FILTER,
+      action: { kind: "send", event: "GO" },
+    });
+  });
+
+  it("starts no job when the action applies to no instance", async () => {
+    const { callsOf } = await startDryRun(0);
+    await screen.findByText("This action applies to none of these instances.");
+    expect(callsOf("instanceJobs.dryRun")).toEqual([]);
+  });
+});

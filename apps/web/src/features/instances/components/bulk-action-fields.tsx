@@ -1,0 +1,82 @@
+import { consumedEventsOf } from "@sagascope/core/charts";
+import { useQuery } from "@tanstack/react-query";
+import { useId } from "react";
+import { useTRPC } from "@/trpc/react.tsx";
+import { useCharts } from "@/trpc/use-charts.ts";
+import { Select, TextArea, TextField } from "@/ui/field.tsx";
+import { Segmented } from "@/ui/segmented.tsx";
+import type { BulkForm } from "../bulk-form.ts";
+
+const KINDS = [
+  { value: "resume", label: "Resume" },
+  { value: "send", label: "Send" },
+  { value: "migrate", label: "Migrate" },
+  { value: "cancel", label: "Cancel" },
+] as const;
+
+const EFFECTS = {
+  resume: "Retries what each active or failed instance failed at.",
+  send: "Sends one event to each active instance.",
+  migrate: "Moves each active instance to another version of the chart.",
+  cancel: "Ends each active instance without compensation.",
+} as const satisfies Record<BulkForm["kind"], string>;
+
+/** The choice of a bulk action, and its parameters. */
+export function BulkActionFields(props: {
+  readonly machineId: string;
+  readonly form: BulkForm;
+  readonly onChange: (form: BulkForm) => void;
+}) {
+  const { machineId, form, onChange } = props;
+  const trpc = useTRPC();
+  const listId = useId();
+  const versions = useQuery(trpc.instances.versions.queryOptions({ machineId })).data?.rows ?? [];
+  const chartId = versions.find(({ isCurrent }) => isCurrent)?.chartId;
+  const chart = useCharts([chartId])(chartId ?? 0)?.data?.chart;
+  const bind = (name: Exclude<keyof BulkForm, "kind">) => ({
+    value: form[name],
+    onChange: ({ target }: { readonly target: { readonly value: string } }) =>
+      onChange({ ...form, [name]: target.value }),
+  });
+  return (
+    <>
+      <Segmented
+        fill
+        label="Action"
+        value={form.kind}
+        options={KINDS}
+        onChange={(kind) => onChange({ ...form, kind })}
+      />
+      <p className="text-12 text-ink-2">{EFFECTS[form.kind]}</p>
+      {form.kind === "send" && (
+        <>
+          <TextField label="Event" list={listId} autoComplete="off" {...bind("event")} />
+          <datalist id={listId}>
+            {(chart ? consumedEventsOf(chart) : []).map((event) => (
+              <option key={event} value={event} />
+            ))}
+          </datalist>
+          <TextArea label="Payload" hint="JSON, optional" spellCheck={false} {...bind("payload")} />
+        </>
+      )}
+      {form.kind === "migrate" && (
+        <>
+          <Select label="Target version" className="justify-self-start" {...bind("version")}>
+            <option value="">To the current version</option>
+            {[...new Set(versions.map(({ version }) => version))].map((version) => (
+              <option key={version} value={version}>
+                To version {version}
+              </option>
+            ))}
+          </Select>
+          <TextField
+            label="State mapping"
+            hint="for states that the target lacks"
+            placeholder="old=new"
+            {...bind("states")}
+          />
+        </>
+      )}
+    </>
+  );
+}

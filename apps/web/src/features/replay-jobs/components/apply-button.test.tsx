@@ -1,0 +1,54 @@
+import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
+import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
+import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import type { Job } from "../job-words.ts";
+import { ApplyButton } from "./apply-button.tsx";
+
+vi.mock("next/navigation", () => ({ useRouter: () => ({ push: () => {} }) }));
+
+const DRY_RUN = {
+  ...{ kind: "cancel", action: { kind: "cancel" }, selectionId: "s-1", hash: "h" },
+  ...{ letters: 120, succeeded: 120, failed: 0, skipped: 0, open: 0, waiting: 0 },
+} as unknown as Job;
+
+function open(job: Job) {
+  const drawn = drawWithAnswers(<ApplyButton job={job} />, {
+    "instanceJobs.start": () => ({ id: "j-2" }),
+  });
+  fireEvent.click(screen.getByText("Apply to 120 instances…"));
+  fireEvent.change(screen.getByLabelText(/^Reason/), { target: { value: "abandoned" } });
+  const apply = screen.getByText<HTMLButtonElement>("Apply to 120 instances", {
+    selector: "button",
+  });
+  const confirm = () =>
+    fireEvent.change(screen.getByLabelText("Type 120 to confirm"), { target: { value: "120" } });
+  return { ...drawn, apply, confirm };
+}
+
+beforeAll(() => {
+  HTMLDialogElement.prototype.showModal = function show() {
+    this.open = true;
+  };
+});
+afterEach(cleanup);
+
+describe("ApplyButton", () => {
+  it("starts the job with its limits once the count is typed", async () => {
+    const { apply, confirm, callsOf } = open(DRY_RUN);
+    fireEvent.change(screen.getByLabelText(/^Rate limit/), { target: { value: "7" } });
+    expect(apply.disabled).toBe(true);
+    confirm();
+    fireEvent.click(apply);
+    await waitFor(() => expect(callsOf("instanceJobs.start")).toHaveLength(1));
+    expect(callsOf("instanceJobs.start")[0]?.input).toEqual({
+      ...{ selectionId: "s-1", hash: "h", reason: "abandoned" },
+      ...{ canary: 5, ratePerSecond: 7, pauseShare: 0.2 },
+    });
+  });
+
+  it("waits for the dry run", () => {
+    const { apply, confirm } = open({ ...DRY_RUN, succeeded: 20, waiting: 100 });
+    confirm();
+    expect(apply.disabled).toBe(true);
+  });
+});

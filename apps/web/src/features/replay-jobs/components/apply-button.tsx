@@ -1,0 +1,109 @@
+import { useMutation } from "@tanstack/react-query";
+import { useRouter } from "next/navigation";
+import { useState } from "react";
+import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { numbersOf, REHEARSED_MIN, TYPED_ABOVE } from "@/lib/job-start.ts";
+import { paths } from "@/lib/paths.ts";
+import { endedOf } from "@/lib/replay-outcomes.ts";
+import { NotDone } from "@/trpc/not-done.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { Button } from "@/ui/button.tsx";
+import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { TextField } from "@/ui/field.tsx";
+import { ReasonField } from "@/ui/reason-field.tsx";
+import { actionWords } from "../instance-job-words.ts";
+import type { Job } from "../job-words.ts";
+
+const PACE_FIELDS = [
+  { name: "canary", label: "Canary size", hint: undefined },
+  { name: "rate", label: "Rate limit", hint: "per second" },
+  { name: "pauseAt", label: "Pause above", hint: "% failed" },
+] as const;
+
+/** Applies the action of a dry run on instances, with a reason, a canary and a rate limit. */
+export function ApplyButton({ job }: { readonly job: Job }) {
+  const [open, setOpen] = useState(false);
+  const title = `Apply to ${formatPlural(job.letters, "instance")}`;
+  const close = () => setOpen(false);
+  return (
+    <>
+      <Button kind="solid" onClick={() => setOpen(true)}>
+        {title}…
+      </Button>
+      <Dialog open={open} onClose={close} label={title}>
+        <DialogHeader title={title} onClose={close} />
+        <Form job={job} title={title} />
+      </Dialog>
+    </>
+  );
+}
+
+function Form({ job, title }: { readonly job: Job; readonly title: string }) {
+  const trpc = useTRPC();
+  const router = useRouter();
+  const [pace, setPace] = useState({ canary: "5", rate: "", pauseAt: "20" });
+  const [reason, setReason] = useState("");
+  const [typed, setTyped] = useState("");
+  const start = useMutation(
+    trpc.instanceJobs.start.mutationOptions({
+      onSuccess: ({ id }) => router.push(paths.replayJob(id)),
+    }),
+  );
+  const { selectionId, hash, letters: count, succeeded, failed, skipped } = job;
+  const numbers = numbersOf(pace);
+  const needed = Math.min(count, REHEARSED_MIN);
+  const obstacle = [
+    endedOf(job) < needed && `The dry run must cover ${formatPlural(needed, "instance")} first.`,
+    numbers === undefined && "A number above is invalid.",
+    reason.trim() === "" && "Enter a reason.",
+    count > TYPED_ABOVE &&
+      typed.replaceAll(/[,.\s]/g, "") !== String(count) &&
+      `Type ${count} to confirm.`,
+  ].find(Boolean);
+  return (
+    <>
+      <div className="grid min-h-0 gap-3 overflow-y-auto px-5 py-4">
+        <p className="wrap-anywhere">
+          <b className="font-strong">{actionWords(job)}.</b> In the dry run,{" "}
+          {formatCount(succeeded)} would succeed, {formatCount(failed)} would fail and{" "}
+          {formatCount(skipped)} would be skipped. An instance that has taken a step since it was
+          selected is skipped.
+        </p>
+        <div className="grid gap-2.5 narrow:grid-cols-3">
+          {PACE_FIELDS.map(({ name, label, hint }) => (
+            <TextField
+              key={name}
+              {...{ label, hint }}
+              inputMode="decimal"
+              autoComplete="off"
+              placeholder={name === "rate" ? "no limit" : undefined}
+              value={pace[name]}
+              onChange={(event) => setPace({ ...pace, [name]: event.target.value })}
+            />
+          ))}
+        </div>
+        <ReasonField value={reason} onChange={setReason} data-first />
+        {count > TYPED_ABOVE && (
+          <TextField
+            label={`Type ${count} to confirm`}
+            inputMode="numeric"
+            autoComplete="off"
+            value={typed}
+            onChange={(event) => setTyped(event.target.value)}
+          />
+        )}
+        {start.error && <NotDone title="The job did not start." error={start.error} />}
+      </div>
+      <footer className="flex flex-none items-center gap-2.5 border-t border-line px-5 py-3">
+        <span className="min-w-0 flex-1 text-12 text-ink-3">{obstacle}</span>
+        <Button
+          kind="danger"
+          disabled={obstacle !== undefined || start.isPending || start.isSuccess}
+          onClick={() => start.mutate({ selectionId, hash, reason, ...numbers })}
+        >
+          {title}
+        </Button>
+      </footer>
+    </>
+  );
+}

@@ -1,0 +1,35 @@
+import type { ReactNode } from "react";
+import { formatPlural } from "@/lib/format-number.ts";
+import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
+import { IdText } from "@/ui/id-text.tsx";
+import { Time } from "@/ui/time.tsx";
+import { actionWords, instanceFilterWords, parameterWords } from "../instance-job-words.ts";
+import type { Job } from "../job-words.ts";
+
+const wrapped = (text: string | null | undefined): ReactNode =>
+  text ? (
+    <span className="block max-h-40 overflow-y-auto whitespace-normal wrap-anywhere">{text}</span>
+  ) : undefined;
+
+/** Which instances a job acts on, and what it does to them. */
+export function InstanceJobFacts({ job }: { readonly job: Job }) {
+  const entries: readonly (readonly [string, ReactNode])[] = [
+    ["action", wrapped(actionWords(job))],
+    ["parameters", wrapped(parameterWords(job))],
+    ["selected", `${formatPlural(job.letters, "instance")} of ${job.machineId}`],
+    ["filter", wrapped(instanceFilterWords(job.filter))],
+    ["frozen at", <Time key="at" at={job.cutOffAt} />],
+    ["hash", <IdText key="hash" id={job.hash} />],
+    ["reason", wrapped(job.reason)],
+    ["job", <IdText key="job" id={job.id} />],
+  ];
+  return (
+    <Card label="Selection" className="flex-none">
+      <CardHeader title="Selection" sub="frozen" />
+      <KeyValues
+        className="px-3.5 py-2.5"
+        entries={entries.filter(([, value]) => value !== undefined)}
+      />
+    </Card>
+  );
+}

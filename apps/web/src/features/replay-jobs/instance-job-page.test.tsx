@@ -1,0 +1,58 @@
+import { cleanup, screen } from "@testing-library/react";
+import { afterEach, expect, it, vi } from "vitest";
+import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { JobPage } from "./job-page.tsx";
+
+vi.mock("next/navigation", () => ({
+  useRouter: () => ({ push: () => {} }),
+  usePathname: () => "/replay-jobs/j-1",
+  useSearchParams: () => new URLSearchParams(),
+}));
+
+const AT = new Date("2026-12-01T00:00:00Z");
+const JOB = {
+  ...{
+    id: "j-1",
+    kind: "send",
+    state: "done",
+    dryRun: true,
+    machineId: "order",
+    hash: "h",
+    actor: "mara",
+  },
+  ...{ action: { kind: "send", event: "GO", payload: { n: 1 } }, filter: { machine: "order" } },
+  ...{ letters: 1, succeeded: 1, failed: 0, held: 0, skipped: 0, open: 0, waiting: 0 },
+  ...{ canary: 0, canaryPassed: true, parallel: 32, pauseShare: 1, ratePerSecond: null },
+  ...{ createdAt: AT, cutOffAt: AT, finishedAt: AT, reason: null, why: null },
+};
+const ITEM = {
+  ordinal: 1,
+  letterId: "",
+  machineId: "order",
+  subject: "order-42",
+  state: "succeeded",
+  outcome: "processed",
+  why: null,
+};
+
+afterEach(cleanup);
+
+it("shows a dry run on instances with its action, and links each row to its instance", async () => {
+  drawWithAnswers(<JobPage id="j-1" />, {
+    "session.me": () => ({ permissions: ["operate"], role: "operator" }),
+    "replayJobs.get": () => JOB,
+    "replayJobs.items": () => [ITEM],
+  });
+  expect((await screen.findByText("order-42")).getAttribute("href")).toBe(
+    "/instances/order/order-42",
+  );
+  expect(await screen.findByText("Apply to 1 instance…")).toBeDefined();
+  for (const text of [
+    "Dry run: bulk send of 1 instance",
+    "Send GO",
+    '{"payload":{"n":1}}',
+    "would be applied",
+  ]) {
+    expect(screen.getByText(text)).toBeDefined();
+  }
+});

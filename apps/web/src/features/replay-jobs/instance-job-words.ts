@@ -1,0 +1,42 @@
+import type { RouterOutputs } from "@/trpc/react.tsx";
+
+type Job = RouterOutputs["replayJobs"]["get"];
+
+const VERBS: Readonly<Partial<Record<Job["kind"], string>>> = {
+  send: "Send",
+  resume: "Resume",
+  cancel: "Cancel",
+  migrate: "Migrate",
+};
+
+/** Whether a job acts on instances, not on dead letters. */
+export function isOfInstances({ kind }: Pick<Job, "kind">): boolean {
+  return VERBS[kind] !== undefined;
+}
+
+/** What a job on instances does: `Send SHIPPED`, `Migrate to version 2`. */
+export function actionWords({ kind, action }: Pick<Job, "kind" | "action">): string {
+  const verb = VERBS[kind] ?? kind;
+  if (kind === "send") return `${verb} ${String(action?.event)}`;
+  if (kind !== "migrate") return verb;
+  return `${verb} to ${action?.version === undefined ? "the current version" : `version ${String(action.version)}`}`;
+}
+
+/** The action's remaining parameters, such as its masked payload, as JSON; undefined if it has none. */
+export function parameterWords({ action }: Pick<Job, "action">): string | undefined {
+  const { kind: _kind, event: _event, version: _version, ...rest } = action ?? {};
+  return Object.keys(rest).length === 0 ? undefined : JSON.stringify(rest);
+}
+
+const FILTER_NAMES: Readonly<Record<string, string>> = {
+  q: "subject",
+  subjects: "selected manually:",
+  consideredMax: "incomplete: the filter considered only",
+};
+
+/** The filter that a job's instances were selected by. */
+export function instanceFilterWords(filter: Job["filter"]): string {
+  return Object.entries(filter)
+    .map(([name, value]) => `${FILTER_NAMES[name] ?? name} ${String(value)}`)
+    .join(", ");
+}

@@ -1,0 +1,30 @@
+/** Above this many items, starting a job requires typing their count. */
+export const TYPED_ABOVE = 100;
+/** A dry run must cover this many items, or all if there are fewer, before the job can start. */
+export const REHEARSED_MIN = 1_000;
+
+interface Numbers {
+  readonly canary: number;
+  readonly ratePerSecond?: number;
+  readonly pauseShare: number;
+}
+
+/** What was typed as the job takes it; undefined if a number is none. Bounds are the server's to say. */
+export function numbersOf(pace: {
+  readonly canary: string;
+  readonly rate: string;
+  readonly pauseAt: string;
+}): Numbers | undefined {
+  const canary = Number(pace.canary);
+  const rate = pace.rate.trim() === "" ? undefined : Number(pace.rate);
+  const pauseAt = Number(pace.pauseAt);
+  const isWhole = pace.canary.trim() !== "" && Number.isInteger(canary) && canary >= 0;
+  const isRate = rate === undefined || (Number.isFinite(rate) && rate > 0);
+  const isShare = pace.pauseAt.trim() !== "" && pauseAt >= 0 && pauseAt <= 100;
+  if (!isWhole || !isRate || !isShare) return undefined;
+  return {
+    canary,
+    pauseShare: pauseAt / 100,
+    ...(rate === undefined ? {} : { ratePerSecond: rate }),
+  };
+}

@@ -1,0 +1,114 @@
+import { OperationRefusedError } from "@sagascope/core";
+import {
+  appliesToFailed,
+  type BulkAction,
+  findInstanceSelection,
+  findReplayJob,
+  freezeInstances,
+  fromPgPool,
+  type InstanceSelection,
+  type InstanceTarget,
+  isBulkAction,
+  type JobRequest,
+  type ReplayJobView,
+  SELECTED_INSTANCES_MAX,
+  startReplayJob,
+} from "@sagascope/core/postgres";
+import { Prisma, type PrismaClient } from "@sagascope/database";
+import type pg from "pg";
+import type { Actor } from "../access/actor.ts";
+import type { Doors } from "../access/narrow-doors.ts";
+import { isPartOfAll } from "../export/export-instances.ts";
+import { KEYS_MAX } from "../reads/attention/attention-keys.ts";
+import { SelectionNotFoundError } from "../reads/dead-letters/errors.ts";
+import type { InstanceFilter } from "../reads/instances/instance-filter.ts";
+import { chooseSource, listChartNames } from "../reads/instances/instance-source.ts";
+import { matchingInstances } from "../reads/instances/matching-instances.ts";
+import { getJob } from "./replay-job.ts";
+
+/** No action applies to an instance in these phases. */
+const SETTLED_PHASES: readonly string[] = ["completed", "compensated", "cancelled"];
+
+/** The instance list's filter for one machine, optionally narrowed to some subjects. */
+type TargetFilter = InstanceFilter & {
+  readonly machine: string;
+  readonly subjects?: readonly string[];
+};
+
+/**
+ * Freeze the instances that the list shows for a filter and that the action can apply to.
+ *
+ * @throws {OperationRefusedError} if the action is malformed, the machine is unknown, or too many instances match
+ */
+export async function previewInstances(
+  { prisma, pool }: Doors,
+  actor: Actor,
+  { action, ...filter }: TargetFilter & { readonly action: BulkAction },
+): Promise<InstanceSelection> {
+  const [targets, isPart] = await Promise.all([
+    listTargets(prisma, filter, action),
+    isPartOfAll(prisma, filter),
+  ]);
+  const kept = {
+    ...filter,
+    subjects: filter.subjects?.length,
+    consideredMax: isPart ? KEYS_MAX : undefined,
+  };
+  const request = { machineId: filter.machine, action, targets, filter: kept, actor: actor.email };
+  return freezeInstances(fromPgPool(pool), request);
+}
+
+async function listTargets(
+  prisma: PrismaClient,
+  { subjects, ...filter }: TargetFilter,
+  action: BulkAction,
+): Promise<InstanceTarget[]> {
+  const source = await chooseSource(prisma, filter, await listChartNames(prisma));
+  const named = subjects
+    ? Prisma.sql`AND i.subject = ANY (${[...subjects]}::text[])`
+    : Prisma.empty;
+  const condition = Prisma.sql`${source.condition} ${named}
+    AND (i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`;
+  const place = source.place && {
+    ...source.place,
+    phases: source.place.phases.filter((phase) => !SETTLED_PHASES.includes(phase)),
+  };
+  const columns = Prisma.sql`i.subject, i.revision`;
+  const wanted = { columns, order: "oldest", limit: SELECTED_INSTANCES_MAX + 1 } as const;
+  return prisma.$queryRaw<InstanceTarget[]>(
+    matchingInstances({ ...source, place, condition }, wanted),
+  );
+}
+
+/** @throws {SelectionNotFoundError} also for a selection of dead letters, which needs another permission */
+export async function startInstanceJob(
+  pool: pg.Pool,
+  actor: Actor,
+  request: Omit<JobRequest, "actor" | "kind" | "force">,
+): Promise<ReplayJobView> {
+  const sql = fromPgPool(pool);
+  const selection = await findInstanceSelection(sql, request.selectionId);
+  if (selection === undefined) throw new SelectionNotFoundError(request.selectionId);
+  return getJob(
+    pool,
+    await startReplayJob(sql, { ...request, kind: selection.purpose, actor: actor.email }),
+  );
+}
+
+/**
+ * Jobs on instances and jobs on dead letters are controlled with different permissions, so each has its own procedures.
+ *
+ * @throws {OperationRefusedError} if the job is of the other sort
+ */
+export async function requireJobOf(
+  pool: pg.Pool,
+  id: string,
+  items: "instances" | "dead letters",
+): Promise<void> {
+  const job = await findReplayJob(fromPgPool(pool), id);
+  if (job === undefined || isBulkAction(job.kind) === (items === "instances")) return;
+  const router = items === "instances" ? "replayJobs" : "instanceJobs";
+  throw new OperationRefusedError(
+    `job '${id}' is not a job on ${items}: use the ${router} procedures`,
+  );
+}

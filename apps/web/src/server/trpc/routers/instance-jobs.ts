@@ -1,0 +1,105 @@
+import {
+  type BulkAction,
+  findInstanceSelection,
+  fromPg,
+  JOB_CHANGES,
+} from "@sagascope/core/postgres";
+import { z } from "zod";
+import { previewInstances, requireJobOf, startInstanceJob } from "../../operations/instance-job.ts";
+import { changeJob, setPace } from "../../operations/replay-job.ts";
+import { instanceFilterSchema } from "../../reads/instances/instance-filter.ts";
+import { protectedProcedure, readProcedure, router } from "../init.ts";
+
+const REASON_MAX = 1_000;
+const SUBJECTS_MAX = 10_000;
+
+const name = z.string().min(1).max(1_024);
+const id = z.string().min(1).max(200);
+const reason = z.string().trim().max(REASON_MAX);
+
+const action = z.discriminatedUnion("kind", [
+  z.strictObject({ kind: z.literal("send"), event: name, payload: z.unknown().optional() }),
+  z.strictObject({ kind: z.literal("resume"), call: name.optional() }),
+  z.strictObject({ kind: z.literal("cancel") }),
+  z.strictObject({
+    kind: z.literal("migrate"),
+    version: name.optional(),
+    states: z.record(name, name).optional(),
+  }),
+]);
+
+/** Strict: a mistyped filter must not select more than was meant. */
+const previewInput = z.strictObject({
+  ...instanceFilterSchema.shape,
+  machine: id,
+  subjects: z.array(name).max(SUBJECTS_MAX).optional(),
+  action,
+});
+
+const startInput = z.object({
+  selectionId: id,
+  hash: z.string().length(64),
+  parallel: z.int().optional(),
+  ratePerSecond: z.number().optional(),
+});
+
+/** Sending to, resuming, cancelling or migrating many instances. `replayJobs.get`, `list` and `items` read these jobs too. */
+export const instanceJobsRouter = router({
+  /** Freeze the instances that a filter finds, with the action. Nothing changes. */
+  preview: protectedProcedure("operate")
+    .input(previewInput)
+    // Core checks the payload.
+    .mutation(({ ctx, input }) =>
+      previewInstances(ctx, ctx.actor, { ...input, action: input.action as BulkAction }),
+    ),
+
+  /** A frozen selection of instances; null if the id names none. */
+  selection: readProcedure()
+    .input(z.object({ id }))
+    .query(
+      async ({ ctx, input }) => (await findInstanceSelection(fromPg(ctx.pool), input.id)) ?? null,
+    ),
+
+  /** Report what the action would do to each instance. */
+  dryRun: protectedProcedure("operate")
+    .input(startInput)
+    .mutation(({ ctx, input }) =>
+      startInstanceJob(ctx.pool, ctx.actor, { ...input, dryRun: true }),
+    ),
+
+  /** Apply the action. */
+  start: protectedProcedure("operate")
+    .input(
+      startInput.extend({
+        reason: reason.min(1, "a reason is required"),
+        canary: z.int().optional(),
+        pauseShare: z.number().optional(),
+      }),
+    )
+    .mutation(({ ctx, input }) =>
+      startInstanceJob(ctx.pool, ctx.actor, { ...input, dryRun: false }),
+    ),
+
+  /** Change its rate limit or concurrency; a rate of null is no limit. */
+  setPace: protectedProcedure("operate")
+    .input(
+      z.object({
+        id,
+        ratePerSecond: z.number().nullable().optional(),
+        parallel: z.int().optional(),
+        reason: reason.optional(),
+      }),
+    )
+    .mutation(async ({ ctx, input }) => {
+      await requireJobOf(ctx.pool, input.id, "instances");
+      return setPace(ctx.pool, ctx.actor, input);
+    }),
+
+  /** Pause, resume or cancel the job. */
+  change: protectedProcedure("operate")
+    .input(z.object({ id, change: z.enum(JOB_CHANGES), reason: reason.optional() }))
+    .mutation(async ({ ctx, input }) => {
+      await requireJobOf(ctx.pool, input.id, "instances");
+      return changeJob(ctx.pool, ctx.actor, input);
+    }),
+});

@@ -1,0 +1,126 @@
+import type { BulkAction, InstanceSelection, InstanceTargetFilter } from "@sagascope/core/postgres";
+import { argumentsOf, oneOf, textOf } from "../arguments.ts";
+import type { Command, Invocation } from "../command.ts";
+import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
+import { UsageError } from "../errors.ts";
+import { fieldsText, timeText } from "../table-text.ts";
+import { mappingOf, readPayload } from "./instance-actions.ts";
+import { PHASES } from "./instances.ts";
+
+const FILTER_HELP = {
+  machine: "instances of this machine (required)",
+  "chart-version": "on this version",
+  state: "in this state, or a state inside it",
+  phase: PHASES.join(", "),
+  field: "whose searchable field has this value",
+  subjects: "only these, comma-separated",
+};
+
+/** The options that each action takes. */
+const ACTION_HELP = {
+  send: {
+    event: "send: the event (required)",
+    payload: "send: its payload, as JSON",
+    "payload-file": "send: the same from a file, or from stdin for -",
+  },
+  resume: { call: "resume: the call to retry, where several failed" },
+  cancel: {},
+  migrate: {
+    to: "migrate: the target version (the current one)",
+    states: "migrate: OLD=NEW,… for states that the target lacks",
+  },
+} as const;
+
+const HELP: Readonly<Record<string, string>> = Object.assign(
+  {},
+  FILTER_HELP,
+  ...Object.values(ACTION_HELP),
+);
+
+/** `sagascope instances select` */
+export const instancesSelect: Command = {
+  summary:
+    "Freeze the instances that a filter finds for a bulk action. Run it with replay-job start.",
+  usage:
+    "send|resume|cancel|migrate --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
+  options: {
+    ...DOOR_OPTIONS,
+    ...Object.fromEntries(Object.keys(HELP).map((name) => [name, { type: "string" as const }])),
+  },
+  help: { ...DOOR_HELP, ...HELP },
+  run: async (invocation) => {
+    const action = await actionOf(invocation);
+    const filter = filterOf(invocation);
+    const selection = await withDoor(invocation, (door) => door.selectInstances(filter, action));
+    invocation.output.result(selection, selectionText(selection));
+  },
+};
+
+async function actionOf(invocation: Invocation): Promise<BulkAction> {
+  const { options, positionals } = invocation;
+  const { ACTION } = argumentsOf(positionals, ["ACTION"]);
+  const kind = oneOf("ACTION", ACTION, ["send", "resume", "cancel", "migrate"] as const);
+  const foreign = Object.keys(HELP).find(
+    (name) => options[name] !== undefined && !(name in FILTER_HELP) && !(name in ACTION_HELP[kind]),
+  );
+  if (foreign !== undefined) throw new UsageError(`--${foreign} does not apply to ${kind}`);
+  switch (kind) {
+    case "send":
+      return { kind, event: required(options, "event"), payload: await readPayload(invocation) };
+    case "resume":
+      return { kind, call: textOf(options, "call") };
+    case "cancel":
+      return { kind };
+    case "migrate":
+      return { kind, version: textOf(options, "to"), states: mappingOf(textOf(options, "states")) };
+  }
+}
+
+function filterOf({ options }: Invocation): InstanceTargetFilter {
+  // An unset shell variable must not widen the selection.
+  const empty = Object.keys(FILTER_HELP).find((name) => options[name] === "");
+  if (empty !== undefined) throw new UsageError(`--${empty} is empty`);
+  const phase = textOf(options, "phase");
+  const pair = textOf(options, "field");
+  const [, field, value] = /^([^=]+)=(.*\S.*)$/s.exec(pair ?? "") ?? [];
+  if (pair !== undefined && value === undefined)
+    throw new UsageError(`--field must be NAME=VALUE, got '${pair}'`);
+  return {
+    machine: required(options, "machine"),
+    version: textOf(options, "chart-version"),
+    state: textOf(options, "state"),
+    phase: phase === undefined ? undefined : oneOf("--phase", phase, PHASES),
+    field,
+    value,
+    subjects: textOf(options, "subjects")?.split(","),
+  };
+}
+
+function required(options: Invocation["options"], name: string): string {
+  const text = textOf(options, name);
+  if (text === undefined) throw new UsageError(`--${name} is missing`);
+  return text;
+}
+
+function selectionText({
+  id,
+  hash,
+  machineId,
+  action,
+  instances,
+  sample,
+  cutOffAt,
+}: InstanceSelection): string {
+  const more = instances > sample.length ? ", …" : "";
+  return fieldsText([
+    ["selection", id],
+    ["action", JSON.stringify(action)],
+    [
+      "instances",
+      `${instances} of ${machineId}${instances === 0 ? "" : `: ${sample.join(", ")}${more}`}`,
+    ],
+    ["as of", timeText(new Date(cutOffAt))],
+    ["hash", hash],
+    ["dry run", `sagascope replay-job start ${id} --hash ${hash} --wait 10m`],
+  ]);
+}

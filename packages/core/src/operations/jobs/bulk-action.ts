@@ -1,0 +1,42 @@
+import { BULK_ACTIONS, isBulkAction } from "../../engine/replay-jobs.ts";
+import type { JsonValue } from "../../kernel/json.ts";
+import { OperationRefusedError } from "../errors.ts";
+import { parseInstanceAction } from "../instance-action.ts";
+
+/** Instances per selection. Their keys pass through the memory of whoever freezes them. */
+export const SELECTED_INSTANCES_MAX = 100_000;
+
+/** An action for many instances. It has no parameter that belongs to a single instance, such as a revision. */
+export type BulkAction =
+  | { readonly kind: "send"; readonly event: string; readonly payload?: JsonValue }
+  | { readonly kind: "resume"; readonly call?: string }
+  | { readonly kind: "cancel" }
+  | {
+      readonly kind: "migrate";
+      readonly version?: string;
+      readonly states?: Readonly<Record<string, string>>;
+    };
+
+/** An instance as it was when it was selected. */
+export interface InstanceTarget {
+  readonly subject: string;
+  readonly revision: number;
+}
+
+/** @throws {OperationRefusedError} if the action is malformed, or cannot apply to many instances */
+export function parseBulkAction({ kind, ...parameters }: BulkAction): BulkAction {
+  if (!isBulkAction(kind)) {
+    throw new OperationRefusedError(
+      `a bulk action must be one of ${BULK_ACTIONS.join(", ")}, got '${kind}'`,
+    );
+  }
+  const single = ["ifRevision", "revision", "letterId"].find((name) => name in parameters);
+  if (single !== undefined)
+    throw new OperationRefusedError(`${kind}: '${single}' applies to a single instance`);
+  return parseInstanceAction(kind, parameters) as BulkAction;
+}
+
+/** Actions apply to active instances. Resume also applies to those that ended in a dead-letter state. */
+export function appliesToFailed({ kind }: Pick<BulkAction, "kind">): boolean {
+  return kind === "resume";
+}

@@ -1,0 +1,106 @@
+import { createHash } from "node:crypto";
+import type { BulkActionKind } from "../../../engine/replay-jobs.ts";
+import { newId } from "../../../kernel/ids.ts";
+import type { JsonObject } from "../../../kernel/json.ts";
+import { OperationRefusedError } from "../../../operations/errors.ts";
+import {
+  type BulkAction,
+  type InstanceTarget,
+  parseBulkAction,
+  SELECTED_INSTANCES_MAX,
+} from "../../../operations/jobs/bulk-action.ts";
+import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import type { Sql, SqlPool } from "../sql.ts";
+import { LONG_STATEMENT } from "./long-statement.ts";
+
+const SAMPLE_MAX = 5;
+
+/** Instances of one machine as they were when somebody looked, with the action to apply. Start it with `startReplayJob`. */
+export interface InstanceSelection {
+  readonly id: string;
+  readonly project: string;
+  readonly machineId: string;
+  readonly purpose: BulkActionKind;
+  /** Masked. */
+  readonly action: JsonObject;
+  readonly instances: number;
+  /** The first subjects. */
+  readonly sample: readonly string[];
+  readonly cutOffAt: Date;
+  /** SHA-256 in hex over the machine, the masked action, and each subject with its revision. */
+  readonly hash: string;
+}
+
+/** Each instance is a lane of its own. */
+const FREEZE = `
+  WITH made AS (
+    INSERT INTO sagascope.letter_selection
+      (id, project, machine_id, purpose, parameters, action, filter, created_by, hash, letters, subjects, cut_off_at, left_out)
+    SELECT $1, project, machine_id, $3, $4::json, $5::json, $6::json, $7, $8, cardinality($9::text[]), cardinality($9::text[]),
+           statement_timestamp(), '{}'
+    FROM sagascope.machine WHERE machine_id = $2
+    RETURNING no
+  )
+  INSERT INTO sagascope.letter_selection_item (selection_no, ordinal, subject, revision, lane, turn)
+  SELECT made.no, t.n, t.subject, t.revision, t.n, 1
+  FROM made, unnest($9::text[], $10::int[]) WITH ORDINALITY AS t (subject, revision, n)`;
+
+const FIND = `
+  SELECT id, project, machine_id AS "machineId", purpose, action, letters AS instances, cut_off_at AS "cutOffAt", hash,
+         ARRAY(SELECT subject FROM sagascope.letter_selection_item
+               WHERE selection_no = s.no AND ordinal <= ${SAMPLE_MAX} ORDER BY ordinal) AS sample
+  FROM sagascope.letter_selection s WHERE id = $1 AND machine_id IS NOT NULL`;
+
+/**
+ * Freeze instances and an action for a job. Only the selection is written. The job skips an instance that has taken a step since.
+ *
+ * @param request.filter - what the targets were found by, kept for people to read
+ * @throws {OperationRefusedError} if the action is malformed, the machine is unknown, or there are too many targets
+ */
+export async function freezeInstances(
+  sql: SqlPool,
+  request: {
+    readonly machineId: string;
+    readonly action: BulkAction;
+    readonly targets: readonly InstanceTarget[];
+    readonly filter: object;
+    readonly actor: string;
+  },
+): Promise<InstanceSelection> {
+  const { machineId, targets, actor } = request;
+  const { kind, ...parameters } = parseBulkAction(request.action);
+  if (targets.length > SELECTED_INSTANCES_MAX) {
+    throw new OperationRefusedError(
+      `${kind}: more than ${SELECTED_INSTANCES_MAX} instances match: narrow the filter`,
+    );
+  }
+  const redactor = (await readDisplayRedaction(sql)).of(machineId);
+  const payload =
+    "payload" in parameters ? { payload: redactor.redact(parameters.payload).value } : {};
+  const action = JSON.stringify({ kind, ...parameters, ...payload });
+  const subjects = targets.map(({ subject }) => subject);
+  const revisions = targets.map(({ revision }) => revision);
+  const hash = createHash("sha256")
+    .update(JSON.stringify([machineId, action, subjects, revisions]))
+    .digest("hex");
+  const filter = JSON.stringify(redactor.redact(JSON.parse(JSON.stringify(request.filter))).value);
+  const id = newId();
+  const selection = await sql.transaction("freeze instances", async (tx) => {
+    await tx.query("allow a long statement", LONG_STATEMENT);
+    const frozen = [id, machineId, kind, JSON.stringify(parameters), action, filter, actor, hash];
+    await tx.query("freeze instances", FREEZE, [...frozen, subjects, revisions]);
+    return findInstanceSelection(tx, id);
+  });
+  if (selection === undefined)
+    throw new OperationRefusedError(`${kind}: no machine '${machineId}'`);
+  return selection;
+}
+
+/** A frozen selection of instances; undefined also for one of dead letters. */
+export async function findInstanceSelection(
+  sql: Sql,
+  id: string,
+): Promise<InstanceSelection | undefined> {
+  const [row] = await sql.query<InstanceSelection>("find instance selection", FIND, [id]);
+  return row;
+}

@@ -1,0 +1,50 @@
+import type { InstancePhase } from "../../../engine/step-commit.ts";
+import {
+  appliesToFailed,
+  type BulkAction,
+  type InstanceTarget,
+  SELECTED_INSTANCES_MAX,
+} from "../../../operations/jobs/bulk-action.ts";
+import { fieldKeyOf } from "../../../projects/searchable-fields.ts";
+import type { Sql } from "../sql.ts";
+
+/** Which instances of a machine a bulk action is for; what is absent narrows nothing. */
+export interface InstanceTargetFilter {
+  readonly machine: string;
+  readonly version?: string;
+  /** Includes the states inside it. */
+  readonly state?: string;
+  readonly phase?: InstancePhase;
+  /** A searchable field, and its whole value. */
+  readonly field?: string;
+  readonly value?: string;
+  readonly subjects?: readonly string[];
+}
+
+/** One more than a selection holds, so that freezing can refuse it. */
+const LIST_TARGETS = `
+  SELECT i.subject, i.revision FROM sagascope.instance i
+  WHERE i.chart_id = ANY (ARRAY(
+      SELECT id FROM sagascope.machine_version WHERE machine_id = $1 AND ($2::text IS NULL OR version = $2)))
+    AND (i.status = 'active' OR ($3 AND i.status = 'done' AND i.phase = 'failed'))
+    AND ($4::text IS NULL OR EXISTS (SELECT FROM unnest(i.states) s WHERE s = $4 OR starts_with(s, $4 || '.')))
+    AND ($5::text IS NULL OR i.phase = $5) AND ($6::text[] IS NULL OR i.subject = ANY ($6))
+    AND ($8::text IS NULL OR i.subject IN (
+      SELECT v.subject FROM sagascope.searchable_field f JOIN sagascope.instance_field v ON v.field_id = f.id
+      WHERE f.machine_id = $1 AND NOT f.retired AND ($7::text IS NULL OR f.field = $7) AND v.key = $8 AND v.whole))
+  ORDER BY i.started_at, i.subject LIMIT ${SELECTED_INSTANCES_MAX + 1}`;
+
+/** The instances that match a filter and that an action can apply to, oldest first. */
+export function listInstanceTargets(
+  sql: Sql,
+  { machine, version, state, phase, subjects, field, value }: InstanceTargetFilter,
+  action: Pick<BulkAction, "kind">,
+): Promise<readonly InstanceTarget[]> {
+  const key = value === undefined ? undefined : fieldKeyOf(value);
+  const values = [machine, version, appliesToFailed(action), state, phase, subjects, field, key];
+  return sql.query<InstanceTarget>(
+    "list instances to select",
+    LIST_TARGETS,
+    values.map((each) => each ?? null),
+  );
+}
