@@ -126,14 +126,18 @@ export function MenuSeparator() {
   return <div className="-mx-[5px] my-[5px] h-px bg-line" role="presentation" />;
 }
 
-/** A panel behind a button, for content that is not a list of commands, such as a form. Tab moves through it. */
+/** A panel behind a button, for content that is not a list of commands, such as a form. Tab moves through it; Escape or a click outside closes it. */
 export function MenuPanel(props: MenuProps & { readonly label: string }) {
   return (
     <Popover.Root>
       <Popover.Trigger disabled={!useHydrated()} className={props.buttonClassName}>
         {props.button}
       </Popover.Trigger>
-      <Popover.Content {...panelOf(props)} aria-label={props.label}>
+      <Popover.Content
+        {...panelOf(props)}
+        aria-label={props.label}
+        onFocusOutside={(event) => event.preventDefault()}
+      >
         {props.children}
       </Popover.Content>
     </Popover.Root>
