@@ -30,8 +30,6 @@ function bench(concurrency = 10) {
   };
   const store: EffectStore = {
     claimEffects: async () => [],
-    claimLimited: async () => [],
-    findOutside: async () => [],
     reclaimEffects: async () => [],
     markAlone: async () => true,
     renewEffects: async (ids) => ids.filter((id) => held.has(id)),

@@ -156,7 +156,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     async releaseCallbacksOutside(shards) {
       const ids = callbacks.effects().map(({ id }) => id);
       if (ids.length === 0) return;
-      const moved = new Set(await deps.store.findOutside(ids, shards));
+      const moved = new Set(await deps.store.findOutside?.(ids, shards));
       release(callbacks.stop(({ id }) => moved.has(id)));
     },
 

@@ -1,3 +1,4 @@
+import { claimLimitedFrom } from "./claim-limited.ts";
 import type { EffectCalls } from "../dispatcher/effect-calls.ts";
 import { laneKey } from "../dispatcher/work.ts";
 import type {
@@ -85,8 +86,8 @@ export function createLostCalls<Stores extends WatchedStores>(
 
   const claimEffects: EffectStore["claimEffects"] = (...args) =>
     claim(effects.claimEffects(...args));
-  const claimLimited: EffectStore["claimLimited"] = (...args) =>
-    claim(effects.claimLimited(...args));
+  const claimLimited: EffectStore["claimLimited"] = (service, limit) =>
+    claim(claimLimitedFrom(effects, service, limit));
 
   const claim = async (
     claimed: Promise<readonly EffectRecord[]>,

@@ -32,8 +32,6 @@ function bench(attemptsMax = 5) {
   };
   const store: EffectStore = {
     claimEffects: async () => [],
-    claimLimited: async () => [],
-    findOutside: async () => [],
     reclaimEffects: async () => [],
     renewEffects: async (ids) => ids,
     markAlone: async (id, alone) => {

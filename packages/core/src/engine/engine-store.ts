@@ -134,11 +134,11 @@ export interface EffectStore {
   ): Promise<readonly EffectRecord[]>;
   /**
    * The same for one service with a concurrency limit, atomically across workers. It takes the oldest calls of any shard, so that
-   * no worker's backlog starves another's.
+   * no worker's backlog starves another's. A store without this method cannot run a project that sets such a limit.
    */
-  claimLimited(service: ServiceLimit, limit: number): Promise<readonly EffectRecord[]>;
-  /** Those of these calls whose subjects are in none of these shards. */
-  findOutside(ids: readonly string[], shards: readonly number[]): Promise<readonly string[]>;
+  claimLimited?(service: ServiceLimit, limit: number): Promise<readonly EffectRecord[]>;
+  /** Those of these calls whose subjects are in none of these shards. Without this method, a callback actor stays with its worker when its shard moves. */
+  findOutside?(ids: readonly string[], shards: readonly number[]): Promise<readonly string[]>;
   /**
    * Lease again what this worker holds already, but for the calls it knows of. The try that was counted when they were leased
    * has not begun: none is counted.

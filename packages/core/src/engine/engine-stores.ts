@@ -43,7 +43,7 @@ export interface UpkeepStore {
   /** Keep tallies of some days ago by the day instead of by the hour. */
   rollUpTallies(): Promise<void>;
   /** Update the index of searchable fields. @returns whether more work is ready */
-  indexFields(): Promise<boolean>;
+  indexFields?(): Promise<boolean>;
   /** Delete dead letters whose time is over. @returns how many; what it deletes stands in the audit */
   purgeLetters(retention: LetterRetention): Promise<number>;
 }

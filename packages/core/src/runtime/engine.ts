@@ -224,7 +224,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const fields: Repeated = every(
     options.project.machines.some(({ searchable }) => searchable?.length) ? FIELDS_MS : TALLY_MS,
     async () => {
-      if (await stores.upkeep.indexFields()) fields.runIn(0);
+      if (await stores.upkeep.indexFields?.()) fields.runIn(0);
     },
     logger,
     "searchable fields could not be indexed",

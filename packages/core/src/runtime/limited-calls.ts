@@ -1,3 +1,4 @@
+import { claimLimitedFrom } from "../effects/claim-limited.ts";
 import type { BatchResult } from "../dispatcher/batch.ts";
 import type { EffectRunner } from "../effects/effect-runner.ts";
 import type { EffectStore } from "../engine/engine-store.ts";
@@ -16,7 +17,7 @@ export async function claimLimitedCalls(
   let started = 0;
   for (const limit of limits) {
     const room = effects.room();
-    const claimed = room === 0 ? [] : await store.claimLimited(limit, room);
+    const claimed = room === 0 ? [] : await claimLimitedFrom(store, limit, room);
     effects.start(claimed);
     started += claimed.length;
   }

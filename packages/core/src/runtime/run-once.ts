@@ -106,7 +106,7 @@ export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
     for (const id of options.takeIgnored?.() ?? []) tally.ignore(id);
     await runRound(context, tally).finally(context.parts.sources.close);
     if (options.project.machines.some(({ searchable }) => searchable?.length)) {
-      await context.stores.upkeep.indexFields().catch((error: unknown) => {
+      await context.stores.upkeep.indexFields?.().catch((error: unknown) => {
         options.logger.warn("searchable fields could not be indexed", { error });
       });
     }
