@@ -5,14 +5,17 @@ import { createFolder, type Folder, freePort, type Running } from "../installed/
 import { checkEntryPoints } from "../installed/library.ts";
 import { checkBrokenEdits, checkProjectEnvironment } from "../installed/reloading.ts";
 import { followTutorial, packInto } from "../installed/tutorial.ts";
+import { checkXStateMachine } from "../installed/xstate.ts";
 
 test.describe("the packed product, installed outside the checkout without install scripts", () => {
   test.describe.configure({ mode: "serial", timeout: 600_000 });
   let folder: Folder;
   let dev: Running;
+  let port: string;
 
   test.beforeAll(async () => {
-    folder = createFolder({ PORT: await freePort() });
+    port = await freePort();
+    folder = createFolder({ PORT: port });
     folder.write(".npmrc", "ignore-scripts=true\n");
   });
   test.afterAll(() => folder.remove());
@@ -43,6 +46,10 @@ test.describe("the packed product, installed outside the checkout without instal
 
   test("reports a broken edit and keeps the last good version running", () =>
     checkBrokenEdits(folder, dev));
+
+  test("runs an XState machine through the HTTP API, and shows its child and its hold", ({
+    browser,
+  }) => checkXStateMachine(folder, browser, `http://localhost:${port}`));
 
   test("runs the project in its folder, with its .env and tsconfig paths", () =>
     checkProjectEnvironment(folder, dev));
