@@ -88,11 +88,12 @@ export type {
   Requeued,
 } from "./brokers/broker-driver.ts";
 export { brokerOfUrl } from "./brokers/broker-of-url.ts";
+export type { BrokerOptions } from "./brokers/broker-options.ts";
 export {
   type BullMqDeadLetterOptions,
   bullMqDeadLetters,
 } from "./brokers/bullmq/bullmq-dead-letters.ts";
-export { type BrokerOptions, createBroker } from "./brokers/create-broker.ts";
+export { createBroker } from "./brokers/create-broker.ts";
 export type {
   DeadLetterAdapter,
   DeadLetterQueue,
@@ -170,7 +171,7 @@ export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export type { ErrorRecord, NewDeadLetter } from "./dead-letters/letter.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export { letterEnvelope } from "./dead-letters/letter-envelope.ts";
-export type { BatchResult } from "./dispatcher/batch.ts";
+export type { BatchResult } from "./dispatcher/batch-result.ts";
 export { DEFAULT_ATTEMPTS_MAX } from "./dispatcher/settle-failure.ts";
 export type {
   CommandStore,
@@ -343,8 +344,9 @@ export type {
   RelayHooks,
   RelayLetter,
   RelayRetry,
+  RelayRound,
 } from "./outbox/relay/relay-hooks.ts";
-export type { PublishMessage, RelayCall, RelayRound } from "./outbox/relay/relay-round.ts";
+export type { PublishMessage, RelayCall } from "./outbox/relay/relay-round.ts";
 export {
   RELAY_DEFAULTS,
   type RelaySettings,
@@ -401,8 +403,6 @@ export type {
   ObserverDefinition,
   ProjectDefinition,
   RelayDefinition,
-  RelayDelivery,
-  RelayPublish,
   Route,
   ServicePolicy,
   TopicDefinition,
@@ -414,6 +414,7 @@ export {
   type DisplayRedaction,
   type StoredRule,
 } from "./projects/redaction-rules.ts";
+export type { RelayDelivery, RelayPublish } from "./projects/relay-publish.ts";
 export { type AlertWatch, startAlertWatch } from "./runtime/alert-watch.ts";
 export {
   createDirectSink,

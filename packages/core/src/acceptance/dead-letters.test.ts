@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { assign } from "xstate";
-import type { BatchResult } from "../dispatcher/batch.ts";
+import type { BatchResult } from "../dispatcher/batch-result.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { ReplayReport } from "../operations/replay-report.ts";

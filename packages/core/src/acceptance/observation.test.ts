@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { letterEnvelope } from "../dead-letters/letter-envelope.ts";
-import type { BatchResult } from "../dispatcher/batch.ts";
+import type { BatchResult } from "../dispatcher/batch-result.ts";
 import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { defineProject } from "../projects/define-project.ts";

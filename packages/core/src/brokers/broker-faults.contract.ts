@@ -3,6 +3,7 @@ import type { BrokerElsewhere } from "../testing/doomed-consumer.ts";
 import { eventually } from "../testing/eventually.ts";
 import { sized } from "../testing/soak.ts";
 import type { Broker, Capability } from "./broker.ts";
+import type { BrokerOptions } from "./broker-options.ts";
 import { consume, envelopeOf, newTopic, numberOf } from "./contract/contract-bench.ts";
 import { killedConsumerCase } from "./contract/killed-consumer.contract.ts";
 import {
@@ -11,7 +12,6 @@ import {
   publishSurely,
   runThrough,
 } from "./contract/run-through.contract.ts";
-import type { BrokerOptions } from "./create-broker.ts";
 
 /** What can be broken here; what cannot is a sentence that says why, and stands in a title. */
 export interface FaultAbilities {

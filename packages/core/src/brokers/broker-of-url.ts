@@ -1,6 +1,6 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { Broker } from "./broker.ts";
-import type { BrokerOptions } from "./create-broker.ts";
+import type { BrokerOptions } from "./broker-options.ts";
 import { kafkaBroker } from "./kafka/kafka-broker.ts";
 import { memoryBroker } from "./memory/memory-broker.ts";
 import { natsBroker } from "./nats/nats-broker.ts";

@@ -1,36 +1,19 @@
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { DEFAULT_MAX_BYTES, type Envelope } from "../envelope/envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
-import { systemTimers, type Timers } from "../kernel/clock.ts";
+import { systemTimers } from "../kernel/clock.ts";
 import { isDestinationOutage } from "../kernel/destination-outage.ts";
-import type { Logger } from "../kernel/logger.ts";
 import { checkByteLimit } from "../kernel/parse-json.ts";
-import type { Broker, BrokerDelivery, OnUndecodable, SubscribeOptions } from "./broker.ts";
+import type { Broker, BrokerDelivery, SubscribeOptions } from "./broker.ts";
 import { addressName } from "./broker-address.ts";
 import type { BrokerDriver, OutgoingMessage } from "./broker-driver.ts";
-import { type ConnectionHooks, createConnectionWatch } from "./connection-watch.ts";
+import type { BrokerClock, BrokerOptions } from "./broker-options.ts";
+import { createConnectionWatch } from "./connection-watch.ts";
 import { BrokerAddressMissingError } from "./errors.ts";
 import { addressedMessage, type ExistingDriver } from "./existing-endpoints.ts";
 import { STRUCTURED_CONTENT_TYPE } from "./read-arrival.ts";
 import { createSubscription, type SubscriptionInUse } from "./subscription.ts";
 import { withinMs } from "./within-ms.ts";
-
-/** Options common to all brokers. */
-export interface BrokerOptions extends ConnectionHooks {
-  /** Largest envelope that is published or consumed, in bytes; default 1 MiB. */
-  readonly maxBytes?: number;
-  /** Default: the message stays with the broker, and `health()` and the log report it. */
-  readonly onUndecodable?: OnUndecodable;
-  /** Default: the logger of the consuming engine, if any. */
-  readonly logger?: Logger;
-}
-
-/** Time as a broker sees it. */
-export interface BrokerClock {
-  /** Monotonic. */
-  nowMs(): number;
-  readonly timers: Timers;
-}
 
 const SYSTEM: BrokerClock = { nowMs: () => performance.now(), timers: systemTimers };
 const DEFAULT_DRAIN_MS = 5_000;

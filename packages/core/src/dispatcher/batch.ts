@@ -2,7 +2,7 @@ import type { CommittedSteps, LaneStore, LoadedWork } from "../engine/engine-sto
 import { CommitConflictError } from "../engine/errors.ts";
 import type { EffectRecord } from "../engine/records.ts";
 import { SagascopeError } from "../kernel/errors.ts";
-import type { OpenSpan } from "../kernel/tracing.ts";
+import type { BatchResult } from "./batch-result.ts";
 import type { InstanceCache } from "./instance-cache.ts";
 import { type LoadDependencies, type Loaded, load, loadUnknown } from "./load-batch.ts";
 import type { Plan } from "./plan.ts";
@@ -10,27 +10,7 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 import { type PreparedWork, planWork, planWriteFailure } from "./plan-work.ts";
 import { prepareAll } from "./prepare-work.ts";
 import type { RedeliveryWatch } from "./redelivery-watch.ts";
-import { laneKey, laneOf, type Work } from "./work.ts";
-
-/** What became of one piece of work in the store. */
-export type BatchResult =
-  | {
-      readonly kind: "committed";
-      readonly work: Work;
-      readonly plan: Plan;
-      /** Begun before it was planned; absent while nobody traces. */
-      readonly span?: OpenSpan;
-    }
-  /** Not run here or now; nothing was written. */
-  | {
-      readonly kind: "held";
-      readonly work: Work;
-      readonly why: string;
-      /** This worker lacks the code for it. */
-      readonly isElsewhere?: true;
-    }
-  /** Somebody else ended it first. */
-  | { readonly kind: "gone"; readonly work: Work };
+import { laneKey, laneOf } from "./work.ts";
 
 export interface BatchOutcome {
   readonly results: readonly BatchResult[];

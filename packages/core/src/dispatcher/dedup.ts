@@ -1,16 +1,7 @@
-import type { ReceiptKey } from "../engine/engine-store.ts";
 import { dedupKeyOf } from "../inbox/dedup-key.ts";
 import { inboxScope } from "../inbox/scope.ts";
-import type { DecodedEnvelope } from "./delivery-work.ts";
+import type { DecodedEnvelope, Dedup } from "./delivery-work.ts";
 import type { MachineCatalog } from "./machine-runtime.ts";
-
-/** Under which key the inbox is asked about an envelope. */
-export type Dedup =
-  | { readonly kind: "key"; readonly key: ReceiptKey }
-  /** It is handled however often it comes. */
-  | { readonly kind: "never" }
-  /** The project's function threw. */
-  | { readonly kind: "failed"; readonly error: unknown };
 
 /** Asked once, before the inbox is read, so that check and receipt use one key. Never throws. */
 export function dedupOf(

@@ -1,9 +1,9 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
+import type { ReceiptKey } from "../engine/engine-store.ts";
 import type { DeliveryRecord, InstanceRecord } from "../engine/records.ts";
 import type { Settlement } from "../engine/step-commit.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
-import type { Dedup } from "./dedup.ts";
 
 /** The envelope of a delivery, or why its text is none. */
 export type DecodedEnvelope =
@@ -50,3 +50,11 @@ export function laneOfDelivery({ delivery }: DeliveryWork): {
 } {
   return { machineId: delivery.sink, subject: delivery.subject };
 }
+
+/** Under which key the inbox is asked about an envelope. */
+export type Dedup =
+  | { readonly kind: "key"; readonly key: ReceiptKey }
+  /** It is handled however often it comes. */
+  | { readonly kind: "never" }
+  /** The project's function threw. */
+  | { readonly kind: "failed"; readonly error: unknown };

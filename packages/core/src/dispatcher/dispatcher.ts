@@ -3,7 +3,8 @@ import type { DeliveryRecord, EffectRecord } from "../engine/records.ts";
 import type { ShardFence, StepCommit } from "../engine/step-commit.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { RelayDefinition } from "../projects/project.ts";
-import { type BatchResult, runBatch } from "./batch.ts";
+import { runBatch } from "./batch.ts";
+import type { BatchResult } from "./batch-result.ts";
 import { createConditions } from "./conditions.ts";
 import { createDeliveryClaim } from "./delivery-claim.ts";
 import { type DispatcherLimits, nextBatchSize, RELAY_RESULTS_MAX } from "./dispatcher-limits.ts";
@@ -13,7 +14,6 @@ import { createLaneReader } from "./lane-reader.ts";
 import { createLanes } from "./lanes.ts";
 import { onceATurn } from "./once-a-turn.ts";
 import { createOutage } from "./outage.ts";
-import type { EffectOutcome } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { createRedeliveryWatch } from "./redelivery-watch.ts";
 import { createRelayOffers } from "./relay-offers.ts";
@@ -31,6 +31,7 @@ import { tellHook } from "./tell-hook.ts";
 import { traceResults } from "./trace-work.ts";
 import { tryAlone } from "./try-alone.ts";
 import { createWakeTimer } from "./wake-timer.ts";
+import type { EffectOutcome } from "./work.ts";
 import { laneOf, type Work } from "./work.ts";
 
 /** Wait before work is tried again that could not be run here or now. */

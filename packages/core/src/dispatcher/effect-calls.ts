@@ -1,5 +1,5 @@
 import type { EffectRecord } from "../engine/records.ts";
-import type { EffectOutcome } from "./plan-effect-result.ts";
+import type { EffectOutcome } from "./work.ts";
 
 /** What a dispatcher asks of whoever runs service calls. */
 export interface EffectCalls {

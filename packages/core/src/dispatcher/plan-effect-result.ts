@@ -13,11 +13,7 @@ import { buildStepCommit } from "./build-step-commit.ts";
 import { handlesError, type MachineRuntime } from "./machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
-
-/** What a service call came to, after the engine's own tries. */
-export type EffectOutcome =
-  | { readonly kind: "answered"; readonly output: JsonValue }
-  | { readonly kind: "failed"; readonly error: unknown };
+import type { EffectOutcome } from "./work.ts";
 
 export interface EffectResultWork {
   readonly effect: EffectRecord;

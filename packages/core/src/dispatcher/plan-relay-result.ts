@@ -6,9 +6,9 @@ import { settleOnly } from "../engine/step-commit.ts";
 import { decodeForPlan } from "./delivery-work.ts";
 import { UnknownRelayError } from "./errors.ts";
 import type { Plan } from "./plan.ts";
-import type { EffectOutcome } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { settleFailure } from "./settle-failure.ts";
+import type { EffectOutcome } from "./work.ts";
 
 /** What becomes of an envelope that was offered to the far side of a relay. */
 export function planRelayResult(

@@ -1,6 +1,5 @@
 import type { OpenSpan } from "../kernel/tracing.ts";
-import type { Dedup } from "./dedup.ts";
-import type { DecodedEnvelope } from "./delivery-work.ts";
+import type { DecodedEnvelope, Dedup } from "./delivery-work.ts";
 import type { Work } from "./work.ts";
 
 /** A piece of work with what had to be read for it. */

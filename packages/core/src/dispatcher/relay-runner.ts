@@ -11,9 +11,9 @@ import { withinTime } from "../kernel/within-time.ts";
 import { isBrokerPublish } from "../projects/intake.ts";
 import type { RelayDefinition } from "../projects/project.ts";
 import { RelayUnavailableError, UnknownRelayError } from "./errors.ts";
-import type { EffectOutcome } from "./plan-effect-result.ts";
 import { DEFAULT_ATTEMPTS_MAX } from "./settle-failure.ts";
 import { spanOfHandover } from "./trace-work.ts";
+import type { EffectOutcome } from "./work.ts";
 
 export const DEFAULT_RELAY_TIMEOUT_MS = 5_000;
 const DEFAULT_CONCURRENCY = 64;

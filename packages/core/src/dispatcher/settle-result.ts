@@ -1,5 +1,5 @@
 import type { StepCommit } from "../engine/step-commit.ts";
-import type { BatchResult } from "./batch.ts";
+import type { BatchResult } from "./batch-result.ts";
 import type { EffectCalls } from "./effect-calls.ts";
 import { RelayUnavailableError } from "./errors.ts";
 import { isDelivery } from "./lane.ts";

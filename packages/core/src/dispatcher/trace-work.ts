@@ -1,6 +1,6 @@
 import type { TimerRecord } from "../engine/records.ts";
 import { type OpenSpan, openSpan, type SpanFacts } from "../kernel/tracing.ts";
-import type { BatchResult } from "./batch.ts";
+import type { BatchResult } from "./batch-result.ts";
 import type { Work } from "./work.ts";
 
 /** What the trace needs of an envelope; its text was parsed before, or is not JSON. */

@@ -4,7 +4,7 @@ import type {
   EffectRecord,
   TimerRecord,
 } from "../engine/records.ts";
-import type { EffectOutcome } from "./plan-effect-result.ts";
+import type { JsonValue } from "../kernel/json.ts";
 
 /** One thing for a lane to do. */
 export type Work =
@@ -66,3 +66,8 @@ export function workKey(work: Work): string {
       return `command:${work.command.id}`;
   }
 }
+
+/** What a service call came to, after the engine's own tries. */
+export type EffectOutcome =
+  | { readonly kind: "answered"; readonly output: JsonValue }
+  | { readonly kind: "failed"; readonly error: unknown };

@@ -1,5 +1,5 @@
-import type { EffectOutcome } from "../dispatcher/plan-effect-result.ts";
 import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
+import type { EffectOutcome } from "../dispatcher/work.ts";
 import type { EffectRecord } from "../engine/records.ts";
 import type { Timers } from "../kernel/clock.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";

@@ -1,7 +1,7 @@
 import { toErrorRecord } from "../dead-letters/capture.ts";
 import { handlesError } from "../dispatcher/machine-runtime.ts";
-import type { EffectOutcome } from "../dispatcher/plan-effect-result.ts";
 import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
+import type { EffectOutcome } from "../dispatcher/work.ts";
 import {
   type EffectPolicy,
   effectBackoffMs,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { EffectOutcome } from "../dispatcher/plan-effect-result.ts";
+import type { EffectOutcome } from "../dispatcher/work.ts";
 import type { EffectStore } from "../engine/engine-store.ts";
 import type { EffectRecord } from "../engine/records.ts";
 import { WORKER_DIED } from "../engine/worker-died.ts";

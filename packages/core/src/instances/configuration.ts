@@ -1,33 +1,10 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
-import type { StepPlan } from "./step-plan.ts";
+import type { Configuration, ConfigurationParts, StepPlan } from "./step-plan-types.ts";
 
 /** Configurations a machine is remembered in; beyond that all are forgotten, and learnt anew. */
 const CONFIGURATIONS_MAX = 1_000;
-
-/**
- * A snapshot without its context: where an instance stands. A chart has few of them however many instances it has, and what an
- * event does to the control flow depends on nothing else.
- */
-export interface Configuration {
-  /** Frozen; what a snapshot is made of beside its context. */
-  readonly parts: ConfigurationParts;
-  readonly states: readonly string[];
-  readonly tags: readonly string[];
-  /** Steps that were seen to depend on the configuration alone, by event type. */
-  readonly plans: Map<string, StepPlan>;
-  /** As XState holds it, context left out; made when first needed. */
-  restored?: object;
-}
-
-export interface ConfigurationParts {
-  readonly status: string;
-  readonly value: JsonValue;
-  readonly children: JsonObject;
-  readonly historyValue: JsonObject;
-  readonly output?: JsonValue;
-}
 
 /** What was learnt of the steps of one machine. */
 export interface StepMemory {

@@ -2,16 +2,12 @@ import type { AnyActorScope, AnyMachineSnapshot } from "xstate";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
-import {
-  type Configuration,
-  type ConfigurationParts,
-  type StepMemory,
-  snapshotOf,
-} from "./configuration.ts";
+import { type StepMemory, snapshotOf } from "./configuration.ts";
 import { leafPaths, type StateNodeFacts } from "./leaf-paths.ts";
 import type { EngineEvent } from "./machine-events.ts";
 import type { ExecutedAction } from "./plan-actions.ts";
-import { arePure, refuseSpawn, type StepPlan } from "./step-plan.ts";
+import { arePure, refuseSpawn } from "./step-plan.ts";
+import type { Configuration, ConfigurationParts, StepPlan } from "./step-plan-types.ts";
 import {
   createStepRecord,
   endMicrostep,

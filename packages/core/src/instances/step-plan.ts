@@ -1,56 +1,13 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { GraphPublication } from "../charts/graph.ts";
-import type { MarkedState, TakenTransition } from "../charts/markers.ts";
 import { isVouchedPure } from "../charts/pure-logic.ts";
-import type { Assign, Assigner } from "../charts/witness.ts";
+import type { Assigner } from "../charts/witness.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { cloneJson, shareJson, toJsonValue } from "../kernel/to-json-value.ts";
-import { type Configuration, snapshotOf } from "./configuration.ts";
+import { snapshotOf } from "./configuration.ts";
 import { chartEventName, type EngineEvent, type MachineEvent } from "./machine-events.ts";
-import type { PlannedEffect, PlannedTimer, Publication, StepResult } from "./step-result.ts";
-
-/** What of a step reads or changes the context, in order. */
-export type Act =
-  | {
-      readonly kind: "assign";
-      readonly action: Assign;
-      readonly params: unknown;
-      /** What XState made of the step's own event meanwhile, such as the end of a state; absent: the event itself. */
-      readonly event?: object;
-    }
-  | { readonly kind: "announce"; readonly announced: Announced };
-
-/** What the end of a microstep announces: its transitions, then the states it entered. */
-export interface Announced {
-  readonly transitions: readonly GraphPublication[];
-  /** Sorted by id. */
-  readonly states: readonly MarkedState[];
-}
-
-/**
- * A step as XState once made it, for every instance that stands in the same configuration and takes an event of the same type:
- * the control flow of a statechart depends on context and payload only through guards, delays and actions that decide, and a step
- * that came past one of those has no plan. What is left to do is to run its assigns again.
- */
-export interface StepPlan {
-  readonly acts: readonly Act[];
-  readonly next: Configuration;
-  readonly transitions: readonly TakenTransition[];
-  readonly entered: readonly string[];
-  readonly exited: readonly string[];
-  readonly effects: readonly LedEffect[];
-  readonly stoppedEffects: readonly string[];
-  readonly timers: readonly PlannedTimer[];
-  readonly stoppedTimers: readonly string[];
-  /** Its assigns are ours, which change nothing in place. */
-  readonly isPure: boolean;
-}
-
-export interface LedEffect {
-  readonly effect: PlannedEffect;
-  /** It carries the step's own event, which is another each time. */
-  readonly isLedByEvent: boolean;
-}
+import type { Act, Announced, StepPlan } from "./step-plan-types.ts";
+import type { PlannedEffect, Publication, StepResult } from "./step-result.ts";
 
 /** What a replay starts from. A context that is frozen is one of ours, and so all the way down: parts of it may be kept. */
 export interface ReplayStart {

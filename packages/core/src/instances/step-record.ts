@@ -12,7 +12,8 @@ import {
   planTimer,
   type RaiseParams,
 } from "./plan-actions.ts";
-import { type Act, announce, leadOf } from "./step-plan.ts";
+import { announce, leadOf } from "./step-plan.ts";
+import type { Act } from "./step-plan-types.ts";
 import type { PlannedEffect, PlannedTimer, Publication } from "./step-result.ts";
 
 /** What one step has come to so far. Filled while XState runs; nothing in it is executed. */

@@ -8,7 +8,8 @@ import { stepDeferring } from "./deferred-events.ts";
 import { StepFailedError, type StepFailure } from "./errors.ts";
 import { interpretStep, restore } from "./interpret-step.ts";
 import { chartEventName, type EngineEvent, type MachineEvent } from "./machine-events.ts";
-import { replay, type StepPlan } from "./step-plan.ts";
+import { replay } from "./step-plan.ts";
+import type { StepPlan } from "./step-plan-types.ts";
 import { INIT_EVENT } from "./step-record.ts";
 import type { StepResult } from "./step-result.ts";
 

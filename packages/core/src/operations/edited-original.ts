@@ -8,7 +8,7 @@ import type { JsonObject } from "../kernel/json.ts";
 import { parseTagged, parseVerbatim, stringifyTagged } from "../kernel/json-text.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { applyEdit, changesOf, type EditChange, parseLetterEdit } from "./letter-edit.ts";
-import type { ReplayTarget } from "./plan-replay.ts";
+import type { ReplayTarget } from "./replay-target.ts";
 
 /** A letter's envelope with other data: a new envelope, caused by the old one. */
 export interface LetterEdit {

@@ -1,4 +1,5 @@
-import { type Dedup, dedupOf } from "../dispatcher/dedup.ts";
+import { dedupOf } from "../dispatcher/dedup.ts";
+import type { Dedup } from "../dispatcher/delivery-work.ts";
 import { decodeForPlan } from "../dispatcher/delivery-work.ts";
 import type { CommandRecord, LetterRecord } from "../engine/records.ts";
 import { settleOnly } from "../engine/step-commit.ts";
@@ -14,14 +15,9 @@ import type { OperationDependencies } from "./operation-dependencies.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
 import { planExternalReplay } from "./plan-external-replay.ts";
 import { planHandoverReplay } from "./plan-handover-replay.ts";
-import {
-  auditEntry,
-  planEnvelopeReplay,
-  type ReplayPlan,
-  type ReplayTarget,
-  refusedCommit,
-} from "./plan-replay.ts";
+import { auditEntry, planEnvelopeReplay, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import { emptyReport } from "./replay-report.ts";
+import type { ReplayTarget } from "./replay-target.ts";
 
 /**
  * Read what a request about a dead letter needs, and plan it. Nothing is written.

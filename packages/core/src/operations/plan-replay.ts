@@ -1,4 +1,4 @@
-import type { Dedup } from "../dispatcher/dedup.ts";
+import type { Dedup } from "../dispatcher/delivery-work.ts";
 import { decodeForPlan } from "../dispatcher/delivery-work.ts";
 import type { Plan } from "../dispatcher/plan.ts";
 import { planDelivery } from "../dispatcher/plan-delivery.ts";
@@ -10,6 +10,7 @@ import { checkReplay, type ReplayOriginal } from "./check-replay.ts";
 import { describeStep } from "./describe-step.ts";
 import type { LetterEdit } from "./edited-original.ts";
 import { emptyReport, type ReplayOutcome, type ReplayReport } from "./replay-report.ts";
+import type { ReplayTarget } from "./replay-target.ts";
 
 /** An envelope's letter to be replayed, with all that had to be read for it. */
 export interface EnvelopeReplay {
@@ -24,11 +25,6 @@ export interface EnvelopeReplay {
   /** What was changed in the envelope before it goes. */
   readonly edit?: LetterEdit;
 }
-
-/** The machine a letter's envelope goes to. */
-export type ReplayTarget =
-  | { readonly kind: "machine"; readonly machine: string; readonly event?: string }
-  | { readonly kind: "none"; readonly why: string };
 
 /** What a replay says and, if it is a real one, writes. */
 export interface ReplayPlan {

@@ -1,7 +1,8 @@
 import type { Broker } from "../brokers/broker.ts";
 import type { Arrival, BrokerDriver } from "../brokers/broker-driver.ts";
+import type { BrokerOptions } from "../brokers/broker-options.ts";
 import { checkWhole } from "../brokers/check-broker-options.ts";
-import { type BrokerOptions, createBroker } from "../brokers/create-broker.ts";
+import { createBroker } from "../brokers/create-broker.ts";
 import { createPullSource } from "../brokers/pull-source.ts";
 import type { Message } from "../envelope/messages/message.ts";
 import { newId } from "../kernel/ids.ts";

@@ -2,7 +2,7 @@ import type { Broker, DecodeMessage } from "../brokers/broker.ts";
 import { addressName, type BrokerAddress } from "../brokers/broker-address.ts";
 import type { BrokerInput, BrokerOutput, EncodeMessage } from "../brokers/existing-endpoints.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
-import type { RelayPublish } from "./project.ts";
+import type { RelayPublish } from "./relay-publish.ts";
 
 /** Consumes a broker topic into a project topic, as if its events had been sent to the HTTP endpoint. */
 export interface IntakeDefinition {

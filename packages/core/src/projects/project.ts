@@ -8,6 +8,7 @@ import type { DeadLetterSourceDefinition } from "./dead-letter-source.ts";
 import type { DirectSinkDefinition } from "./direct-sink.ts";
 import type { FeedDefinition } from "./feed.ts";
 import type { IntakeDefinition } from "./intake.ts";
+import type { RelayPublish } from "./relay-publish.ts";
 
 /** What one `sagascope.config.ts` declares: the unit of deployment. */
 export interface ProjectDefinition {
@@ -172,18 +173,6 @@ export interface RelayDefinition {
   readonly concurrency?: number;
 }
 
-/** One envelope being delivered to a relay's destination. */
-export interface RelayDelivery {
-  readonly topic: string;
-  /** The envelope as it was sent; `messageOf` converts it to a broker message. */
-  readonly envelope: string;
-  readonly subject: string;
-  /** 1 on the first attempt. */
-  readonly attempt: number;
-  /** Aborted when the publish times out. */
-  readonly signal: AbortSignal;
-}
-
 /**
  * An external service whose envelopes are recorded so that they appear in conversations. Routes and relays may consume some
  * of them; the rest have no delivery and are never dead-lettered.
@@ -198,6 +187,3 @@ export interface ObserverDefinition {
   /** Exact types it publishes, shown as declared in the choreography map. Default any. */
   readonly types?: readonly string[];
 }
-
-/** Send one envelope to the destination; throw if it was not accepted. */
-export type RelayPublish = (delivery: RelayDelivery) => Promise<void>;

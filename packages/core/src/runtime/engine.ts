@@ -1,4 +1,4 @@
-import type { BatchResult } from "../dispatcher/batch.ts";
+import type { BatchResult } from "../dispatcher/batch-result.ts";
 import { createDispatcher } from "../dispatcher/dispatcher.ts";
 import { DEFAULT_LIMITS, type DispatcherLimits } from "../dispatcher/dispatcher-limits.ts";
 import { createEffectRunner } from "../effects/effect-runner.ts";

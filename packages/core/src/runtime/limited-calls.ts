@@ -1,5 +1,5 @@
+import type { BatchResult } from "../dispatcher/batch-result.ts";
 import { claimLimitedFrom } from "../effects/claim-limited.ts";
-import type { BatchResult } from "../dispatcher/batch.ts";
 import type { EffectRunner } from "../effects/effect-runner.ts";
 import type { EffectStore } from "../engine/engine-store.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";

@@ -1,4 +1,5 @@
-import { type BatchResult, runBatch } from "../dispatcher/batch.ts";
+import { runBatch } from "../dispatcher/batch.ts";
+import type { BatchResult } from "../dispatcher/batch-result.ts";
 import type { DeliveryClaim } from "../dispatcher/delivery-claim.ts";
 import { createInstanceCache } from "../dispatcher/instance-cache.ts";
 import type { Lanes } from "../dispatcher/lanes.ts";

@@ -1,4 +1,4 @@
-import type { BatchResult } from "../dispatcher/batch.ts";
+import type { BatchResult } from "../dispatcher/batch-result.ts";
 import { createDeliveryClaim } from "../dispatcher/delivery-claim.ts";
 import { createLanes } from "../dispatcher/lanes.ts";
 import { createTimerReader } from "../dispatcher/timer-reader.ts";

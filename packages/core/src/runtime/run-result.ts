@@ -1,4 +1,4 @@
-import type { BatchResult } from "../dispatcher/batch.ts";
+import type { BatchResult } from "../dispatcher/batch-result.ts";
 import { decodeForPlan } from "../dispatcher/delivery-work.ts";
 import type { DeliveryRecord } from "../engine/records.ts";
 

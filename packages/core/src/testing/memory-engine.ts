@@ -1,5 +1,5 @@
 import type { Client } from "../client/client.ts";
-import type { BatchResult } from "../dispatcher/batch.ts";
+import type { BatchResult } from "../dispatcher/batch-result.ts";
 import { decodeForPlan } from "../dispatcher/delivery-work.ts";
 import type { EngineInspection, LetterState } from "../engine/engine-inspection.ts";
 import type { EngineStores } from "../engine/engine-stores.ts";

@@ -1,5 +1,5 @@
 import type { Broker } from "../brokers/broker.ts";
-import type { BrokerOptions } from "../brokers/create-broker.ts";
+import type { BrokerOptions } from "../brokers/broker-options.ts";
 import { kafkaBroker } from "../brokers/kafka/kafka-broker.ts";
 import { createMemoryBrokerServer, memoryBroker } from "../brokers/memory/memory-broker.ts";
 import { natsBroker } from "../brokers/nats/nats-broker.ts";

@@ -1,6 +1,6 @@
 import pg from "pg";
 import type { Broker } from "../brokers/broker.ts";
-import type { BrokerOptions } from "../brokers/create-broker.ts";
+import type { BrokerOptions } from "../brokers/broker-options.ts";
 import { outboxBroker } from "../outbox/outbox-broker.ts";
 import { defineOutboxTable } from "../stores/postgres/outbox/table/outbox-table.ts";
 import { postgresOutbox } from "../stores/postgres/outbox/table/postgres-outbox.ts";

@@ -1,5 +1,5 @@
 import { decodeSegment } from "@/lib/paths.ts";
-import type { PlaceKey } from "./use-places.ts";
+import type { RouterInputs } from "@/trpc/react.tsx";
 
 /** The instance, conversation or dead letter whose page a path is of, if it is of one. */
 export function placeOfPath(pathname: string): PlaceKey | undefined {
@@ -13,3 +13,6 @@ export function placeOfPath(pathname: string): PlaceKey | undefined {
   if (area === "conversations") return { kind: "conversation", place: first };
   return area === "dead-letters" ? { kind: "letter", place: first } : undefined;
 }
+
+/** A place that can be remembered. */
+export type PlaceKey = RouterInputs["places"]["visit"];

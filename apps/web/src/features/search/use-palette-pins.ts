@@ -3,7 +3,8 @@ import { messageOf } from "@/trpc/query-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { lookOf } from "@/ui/state-table.ts";
 import { type AnswerGroup, type AnswerItem, lookOfKind } from "./palette-answer.ts";
-import { type PlaceKey, usePlaces } from "./use-places.ts";
+import type { PlaceKey } from "./place-of-path.ts";
+import { usePlaces } from "./use-places.ts";
 
 type Place = RouterOutputs["places"]["list"][number];
 const PLACE = /^(instance|conversation|letter) (.+)$/s;

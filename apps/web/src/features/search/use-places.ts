@@ -1,12 +1,10 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
 import { useEffect } from "react";
-import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
 import { readAllAgain } from "@/trpc/read-again.ts";
+import type { PlaceKey } from "./place-of-path.ts";
 import { placeOfPath } from "./place-of-path.ts";
-
-/** A place that can be remembered. */
-export type PlaceKey = RouterInputs["places"]["visit"];
 
 /** Where a person was and what they pinned, and the way to pin; asked for while `wanted`. */
 export function usePlaces(wanted: boolean) {

@@ -2,7 +2,7 @@ import { createEnvelope } from "../../envelope/create-envelope.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { newId } from "../../kernel/ids.ts";
 import type { Broker, BrokerDelivery, SubscribeOptions } from "../broker.ts";
-import type { BrokerOptions } from "../create-broker.ts";
+import type { BrokerOptions } from "../broker-options.ts";
 
 /** A server that brokers connect to. */
 export interface BrokerUnderTest {

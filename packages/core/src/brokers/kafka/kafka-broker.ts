@@ -1,8 +1,9 @@
 import { DEFAULT_MAX_BYTES } from "../../envelope/envelope.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
+import type { BrokerOptions } from "../broker-options.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
-import { type BrokerOptions, createBroker } from "../create-broker.ts";
+import { createBroker } from "../create-broker.ts";
 import { BrokerNotReadyError } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
 import type { KafkaPackage, KafkaSettings } from "./kafka-client.ts";

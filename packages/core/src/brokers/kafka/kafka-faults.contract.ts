@@ -4,8 +4,8 @@ import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fault-
 import { loadTestKafka, type MockKafka, startMockKafka } from "../../testing/mock-kafka.ts";
 import type { Broker } from "../broker.ts";
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
+import type { BrokerOptions } from "../broker-options.ts";
 import { envelopeOf, newTopic, numberOf } from "../contract/contract-bench.ts";
-import type { BrokerOptions } from "../create-broker.ts";
 import { kafkaBroker } from "./kafka-broker.ts";
 
 const LEASE_MS = 3_000;

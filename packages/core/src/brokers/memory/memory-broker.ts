@@ -1,6 +1,7 @@
 import type { Broker } from "../broker.ts";
 import type { Arrival, BrokerDriver } from "../broker-driver.ts";
-import { type BrokerOptions, createBroker } from "../create-broker.ts";
+import type { BrokerOptions } from "../broker-options.ts";
+import { createBroker } from "../create-broker.ts";
 import { createLanes, type Lanes } from "../lanes.ts";
 import { createPullSource } from "../pull-source.ts";
 

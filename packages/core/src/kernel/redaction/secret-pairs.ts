@@ -1,6 +1,6 @@
 import { isCauseWord } from "./harmless-values.ts";
 import { MASK } from "./mask.ts";
-import type { SecretTextRules } from "./secret-text.ts";
+import type { SecretTextRules } from "./secret-text-rules.ts";
 
 // The patterns for names are bounded and a value is consumed once, so the time is linear in the text's length.
 const ASSIGNMENT =

@@ -2,6 +2,7 @@ import { maskCardNumbers } from "./card-numbers.ts";
 import { maskIbans } from "./ibans.ts";
 import { MASK } from "./mask.ts";
 import { maskPairs } from "./secret-pairs.ts";
+import type { SecretTextRules } from "./secret-text-rules.ts";
 import { VENDOR_TOKEN } from "./vendor-tokens.ts";
 
 // Every pattern starts at a boundary and is bounded, or stops at the first character it does not know: an attacker
@@ -32,18 +33,6 @@ const LOOKS_RANDOM = /\d|[_+=]|[a-z][A-Z]|^.{24,}$/;
 
 /** Most keys and many values: nothing below is so short and of letters alone. */
 const PLAIN_WORD = /^[A-Za-z]{0,16}$/;
-
-/** What {@link maskSecretText} looks for. */
-export interface SecretTextRules {
-  /** Mask e-mail addresses too. */
-  readonly emails: boolean;
-  /** Tells the keys whose value in `key=value` is masked. */
-  readonly isSecretKey: (key: string, value?: unknown) => boolean;
-  /** The field that holds the text, if any. */
-  readonly field?: string | undefined;
-  /** `value`: only `key=value` and `"key": …` count as pairs. `message`: `key: value` does too, as in error texts. */
-  readonly pairs: "value" | "message";
-}
 
 /** Mask what can be told to be secret by its form: keys, tokens, passwords in URLs, pairs, IBANs, cards, e-mails. */
 export function maskSecretText(text: string, rules: SecretTextRules): string {

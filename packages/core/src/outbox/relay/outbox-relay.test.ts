@@ -6,7 +6,8 @@ import { until } from "../../testing/queue-bench.ts";
 import { relayBench } from "../../testing/relay-bench.ts";
 import { T_RELAY } from "../presets.ts";
 import { stopOnSignals } from "../stop-on-signals.ts";
-import type { PublishMessage, RelayRound } from "./relay-round.ts";
+import type { RelayRound } from "./relay-hooks.ts";
+import type { PublishMessage } from "./relay-round.ts";
 import { type RelaySettings, relaySettingsOf, worstCaseRoundMs } from "./relay-settings.ts";
 
 const POLL = { minMs: 50, maxMs: 200, factor: 2 };

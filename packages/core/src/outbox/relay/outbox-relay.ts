@@ -8,8 +8,9 @@ import { createAdaptivePoll } from "../work/adaptive-poll.ts";
 import { defaultOwner } from "../work/default-owner.ts";
 import { createGiveUp } from "../work/give-up.ts";
 import { createPause } from "../work/pause.ts";
+import type { RelayRound } from "./relay-hooks.ts";
 import { createTeller, type RelayHooks } from "./relay-hooks.ts";
-import { createRelayRounds, type PublishMessage, type RelayRound } from "./relay-round.ts";
+import { createRelayRounds, type PublishMessage } from "./relay-round.ts";
 import { type RelaySettings, relaySettingsOf, worstCaseRoundMs } from "./relay-settings.ts";
 
 /** Forwards messages from an outbox table to a broker or function. Several relays may share one table. */

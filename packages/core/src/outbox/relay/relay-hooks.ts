@@ -3,7 +3,6 @@ import type { Logger } from "../../kernel/logger.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 import type { LeasePhase } from "../work/lease-watch.ts";
 import type { Outcome } from "../work/outcome.ts";
-import type { RelayRound } from "./relay-round.ts";
 
 /** Callbacks for metrics and logs. Errors thrown by a hook are ignored. */
 export interface RelayHooks {
@@ -75,4 +74,16 @@ export function createTeller(hooks: RelayHooks, logger: Logger) {
       }
     },
   };
+}
+
+/** What a round did. */
+export interface RelayRound {
+  readonly claimed: number;
+  readonly published: number;
+  readonly retried: number;
+  readonly deadLettered: number;
+  /** Held back behind a failed message of their key. */
+  readonly blocked: number;
+  /** `retried` and `deadLettered` together. */
+  readonly failed: number;
 }

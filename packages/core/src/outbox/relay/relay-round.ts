@@ -12,20 +12,8 @@ import type { Outcome } from "../work/outcome.ts";
 import { createSettler } from "../work/settle-outcomes.ts";
 import { type ClaimPlan, planClaim } from "../work/suspects.ts";
 import { type Crew, toRuns, type Verdict, workRun } from "../work/work-run.ts";
-import type { createTeller } from "./relay-hooks.ts";
+import type { createTeller, RelayRound } from "./relay-hooks.ts";
 import type { RelaySettings } from "./relay-settings.ts";
-
-/** What a round did. */
-export interface RelayRound {
-  readonly claimed: number;
-  readonly published: number;
-  readonly retried: number;
-  readonly deadLettered: number;
-  /** Held back behind a failed message of their key. */
-  readonly blocked: number;
-  /** `retried` and `deadLettered` together. */
-  readonly failed: number;
-}
 
 /** One message on its way. */
 export interface RelayCall {

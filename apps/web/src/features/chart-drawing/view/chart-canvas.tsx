@@ -29,7 +29,7 @@ import { IconButton } from "../../../ui/button.tsx";
 import type { ChartLayout } from "../layout/chart-layout.ts";
 import { type ChartMarks, hasInstance } from "../marks/chart-marks.ts";
 import { ArrowLayer } from "./arrow-layer.tsx";
-import type { ChartDrawingProps } from "./chart-drawing.tsx";
+import type { ChartDrawingProps } from "./chart-drawing-props.ts";
 import { ChartMap } from "./chart-map.tsx";
 import { type MoveKey, neighbourOf, nestedOf } from "./neighbour-of.ts";
 import { openingFocus } from "./opening-focus.ts";

@@ -1,34 +1,18 @@
 "use client";
 
-import type { ChartGraph } from "@sagascope/core/charts";
 import { ReactFlowProvider } from "@xyflow/react";
 import { cx } from "../../../lib/cx.ts";
 import { joinOr } from "../../../lib/event-words.ts";
 import { ErrorState } from "../../../ui/error-state.tsx";
 import { LoadingState } from "../../../ui/loading-state.tsx";
 import { Note } from "../../../ui/note.tsx";
-import { type ChartMarks, hasInstance, NO_MARKS } from "../marks/chart-marks.ts";
+import { hasInstance, NO_MARKS } from "../marks/chart-marks.ts";
 import { ChartCanvas } from "./chart-canvas.tsx";
+import type { ChartDrawingProps } from "./chart-drawing-props.ts";
 import { ChartLegend } from "./chart-legend.tsx";
 import { useChartLayout } from "./use-chart-layout.ts";
 import "@xyflow/react/dist/base.css";
 import "./chart.css";
-
-/** What a drawing of a chart needs. Give `marks` for an instance; without them the chart alone is drawn. */
-export interface ChartDrawingProps {
-  readonly graph: ChartGraph;
-  /** Of the chart, where it is known: versions that are drawn alike share a layout then. */
-  readonly structureHash?: string;
-  readonly marks?: ChartMarks;
-  /** Path of the state whose details are shown elsewhere. */
-  readonly selected?: string;
-  readonly onSelect?: (path: string) => void;
-  readonly legend?: boolean;
-  /** Whether `+`, `-` and `0` zoom; off where several charts stand on a page. */
-  readonly keys?: boolean;
-
-  readonly className?: string;
-}
 
 /** A chart as a map: states with what an instance makes of them, arrows in their gutters, tokens that move. It fills its place. */
 export function ChartDrawing(props: ChartDrawingProps) {

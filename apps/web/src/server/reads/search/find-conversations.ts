@@ -1,6 +1,6 @@
 import type { PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
-import type { SearchHit } from "./search.ts";
+import type { SearchHit } from "./search-hit.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
 const LOOKED_AT = 200; // envelopes of the subjects meant; most share one correlation id

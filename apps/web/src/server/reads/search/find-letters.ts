@@ -3,7 +3,7 @@ import { paths } from "@/lib/paths.ts";
 import { letterErrors, letterTitle } from "../dead-letters/letter-errors.ts";
 import { readRedaction } from "../redacted.ts";
 import { errorQueryOf, showsWords } from "./error-words.ts";
-import type { SearchHit } from "./search.ts";
+import type { SearchHit } from "./search-hit.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
 /** Matches of an error text that are read: one outage gives a million dead letters the same text. */

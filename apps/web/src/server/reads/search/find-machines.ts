@@ -1,6 +1,6 @@
 import type { PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
-import type { SearchHit } from "./search.ts";
+import type { SearchHit } from "./search-hit.ts";
 import { escapeLike } from "./subject-patterns.ts";
 
 /** Machines whose name holds the text; there are few, so they may be scanned. */

@@ -3,7 +3,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
 import { createChartCache } from "../charts/chart-cache.ts";
 import { listDocumentedServices } from "../observers/list-documented-services.ts";
-import type { SearchHit } from "./search.ts";
+import type { SearchHit } from "./search-hit.ts";
 import { escapeLike } from "./subject-patterns.ts";
 
 /** Charts that are looked into at once: as many as the map draws. */

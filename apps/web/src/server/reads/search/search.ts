@@ -8,26 +8,10 @@ import { findMachines } from "./find-machines.ts";
 import { findSubjects } from "./find-subjects.ts";
 import { findTypes } from "./find-types.ts";
 import { parseQuery, type SearchKind } from "./parse-query.ts";
+import type { SearchHit } from "./search-hit.ts";
 import { searchKeyOf, unquoted } from "./search-key.ts";
 import { instanceHits, subjectHit } from "./subject-hits.ts";
 import { findSubjectPatterns, type SubjectPatterns } from "./subject-patterns.ts";
-
-/** One thing that was found. */
-export interface SearchHit {
-  readonly kind: SearchKind;
-  readonly id: string;
-  readonly title: string;
-  readonly subtitle: string;
-  /** Where it stands in the console. */
-  readonly href: string;
-  /** Exactly what was typed, or what was meant by it. */
-  readonly exact: boolean;
-  readonly at: Date | undefined;
-  /** An instance's phase, which decides its glyph. */
-  readonly phase?: string;
-  /** Why a subject or an instance needs attention. */
-  readonly attention?: "letters" | "stuck" | "overdue";
-}
 
 /** Hits of one kind, the best first. */
 export interface SearchGroup {

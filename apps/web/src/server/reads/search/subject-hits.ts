@@ -2,7 +2,7 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import type { InstanceRow } from "../instances/describe-instances.ts";
 import type { FoundSubject } from "./find-subjects.ts";
-import type { SearchHit } from "./search.ts";
+import type { SearchHit } from "./search-hit.ts";
 
 /** A subject as a search result, with every machine's state. */
 export function subjectHit({

@@ -1,0 +1,18 @@
+import type { SearchKind } from "./parse-query.ts";
+
+/** One thing that was found. */
+export interface SearchHit {
+  readonly kind: SearchKind;
+  readonly id: string;
+  readonly title: string;
+  readonly subtitle: string;
+  /** Where it stands in the console. */
+  readonly href: string;
+  /** Exactly what was typed, or what was meant by it. */
+  readonly exact: boolean;
+  readonly at: Date | undefined;
+  /** An instance's phase, which decides its glyph. */
+  readonly phase?: string;
+  /** Why a subject or an instance needs attention. */
+  readonly attention?: "letters" | "stuck" | "overdue";
+}

@@ -1,0 +1,21 @@
+import type { Timers } from "../kernel/clock.ts";
+import type { Logger } from "../kernel/logger.ts";
+import type { OnUndecodable } from "./broker.ts";
+import type { ConnectionHooks } from "./connection-watch.ts";
+
+/** Options common to all brokers. */
+export interface BrokerOptions extends ConnectionHooks {
+  /** Largest envelope that is published or consumed, in bytes; default 1 MiB. */
+  readonly maxBytes?: number;
+  /** Default: the message stays with the broker, and `health()` and the log report it. */
+  readonly onUndecodable?: OnUndecodable;
+  /** Default: the logger of the consuming engine, if any. */
+  readonly logger?: Logger;
+}
+
+/** Time as a broker sees it. */
+export interface BrokerClock {
+  /** Monotonic. */
+  nowMs(): number;
+  readonly timers: Timers;
+}
