@@ -14,7 +14,7 @@ const SLICES = [
   "projects",
   "choreography",
   "dead-letters",
-  "engine",
+  "ports",
   "client",
   "outbox",
   "feeds",
@@ -62,6 +62,13 @@ module.exports = {
       severity: "error",
       from: {},
       to: { circular: true },
+    },
+    {
+      name: "test-kit-stands-alone",
+      severity: "error",
+      comment: "users' tests load the kit, so it imports none of our own fixtures",
+      from: { path: `${CORE}/testing/kit/`, pathNot: TESTS },
+      to: { path: `${CORE}/testing/`, pathNot: `${CORE}/testing/kit/` },
     },
     {
       name: "imports-resolve",

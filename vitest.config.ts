@@ -1,7 +1,7 @@
 import os from "node:os";
 import path from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
-import { IS_SOAK } from "./packages/core/src/testing/soak.ts";
+import { IS_SOAK } from "./packages/core/src/testing/fixtures/soak.ts";
 
 const NEVER = [
   "**/node_modules/**",

@@ -9,7 +9,7 @@ import { defineOutboxTable } from "../packages/core/src/stores/postgres/outbox/t
 import { outboxTableSql } from "../packages/core/src/stores/postgres/outbox/table/outbox-table-sql.ts";
 import { postgresOutbox } from "../packages/core/src/stores/postgres/outbox/table/postgres-outbox.ts";
 import { fromPgPool } from "../packages/core/src/stores/postgres/sql.ts";
-import { explainingSql, pagesOf } from "../packages/core/src/testing/explaining-sql.ts";
+import { explainingSql, pagesOf } from "../packages/core/src/testing/fixtures/explaining-sql.ts";
 
 const SIZES = process.argv.slice(2).map(Number);
 const KEYS = 2_000;

@@ -1,5 +1,5 @@
 import { defineConfig } from "@playwright/test";
-import { IS_SOAK } from "../packages/core/src/testing/soak.ts";
+import { IS_SOAK } from "../packages/core/src/testing/fixtures/soak.ts";
 import { adminSession } from "./fixtures/house.ts";
 
 /** Chromium as root in a small machine, and without calling home. */

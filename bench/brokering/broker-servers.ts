@@ -1,9 +1,12 @@
-import { isKafkaMissing, startMockKafka } from "../../packages/core/src/testing/mock-kafka.ts";
+import {
+  isKafkaMissing,
+  startMockKafka,
+} from "../../packages/core/src/testing/fixtures/mock-kafka.ts";
 import {
   TEST_NATS_URL,
   TEST_RABBITMQ_URL,
   TEST_REDIS_URL,
-} from "../../packages/core/src/testing/test-servers.ts";
+} from "../../packages/core/src/testing/fixtures/test-servers.ts";
 import { openDatabases } from "../comparison/databases.ts";
 import { createBrokerTable } from "./open-broker.ts";
 

@@ -8,7 +8,10 @@ import {
   publishMessages,
 } from "@sagascope/core/postgres";
 import pg from "pg";
-import { isKafkaMissing, loadTestKafka } from "../../packages/core/src/testing/mock-kafka.ts";
+import {
+  isKafkaMissing,
+  loadTestKafka,
+} from "../../packages/core/src/testing/fixtures/mock-kafka.ts";
 
 /** A broker and whatever was opened for it. */
 export interface OpenedBroker {

@@ -1,6 +1,6 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
-import { sized } from "../../packages/core/src/testing/soak.ts";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { consoleRoutes, isOfRoute } from "../fixtures/console-routes.ts";
 import { adminSession } from "../fixtures/house.ts";
 import { test as base, expect } from "../fixtures/test.ts";

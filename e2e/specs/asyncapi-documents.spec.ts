@@ -2,8 +2,8 @@ import type { Page } from "@playwright/test";
 import {
   asyncapiExamples,
   EXAMPLES_MISSING,
-} from "../../packages/core/src/testing/asyncapi-examples.ts";
-import { sized } from "../../packages/core/src/testing/soak.ts";
+} from "../../packages/core/src/testing/fixtures/asyncapi-examples.ts";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import type { House } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
 

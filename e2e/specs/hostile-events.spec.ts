@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { hostileRequest } from "../../packages/core/src/testing/hostile-requests.ts";
-import { sized } from "../../packages/core/src/testing/soak.ts";
+import { hostileRequest } from "../../packages/core/src/testing/fixtures/hostile-requests.ts";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import type { House } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails, tillEvent } from "../fixtures/till.ts";

@@ -1,5 +1,5 @@
 import type { Browser, Page } from "@playwright/test";
-import { sized } from "../../packages/core/src/testing/soak.ts";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails, placing, type Till, type TillEvent, tillEvent } from "../fixtures/till.ts";
 import { startTraffic } from "../fixtures/traffic.ts";

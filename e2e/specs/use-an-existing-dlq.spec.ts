@@ -4,11 +4,11 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { SOURCE_CLI } from "../../apps/worker/src/cli/testing/bundled-programs.ts";
 import { dataFolderAt } from "../../apps/worker/src/services/up/data-folder.ts";
-import { startRabbitService } from "../../packages/core/src/testing/failing-services/rabbitmq-service.ts";
+import { startRabbitService } from "../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";
 import {
   isServerMissing,
   TEST_RABBITMQ_URL,
-} from "../../packages/core/src/testing/test-servers.ts";
+} from "../../packages/core/src/testing/fixtures/test-servers.ts";
 import { ROOT } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
 

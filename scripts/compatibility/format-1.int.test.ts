@@ -9,8 +9,8 @@ import {
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../packages/core/src/testing/test-database.ts";
-import { eventually, publish } from "../../packages/core/src/testing/test-engine.ts";
+} from "../../packages/core/src/testing/fixtures/test-database.ts";
+import { eventually, publish } from "../../packages/core/src/testing/fixtures/test-engine.ts";
 import { migrate } from "../../prisma/src/migrate.ts";
 import { checkSchema } from "../../prisma/src/schema/check-schema.ts";
 

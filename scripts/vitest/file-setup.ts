@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import { context, propagation, trace } from "@opentelemetry/api";
 import fc from "fast-check";
 import { afterAll, expect, vi } from "vitest";
-import { sized } from "../../packages/core/src/testing/soak.ts";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 
 // A failure prints its seed; SAGASCOPE_TEST_SEED repeats it.
 fc.configureGlobal({ seed: Number(process.env.SAGASCOPE_TEST_SEED ?? sized(1, Date.now())) });

@@ -171,27 +171,8 @@ export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export type { ErrorRecord, NewDeadLetter } from "./dead-letters/letter.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export { letterEnvelope } from "./dead-letters/letter-envelope.ts";
-export type { BatchResult } from "./dispatcher/batch-result.ts";
-export { DEFAULT_ATTEMPTS_MAX } from "./dispatcher/settle-failure.ts";
-export type {
-  CommandStore,
-  EffectStore,
-  LaneStore,
-  TimerPage,
-  TimerPlace,
-  WorkerStore,
-} from "./engine/engine-store.ts";
-export type { EngineStores } from "./engine/engine-stores.ts";
-export type { ChartRecord, LetterRecord } from "./engine/records.ts";
-export {
-  checkRetention,
-  type Purged,
-  type PurgeReport,
-  RETAINED,
-  type RetentionPolicy,
-  type RetentionStore,
-} from "./engine/retention.ts";
-export type { ScheduledEvent, ScheduleTime } from "./engine/schedule-store.ts";
+export type { BatchResult } from "./dispatcher/batches/batch-result.ts";
+export { DEFAULT_ATTEMPTS_MAX } from "./dispatcher/failures/settle-failure.ts";
 export { safeExtensions } from "./envelope/check-extensions.ts";
 export {
   attemptOf,
@@ -365,6 +346,25 @@ export type { MessageFailure, RetryLimits, RetryStrategy } from "./outbox/retry/
 export { type SignalSource, type Stoppable, stopOnSignals } from "./outbox/stop-on-signals.ts";
 export type { OutboxPoisonPolicy } from "./outbox/work/decide-failure.ts";
 export type { LeasePhase } from "./outbox/work/lease-watch.ts";
+export type {
+  CommandStore,
+  EffectStore,
+  LaneStore,
+  TimerPage,
+  TimerPlace,
+  WorkerStore,
+} from "./ports/engine-store.ts";
+export type { EngineStores } from "./ports/engine-stores.ts";
+export type { ChartRecord, LetterRecord } from "./ports/records.ts";
+export {
+  checkRetention,
+  type Purged,
+  type PurgeReport,
+  RETAINED,
+  type RetentionPolicy,
+  type RetentionStore,
+} from "./ports/retention.ts";
+export type { ScheduledEvent, ScheduleTime } from "./ports/schedule-store.ts";
 export type { CauseFacts, CauseRule, RuledCause } from "./projects/cause-rule.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";

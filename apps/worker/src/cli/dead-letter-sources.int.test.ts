@@ -4,11 +4,11 @@ import path from "node:path";
 import { defineProject } from "@sagascope/core";
 import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { startRabbitService } from "../../../../packages/core/src/testing/failing-services/rabbitmq-service.ts";
+import { startRabbitService } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";
 import {
   isServerMissing,
   TEST_RABBITMQ_URL as url,
-} from "../../../../packages/core/src/testing/test-servers.ts";
+} from "../../../../packages/core/src/testing/fixtures/test-servers.ts";
 import { checkBrokers } from "../services/doctor/check-brokers.ts";
 import { runHere } from "./testing/run-here.ts";
 

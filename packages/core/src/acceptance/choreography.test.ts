@@ -6,7 +6,7 @@ import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import type { LogFields } from "../kernel/logger.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 /** The documentation's conversation: order.placed → payment.captured → order.completed. */
 const shop = defineProject({

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { type Jitter, RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { type FakeService, failing, sagaBench, startOf } from "./saga-project.ts";
 
 const HOUR_MS = 3_600_000;

@@ -9,7 +9,7 @@ import {
   createMemoryEngine,
   type MemoryEngine,
   type MemoryEngineOptions,
-} from "../testing/memory-engine.ts";
+} from "../testing/kit/memory-engine.ts";
 
 /** The machine of `dispatcher_vectors`: ADD appends `payload.n` to `context.seen`; POISON always throws. */
 export const counter: MachineDefinition = {

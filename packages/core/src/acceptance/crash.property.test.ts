@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Envelope } from "../envelope/envelope.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
-import type { MemoryEngineOptions } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
-import { sized } from "../testing/soak.ts";
+import { sized } from "../testing/fixtures/soak.ts";
+import type { MemoryEngineOptions } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { ANY_WAIT_MS, command, seenBy } from "./counter.ts";
 import {
   type CounterEvent,

@@ -3,7 +3,7 @@ import { assign } from "xstate";
 import { z } from "zod";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 const till = {
   chart: {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { assign } from "xstate";
-import type { BatchResult } from "../dispatcher/batch-result.ts";
+import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { ReplayReport } from "../operations/replay-report.ts";
@@ -9,7 +9,7 @@ import {
   createMemoryEngine,
   type MemoryEngine,
   type MemoryEngineOptions,
-} from "../testing/memory-engine.ts";
+} from "../testing/kit/memory-engine.ts";
 
 /** A desk that stamps papers, unless its stamp is lost; a clerk's call for a signature fails for good. */
 const desk = { stampIsLost: false, courierIsAway: true };

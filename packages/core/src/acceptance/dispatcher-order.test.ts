@@ -3,8 +3,8 @@ import { assign } from "xstate";
 import type { ServiceCall } from "../charts/logic.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { ANY_WAIT_MS, command, counter, counterEngine, counterProject, seenBy } from "./counter.ts";
 import { go, jobProject } from "./jobs.ts";
 

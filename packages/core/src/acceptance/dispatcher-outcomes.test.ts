@@ -4,8 +4,8 @@ import type { LogicArgs } from "../charts/logic.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
-import { readGolden } from "../testing/golden.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, counter, counterEngine, counterProject, seenBy } from "./counter.ts";
 
 describe("an envelope", () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
-import { readGolden } from "../testing/golden.ts";
-import { createMemoryEngine, type MemoryEngine } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
+import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { ANY_WAIT_MS, command, counterEngine, counterProject, seenBy } from "./counter.ts";
 import { go, jobProject } from "./jobs.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Envelope } from "../envelope/envelope.ts";
-import { createMemoryEngine, type MemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, seenBy } from "./counter.ts";
 import {
   type CounterEvent,

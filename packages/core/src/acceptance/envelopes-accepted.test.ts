@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { parseEnvelope } from "../envelope/parse-envelope.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { readGolden } from "../testing/golden.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 interface ValidCase {
   readonly name: string;

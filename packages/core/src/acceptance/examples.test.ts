@@ -5,7 +5,7 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { failing, sagaBench, startOf } from "./saga-project.ts";
 
 const fulfil = () =>

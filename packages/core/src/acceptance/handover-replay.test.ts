@@ -3,7 +3,7 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
 import type { ReplayReport } from "../operations/replay-report.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
-import { createMemoryEngine, type MemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
 
 /** A far side that does as it is told, and notes what it was handed. */
 interface Far {

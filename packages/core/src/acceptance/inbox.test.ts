@@ -3,7 +3,7 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import { fingerprintOf } from "../inbox/fingerprint.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, counterEngine, counterProject, seenBy } from "./counter.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1_000;

@@ -8,9 +8,9 @@ import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createMemoryOutbox, type NewRow } from "../stores/memory/outbox/memory-outbox.ts";
-import { manualClock } from "../testing/manual-clock.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { manualClock } from "../testing/kit/manual-clock.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { failing, sagaBench, startOf } from "./saga-project.ts";
 
 const HOUR_MS = 3_600_000;

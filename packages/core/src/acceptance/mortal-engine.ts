@@ -1,10 +1,10 @@
-import type { EngineStores } from "../engine/engine-stores.ts";
+import type { EngineStores } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
 import {
   createMemoryEngine,
   type MemoryEngine,
   type MemoryEngineOptions,
-} from "../testing/memory-engine.ts";
+} from "../testing/kit/memory-engine.ts";
 
 /** Where an engine dies: at its n-th call of a store from now on, before it is carried out or after. */
 export interface Death {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { letterEnvelope } from "../dead-letters/letter-envelope.ts";
-import type { BatchResult } from "../dispatcher/batch-result.ts";
+import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { letterTopic } from "../projects/letter-topic.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, counter, counterProject, seenBy } from "./counter.ts";
 
 describe("watching an engine", () => {

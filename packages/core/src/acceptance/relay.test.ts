@@ -4,7 +4,7 @@ import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
 import type { RelayPublish } from "../projects/relay-publish.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 const EVENTS = 10;
 const LEASE_MS = 10_000;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { assign } from "xstate";
 import type { LogicArgs, ServiceCall } from "../charts/logic.ts";
-import { CommitConflictError } from "../engine/errors.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { CommitConflictError } from "../ports/errors.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { ANY_WAIT_MS, command, counter, counterEngine, seenBy } from "./counter.ts";
 import { go, jobProject } from "./jobs.ts";
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import type { MemoryDatabase } from "../stores/memory/memory-database.ts";
 import { keyOf } from "../stores/memory/table.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { failing, sagaBench, startOf } from "./saga-project.ts";
 
 const RUNS = 10_000;

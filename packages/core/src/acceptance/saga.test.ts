@@ -6,10 +6,10 @@ import type { JsonValue } from "../kernel/json.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
-import { readGolden } from "../testing/golden.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { declareSaga, type SagaGolden } from "../testing/saga-golden.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
+import { declareSaga, type SagaGolden } from "../testing/fixtures/saga-golden.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { failing, sagaBench, startOf } from "./saga-project.ts";
 
 const HOUR_MS = 3_600_000;

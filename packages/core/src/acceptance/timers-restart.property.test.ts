@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
-import { manualClock } from "../testing/manual-clock.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
-import { sized } from "../testing/soak.ts";
+import { sized } from "../testing/fixtures/soak.ts";
+import { manualClock } from "../testing/kit/manual-clock.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { createMortalEngine } from "./mortal-engine.ts";
 
 const HOUR_MS = 3_600_000;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { type FakeService, sagaBench, startOf } from "./saga-project.ts";
 
 const MINUTE_MS = 60_000;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { operate } from "../testing/operation-bench.ts";
+import { operate } from "../testing/fixtures/operation-bench.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 /** Notes what belongs to orders; the events come by the names of their types. */
 const project = defineProject({

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { compileChart } from "../charts/compile-chart.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { readGolden } from "../testing/golden.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
 import { asyncapiDocument } from "./asyncapi-document.ts";
 import type { AsyncapiServer } from "./asyncapi-options.ts";
 

@@ -17,11 +17,15 @@ import { defineProject } from "../projects/define-project.ts";
 import { toBroker } from "../projects/intake.ts";
 import { systemDocumentOf } from "../projects/project-documents.ts";
 import { followPointer } from "../schemas/resolve-schema.ts";
-import { closedAfterTest } from "../testing/closed-after-test.ts";
-import { isKafkaMissing, loadTestKafka, startMockKafka } from "../testing/mock-kafka.ts";
-import { skipReason } from "../testing/skip-reason.ts";
-import { isRedisMissing, TEST_REDIS_URL } from "../testing/test-redis.ts";
-import { isServerMissing, TEST_NATS_URL, TEST_RABBITMQ_URL } from "../testing/test-servers.ts";
+import { closedAfterTest } from "../testing/fixtures/closed-after-test.ts";
+import { isKafkaMissing, loadTestKafka, startMockKafka } from "../testing/fixtures/mock-kafka.ts";
+import { skipReason } from "../testing/fixtures/skip-reason.ts";
+import { isRedisMissing, TEST_REDIS_URL } from "../testing/fixtures/test-redis.ts";
+import {
+  isServerMissing,
+  TEST_NATS_URL,
+  TEST_RABBITMQ_URL,
+} from "../testing/fixtures/test-servers.ts";
 
 const EVENT = JSON.stringify({
   specversion: "1.0",

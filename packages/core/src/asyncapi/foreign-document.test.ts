@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { asyncapiExamples, EXAMPLES_MISSING } from "../testing/asyncapi-examples.ts";
+import { asyncapiExamples, EXAMPLES_MISSING } from "../testing/fixtures/asyncapi-examples.ts";
 import { documentText, parseDocumentText } from "./document-text.ts";
 import { InvalidDocumentError } from "./errors.ts";
 import { readForeignDocument } from "./foreign-document.ts";

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from "vitest";
-import type { BrokerElsewhere } from "../testing/doomed-consumer.ts";
-import { eventually } from "../testing/eventually.ts";
-import { sized } from "../testing/soak.ts";
+import type { BrokerElsewhere } from "../testing/fixtures/doomed-consumer.ts";
+import { eventually } from "../testing/fixtures/eventually.ts";
+import { sized } from "../testing/fixtures/soak.ts";
 import type { Broker, Capability } from "./broker.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { consume, envelopeOf, newTopic, numberOf } from "./contract/contract-bench.ts";

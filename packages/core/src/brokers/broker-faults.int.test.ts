@@ -1,8 +1,8 @@
 import { describe } from "vitest";
-import { isKafkaMissing } from "../testing/mock-kafka.ts";
-import { isRabbitMissing } from "../testing/own-rabbitmq.ts";
-import { hasProgram } from "../testing/own-server.ts";
-import { skipReason } from "../testing/skip-reason.ts";
+import { isKafkaMissing } from "../testing/fixtures/mock-kafka.ts";
+import { isRabbitMissing } from "../testing/fixtures/own-rabbitmq.ts";
+import { hasProgram } from "../testing/fixtures/own-server.ts";
+import { skipReason } from "../testing/fixtures/skip-reason.ts";
 import { kafkaFaults } from "./kafka/kafka-faults.contract.ts";
 import { natsFaults } from "./nats/nats-faults.contract.ts";
 import { rabbitMqFaults } from "./rabbitmq/rabbitmq-faults.contract.ts";

@@ -5,7 +5,7 @@ import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { MissingExtraError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { jsonLogger } from "../kernel/logger.ts";
-import { eventually } from "../testing/eventually.ts";
+import { eventually } from "../testing/fixtures/eventually.ts";
 import type { Arrival, BrokerDriver, Inflow } from "./broker-driver.ts";
 import { createBroker } from "./create-broker.ts";
 import { BrokerRefusedError, BrokerUnavailableError } from "./errors.ts";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe } from "vitest";
-import { failingServices } from "../testing/failing-services/failing-services.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
+import { failingServices } from "../testing/fixtures/failing-services/failing-services.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import { deadLetterQueueContract } from "./dead-letter-queue.contract.ts";
 
 let database: TestDatabase;

@@ -1,8 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { expect, it, onTestFinished } from "vitest";
-import { startRabbitService } from "../testing/failing-services/rabbitmq-service.ts";
-import { isServerMissing, TEST_RABBITMQ_URL, TEST_REDIS_URL } from "../testing/test-servers.ts";
+import { startRabbitService } from "../testing/fixtures/failing-services/rabbitmq-service.ts";
+import {
+  isServerMissing,
+  TEST_RABBITMQ_URL,
+  TEST_REDIS_URL,
+} from "../testing/fixtures/test-servers.ts";
 import { rabbitMqBroker } from "./rabbitmq/rabbitmq-broker.ts";
 import { redisStreamsBroker } from "./redis-streams/redis-streams-broker.ts";
 

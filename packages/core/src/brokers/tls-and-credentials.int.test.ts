@@ -1,10 +1,10 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isRabbitMissing, startOwnRabbit } from "../testing/own-rabbitmq.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../testing/own-server.ts";
-import { skipReason } from "../testing/skip-reason.ts";
-import { makeTestCertificate, type TestCertificate } from "../testing/test-certificate.ts";
+import { isRabbitMissing, startOwnRabbit } from "../testing/fixtures/own-rabbitmq.ts";
+import { hasProgram, type OwnServer, startOwnServer } from "../testing/fixtures/own-server.ts";
+import { skipReason } from "../testing/fixtures/skip-reason.ts";
+import { makeTestCertificate, type TestCertificate } from "../testing/fixtures/test-certificate.ts";
 
 const PASSWORD = "p@ss/word:1"; // has to be written as %40, %2F, %3A in a URL
 

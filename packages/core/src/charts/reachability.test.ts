@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readGolden } from "../testing/golden.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
 import { parseChart } from "./parse-chart.ts";
 import { reachabilityOf } from "./reachability.ts";
 

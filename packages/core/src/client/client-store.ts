@@ -1,6 +1,6 @@
-import type { InstanceKey } from "../engine/engine-store.ts";
-import type { InstanceRecord } from "../engine/records.ts";
 import type { Envelope } from "../envelope/envelope.ts";
+import type { InstanceKey } from "../ports/engine-store.ts";
+import type { InstanceRecord } from "../ports/records.ts";
 
 /** An open dead letter of an instance. Its message was masked when it was captured. */
 export interface LetterSummary {

@@ -1,6 +1,6 @@
-import type { InstanceKey } from "../engine/engine-store.ts";
 import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import type { InstanceKey } from "../ports/engine-store.ts";
 import type { InstanceState } from "./client.ts";
 import type { InstanceReading, LetterSummary, PendingWork } from "./client-store.ts";
 import { NoResultError } from "./errors.ts";

@@ -1,5 +1,5 @@
-import type { InstanceKey } from "../engine/engine-store.ts";
 import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import type { InstanceKey } from "../ports/engine-store.ts";
 import {
   type ClientStore,
   type InstanceReading,

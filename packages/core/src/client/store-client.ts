@@ -1,7 +1,7 @@
-import type { InstanceKey } from "../engine/engine-store.ts";
 import { createEnvelope, type EnvelopeSources } from "../envelope/create-envelope.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import type { InstanceKey } from "../ports/engine-store.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";

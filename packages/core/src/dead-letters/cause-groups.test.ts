@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { ERROR_CAUSES } from "../testing/error-causes.ts";
-import { seededRandom, textNoise } from "../testing/error-texts.ts";
-import { sized } from "../testing/soak.ts";
+import { ERROR_CAUSES } from "../testing/fixtures/error-causes.ts";
+import { seededRandom, textNoise } from "../testing/fixtures/error-texts.ts";
+import { sized } from "../testing/fixtures/soak.ts";
 import { causeOf } from "./cause.ts";
 
 const LETTERS = sized(5_000, 100_000);

@@ -1,38 +1,38 @@
-import type { LaneStore } from "../engine/engine-store.ts";
-import type { DeliveryRecord, EffectRecord } from "../engine/records.ts";
-import type { ShardFence, StepCommit } from "../engine/step-commit.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { LaneStore } from "../ports/engine-store.ts";
+import type { DeliveryRecord, EffectRecord } from "../ports/records.ts";
+import type { ShardFence, StepCommit } from "../ports/step-commit.ts";
 import type { RelayDefinition } from "../projects/project.ts";
-import { runBatch } from "./batch.ts";
-import type { BatchResult } from "./batch-result.ts";
-import { createConditions } from "./conditions.ts";
-import { createDeliveryClaim } from "./delivery-claim.ts";
-import { type DispatcherLimits, nextBatchSize, RELAY_RESULTS_MAX } from "./dispatcher-limits.ts";
-import type { EffectCalls } from "./effect-calls.ts";
-import { createInstanceCache } from "./instance-cache.ts";
-import { createLaneReader } from "./lane-reader.ts";
-import { createLanes } from "./lanes.ts";
-import { onceATurn } from "./once-a-turn.ts";
-import { createOutage } from "./outage.ts";
-import type { PlanEnvironment } from "./plan-environment.ts";
-import { createRedeliveryWatch } from "./redelivery-watch.ts";
-import { createRelayOffers } from "./relay-offers.ts";
+import { runBatch } from "./batches/batch.ts";
+import type { BatchResult } from "./batches/batch-result.ts";
+import { createInstanceCache } from "./batches/instance-cache.ts";
 import {
   isForgotten,
   isRelayOutage,
   type ResultSettling,
   settleResult,
   shedRelayBacklog,
-} from "./settle-result.ts";
-import { shardChangeOf } from "./shard-change.ts";
-import { type BatchWork, type CommandWork, sortWork } from "./sort-work.ts";
-import { createSuspectTurns } from "./suspect-turns.ts";
+} from "./batches/settle-result.ts";
+import { type BatchWork, type CommandWork, sortWork } from "./batches/sort-work.ts";
+import { traceResults } from "./batches/trace-work.ts";
+import type { EffectOutcome } from "./batches/work.ts";
+import { laneOf, type Work } from "./batches/work.ts";
+import { createConditions } from "./conditions.ts";
+import { type DispatcherLimits, nextBatchSize, RELAY_RESULTS_MAX } from "./dispatcher-limits.ts";
+import { createOutage } from "./failures/outage.ts";
+import { createSuspectTurns } from "./failures/suspect-turns.ts";
+import { tryAlone } from "./failures/try-alone.ts";
+import { createDeliveryClaim } from "./lanes/delivery-claim.ts";
+import { createLaneReader } from "./lanes/lane-reader.ts";
+import { createLanes } from "./lanes/lanes.ts";
+import { onceATurn } from "./lanes/once-a-turn.ts";
+import { createRedeliveryWatch } from "./lanes/redelivery-watch.ts";
+import { shardChangeOf } from "./lanes/shard-change.ts";
+import { createWakeTimer } from "./lanes/wake-timer.ts";
+import type { EffectCalls } from "./planning/effect-calls.ts";
+import type { PlanEnvironment } from "./planning/plan-environment.ts";
+import { createRelayOffers } from "./relays/relay-offers.ts";
 import { tellHook } from "./tell-hook.ts";
-import { traceResults } from "./trace-work.ts";
-import { tryAlone } from "./try-alone.ts";
-import { createWakeTimer } from "./wake-timer.ts";
-import type { EffectOutcome } from "./work.ts";
-import { laneOf, type Work } from "./work.ts";
 
 /** Wait before work is tried again that could not be run here or now. */
 const HOLD_MS = 500;

@@ -1,7 +1,7 @@
-import type { ChartStore } from "../engine/engine-store.ts";
-import type { ChartRecord } from "../engine/records.ts";
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import type { ChartStore } from "../ports/engine-store.ts";
+import type { ChartRecord } from "../ports/records.ts";
 import { chartVersionOf } from "../projects/chart-version.ts";
 import { machineIdOf } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";

@@ -3,8 +3,8 @@ import { DEAD_LETTER_TAG } from "../charts/dead-letter-tag.ts";
 import { type ChartGraph, chartGraph } from "../charts/graph.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
 import { parseChart } from "../charts/parse-chart.ts";
-import type { ChartRecord, EffectRecord } from "../engine/records.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import type { ChartRecord, EffectRecord } from "../ports/records.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 
 /** One registered chart version, compiled with this worker's logic and ready to run. */

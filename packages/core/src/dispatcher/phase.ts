@@ -1,6 +1,6 @@
 import { isCompensating } from "../charts/compensating.ts";
 import { DEAD_LETTER_TAG } from "../charts/dead-letter-tag.ts";
-import type { InstancePhase } from "../engine/step-commit.ts";
+import type { InstancePhase } from "../ports/step-commit.ts";
 
 /** Tag of a final state that a hand-written chart reaches by undoing what was done. */
 const UNDONE_TAG = "compensated";

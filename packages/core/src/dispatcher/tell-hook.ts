@@ -1,5 +1,5 @@
 import type { Logger } from "../kernel/logger.ts";
-import type { BatchResult } from "./batch-result.ts";
+import type { BatchResult } from "./batches/batch-result.ts";
 
 /** Tell a hook what became of a piece of work; one that throws changes nothing. */
 export function tellHook(

@@ -1,9 +1,9 @@
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { EffectOutcome } from "../dispatcher/work.ts";
-import type { EffectRecord } from "../engine/records.ts";
+import type { EffectOutcome } from "../dispatcher/batches/work.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { Timers } from "../kernel/clock.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { withSignal } from "../kernel/with-signal.ts";
+import type { EffectRecord } from "../ports/records.ts";
 import type { CallControl } from "./call-control.ts";
 import type { OpenHost } from "./create-call-host.ts";
 import { CallTimeoutError, WorkerStoppingError } from "./errors.ts";

@@ -1,5 +1,5 @@
-import type { EffectStore } from "../engine/engine-store.ts";
-import type { EffectRecord } from "../engine/records.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
+import type { EffectRecord } from "../ports/records.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 
 /** `store.claimLimited`, or a rejection that names the service if the store does not implement it. */

@@ -1,10 +1,10 @@
-import { DEPTH_EXTENSION } from "../dispatcher/causation-depth.ts";
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { IntakeStore } from "../engine/intake-store.ts";
-import type { EffectRecord } from "../engine/records.ts";
+import { DEPTH_EXTENSION } from "../dispatcher/planning/causation-depth.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { CallHost, FlatEvent } from "../instances/actors/call-host.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { IntakeStore } from "../ports/intake-store.ts";
+import type { EffectRecord } from "../ports/records.ts";
 import { ADDRESS_EXTENSION, directTopicOf } from "../projects/direct-topic.ts";
 import { outboundTopicOf } from "../projects/machine-names.ts";
 import type { CallControl } from "./call-control.ts";

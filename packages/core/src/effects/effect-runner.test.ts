@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { ServiceCall } from "../charts/logic.ts";
-import type { EffectStore } from "../engine/engine-store.ts";
-import type { EffectRecord } from "../engine/records.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { silentLogger } from "../kernel/logger.ts";
-import { effectWrite } from "../testing/commit-makers.ts";
-import { testPlanEnvironment } from "../testing/plan-environment.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import { effectWrite } from "../testing/fixtures/commit-makers.ts";
+import { testPlanEnvironment } from "../testing/fixtures/plan-environment.ts";
 import { createEffectRunner } from "./effect-runner.ts";
 
 /** A runner whose service answers only when its call is aborted, over a store that holds what it is told to hold. */

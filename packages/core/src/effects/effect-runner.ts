@@ -1,6 +1,6 @@
-import type { EffectCalls } from "../dispatcher/effect-calls.ts";
-import type { EffectRecord } from "../engine/records.ts";
+import type { EffectCalls } from "../dispatcher/planning/effect-calls.ts";
 import { systemTimers } from "../kernel/clock.ts";
+import type { EffectRecord } from "../ports/records.ts";
 import { CallControl } from "./call-control.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
 import { noteLate } from "./record-late.ts";

@@ -1,6 +1,6 @@
 import type { MachineCatalog, MachineLookup } from "../dispatcher/machine-runtime.ts";
-import type { EffectRecord } from "../engine/records.ts";
 import type { ActorService } from "../instances/actors/call-host.ts";
+import type { EffectRecord } from "../ports/records.ts";
 import { UnknownServiceError } from "./errors.ts";
 
 /**

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
 const SECOND_MS = 1_000;
 

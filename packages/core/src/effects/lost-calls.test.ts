@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import type { EffectStore } from "../engine/engine-store.ts";
-import type { EngineStores } from "../engine/engine-stores.ts";
-import { CommitConflictError } from "../engine/errors.ts";
-import type { EffectRecord } from "../engine/records.ts";
-import type { StepCommit } from "../engine/step-commit.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
-import { commitOf, effectWrite } from "../testing/commit-makers.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
+import type { EngineStores } from "../ports/engine-stores.ts";
+import { CommitConflictError } from "../ports/errors.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import type { StepCommit } from "../ports/step-commit.ts";
+import { commitOf, effectWrite } from "../testing/fixtures/commit-makers.ts";
 import { createLostCalls } from "./lost-calls.ts";
 
 const down = new StoreUnavailableError("commit steps");

@@ -1,16 +1,16 @@
-import { claimLimitedFrom } from "./claim-limited.ts";
-import type { EffectCalls } from "../dispatcher/effect-calls.ts";
-import { laneKey } from "../dispatcher/work.ts";
+import { laneKey } from "../dispatcher/batches/work.ts";
+import type { EffectCalls } from "../dispatcher/planning/effect-calls.ts";
+import { StoreUnavailableError } from "../kernel/errors.ts";
 import type {
   CommittedSteps,
   EffectStore,
   InstanceKey,
   LaneChoice,
   LaneStore,
-} from "../engine/engine-store.ts";
-import type { EffectRecord } from "../engine/records.ts";
-import type { StepCommit } from "../engine/step-commit.ts";
-import { StoreUnavailableError } from "../kernel/errors.ts";
+} from "../ports/engine-store.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import type { StepCommit } from "../ports/step-commit.ts";
+import { claimLimitedFrom } from "./claim-limited.ts";
 
 /**
  * Finds calls that were leased to this worker by a commit or a claim whose answer never came: it holds them and does not know

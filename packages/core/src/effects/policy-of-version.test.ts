@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
 /** A deployment whose chart answers the failure of its call itself, or leaves it to the engine. */
 function deployment(version: string, answersErrors: boolean): Project {

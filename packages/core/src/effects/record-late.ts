@@ -1,9 +1,9 @@
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { EffectOutcome } from "../dispatcher/work.ts";
-import type { EffectStore } from "../engine/engine-store.ts";
-import type { EffectRecord } from "../engine/records.ts";
+import type { EffectOutcome } from "../dispatcher/batches/work.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
+import type { EffectRecord } from "../ports/records.ts";
 import { whenAvailable } from "./when-available.ts";
 
 const NOBODY_STOPS = new AbortController().signal;

@@ -1,22 +1,22 @@
 import { toErrorRecord } from "../dead-letters/capture.ts";
+import type { EffectOutcome } from "../dispatcher/batches/work.ts";
 import { handlesError } from "../dispatcher/machine-runtime.ts";
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { EffectOutcome } from "../dispatcher/work.ts";
-import {
-  type EffectPolicy,
-  effectBackoffMs,
-  effectPolicyOf,
-  KILLS_MIN,
-} from "../engine/effect-policy.ts";
-import type { EffectStore } from "../engine/engine-store.ts";
-import type { IntakeStore } from "../engine/intake-store.ts";
-import type { EffectRecord } from "../engine/records.ts";
-import { WORKER_DIED } from "../engine/worker-died.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
 import { systemTimers, type Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { isNonRetryable } from "../kernel/non-retryable.ts";
 import { inSpan } from "../kernel/tracing.ts";
+import {
+  type EffectPolicy,
+  effectBackoffMs,
+  effectPolicyOf,
+  KILLS_MIN,
+} from "../ports/effect-policy.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
+import type { IntakeStore } from "../ports/intake-store.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import { WORKER_DIED } from "../ports/worker-died.ts";
 import type { CallControl } from "./call-control.ts";
 import { callService } from "./call-service.ts";
 import { createCallHost } from "./create-call-host.ts";

@@ -1,6 +1,6 @@
-import type { EffectRecord } from "../engine/records.ts";
 import type { RunningCallback } from "../instances/actors/call-host.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { EffectRecord } from "../ports/records.ts";
 
 /** The `fromCallback` actors that run in this worker. Each holds the lease of its call, and no slot among the running calls. */
 export interface RunningCallbacks {

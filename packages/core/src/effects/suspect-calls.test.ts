@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { EffectOutcome } from "../dispatcher/work.ts";
-import type { EffectStore } from "../engine/engine-store.ts";
-import type { EffectRecord } from "../engine/records.ts";
-import { WORKER_DIED } from "../engine/worker-died.ts";
+import type { EffectOutcome } from "../dispatcher/batches/work.ts";
 import { silentLogger } from "../kernel/logger.ts";
-import { effectWrite } from "../testing/commit-makers.ts";
-import { manualClock } from "../testing/manual-clock.ts";
-import { testPlanEnvironment } from "../testing/plan-environment.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import { WORKER_DIED } from "../ports/worker-died.ts";
+import { effectWrite } from "../testing/fixtures/commit-makers.ts";
+import { testPlanEnvironment } from "../testing/fixtures/plan-environment.ts";
+import { manualClock } from "../testing/kit/manual-clock.ts";
 import { createEffectRunner } from "./effect-runner.ts";
 
 const SECOND_MS = 1_000;

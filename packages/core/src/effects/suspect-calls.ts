@@ -1,7 +1,7 @@
-import type { EffectStore } from "../engine/engine-store.ts";
-import type { EffectRecord } from "../engine/records.ts";
 import type { Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
+import type { EffectRecord } from "../ports/records.ts";
 import { whenAvailable } from "./when-available.ts";
 
 /**

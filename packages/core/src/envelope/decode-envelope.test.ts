@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../kernel/errors.ts";
-import { readGolden } from "../testing/golden.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
 import { createEnvelope } from "./create-envelope.ts";
 import { decodeEnvelope } from "./decode-envelope.ts";
 import { encodeEnvelope } from "./encode-envelope.ts";

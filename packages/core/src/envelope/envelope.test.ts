@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { readGolden } from "../testing/golden.ts";
-import { manualClock } from "../testing/manual-clock.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
+import { manualClock } from "../testing/kit/manual-clock.ts";
 import { safeExtensions } from "./check-extensions.ts";
 import {
   attemptOf,

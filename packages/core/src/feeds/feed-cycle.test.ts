@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../kernel/errors.ts";
-import { feedScene } from "../testing/feed-scene.ts";
-import { readGolden } from "../testing/golden.ts";
+import { feedScene } from "../testing/fixtures/feed-scene.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
 
 /** What the golden file says of drains: the entries that can be run as they stand. */
 interface Drain {

@@ -1,5 +1,5 @@
-import type { AuditEntry } from "../engine/step-commit.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import type { AuditEntry } from "../ports/step-commit.ts";
 import { FeedOperationRefusedError } from "./errors.ts";
 
 const REASON_CHARACTERS_MAX = 1_000;

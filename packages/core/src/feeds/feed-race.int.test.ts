@@ -6,10 +6,10 @@ import type { FeedDefinition, FeedRecord } from "../projects/feed.ts";
 import { postgresFeedStores } from "../stores/postgres/feeds/postgres-feed-stores.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPgPool } from "../stores/postgres/sql.ts";
-import { feedProject } from "../testing/feed-contract-stores.ts";
-import { judgeRace, raceProducers } from "../testing/slow-producers.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
-import { eventually } from "../testing/test-engine.ts";
+import { feedProject } from "../testing/fixtures/feed-contract-stores.ts";
+import { judgeRace, raceProducers } from "../testing/fixtures/slow-producers.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually } from "../testing/fixtures/test-engine.ts";
 import { createFeedRunner, type FeedRunner } from "./feed-runner.ts";
 
 const RACE = { producers: 6, transactionsEach: 60, subjects: 20 };

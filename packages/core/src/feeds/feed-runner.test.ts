@@ -6,8 +6,8 @@ import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
 import { insertEvents } from "../stores/memory/outbox/publish-events.ts";
 import { registerProject } from "../stores/memory/projects/register-project.ts";
 import { memoryWorkerStore } from "../stores/memory/workers/memory-worker-store.ts";
-import { feedProject, numbered } from "../testing/feed-contract-stores.ts";
-import { manualClock } from "../testing/manual-clock.ts";
+import { feedProject, numbered } from "../testing/fixtures/feed-contract-stores.ts";
+import { manualClock } from "../testing/kit/manual-clock.ts";
 import { createFeedRunner, type FeedHints } from "./feed-runner.ts";
 
 const POLL_MS = 1_000;

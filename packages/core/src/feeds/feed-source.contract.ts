@@ -5,7 +5,7 @@ import {
   feedProject,
   numbered,
   partitionOf,
-} from "../testing/feed-contract-stores.ts";
+} from "../testing/fixtures/feed-contract-stores.ts";
 import { UnknownTopicError } from "./errors.ts";
 
 /** What every `FeedSource` owes a feed. */

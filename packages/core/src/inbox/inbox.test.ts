@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readGolden } from "../testing/golden.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
 import { fingerprintOf, fingerprintText } from "./fingerprint.ts";
 import { matchReceipt } from "./receipt.ts";
 import { inboxScope } from "./scope.ts";

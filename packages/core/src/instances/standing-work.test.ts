@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { machineOf, runEvents } from "../testing/step-makers.ts";
+import { machineOf, runEvents } from "../testing/fixtures/step-makers.ts";
 import { StepFailedError } from "./errors.ts";
 import { standingWorkOf } from "./standing-work.ts";
 import { stepInstance } from "./step.ts";

@@ -3,12 +3,12 @@ import { waitUnlessAborted } from "../brokers/wait-unless-aborted.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { importedLetter } from "../dead-letters/imported-letter.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
-import type { LaneStore } from "../engine/engine-store.ts";
-import { settleOnly } from "../engine/step-commit.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { watchDestination } from "../kernel/destination-outage.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { LaneStore } from "../ports/engine-store.ts";
+import { settleOnly } from "../ports/step-commit.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 
 const BACKOFF = { baseMs: 100, factor: 2, maxMs: 5_000 };

@@ -5,7 +5,6 @@ import { createMemoryBrokerServer, memoryDriver } from "../brokers/memory/memory
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
 import { unpackMessage } from "../dead-letters/stored-message.ts";
-import type { ReceivedEvent } from "../engine/intake-store.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { systemClock } from "../kernel/clock.ts";
@@ -13,8 +12,9 @@ import { StoreUnavailableError } from "../kernel/errors.ts";
 import { jsonLogger, silentLogger } from "../kernel/logger.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
+import type { ReceivedEvent } from "../ports/intake-store.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { eventually } from "../testing/eventually.ts";
+import { eventually } from "../testing/fixtures/eventually.ts";
 import { createIntake, type Intake } from "./intake.ts";
 
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);

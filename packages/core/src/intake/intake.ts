@@ -7,15 +7,15 @@ import type {
 import { rawMessageOf } from "../brokers/read-arrival.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-letter.ts";
-import type { LaneStore } from "../engine/engine-store.ts";
-import type { IntakeStore } from "../engine/intake-store.ts";
-import { settleOnly } from "../engine/step-commit.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { watchDestination } from "../kernel/destination-outage.ts";
 import { InvalidConfigError, SagascopeError } from "../kernel/errors.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { LaneStore } from "../ports/engine-store.ts";
+import type { IntakeStore } from "../ports/intake-store.ts";
+import { settleOnly } from "../ports/step-commit.ts";
 import { fromName, type IntakeDefinition, inputOf, intakeTopic } from "../projects/intake.ts";
 import { receivedEventOf } from "./received-event.ts";
 

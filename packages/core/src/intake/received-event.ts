@@ -1,6 +1,6 @@
 import type { BrokerDelivery } from "../brokers/broker.ts";
 import { readArrival, stampAttempt } from "../brokers/read-arrival.ts";
-import type { ReceivedEvent } from "../engine/intake-store.ts";
+import type { ReceivedEvent } from "../ports/intake-store.ts";
 
 type Received = Pick<BrokerDelivery, "envelope" | "body" | "isStructured">;
 

@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readGolden } from "../testing/golden.ts";
-import { manualClock } from "../testing/manual-clock.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
+import { manualClock } from "../testing/kit/manual-clock.ts";
 import { InvalidConfigError } from "./errors.ts";
 import { createIdMinter, newId } from "./ids.ts";
 

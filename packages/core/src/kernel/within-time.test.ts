@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { manualClock } from "../testing/manual-clock.ts";
+import { manualClock } from "../testing/kit/manual-clock.ts";
 import { exponentialDelayMs } from "./exponential-delay.ts";
 import { withinTime } from "./within-time.ts";
 

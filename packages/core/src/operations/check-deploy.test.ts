@@ -4,8 +4,8 @@ import { defineProject } from "../projects/define-project.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { XStateMachine } from "../projects/machine-types.ts";
 import type { MachineDefinition } from "../projects/project.ts";
-import { createMemoryEngine, type MemoryEngine } from "../testing/memory-engine.ts";
-import { operate } from "../testing/operate-instance.ts";
+import { operate } from "../testing/fixtures/operate-instance.ts";
+import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
 import { checkDeploy } from "./check-deploy.ts";
 
 /** Each deploy is a new engine on the database of the one before. */

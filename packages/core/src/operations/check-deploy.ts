@@ -1,5 +1,5 @@
 import { compileVersion } from "../dispatcher/machine-catalog.ts";
-import type { ChartRecord } from "../engine/records.ts";
+import type { ChartRecord } from "../ports/records.ts";
 import { machineIdOf, type Project } from "../projects/define-project.ts";
 
 /** A chart version with work left, and some of the subjects that it belongs to. */

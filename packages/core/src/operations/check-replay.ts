@@ -1,5 +1,5 @@
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { CommandRecord, InstanceRecord, LetterRecord } from "../engine/records.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
+import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
 import { type Finding, type Findings, finding, sumUp } from "./findings.ts";
 
 /** What is left of a letter's envelope. */

@@ -1,6 +1,6 @@
-import type { AuditEntry } from "../engine/step-commit.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { redactErrorText } from "../kernel/redaction/redactor.ts";
+import type { AuditEntry } from "../ports/step-commit.ts";
 import { OperationRefusedError, ReplayRefusedError } from "./errors.ts";
 import {
   type InstanceAction,

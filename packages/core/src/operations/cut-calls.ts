@@ -1,5 +1,5 @@
-import type { LetterRecord, OpenCall } from "../engine/records.ts";
-import type { Settlement } from "../engine/step-commit.ts";
+import type { LetterRecord, OpenCall } from "../ports/records.ts";
+import type { Settlement } from "../ports/step-commit.ts";
 
 /** What it takes to end calls from outside. */
 export interface CutCalls {

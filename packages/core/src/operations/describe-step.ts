@@ -1,8 +1,8 @@
-import type { Plan } from "../dispatcher/plan.ts";
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { InstanceRecord } from "../engine/records.ts";
+import type { Plan } from "../dispatcher/planning/plan.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { type ContextChange, diffContext } from "../instances/context-diff.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { InstanceRecord } from "../ports/records.ts";
 import type { ReplayReport } from "./replay-report.ts";
 
 type StepStory = Pick<

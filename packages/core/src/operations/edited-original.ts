@@ -1,11 +1,11 @@
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { CommandRecord, LetterRecord } from "../engine/records.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { roundedDataOf } from "../envelope/data-text.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { parseTagged, parseVerbatim, stringifyTagged } from "../kernel/json-text.ts";
+import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { applyEdit, changesOf, type EditChange, parseLetterEdit } from "./letter-edit.ts";
 import type { ReplayTarget } from "./replay-target.ts";

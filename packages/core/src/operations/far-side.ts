@@ -1,4 +1,4 @@
-import type { LetterRecord } from "../engine/records.ts";
+import type { LetterRecord } from "../ports/records.ts";
 
 /** Where the replay of a relay's, feed's or intake's dead letter goes. */
 export type FarSide =

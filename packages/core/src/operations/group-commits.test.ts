@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import type { CommittedSteps, LaneStore } from "../engine/engine-store.ts";
-import { CommitConflictError } from "../engine/errors.ts";
-import type { EffectRecord } from "../engine/records.ts";
-import type { StepCommit } from "../engine/step-commit.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
-import { commitOf } from "../testing/commit-makers.ts";
+import type { CommittedSteps, LaneStore } from "../ports/engine-store.ts";
+import { CommitConflictError } from "../ports/errors.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import type { StepCommit } from "../ports/step-commit.ts";
+import { commitOf } from "../testing/fixtures/commit-makers.ts";
 import { groupCommits } from "./group-commits.ts";
 
 /** A store that notes what is committed together, and does not answer before it is told to. */

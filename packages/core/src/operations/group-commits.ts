@@ -1,7 +1,7 @@
-import type { CommittedSteps, LaneStore } from "../engine/engine-store.ts";
-import type { StepCommit } from "../engine/step-commit.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
 import { groupCalls } from "../kernel/group-calls.ts";
+import type { CommittedSteps, LaneStore } from "../ports/engine-store.ts";
+import type { StepCommit } from "../ports/step-commit.ts";
 
 /** Requests in one transaction: what they hold up is the audit chain, which has one end. */
 const TOGETHER_MAX = 100;

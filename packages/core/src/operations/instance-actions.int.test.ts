@@ -14,10 +14,20 @@ import { requestCommand } from "../stores/postgres/operations/request-command.ts
 import { postgresEngineStores } from "../stores/postgres/postgres-engine-stores.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
-import { fakeShop, ORDER_CHART, orderMachine, orderProject } from "../testing/operation-bench.ts";
-import { tableChecksums } from "../testing/table-checksums.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
-import { eventually, publish, startTestEngine, TEST_SEAL_KEYS } from "../testing/test-engine.ts";
+import {
+  fakeShop,
+  ORDER_CHART,
+  orderMachine,
+  orderProject,
+} from "../testing/fixtures/operation-bench.ts";
+import { tableChecksums } from "../testing/fixtures/table-checksums.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+  TEST_SEAL_KEYS,
+} from "../testing/fixtures/test-engine.ts";
 import type { InstanceAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";

@@ -1,4 +1,4 @@
-import type { CommandRecord } from "../engine/records.ts";
+import type { CommandRecord } from "../ports/records.ts";
 import type { InstanceActionKind } from "./instance-action.ts";
 import type { OperationReport, ReplayReport } from "./replay-report.ts";
 

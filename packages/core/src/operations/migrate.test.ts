@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
-import { createMemoryEngine, type MemoryEngine } from "../testing/memory-engine.ts";
 import {
   everythingIn,
   fakeShop,
@@ -9,8 +8,9 @@ import {
   orderEvent,
   orderMachine,
   orderProject,
-} from "../testing/operation-bench.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+} from "../testing/fixtures/operation-bench.ts";
+import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
 const HOUR_MS = 3_600_000;
 const { paying, shipping, ...OTHERS } = ORDER_CHART.states;

@@ -1,6 +1,6 @@
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { ChartStore, CommandStore, LaneStore } from "../engine/engine-store.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import type { ChartStore, CommandStore, LaneStore } from "../ports/engine-store.ts";
 import type { Route } from "../projects/project.ts";
 import type { FarSides } from "./far-side.ts";
 import type { OpenSource } from "./plan-external-replay.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { LetterRecord } from "../engine/records.ts";
 import { seal } from "../kernel/seal/seal.ts";
-import { TEST_SEAL_KEYS } from "../testing/test-engine.ts";
+import type { LetterRecord } from "../ports/records.ts";
+import { TEST_SEAL_KEYS } from "../testing/fixtures/test-engine.ts";
 import { openOriginal } from "./plan-letter-command.ts";
 
 const LETTER: LetterRecord = {

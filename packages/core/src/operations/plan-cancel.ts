@@ -1,4 +1,4 @@
-import { settleOnly } from "../engine/step-commit.ts";
+import { settleOnly } from "../ports/step-commit.ts";
 import { cutCalls } from "./cut-calls.ts";
 import type { CancelAction } from "./instance-action.ts";
 import {

@@ -1,12 +1,12 @@
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type {
   CommandRecord,
   EffectRecord,
   InstanceRecord,
   LetterRecord,
-} from "../engine/records.ts";
-import { type Settlement, settleOnly } from "../engine/step-commit.ts";
+} from "../ports/records.ts";
+import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import {
   emptyReport,

@@ -3,10 +3,10 @@ import type { DeadLetterQueue, Redelivery } from "../brokers/dead-letter-queue.t
 import { markerOf } from "../dead-letters/imported-letter.ts";
 import { maskedMessageView, storable } from "../dead-letters/message-view.ts";
 import { unpackMessage } from "../dead-letters/stored-message.ts";
-import type { CommandRecord, LetterRecord } from "../engine/records.ts";
-import { type Settlement, settleOnly } from "../engine/step-commit.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { unseal } from "../kernel/seal/seal.ts";
+import type { CommandRecord, LetterRecord } from "../ports/records.ts";
+import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import {
   allowsDestination,
   type DeadLetterSourceDefinition,

@@ -1,10 +1,10 @@
 import { buildLetter } from "../dead-letters/build-letter.ts";
 import { toErrorRecord } from "../dead-letters/capture.ts";
-import { decodeForPlan } from "../dispatcher/delivery-work.ts";
-import type { CommandRecord, LetterRecord } from "../engine/records.ts";
-import { type Settlement, type StepCommit, settleOnly } from "../engine/step-commit.ts";
+import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import { parseTagged } from "../kernel/json-text.ts";
+import type { CommandRecord, LetterRecord } from "../ports/records.ts";
+import { type Settlement, type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import type { FarSide } from "./far-side.ts";
 import { type Finding, finding, sumUp } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";

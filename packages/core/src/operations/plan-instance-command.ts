@@ -1,10 +1,10 @@
 import { parseChart } from "../charts/parse-chart.ts";
 import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
-import type { InstanceKey } from "../engine/engine-store.ts";
-import type { ChartRecord, CommandRecord } from "../engine/records.ts";
 import { standingActors } from "../instances/actors/standing-tree.ts";
 import { asTreeSnapshot } from "../instances/actors/tree-snapshot.ts";
 import { isJsonObject, type JsonObject } from "../kernel/json.ts";
+import type { InstanceKey } from "../ports/engine-store.ts";
+import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import { OperationRefusedError } from "./errors.ts";
 import {
   type InstanceAction,

@@ -1,13 +1,13 @@
-import { dedupOf } from "../dispatcher/dedup.ts";
-import type { Dedup } from "../dispatcher/delivery-work.ts";
-import { decodeForPlan } from "../dispatcher/delivery-work.ts";
-import type { CommandRecord, LetterRecord } from "../engine/records.ts";
-import { settleOnly } from "../engine/step-commit.ts";
+import { dedupOf } from "../dispatcher/batches/dedup.ts";
+import type { Dedup } from "../dispatcher/batches/delivery-work.ts";
+import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { stringifyTagged } from "../kernel/json-text.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import type { CommandRecord, LetterRecord } from "../ports/records.ts";
+import { settleOnly } from "../ports/step-commit.ts";
 import { instanceKeyOf } from "../projects/instance-key.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { editedOriginal } from "./edited-original.ts";

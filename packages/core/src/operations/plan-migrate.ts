@@ -3,12 +3,12 @@ import { ancestorsOf, indexStates, type StateIndex } from "../charts/state-index
 import { transitionGroupsOf } from "../charts/state-transitions.ts";
 import { INLINE } from "../charts/xstate/loaded-machine.ts";
 import type { MachineLookup, MachineRuntime } from "../dispatcher/machine-runtime.ts";
-import type { ChartRecord } from "../engine/records.ts";
 import { moveTree } from "../instances/actors/move-tree.ts";
 import { asTreeSnapshot } from "../instances/actors/tree-snapshot.ts";
 import { moveSnapshot } from "../instances/map-states.ts";
 import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import type { ChartRecord } from "../ports/records.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { MigrateAction } from "./instance-action.ts";
 import { planRestoration, type Turnover } from "./plan-restoration.ts";

@@ -1,11 +1,11 @@
-import type { Dedup } from "../dispatcher/delivery-work.ts";
-import { decodeForPlan } from "../dispatcher/delivery-work.ts";
-import type { Plan } from "../dispatcher/plan.ts";
-import { planDelivery } from "../dispatcher/plan-delivery.ts";
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { CommandRecord, InstanceRecord, LetterRecord } from "../engine/records.ts";
-import { type Settlement, type StepCommit, settleOnly } from "../engine/step-commit.ts";
+import type { Dedup } from "../dispatcher/batches/delivery-work.ts";
+import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
+import type { Plan } from "../dispatcher/planning/plan.ts";
+import { planDelivery } from "../dispatcher/planning/plan-delivery.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
+import { type Settlement, type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import { checkReplay, type ReplayOriginal } from "./check-replay.ts";
 import { describeStep } from "./describe-step.ts";
 import type { LetterEdit } from "./edited-original.ts";

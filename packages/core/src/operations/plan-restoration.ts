@@ -1,11 +1,11 @@
-import { buildStepCommit } from "../dispatcher/build-step-commit.ts";
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
-import type { EarlierCall, LetterRecord, OpenCall, TimerRecord } from "../engine/records.ts";
-import type { InstancePhase, Settlement, StepCommit } from "../engine/step-commit.ts";
+import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
 import { diffContext } from "../instances/context-diff.ts";
 import type { StandingWork } from "../instances/standing-work.ts";
 import type { PlannedEffect, PlannedTimer, StepResult } from "../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { EarlierCall, LetterRecord, OpenCall, TimerRecord } from "../ports/records.ts";
+import type { InstancePhase, Settlement, StepCommit } from "../ports/step-commit.ts";
 import { cutCalls } from "./cut-calls.ts";
 import type { InstanceReport } from "./instance-report.ts";
 import { causeOf, donePlan, type InstancePlan, type Situation } from "./situation.ts";

@@ -1,6 +1,6 @@
-import { type Settlement, settleOnly } from "../engine/step-commit.ts";
 import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts";
 import type { PlannedTimer } from "../instances/step-result.ts";
+import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import { instanceTarget } from "./command-request.ts";
 import { finding } from "./findings.ts";
 import type { ResumeAction } from "./instance-action.ts";

@@ -1,6 +1,6 @@
 import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
-import type { EarlierCall, LetterRecord, RevisionRecord } from "../engine/records.ts";
 import { standingWorkOf } from "../instances/standing-work.ts";
+import type { EarlierCall, LetterRecord, RevisionRecord } from "../ports/records.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { RewindAction } from "./instance-action.ts";
 import { planRestoration } from "./plan-restoration.ts";

@@ -1,8 +1,8 @@
-import { buildStepCommit } from "../dispatcher/build-step-commit.ts";
 import { type MachineRuntime, takesEvent } from "../dispatcher/machine-runtime.ts";
-import { settleOnly } from "../engine/step-commit.ts";
+import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
 import { isReservedEventName } from "../envelope/event-names.ts";
 import { stepInstance } from "../instances/step.ts";
+import { settleOnly } from "../ports/step-commit.ts";
 import { describeStep } from "./describe-step.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { SendAction } from "./instance-action.ts";

@@ -1,7 +1,7 @@
-import { buildStepCommit } from "../dispatcher/build-step-commit.ts";
-import type { InstanceWork, OpenCall } from "../engine/records.ts";
+import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
 import { serviceDone } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
+import type { InstanceWork, OpenCall } from "../ports/records.ts";
 import { cutCalls } from "./cut-calls.ts";
 import { describeStep } from "./describe-step.ts";
 import { type Finding, finding } from "./findings.ts";

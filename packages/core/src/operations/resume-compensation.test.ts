@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { failing, sagaBench, startOf } from "../acceptance/saga-project.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { everythingIn, onlyLetter, operate } from "../testing/operation-bench.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+import { everythingIn, onlyLetter, operate } from "../testing/fixtures/operation-bench.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
 /** Below the time limit of a call. */
 const CALL_MS = 20_000;

@@ -1,4 +1,4 @@
-import type { LetterRecord, OpenCall } from "../engine/records.ts";
+import type { LetterRecord, OpenCall } from "../ports/records.ts";
 import type { ResumeAction } from "./instance-action.ts";
 import type { Situation } from "./situation.ts";
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { failing } from "../acceptance/saga-project.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
 import {
   fakeShop,
   ORDER_CHART,
@@ -10,7 +9,8 @@ import {
   orderEvent,
   orderMachine,
   orderProject,
-} from "../testing/operation-bench.ts";
+} from "../testing/fixtures/operation-bench.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 const HOUR_MS = 3_600_000;
 /** Below the time limit of a call. */

@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { onlyLetter, operate, orderBench, orderEvent } from "../testing/operation-bench.ts";
+import {
+  onlyLetter,
+  operate,
+  orderBench,
+  orderEvent,
+} from "../testing/fixtures/operation-bench.ts";
 
 const HOUR_MS = 3_600_000;
 /** Below the time limit of a call. */

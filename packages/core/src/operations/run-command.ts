@@ -1,6 +1,6 @@
-import { CommitConflictError } from "../engine/errors.ts";
-import type { CommandRecord, EffectRecord } from "../engine/records.ts";
-import { type StepCommit, settleOnly } from "../engine/step-commit.ts";
+import { CommitConflictError } from "../ports/errors.ts";
+import type { CommandRecord, EffectRecord } from "../ports/records.ts";
+import { type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import { instanceTarget } from "./command-request.ts";
 import { INSTANCE_ACTIONS } from "./instance-action.ts";
 import { type CommandReport, emptyInstanceReport } from "./instance-report.ts";

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
 import {
   everythingIn,
   fakeShop,
@@ -9,8 +8,9 @@ import {
   orderEvent,
   orderMachine,
   orderProject,
-} from "../testing/operation-bench.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
+} from "../testing/fixtures/operation-bench.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
 const HOUR_MS = 3_600_000;
 

@@ -1,9 +1,9 @@
 import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
-import type { PlanEnvironment } from "../dispatcher/plan-environment.ts";
-import type { CommandRecord, InstanceRecord, InstanceWork } from "../engine/records.ts";
-import { type AuditEntry, type StepCommit, settleOnly } from "../engine/step-commit.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { StepResult } from "../instances/step-result.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import type { CommandRecord, InstanceRecord, InstanceWork } from "../ports/records.ts";
+import { type AuditEntry, type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import { instanceTarget } from "./command-request.ts";
 import { type Finding, finding, sumUp } from "./findings.ts";
 import type { InstanceAction } from "./instance-action.ts";

@@ -1,5 +1,5 @@
-import type { EarlierCall, InstanceWork, OpenCall, TimerRecord } from "../engine/records.ts";
 import type { StandingCall, StandingWork } from "../instances/standing-work.ts";
+import type { EarlierCall, InstanceWork, OpenCall, TimerRecord } from "../ports/records.ts";
 import type { StartedCall, Turnover } from "./plan-restoration.ts";
 
 /** The event that a call is led to by where the earlier one is not kept. */

@@ -6,7 +6,7 @@ import {
   type OutboxContractOptions,
   outboxBench,
   textsOf,
-} from "../testing/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox-contract-bench.ts";
 
 /** What a claim owes whoever makes it. */
 export function outboxClaimsContract(options: OutboxContractOptions): void {

@@ -6,7 +6,7 @@ import {
   LEASE_MS,
   type OutboxLaterUnderTest,
   textsOf,
-} from "../testing/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox-contract-bench.ts";
 import type { OutgoingTimer } from "./outgoing.ts";
 import { F_QUEUE, F_TIMERS } from "./presets.ts";
 

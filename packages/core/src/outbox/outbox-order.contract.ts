@@ -4,7 +4,7 @@ import {
   type OutboxContractOptions,
   outboxBench,
   textsOf,
-} from "../testing/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox-contract-bench.ts";
 
 /** What strict order means, and loose order does not. */
 export function outboxOrderContract(options: OutboxContractOptions): void {

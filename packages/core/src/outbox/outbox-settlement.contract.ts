@@ -5,7 +5,7 @@ import {
   type OutboxContractOptions,
   outboxBench,
   textsOf,
-} from "../testing/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox-contract-bench.ts";
 import type { GivenUp } from "./outbox-storage.ts";
 
 /** How a claim ends, and that it ends only under its token. */

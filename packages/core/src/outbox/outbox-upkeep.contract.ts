@@ -3,7 +3,7 @@ import {
   claimOf,
   type OutboxContractOptions,
   outboxBench,
-} from "../testing/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox-contract-bench.ts";
 
 /** What a store tells of itself, and how it gets rid of what is over. */
 export function outboxUpkeepContract(options: OutboxContractOptions): void {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { createMemoryOutbox } from "../stores/memory/outbox/memory-outbox.ts";
-import { readGolden } from "../testing/golden.ts";
-import { manualClock } from "../testing/manual-clock.ts";
-import { relayBench } from "../testing/relay-bench.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
+import { relayBench } from "../testing/fixtures/relay-bench.ts";
+import { manualClock } from "../testing/kit/manual-clock.ts";
 import type { Receipt } from "./outbox-storage.ts";
 import { F_QUEUE, F_QUEUE_LATER, T_RELAY, X_RELAY } from "./presets.ts";
 import { queueSettingsOf } from "./queue/queue-settings.ts";

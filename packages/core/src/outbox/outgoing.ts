@@ -1,6 +1,6 @@
-import { checkScheduleKey, checkScheduleTime } from "../engine/schedule-store.ts";
 import type { Message } from "../envelope/messages/message.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import { checkScheduleKey, checkScheduleTime } from "../ports/schedule-store.ts";
 
 /** When a message may be claimed at first: after a delay or from a time on, by the store's clock; default at once. */
 export interface OutgoingTime {

@@ -3,7 +3,7 @@ import { assign, spawnChild } from "xstate";
 import { chartWarningsOf } from "../charts/chart-warnings.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { defineMachine } from "./define-machine.ts";
 import { defineProject } from "./define-project.ts";
 import type { MachineDefinition } from "./project.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readGolden } from "../testing/golden.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
 import { defineProject } from "./define-project.ts";
 import { InvalidProjectError } from "./errors.ts";
 import type { FeedDefinition } from "./feed.ts";

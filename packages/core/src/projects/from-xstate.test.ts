@@ -23,9 +23,9 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { durableCall } from "../instances/actors/actor-services.ts";
 import { NonRetryableError } from "../kernel/non-retryable.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { operate } from "../testing/operate-instance.ts";
-import { assertReplayConsistent } from "../testing/replay-instance.ts";
+import { operate } from "../testing/fixtures/operate-instance.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 import { defineProject } from "./define-project.ts";
 import { fromXState, type XStateOptions } from "./from-xstate.ts";
 

@@ -1,4 +1,4 @@
-import type { EffectCalls } from "../dispatcher/effect-calls.ts";
+import type { EffectCalls } from "../dispatcher/planning/effect-calls.ts";
 import type { CommandOutcome } from "../operations/run-command.ts";
 
 /** Abort the calls that a command's commit ended, before those that it created are started. */

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { toBroker } from "../projects/intake.ts";
-import { createFakeBroker } from "../testing/fake-broker.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createFakeBroker } from "../testing/kit/fake-broker.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 describe("dead letters on a topic", () => {
   it("are announced on <topic>.dlq where a project asks for it, redacted, and go to a broker from there", async () => {

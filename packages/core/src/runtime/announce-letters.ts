@@ -1,7 +1,7 @@
 import { letterEnvelope } from "../dead-letters/letter-envelope.ts";
-import type { EngineStores } from "../engine/engine-stores.ts";
-import type { EventWrite, StepCommit } from "../engine/step-commit.ts";
 import type { Clock } from "../kernel/clock.ts";
+import type { EngineStores } from "../ports/engine-stores.ts";
+import type { EventWrite, StepCommit } from "../ports/step-commit.ts";
 import type { Project } from "../projects/define-project.ts";
 import { letterTopic } from "../projects/letter-topic.ts";
 

@@ -1,8 +1,8 @@
-import type { LaneName, Work } from "../dispatcher/work.ts";
-import type { CommandRecord } from "../engine/records.ts";
+import type { LaneName, Work } from "../dispatcher/batches/work.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { OperationDependencies } from "../operations/operation-dependencies.ts";
 import { runCommand } from "../operations/run-command.ts";
+import type { CommandRecord } from "../ports/records.ts";
 
 const COMMANDS_MAX = 50;
 

@@ -13,19 +13,19 @@ import {
   startReplayJob,
   unsealLetter,
 } from "../stores/postgres/index.ts";
-import { uniqueName } from "../testing/failing-services/bodies.ts";
-import { failingServices } from "../testing/failing-services/failing-services.ts";
-import { startOutboxService } from "../testing/failing-services/outbox-service.ts";
-import { startRabbitService } from "../testing/failing-services/rabbitmq-service.ts";
-import { startSqsService } from "../testing/failing-services/sqs-service.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
+import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
+import { failingServices } from "../testing/fixtures/failing-services/failing-services.ts";
+import { startOutboxService } from "../testing/fixtures/failing-services/outbox-service.ts";
+import { startRabbitService } from "../testing/fixtures/failing-services/rabbitmq-service.ts";
+import { startSqsService } from "../testing/fixtures/failing-services/sqs-service.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import {
   eventually,
   startTestEngine,
   TEST_SEAL_KEYS,
   type TestEngineOptions,
-} from "../testing/test-engine.ts";
-import { isServerMissing, TEST_RABBITMQ_URL } from "../testing/test-servers.ts";
+} from "../testing/fixtures/test-engine.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../testing/fixtures/test-servers.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

@@ -1,4 +1,4 @@
-import type { BatchResult } from "../dispatcher/batch-result.ts";
+import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { type Logger, silentLogger } from "../kernel/logger.ts";
 import type { DirectEvent, DirectSinkDefinition } from "../projects/direct-sink.ts";
 

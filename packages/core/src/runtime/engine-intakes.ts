@@ -1,9 +1,9 @@
 import type { LetterCapture } from "../dead-letters/capture.ts";
-import type { EngineStores } from "../engine/engine-stores.ts";
 import { importDeadLetters } from "../intake/import-dead-letters.ts";
 import { createIntake } from "../intake/intake.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { EngineStores } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
 import type { ProjectSources } from "./project-sources.ts";
 

@@ -7,9 +7,9 @@ import { listHistory } from "../stores/postgres/instances/list-history.ts";
 import { awaitCommand } from "../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../stores/postgres/operations/request-command.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
-import { tableChecksums } from "../testing/table-checksums.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
-import { eventually, publish, startTestEngine } from "../testing/test-engine.ts";
+import { tableChecksums } from "../testing/fixtures/table-checksums.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
 /** What the services of the test's shop were asked to do, and whether they can. */

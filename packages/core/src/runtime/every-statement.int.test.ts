@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { NEVER_FAILED, writesOfEngineStores } from "../testing/faults/fault-coverage.ts";
-import { type FaultPoint, faultPointChooser } from "../testing/faults/fault-points.ts";
+import { NEVER_FAILED, writesOfEngineStores } from "../testing/fixtures/faults/fault-coverage.ts";
+import { type FaultPoint, faultPointChooser } from "../testing/fixtures/faults/fault-points.ts";
 import {
   type FaultScene,
   type FaultTelling,
   openFaultScene,
-} from "../testing/faults/fault-scene.ts";
-import { FAULT_STORIES } from "../testing/faults/fault-stories.ts";
-import { IS_SOAK } from "../testing/soak.ts";
-import type { SubjectStory } from "../testing/subject-story.ts";
+} from "../testing/fixtures/faults/fault-scene.ts";
+import { FAULT_STORIES } from "../testing/fixtures/faults/fault-stories.ts";
+import { IS_SOAK } from "../testing/fixtures/soak.ts";
+import type { SubjectStory } from "../testing/fixtures/subject-story.ts";
 
 /** Two hundred runs in all, each of some hundred statements: minutes only where a machine is very busy. */
 const STORY_TIMEOUT_MS = 600_000;

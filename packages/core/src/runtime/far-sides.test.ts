@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import type { LetterRecord } from "../engine/records.ts";
 import type { FeedSource, FeedStores } from "../feeds/feed-stores.ts";
 import { systemTimers } from "../kernel/clock.ts";
+import type { LetterRecord } from "../ports/records.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { createFarSides } from "./far-sides.ts";
 

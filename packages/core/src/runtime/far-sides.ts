@@ -1,11 +1,11 @@
-import { offerToRelay } from "../dispatcher/relay-runner.ts";
-import type { LaneStore } from "../engine/engine-store.ts";
-import type { LetterRecord } from "../engine/records.ts";
+import { offerToRelay } from "../dispatcher/relays/relay-runner.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import { createSinkInUse } from "../feeds/sink-in-use.ts";
 import type { Timers } from "../kernel/clock.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { FarSide, FarSides } from "../operations/far-side.ts";
+import type { LaneStore } from "../ports/engine-store.ts";
+import type { LetterRecord } from "../ports/records.ts";
 import { feedSettingsOf } from "../projects/feed-settings.ts";
 import { findIntakeReplay, type IntakeReplayParts } from "./intake-replay.ts";
 

@@ -2,10 +2,10 @@ import { EventEmitter, once } from "node:events";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { makeFaultyPools, type StatementFault } from "../testing/faulty-pool.ts";
-import { storyOf } from "../testing/story-of.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
-import { eventually, publish, startTestEngine } from "../testing/test-engine.ts";
+import { makeFaultyPools, type StatementFault } from "../testing/fixtures/faulty-pool.ts";
+import { storyOf } from "../testing/fixtures/story-of.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
 /** Who waits for a lease to end waits in vain. */

@@ -8,8 +8,8 @@ import { moveFeedCursor } from "../stores/postgres/feeds/move-feed-cursor.ts";
 import { awaitCommand } from "../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
-import { eventually, publish, startTestEngine } from "../testing/test-engine.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import { createEngine, type Engine } from "./engine.ts";
 
 /** Far longer than any test: whatever is handed on was hinted at. */

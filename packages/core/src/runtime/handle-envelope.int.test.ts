@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe } from "vitest";
-import type { StoresRequest } from "../testing/contract-stores.ts";
-import { openPostgresContracts } from "../testing/postgres-contract-stores.ts";
+import type { StoresRequest } from "../testing/fixtures/contract-stores.ts";
+import { openPostgresContracts } from "../testing/fixtures/postgres-contract-stores.ts";
 import { handleContract } from "./handle-envelope.contract.ts";
 
 describe("a run by hand over Postgres stores", () => {

@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { makeMemoryStores } from "../testing/memory-contract-stores.ts";
+import { makeMemoryStores } from "../testing/fixtures/memory-contract-stores.ts";
 import { handleContract } from "./handle-envelope.contract.ts";
 
 describe("a run by hand over memory stores", () => {

@@ -1,13 +1,13 @@
 import { rawMessageOf } from "../brokers/read-arrival.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-letter.ts";
-import { decodeForPlan } from "../dispatcher/delivery-work.ts";
-import type { EngineStores } from "../engine/engine-stores.ts";
-import type { ReceivedCounts } from "../engine/intake-store.ts";
-import { settleOnly } from "../engine/step-commit.ts";
+import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { SagascopeError, StoreUnavailableError } from "../kernel/errors.ts";
+import type { EngineStores } from "../ports/engine-stores.ts";
+import type { ReceivedCounts } from "../ports/intake-store.ts";
+import { settleOnly } from "../ports/step-commit.ts";
 import type { Project } from "../projects/define-project.ts";
 import { type HandleOutcome, type RunResult, worstOutcome } from "./run-result.ts";
 

@@ -7,7 +7,7 @@ import { createMemoryDatabase, type MemoryDatabase } from "../stores/memory/memo
 import { memoryEngineStores } from "../stores/memory/memory-engine-stores.ts";
 import { insertEvents } from "../stores/memory/outbox/publish-events.ts";
 import { registerProject } from "../stores/memory/projects/register-project.ts";
-import { eventually } from "../testing/eventually.ts";
+import { eventually } from "../testing/fixtures/eventually.ts";
 import { createEngine } from "./engine.ts";
 
 /** More subjects wait for code that the worker lacks than it holds in memory. */

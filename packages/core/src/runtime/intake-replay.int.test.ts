@@ -6,8 +6,8 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { fromPgPool, requestCommand, unsealLetter } from "../stores/postgres/index.ts";
-import { createTestDatabase } from "../testing/test-database.ts";
-import { eventually, startTestEngine, TEST_SEAL_KEYS } from "../testing/test-engine.ts";
+import { createTestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually, startTestEngine, TEST_SEAL_KEYS } from "../testing/fixtures/test-engine.ts";
 
 const decode: DecodeMessage = ({ body, headers }) =>
   createEnvelope({

@@ -1,13 +1,13 @@
 import { readArrival } from "../brokers/read-arrival.ts";
 import { unpackMessage } from "../dead-letters/stored-message.ts";
-import type { IntakeStore, ReceivedEvent } from "../engine/intake-store.ts";
-import type { LetterRecord } from "../engine/records.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { receivedEventOf } from "../intake/received-event.ts";
 import { redactErrorText } from "../kernel/redaction/redactor.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { FarSide } from "../operations/far-side.ts";
+import type { IntakeStore, ReceivedEvent } from "../ports/intake-store.ts";
+import type { LetterRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
 import { fromName, intakeTopic } from "../projects/intake.ts";
 

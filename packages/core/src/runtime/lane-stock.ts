@@ -1,7 +1,7 @@
-import type { Lanes } from "../dispatcher/lanes.ts";
-import type { LaneName } from "../dispatcher/work.ts";
-import type { LaneStore } from "../engine/engine-store.ts";
-import type { ShardFence } from "../engine/step-commit.ts";
+import type { LaneName } from "../dispatcher/batches/work.ts";
+import type { Lanes } from "../dispatcher/lanes/lanes.ts";
+import type { LaneStore } from "../ports/engine-store.ts";
+import type { ShardFence } from "../ports/step-commit.ts";
 
 const READ_MAX = 500;
 

@@ -1,7 +1,7 @@
-import type { BatchResult } from "../dispatcher/batch-result.ts";
+import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { claimLimitedFrom } from "../effects/claim-limited.ts";
 import type { EffectRunner } from "../effects/effect-runner.ts";
-import type { EffectStore } from "../engine/engine-store.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 
 /**

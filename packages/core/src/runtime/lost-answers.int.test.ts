@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { type CuttingProxy, startCuttingProxy } from "../testing/cutting-proxy.ts";
-import { storyOf } from "../testing/story-of.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
-import { eventually, publish, startTestEngine } from "../testing/test-engine.ts";
+import { type CuttingProxy, startCuttingProxy } from "../testing/fixtures/cutting-proxy.ts";
+import { storyOf } from "../testing/fixtures/story-of.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
 /** Far beyond any test: whoever waits for a lease to end waits in vain. */

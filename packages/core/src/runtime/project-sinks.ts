@@ -1,4 +1,4 @@
-import type { BatchResult } from "../dispatcher/batch-result.ts";
+import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { tellHook } from "../dispatcher/tell-hook.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { Project } from "../projects/define-project.ts";

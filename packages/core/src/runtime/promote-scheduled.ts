@@ -1,4 +1,4 @@
-import type { ScheduleStore } from "../engine/schedule-store.ts";
+import type { ScheduleStore } from "../ports/schedule-store.ts";
 
 const BATCH = 500;
 /** So far is looked past what somebody holds. */

@@ -1,17 +1,17 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { assign } from "xstate";
-import type { EngineStores } from "../engine/engine-stores.ts";
-import type { ChartRecord } from "../engine/records.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { silentLogger } from "../kernel/logger.ts";
+import type { EngineStores } from "../ports/engine-stores.ts";
+import type { ChartRecord } from "../ports/records.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { publishEvents } from "../stores/postgres/outbox/publish-events.ts";
 import { postgresEngineStores } from "../stores/postgres/postgres-engine-stores.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
-import { sized } from "../testing/soak.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
-import { eventually } from "../testing/test-engine.ts";
+import { sized } from "../testing/fixtures/soak.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually } from "../testing/fixtures/test-engine.ts";
 import { createEngine, type Engine } from "./engine.ts";
 
 const WORKERS = sized(10, 20);

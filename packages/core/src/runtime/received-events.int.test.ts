@@ -7,11 +7,11 @@ import { publishEvents } from "../stores/postgres/outbox/publish-events.ts";
 import { scheduleEvents } from "../stores/postgres/outbox/schedule-events.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
-import { eventWithData, jsonSamples } from "../testing/json-samples.ts";
-import { sized } from "../testing/soak.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
-import { startTestEngine } from "../testing/test-engine.ts";
-import { tillProject } from "../testing/till-project.ts";
+import { eventWithData, jsonSamples } from "../testing/fixtures/json-samples.ts";
+import { sized } from "../testing/fixtures/soak.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { startTestEngine } from "../testing/fixtures/test-engine.ts";
+import { tillProject } from "../testing/fixtures/till-project.ts";
 
 const ID = "1234567890123456789";
 const relayed: string[] = [];

@@ -5,9 +5,9 @@ import type { EditStep } from "../operations/letter-edit.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { ProjectDefinition } from "../projects/project.ts";
 import { revisionHashOf } from "../projects/revision-hash.ts";
-import { eventWithData } from "../testing/json-samples.ts";
-import { createMemoryEngine, type MemoryEngine } from "../testing/memory-engine.ts";
-import { tillProject } from "../testing/till-project.ts";
+import { eventWithData } from "../testing/fixtures/json-samples.ts";
+import { tillProject } from "../testing/fixtures/till-project.ts";
+import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
 
 const ID = "1234567890123456789";
 const ROUTE = { topic: "commands", type: "pay", machine: "till", event: "PAY" };

@@ -1,6 +1,6 @@
-import type { RetentionPolicy, RetentionStore } from "../engine/retention.ts";
 import { every, type Repeated } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { RetentionPolicy, RetentionStore } from "../ports/retention.ts";
 
 /** What is taken away, and how long it is kept. */
 export interface EngineRetention {

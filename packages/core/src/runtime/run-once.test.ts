@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { failing, sagaBench, startOf } from "../acceptance/saga-project.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 /** Less than the lease of a call, for the whole saga. */
 const NO_LEASE_MS = 14_000;

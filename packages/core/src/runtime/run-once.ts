@@ -1,7 +1,7 @@
-import type { BatchResult } from "../dispatcher/batch-result.ts";
-import { createDeliveryClaim } from "../dispatcher/delivery-claim.ts";
-import { createLanes } from "../dispatcher/lanes.ts";
-import { createTimerReader } from "../dispatcher/timer-reader.ts";
+import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
+import { createDeliveryClaim } from "../dispatcher/lanes/delivery-claim.ts";
+import { createLanes } from "../dispatcher/lanes/lanes.ts";
+import { createTimerReader } from "../dispatcher/lanes/timer-reader.ts";
 import { createEffectRunner } from "../effects/effect-runner.ts";
 import { createLostCalls } from "../effects/lost-calls.ts";
 import type { Envelope } from "../envelope/envelope.ts";

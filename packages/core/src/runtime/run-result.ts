@@ -1,6 +1,6 @@
-import type { BatchResult } from "../dispatcher/batch-result.ts";
-import { decodeForPlan } from "../dispatcher/delivery-work.ts";
-import type { DeliveryRecord } from "../engine/records.ts";
+import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
+import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
+import type { DeliveryRecord } from "../ports/records.ts";
 
 /** The outcome of one envelope: `dead_lettered` with its reason. */
 export type EnvelopeOutcome =

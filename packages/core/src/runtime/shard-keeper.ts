@@ -1,7 +1,7 @@
 import type { Dispatcher } from "../dispatcher/dispatcher.ts";
-import type { WorkerStore } from "../engine/engine-store.ts";
-import type { ShardFence } from "../engine/step-commit.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { WorkerStore } from "../ports/engine-store.ts";
+import type { ShardFence } from "../ports/step-commit.ts";
 import type { StoreWatch } from "./store-watch.ts";
 
 /** Holds this worker's fair share of the shards. */

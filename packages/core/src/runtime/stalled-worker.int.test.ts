@@ -7,15 +7,15 @@ import { registerProject } from "../stores/postgres/projects/register-project.ts
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
 import { endAbandonedSessions } from "../stores/postgres/workers/end-abandoned-sessions.ts";
 import { listStalledWork } from "../stores/postgres/workers/list-stalled-work.ts";
-import { startFaultProxy } from "../testing/fault-proxy.ts";
-import { sized } from "../testing/soak.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
+import { startFaultProxy } from "../testing/fixtures/fault-proxy.ts";
+import { sized } from "../testing/fixtures/soak.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import {
   eventually,
   publish,
   startTestEngine,
   type TestEngineOptions,
-} from "../testing/test-engine.ts";
+} from "../testing/fixtures/test-engine.ts";
 
 const project = defineProject({
   name: "stalls",

@@ -10,10 +10,14 @@ import { publishEvents } from "../stores/postgres/outbox/publish-events.ts";
 import { postgresEngineStores } from "../stores/postgres/postgres-engine-stores.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
-import { type CountingPool, type Exchange, makeCountingPool } from "../testing/counting-pool.ts";
-import { type CountingSql, countingSql } from "../testing/counting-sql.ts";
-import { promptFeedStores } from "../testing/prompt-feed-stores.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
+import {
+  type CountingPool,
+  type Exchange,
+  makeCountingPool,
+} from "../testing/fixtures/counting-pool.ts";
+import { type CountingSql, countingSql } from "../testing/fixtures/counting-sql.ts";
+import { promptFeedStores } from "../testing/fixtures/prompt-feed-stores.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import { createOnceRunner, type OnceRunner } from "./run-once.ts";
 
 const SUBJECTS = 100;

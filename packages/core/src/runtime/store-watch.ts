@@ -1,6 +1,6 @@
-import type { LaneStore } from "../engine/engine-store.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { LaneStore } from "../ports/engine-store.ts";
 
 /** Failed operations are retried twice per second. One that was not retried for this long is no longer needed. */
 const ABANDONED_MS = 5_000;

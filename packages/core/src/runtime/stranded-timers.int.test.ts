@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { moveIntoThePast } from "../testing/move-into-the-past.ts";
-import { AFTER, BEFORE, READ_MAX, STRANDED, WAIT_MS } from "../testing/stranded-timers.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/test-database.ts";
-import { eventually, publish, startTestEngine } from "../testing/test-engine.ts";
+import { moveIntoThePast } from "../testing/fixtures/move-into-the-past.ts";
+import { AFTER, BEFORE, READ_MAX, STRANDED, WAIT_MS } from "../testing/fixtures/stranded-timers.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

@@ -5,11 +5,11 @@ import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
 import { memoryEngineStores } from "../stores/memory/memory-engine-stores.ts";
 import { insertEvents } from "../stores/memory/outbox/publish-events.ts";
 import { registerProject } from "../stores/memory/projects/register-project.ts";
-import { eventually } from "../testing/eventually.ts";
-import { manualClock } from "../testing/manual-clock.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { simulatedClock } from "../testing/simulated-clock.ts";
-import { AFTER, BEFORE, READ_MAX, STRANDED, WAIT_MS } from "../testing/stranded-timers.ts";
+import { eventually } from "../testing/fixtures/eventually.ts";
+import { AFTER, BEFORE, READ_MAX, STRANDED, WAIT_MS } from "../testing/fixtures/stranded-timers.ts";
+import { manualClock } from "../testing/kit/manual-clock.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { createEngine } from "./engine.ts";
 
 const waitFor = (subject: string) => createEnvelope({ type: "wait", source: "/test", subject });

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { inSpan, isTracing, openSpan } from "../kernel/tracing.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 const TRACE = "0af7651916cd43dd8448eb211c80319c";
 const PARENT = "b7ad6b7169203331";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { UpkeepStore } from "../engine/engine-stores.ts";
 import { silentLogger } from "../kernel/logger.ts";
+import type { UpkeepStore } from "../ports/engine-stores.ts";
 import { doUpkeep } from "./upkeep.ts";
 
 it("upkeep that fails in one thing is told, and done in all others", async () => {

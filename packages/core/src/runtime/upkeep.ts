@@ -1,5 +1,5 @@
-import type { UpkeepStore } from "../engine/engine-stores.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { UpkeepStore } from "../ports/engine-stores.ts";
 import type { LetterRetention } from "../projects/project.ts";
 
 /**

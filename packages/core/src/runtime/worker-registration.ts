@@ -1,6 +1,6 @@
-import type { WorkerRegistration, WorkerStore } from "../engine/engine-store.ts";
-import type { ChartRecord } from "../engine/records.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { WorkerRegistration, WorkerStore } from "../ports/engine-store.ts";
+import type { ChartRecord } from "../ports/records.ts";
 
 /** Keeps what the store knows about this worker up to date. */
 export interface Registration {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readGolden } from "../testing/golden.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
 import { InvalidRetryPolicyError } from "./errors.ts";
 import { type Jitter, RetryPolicy, type RetryPolicyOptions } from "./retry-policy.ts";
 

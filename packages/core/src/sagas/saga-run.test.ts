@@ -6,8 +6,8 @@ import { serviceDone, serviceFailed, timerFired } from "../instances/machine-eve
 import { startInstance, stepInstance } from "../instances/step.ts";
 import type { PlannedEffect, StepResult } from "../instances/step-result.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { readGolden } from "../testing/golden.ts";
-import { declareSaga, type SagaGolden } from "../testing/saga-golden.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
+import { declareSaga, type SagaGolden } from "../testing/fixtures/saga-golden.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import { type SagaBuilder, sagaBuilder } from "./saga-builder.ts";
 

@@ -3,8 +3,8 @@ import { describe, expect, expectTypeOf, it } from "vitest";
 import { NonRetryableError } from "../kernel/non-retryable.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
-import { createMemoryEngine } from "../testing/memory-engine.ts";
-import { sized } from "../testing/soak.ts";
+import { sized } from "../testing/fixtures/soak.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import { sagaBuilder } from "./saga-builder.ts";
 

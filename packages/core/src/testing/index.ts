@@ -9,17 +9,17 @@ export {
   deadLetterQueueContract,
   type FailingService,
 } from "../brokers/dead-letter-queue.contract.ts";
-export { commandStoreContract } from "../engine/command-store.contract.ts";
-export { effectStoreContract } from "../engine/effect-store.contract.ts";
-export { engineStoresContract } from "../engine/engine-stores.contract.ts";
-export { instanceWorkContract } from "../engine/instance-work.contract.ts";
-export { laneStoreContract } from "../engine/lane-store.contract.ts";
-export { replayJobStoreContract } from "../engine/replay-job-store.contract.ts";
-export { workerStoreContract } from "../engine/worker-store.contract.ts";
 export { feedStoresContract } from "../feeds/feed-stores.contract.ts";
 export { outboxCrashesContract } from "../outbox/outbox-crashes.contract.ts";
 export { outboxLaterContract } from "../outbox/outbox-later.contract.ts";
 export { outboxStorageContract } from "../outbox/outbox-storage.contract.ts";
+export { commandStoreContract } from "../ports/contracts/command-store.contract.ts";
+export { effectStoreContract } from "../ports/contracts/effect-store.contract.ts";
+export { engineStoresContract } from "../ports/contracts/engine-stores.contract.ts";
+export { instanceWorkContract } from "../ports/contracts/instance-work.contract.ts";
+export { laneStoreContract } from "../ports/contracts/lane-store.contract.ts";
+export { replayJobStoreContract } from "../ports/contracts/replay-job-store.contract.ts";
+export { workerStoreContract } from "../ports/contracts/worker-store.contract.ts";
 export {
   commitOf,
   doneWith,
@@ -29,54 +29,46 @@ export {
   letterOf,
   receiptOf,
   timerWrite,
-} from "./commit-makers.ts";
+} from "./fixtures/commit-makers.ts";
 export {
   CONTRACT_PROJECT,
   type EngineContractOptions,
   type StoresRequest,
   type StoresUnderTest,
-} from "./contract-stores.ts";
+} from "./fixtures/contract-stores.ts";
 export {
   type BrokerElsewhere,
   type DoomedConsumer,
   startDoomedConsumer,
-} from "./doomed-consumer.ts";
-export {
-  createFakeBroker,
-  type DrainOptions,
-  type FakeBroker,
-  type FakeHandler,
-} from "./fake-broker.ts";
-export { type FaultProxy, faultsOf, startFaultProxy } from "./fault-proxy.ts";
-export type { FeedContractOptions, FeedStoresUnderTest } from "./feed-contract-stores.ts";
-export { readGolden } from "./golden.ts";
+} from "./fixtures/doomed-consumer.ts";
+export { type FaultProxy, faultsOf, startFaultProxy } from "./fixtures/fault-proxy.ts";
+export type { FeedContractOptions, FeedStoresUnderTest } from "./fixtures/feed-contract-stores.ts";
+export { readGolden } from "./fixtures/golden.ts";
 export {
   type HostileKind,
   type HostileRequest,
   hostileRequest,
-} from "./hostile-requests.ts";
-export { HOSTILE_TEXTS, type HostileNames } from "./hostile-values.ts";
-export { type ManualClock, manualClock } from "./manual-clock.ts";
-export { makeMemoryStores } from "./memory-contract-stores.ts";
+} from "./fixtures/hostile-requests.ts";
+export { HOSTILE_TEXTS, type HostileNames } from "./fixtures/hostile-values.ts";
+export { makeMemoryStores } from "./fixtures/memory-contract-stores.ts";
+export { makeMemoryOutbox } from "./fixtures/memory-outbox-contract.ts";
 export {
-  createMemoryEngine,
-  type MemoryEngine,
-  type MemoryEngineOptions,
-  type MemoryInstance,
-} from "./memory-engine.ts";
-export { makeMemoryOutbox } from "./memory-outbox-contract.ts";
-export { isKafkaMissing, loadTestKafka, type MockKafka, startMockKafka } from "./mock-kafka.ts";
+  isKafkaMissing,
+  loadTestKafka,
+  type MockKafka,
+  startMockKafka,
+} from "./fixtures/mock-kafka.ts";
 export type {
   ContractMessage,
   OutboxContractOptions,
   OutboxLaterUnderTest,
   OutboxStorageUnderTest,
   StoredMessage,
-} from "./outbox-contract-bench.ts";
-export { hasPgBouncer, startPgBouncer } from "./own-pgbouncer.ts";
-export { freePort } from "./own-server.ts";
-export { openPostgresContracts } from "./postgres-contract-stores.ts";
-export { postgresInspection } from "./postgres-inspection.ts";
+} from "./fixtures/outbox-contract-bench.ts";
+export { hasPgBouncer, startPgBouncer } from "./fixtures/own-pgbouncer.ts";
+export { freePort } from "./fixtures/own-server.ts";
+export { openPostgresContracts } from "./fixtures/postgres-contract-stores.ts";
+export { postgresInspection } from "./fixtures/postgres-inspection.ts";
 export {
   BUILT_IN_SECRETS,
   CARELESS_REASON,
@@ -85,15 +77,28 @@ export {
   leakyProject,
   SECRET_DATA,
   SEEDED_SECRETS,
-} from "./seeded-secrets.ts";
-export { type SimulatedClock, simulatedClock } from "./simulated-clock.ts";
-export { skipReason } from "./skip-reason.ts";
-export { IS_SOAK, sized } from "./soak.ts";
-export { storyOf } from "./story-of.ts";
-export { type SubjectStory, subjectStories } from "./subject-story.ts";
-export { type TestBrokerServer, type TestBrokers, testBrokers } from "./test-brokers.ts";
-export { makeTestCertificate } from "./test-certificate.ts";
-export type { TestDatabase, TestServer } from "./test-database.ts";
-export { createTestDatabase } from "./test-database.ts";
-export { eventually, publish, startTestEngine, TEST_SEAL_KEYS } from "./test-engine.ts";
-export { type Till, tillProject } from "./till-project.ts";
+} from "./fixtures/seeded-secrets.ts";
+export { skipReason } from "./fixtures/skip-reason.ts";
+export { IS_SOAK, sized } from "./fixtures/soak.ts";
+export { storyOf } from "./fixtures/story-of.ts";
+export { type SubjectStory, subjectStories } from "./fixtures/subject-story.ts";
+export { type TestBrokerServer, type TestBrokers, testBrokers } from "./fixtures/test-brokers.ts";
+export { makeTestCertificate } from "./fixtures/test-certificate.ts";
+export type { TestDatabase, TestServer } from "./fixtures/test-database.ts";
+export { createTestDatabase } from "./fixtures/test-database.ts";
+export { eventually, publish, startTestEngine, TEST_SEAL_KEYS } from "./fixtures/test-engine.ts";
+export { type Till, tillProject } from "./fixtures/till-project.ts";
+export {
+  createFakeBroker,
+  type DrainOptions,
+  type FakeBroker,
+  type FakeHandler,
+} from "./kit/fake-broker.ts";
+export { type ManualClock, manualClock } from "./kit/manual-clock.ts";
+export {
+  createMemoryEngine,
+  type MemoryEngine,
+  type MemoryEngineOptions,
+  type MemoryInstance,
+} from "./kit/memory-engine.ts";
+export { type SimulatedClock, simulatedClock } from "./kit/simulated-clock.ts";

@@ -1,5 +1,5 @@
 import { assign, defineProject } from "@sagascope/core";
-import { sized } from "../../../../../packages/core/src/testing/soak.ts";
+import { sized } from "../../../../../packages/core/src/testing/fixtures/soak.ts";
 
 /** How many of the latest numbers a basket remembers. */
 export const NUMBERS_KEPT: number = sized(3, 60);

@@ -8,8 +8,8 @@ import {
 } from "@sagascope/core/postgres";
 import { createTestDatabase, eventually } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
-import { startRabbitService } from "../../../../../packages/core/src/testing/failing-services/rabbitmq-service.ts";
-import { TEST_RABBITMQ_URL } from "../../../../../packages/core/src/testing/test-servers.ts";
+import { startRabbitService } from "../../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";
+import { TEST_RABBITMQ_URL } from "../../../../../packages/core/src/testing/fixtures/test-servers.ts";
 import { startWorker } from "./testing/start-worker.ts";
 
 const PROJECT = new URL(

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { eventually } from "../../testing/eventually.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
 import { type ContractBench, consume, envelopeOf, numberOf } from "./contract-bench.ts";
 
 /** How a subscription begins, waits and ends. */

@@ -1,6 +1,9 @@
 import { expect, it } from "vitest";
-import { type BrokerElsewhere, startDoomedConsumer } from "../../testing/doomed-consumer.ts";
-import { eventually } from "../../testing/eventually.ts";
+import {
+  type BrokerElsewhere,
+  startDoomedConsumer,
+} from "../../testing/fixtures/doomed-consumer.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
 import type { Broker } from "../broker.ts";
 import { envelopeOf, newTopic, numberOf } from "./contract-bench.ts";
 import { noteFirst } from "./run-through.contract.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { eventually } from "../../testing/eventually.ts";
-import { sized } from "../../testing/soak.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { sized } from "../../testing/fixtures/soak.ts";
 import type { Broker } from "../broker.ts";
 import { envelopeOf, newTopic, numberOf } from "./contract-bench.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
-import { eventually } from "../../testing/eventually.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
 import type { UndecodableMessage } from "../broker.ts";
 import { type ContractBench, consume, envelopeOf, numberOf } from "./contract-bench.ts";
 

@@ -1,6 +1,10 @@
 import { describe } from "vitest";
-import { isKafkaMissing, loadTestKafka, startMockKafka } from "../../testing/mock-kafka.ts";
-import { skipReason } from "../../testing/skip-reason.ts";
+import {
+  isKafkaMissing,
+  loadTestKafka,
+  startMockKafka,
+} from "../../testing/fixtures/mock-kafka.ts";
+import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { brokerContract } from "../broker.contract.ts";
 import { kafkaBroker } from "./kafka-broker.ts";
 import type { KafkaProducer } from "./kafka-client.ts";

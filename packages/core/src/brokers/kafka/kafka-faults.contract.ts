@@ -1,7 +1,11 @@
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
-import { eventually } from "../../testing/eventually.ts";
-import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fault-proxy.ts";
-import { loadTestKafka, type MockKafka, startMockKafka } from "../../testing/mock-kafka.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
+import {
+  loadTestKafka,
+  type MockKafka,
+  startMockKafka,
+} from "../../testing/fixtures/mock-kafka.ts";
 import type { Broker } from "../broker.ts";
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import type { BrokerOptions } from "../broker-options.ts";
@@ -49,7 +53,7 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
     elsewhere: () => ({
       imports: {
         kafkaBroker: new URL("./kafka-broker.ts", import.meta.url).href,
-        loadTestKafka: new URL("../../testing/mock-kafka.ts", import.meta.url).href,
+        loadTestKafka: new URL("../../testing/fixtures/mock-kafka.ts", import.meta.url).href,
       },
       broker: `kafkaBroker({ ...${JSON.stringify(settings())}, client: loadTestKafka() })`,
     }),

@@ -2,10 +2,10 @@ import { writeFileSync } from "node:fs";
 import { type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { closedAfterTest } from "../../testing/closed-after-test.ts";
-import { eventually } from "../../testing/eventually.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../../testing/own-server.ts";
-import { skipReason } from "../../testing/skip-reason.ts";
+import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { consume, envelopeOf, largeEnvelope, numberOf } from "../contract/contract-bench.ts";
 import { type NatsOptions, natsBroker } from "./nats-broker.ts";
 

@@ -1,10 +1,10 @@
 import { connect } from "amqplib";
 import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
 import { newId } from "../../kernel/ids.ts";
-import { eventually } from "../../testing/eventually.ts";
-import { skipReason } from "../../testing/skip-reason.ts";
-import { sized } from "../../testing/soak.ts";
-import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/test-servers.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { skipReason } from "../../testing/fixtures/skip-reason.ts";
+import { sized } from "../../testing/fixtures/soak.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/test-servers.ts";
 import type { Broker } from "../broker.ts";
 import { envelopeOf, newTopic, numberOf } from "../contract/contract-bench.ts";
 import { noteFirst } from "../contract/run-through.contract.ts";

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll } from "vitest";
 import { newId } from "../../kernel/ids.ts";
-import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fault-proxy.ts";
-import { type OwnServer, startOwnServer } from "../../testing/own-server.ts";
+import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
+import { type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import { redisStreamsBroker } from "./redis-streams-broker.ts";
 

@@ -3,11 +3,11 @@ import { createClient, createCluster } from "redis";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
-import { closedAfterTest } from "../../testing/closed-after-test.ts";
-import { eventually } from "../../testing/eventually.ts";
-import { startFaultProxy } from "../../testing/fault-proxy.ts";
-import { freePort, hasProgram, startOwnServer } from "../../testing/own-server.ts";
-import { skipReason } from "../../testing/skip-reason.ts";
+import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
+import { freePort, hasProgram, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { consume, envelopeOf, numberOf } from "../contract/contract-bench.ts";
 import { type RedisStreamsOptions, redisStreamsBroker } from "./redis-streams-broker.ts";
 

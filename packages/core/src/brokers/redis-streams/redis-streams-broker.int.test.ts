@@ -1,9 +1,9 @@
 import { createClient } from "redis";
 import { describe, expect, it } from "vitest";
 import { newId } from "../../kernel/ids.ts";
-import { eventually } from "../../testing/eventually.ts";
-import { skipReason } from "../../testing/skip-reason.ts";
-import { isRedisMissing, TEST_REDIS_URL } from "../../testing/test-redis.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { skipReason } from "../../testing/fixtures/skip-reason.ts";
+import { isRedisMissing, TEST_REDIS_URL } from "../../testing/fixtures/test-redis.ts";
 import { brokerContract } from "../broker.contract.ts";
 import { redisStreamsBroker } from "./redis-streams-broker.ts";
 

@@ -1,8 +1,8 @@
 import { SQS } from "@aws-sdk/client-sqs";
 import { buildApp } from "fauxqs";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { closedAfterTest } from "../../testing/closed-after-test.ts";
-import { eventually } from "../../testing/eventually.ts";
+import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
 import { envelopeOf, numberOf } from "../contract/contract-bench.ts";
 import { type SqsOptions, sqsBroker } from "./sqs-broker.ts";
 

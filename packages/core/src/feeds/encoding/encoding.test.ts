@@ -6,7 +6,7 @@ import type { Envelope } from "../../envelope/envelope.ts";
 import { EnvelopeCorruptError } from "../../envelope/errors.ts";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import type { FeedRecord } from "../../projects/feed.ts";
-import { readGolden } from "../../testing/golden.ts";
+import { readGolden } from "../../testing/fixtures/golden.ts";
 import { cloudEventEncoding } from "./cloud-event-encoding.ts";
 import { encodeFront } from "./feed-encoding.ts";
 import {

@@ -6,7 +6,7 @@ import {
   KNOWN_MISSES,
   SECRET,
   SECRET_SAMPLES,
-} from "../../testing/redaction-corpus.ts";
+} from "../../testing/fixtures/redaction-corpus.ts";
 import { createRedactor, redact, redactErrorText } from "./redactor.ts";
 
 const shown = (sample: unknown) =>

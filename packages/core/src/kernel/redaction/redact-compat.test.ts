@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readGolden } from "../../testing/golden.ts";
+import { readGolden } from "../../testing/fixtures/golden.ts";
 import type { JsonValue } from "../json.ts";
 import { MASK } from "./mask.ts";
 import { COMPAT_SECRET_KEYS, redactCompat, scrubErrorTextCompat } from "./redact-compat.ts";

@@ -1,4 +1,4 @@
-import type { JobAdvance, ReplayJobStore } from "../../engine/replay-jobs.ts";
+import type { JobAdvance, ReplayJobStore } from "../../ports/replay-jobs.ts";
 import { decideJob } from "./decide-job.ts";
 
 /** Jobs looked at in one go; more than anybody has at once. */

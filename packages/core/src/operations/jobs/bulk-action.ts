@@ -1,5 +1,5 @@
-import { BULK_ACTIONS, isBulkAction } from "../../engine/replay-jobs.ts";
 import type { JsonValue } from "../../kernel/json.ts";
+import { BULK_ACTIONS, isBulkAction } from "../../ports/replay-jobs.ts";
 import { OperationRefusedError } from "../errors.ts";
 import { parseInstanceAction } from "../instance-action.ts";
 

@@ -1,4 +1,4 @@
-import type { ReplayJobRecord } from "../../engine/replay-jobs.ts";
+import type { ReplayJobRecord } from "../../ports/replay-jobs.ts";
 
 /** A letter of a job whose command has ended. */
 export interface EndedLetter {

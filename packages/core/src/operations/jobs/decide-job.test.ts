@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { JobCounts, ReplayJobRecord } from "../../engine/replay-jobs.ts";
+import type { JobCounts, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import { decideJob } from "./decide-job.ts";
 
 const NONE: JobCounts = { open: 0, succeeded: 0, failed: 0, held: 0, skipped: 0 };

@@ -1,4 +1,4 @@
-import type { JobDecision, ReplayJobRecord } from "../../engine/replay-jobs.ts";
+import type { JobDecision, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 
 /** So many letters have to have ended before a share of failures says anything. */
 export const PAUSE_SAMPLE_MIN = 10;

@@ -1,3 +1,5 @@
+import type { JsonObject } from "../../kernel/json.ts";
+import { redactErrorText } from "../../kernel/redaction/redactor.ts";
 import {
   isBulkAction,
   type JobKind,
@@ -5,10 +7,8 @@ import {
   type JobState,
   type LetterFilter,
   type SelectionPurpose,
-} from "../../engine/replay-jobs.ts";
-import type { AuditEntry } from "../../engine/step-commit.ts";
-import type { JsonObject } from "../../kernel/json.ts";
-import { redactErrorText } from "../../kernel/redaction/redactor.ts";
+} from "../../ports/replay-jobs.ts";
+import type { AuditEntry } from "../../ports/step-commit.ts";
 import { ReplayRefusedError } from "../errors.ts";
 
 const REASON_CHARACTERS_MAX = 1_000;

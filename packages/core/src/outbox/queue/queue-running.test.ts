@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError, StoreUnavailableError } from "../../kernel/errors.ts";
-import { queueBench, until } from "../../testing/queue-bench.ts";
+import { queueBench, until } from "../../testing/fixtures/queue-bench.ts";
 import { F_QUEUE, F_QUEUE_LATER } from "../presets.ts";
 import { constantRetry } from "../retry/retry-strategies.ts";
 import { forwardResult, type QueueDelivery } from "./handle-message.ts";

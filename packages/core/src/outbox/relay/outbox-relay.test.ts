@@ -1,9 +1,9 @@
 import { EventEmitter } from "node:events";
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError, StoreUnavailableError } from "../../kernel/errors.ts";
-import { readGolden } from "../../testing/golden.ts";
-import { until } from "../../testing/queue-bench.ts";
-import { relayBench } from "../../testing/relay-bench.ts";
+import { readGolden } from "../../testing/fixtures/golden.ts";
+import { until } from "../../testing/fixtures/queue-bench.ts";
+import { relayBench } from "../../testing/fixtures/relay-bench.ts";
 import { T_RELAY } from "../presets.ts";
 import { stopOnSignals } from "../stop-on-signals.ts";
 import type { RelayRound } from "./relay-hooks.ts";

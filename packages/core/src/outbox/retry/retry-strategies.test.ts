@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
-import { readGolden } from "../../testing/golden.ts";
-import { queueBench } from "../../testing/queue-bench.ts";
+import { readGolden } from "../../testing/fixtures/golden.ts";
+import { queueBench } from "../../testing/fixtures/queue-bench.ts";
 import {
   constantRetry,
   type ExponentialRetryOptions,

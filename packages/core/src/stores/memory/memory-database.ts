@@ -1,5 +1,5 @@
-import type { WorkCounts } from "../../engine/work-counts.ts";
 import { type Clock, systemClock } from "../../kernel/clock.ts";
+import type { WorkCounts } from "../../ports/work-counts.ts";
 import type {
   AuditRow,
   ChartRow,

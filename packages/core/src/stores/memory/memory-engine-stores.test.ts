@@ -1,6 +1,6 @@
 import { describe } from "vitest";
-import { engineStoresContract } from "../../engine/engine-stores.contract.ts";
-import { makeMemoryStores } from "../../testing/memory-contract-stores.ts";
+import { engineStoresContract } from "../../ports/contracts/engine-stores.contract.ts";
+import { makeMemoryStores } from "../../testing/fixtures/memory-contract-stores.ts";
 
 describe("memoryEngineStores", () => {
   engineStoresContract({ makeStores: makeMemoryStores });

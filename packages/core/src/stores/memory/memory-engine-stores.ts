@@ -1,4 +1,4 @@
-import type { EngineStores, UpkeepStore, WakeUps } from "../../engine/engine-stores.ts";
+import type { EngineStores, UpkeepStore, WakeUps } from "../../ports/engine-stores.ts";
 import { purgeLetters } from "./dead-letters/purge-letters.ts";
 import { memoryEffectStore } from "./effects/memory-effect-store.ts";
 import { memoryLaneStore } from "./lanes/memory-lane-store.ts";

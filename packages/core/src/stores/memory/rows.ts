@@ -1,15 +1,15 @@
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
-import type { WorkerRegistration } from "../../engine/engine-store.ts";
-import type { ChartRecord, CommandRecord, InstanceRecord } from "../../engine/records.ts";
-import type { LetterSelection, ReplayJobRecord } from "../../engine/replay-jobs.ts";
+import type { JsonObject } from "../../kernel/json.ts";
+import type { AuditRowFields } from "../../operations/audit-chain.ts";
+import type { WorkerRegistration } from "../../ports/engine-store.ts";
+import type { ChartRecord, CommandRecord, InstanceRecord } from "../../ports/records.ts";
+import type { LetterSelection, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import type {
   EffectWrite,
   HistoryWrite,
   ReplayOrigin,
   TimerWrite,
-} from "../../engine/step-commit.ts";
-import type { JsonObject } from "../../kernel/json.ts";
-import type { AuditRowFields } from "../../operations/audit-chain.ts";
+} from "../../ports/step-commit.ts";
 import type { Subscription } from "../../projects/subscriptions.ts";
 
 /*

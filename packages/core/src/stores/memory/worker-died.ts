@@ -1,5 +1,5 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
-import { WORKER_DIED } from "../../engine/worker-died.ts";
+import { WORKER_DIED } from "../../ports/worker-died.ts";
 import type { MemoryDatabase } from "./memory-database.ts";
 
 /** What is added to the errors of work that was tried by itself when its worker died. */

@@ -1,4 +1,4 @@
-import { CommitConflictError } from "../../engine/errors.ts";
+import { CommitConflictError } from "../../ports/errors.ts";
 
 /** Of `sagascope.expect`: what was to be changed is not as it was. */
 const UNEXPECTED_SQLSTATE = "SG409";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createTestDatabase, type TestDatabase } from "../../testing/test-database.ts";
+import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
 import { createSignalReader } from "./alerts/read-signals.ts";
 import { forgetOldCounts } from "./counts/fold-counts.ts";
 import { postgresEffectStore } from "./effects/postgres-effect-store.ts";

@@ -1,11 +1,3 @@
-export {
-  isBulkAction,
-  type LetterFilter,
-  type LetterSelection,
-  SELECTION_PURPOSES,
-  type SelectionPurpose,
-} from "../../engine/replay-jobs.ts";
-export type { WorkCounted, WorkCounts } from "../../engine/work-counts.ts";
 export type {
   CommandRequest,
   InstanceRequest,
@@ -31,6 +23,14 @@ export type {
   OutgoingTimer,
   TimerOptions,
 } from "../../outbox/outgoing.ts";
+export {
+  isBulkAction,
+  type LetterFilter,
+  type LetterSelection,
+  SELECTION_PURPOSES,
+  type SelectionPurpose,
+} from "../../ports/replay-jobs.ts";
+export type { WorkCounted, WorkCounts } from "../../ports/work-counts.ts";
 export { fieldKeyOf } from "../../projects/searchable-fields.ts";
 export {
   checkApiToken,

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createTestDatabase, type TestDatabase } from "../../testing/test-database.ts";
+import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
 import { overRows } from "./over-rows.ts";
 import { fromPgPool } from "./sql.ts";
 import { toArrayLiteral } from "./statement.ts";

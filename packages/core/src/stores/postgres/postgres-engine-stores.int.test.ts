@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe } from "vitest";
-import { engineStoresContract } from "../../engine/engine-stores.contract.ts";
-import type { StoresRequest } from "../../testing/contract-stores.ts";
-import { openPostgresContracts } from "../../testing/postgres-contract-stores.ts";
+import { engineStoresContract } from "../../ports/contracts/engine-stores.contract.ts";
+import type { StoresRequest } from "../../testing/fixtures/contract-stores.ts";
+import { openPostgresContracts } from "../../testing/fixtures/postgres-contract-stores.ts";
 
 describe("postgresEngineStores", () => {
   let contracts: Awaited<ReturnType<typeof openPostgresContracts>>;

@@ -1,5 +1,5 @@
-import type { EngineStores } from "../../engine/engine-stores.ts";
 import type { Logger } from "../../kernel/logger.ts";
+import type { EngineStores } from "../../ports/engine-stores.ts";
 import { postgresEffectStore } from "./effects/postgres-effect-store.ts";
 import type { EnginePools } from "./engine-pools.ts";
 import { createAnnouncer } from "./lanes/announcer.ts";

@@ -1,4 +1,4 @@
-import type { ShardFence } from "../../engine/step-commit.ts";
+import type { ShardFence } from "../../ports/step-commit.ts";
 
 /**
  * The token at each shard's place, as an array of Postgres counts from 1; null where none is held. If a shard was lost and came

@@ -1,4 +1,4 @@
-import { WORKER_DIED } from "../../engine/worker-died.ts";
+import { WORKER_DIED } from "../../ports/worker-died.ts";
 
 /**
  * The errors of work that was tried by itself when its worker died, in SQL.

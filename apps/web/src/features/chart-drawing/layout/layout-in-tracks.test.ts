@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import charts from "../../../../../../packages/core/golden/charts.json" with { type: "json" };
 import sagas from "../../../../../../packages/core/golden/sagas.json" with { type: "json" };
-import { sized } from "../../../../../../packages/core/src/testing/soak.ts";
+import { sized } from "../../../../../../packages/core/src/testing/fixtures/soak.ts";
 import { buildDrawing } from "../build/build-drawing.ts";
 import { layoutChart } from "./layout-chart.ts";
 import { layoutInTracks } from "./layout-in-tracks.ts";

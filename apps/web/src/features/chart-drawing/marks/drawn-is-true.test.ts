@@ -3,7 +3,7 @@
 import type { CompiledMachine } from "@sagascope/core";
 import { chartGraph, reachabilityOf } from "@sagascope/core/charts";
 import { describe, expect, it } from "vitest";
-import { sized } from "../../../../../../packages/core/src/testing/soak.ts";
+import { sized } from "../../../../../../packages/core/src/testing/fixtures/soak.ts";
 import { lookOf } from "../../../ui/state-table.ts";
 import { marksOf } from "./marks-of.ts";
 import { fixtureCharts } from "./testing/fixture-charts.ts";

@@ -1,7 +1,7 @@
 import Elk from "elkjs/lib/elk.bundled.js";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { sized } from "../../../../../../packages/core/src/testing/soak.ts";
+import { sized } from "../../../../../../packages/core/src/testing/fixtures/soak.ts";
 import { overlap } from "../../../lib/geometry.ts";
 import { bundlesOf, type MapLink, type MapNode } from "../choreography.ts";
 import { layoutMap, linesOf } from "./layout-map.ts";

@@ -1,5 +1,5 @@
-import type { AuditEntry } from "../../../engine/step-commit.ts";
 import { AUDIT_GENESIS_HASH, auditHash } from "../../../operations/audit-chain.ts";
+import type { AuditEntry } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { keyOf } from "../table.ts";
 

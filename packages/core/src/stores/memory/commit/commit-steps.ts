@@ -1,7 +1,7 @@
-import type { CommittedSteps } from "../../../engine/engine-store.ts";
-import type { EffectRecord } from "../../../engine/records.ts";
-import type { Settlement, StepCommit } from "../../../engine/step-commit.ts";
-import { countWork } from "../../../engine/work-counts.ts";
+import type { CommittedSteps } from "../../../ports/engine-store.ts";
+import type { EffectRecord } from "../../../ports/records.ts";
+import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
+import { countWork } from "../../../ports/work-counts.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";

@@ -1,5 +1,5 @@
-import type { Settlement } from "../../../engine/step-commit.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import type { Settlement } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { CommandRow } from "../rows.ts";
 

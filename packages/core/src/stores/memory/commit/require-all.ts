@@ -1,4 +1,4 @@
-import { CommitConflictError } from "../../../engine/errors.ts";
+import { CommitConflictError } from "../../../ports/errors.ts";
 
 /**
  * Do something to every item, each of which must find its row.

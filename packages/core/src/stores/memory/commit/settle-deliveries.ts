@@ -1,4 +1,4 @@
-import type { Settlement, ShardFence } from "../../../engine/step-commit.ts";
+import type { Settlement, ShardFence } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { DeliveryRow } from "../rows.ts";
 import { keyOf } from "../table.ts";

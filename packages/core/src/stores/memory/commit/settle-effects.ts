@@ -1,4 +1,4 @@
-import type { Settlement } from "../../../engine/step-commit.ts";
+import type { Settlement } from "../../../ports/step-commit.ts";
 import { putEffect } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectStatus } from "../rows.ts";

@@ -1,5 +1,5 @@
-import type { EffectRecord } from "../../../engine/records.ts";
-import type { EffectWrite, StepCommit } from "../../../engine/step-commit.ts";
+import type { EffectRecord } from "../../../ports/records.ts";
+import type { EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
 import { putEffect } from "../effects/put-effect.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";

@@ -1,5 +1,5 @@
-import { CommitConflictError } from "../../../engine/errors.ts";
-import type { StepCommit } from "../../../engine/step-commit.ts";
+import { CommitConflictError } from "../../../ports/errors.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { keyOf } from "../table.ts";

@@ -1,5 +1,5 @@
-import { CommitConflictError } from "../../../engine/errors.ts";
 import type { Receipt } from "../../../inbox/receipt.ts";
+import { CommitConflictError } from "../../../ports/errors.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { keyOf } from "../table.ts";
 

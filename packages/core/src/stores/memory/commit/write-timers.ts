@@ -1,4 +1,4 @@
-import type { Settlement, StepCommit } from "../../../engine/step-commit.ts";
+import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { shardOf } from "../shard-of.ts";

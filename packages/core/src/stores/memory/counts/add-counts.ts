@@ -1,4 +1,4 @@
-import { noWork, WORK_COUNTED, type WorkCounts } from "../../../engine/work-counts.ts";
+import { noWork, WORK_COUNTED, type WorkCounts } from "../../../ports/work-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 
 /** Add to what a machine did. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, letterOf } from "../../../testing/commit-makers.ts";
-import { manualClock } from "../../../testing/manual-clock.ts";
+import { commitOf, letterOf } from "../../../testing/fixtures/commit-makers.ts";
+import { manualClock } from "../../../testing/kit/manual-clock.ts";
 import { createMemoryDatabase } from "../memory-database.ts";
 import { memoryEngineStores } from "../memory-engine-stores.ts";
 import type { Table } from "../table.ts";

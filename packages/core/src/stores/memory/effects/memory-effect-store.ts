@@ -1,6 +1,6 @@
-import type { EffectStore, LaneChoice } from "../../../engine/engine-store.ts";
-import type { EffectRecord } from "../../../engine/records.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import type { EffectStore, LaneChoice } from "../../../ports/engine-store.ts";
+import type { EffectRecord } from "../../../ports/records.ts";
 import type { ServiceLimit } from "../../../projects/service-limits.ts";
 import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";

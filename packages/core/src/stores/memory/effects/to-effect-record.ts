@@ -1,5 +1,5 @@
-import type { EffectRecord } from "../../../engine/records.ts";
-import type { EffectCall } from "../../../engine/step-commit.ts";
+import type { EffectRecord } from "../../../ports/records.ts";
+import type { EffectCall } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow } from "../rows.ts";
 import { keyOf } from "../table.ts";

@@ -5,8 +5,8 @@ import {
   numbered,
   partitionOf,
   partsOf,
-} from "../../../testing/feed-contract-stores.ts";
-import { makeMemoryFeedStores } from "../../../testing/memory-feed-contract.ts";
+} from "../../../testing/fixtures/feed-contract-stores.ts";
+import { makeMemoryFeedStores } from "../../../testing/fixtures/memory-feed-contract.ts";
 
 describe("memoryFeedStores", () => {
   feedStoresContract({ makeStores: makeMemoryFeedStores });

@@ -1,3 +1,4 @@
+import type { JsonValue } from "../../../kernel/json.ts";
 import type {
   AuditState,
   CommandState,
@@ -6,9 +7,8 @@ import type {
   LetterState,
   WaitingDelivery,
   WaitingTimer,
-} from "../../../engine/engine-inspection.ts";
-import type { HistoryWrite } from "../../../engine/step-commit.ts";
-import type { JsonValue } from "../../../kernel/json.ts";
+} from "../../../ports/engine-inspection.ts";
+import type { HistoryWrite } from "../../../ports/step-commit.ts";
 import { toInstanceRecord } from "../lanes/load-work.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type {

@@ -1,6 +1,6 @@
-import type { InstanceKey, LoadedWork, ReceiptKey } from "../../../engine/engine-store.ts";
-import type { InstanceRecord } from "../../../engine/records.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
+import type { InstanceKey, LoadedWork, ReceiptKey } from "../../../ports/engine-store.ts";
+import type { InstanceRecord } from "../../../ports/records.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { InstanceRow } from "../rows.ts";
 import { keyOf } from "../table.ts";

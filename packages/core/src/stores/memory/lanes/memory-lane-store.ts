@@ -1,5 +1,5 @@
-import type { LaneStore, TimerPage, TimerPlace } from "../../../engine/engine-store.ts";
-import type { DeliveryRecord, TimerRecord } from "../../../engine/records.ts";
+import type { LaneStore, TimerPage, TimerPlace } from "../../../ports/engine-store.ts";
+import type { DeliveryRecord, TimerRecord } from "../../../ports/records.ts";
 import { commitSteps } from "../commit/commit-steps.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";

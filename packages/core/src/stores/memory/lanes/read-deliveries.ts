@@ -1,6 +1,6 @@
-import type { DeliveryRequest } from "../../../engine/engine-store.ts";
-import type { DeliveryRecord } from "../../../engine/records.ts";
-import type { ShardFence } from "../../../engine/step-commit.ts";
+import type { DeliveryRequest } from "../../../ports/engine-store.ts";
+import type { DeliveryRecord } from "../../../ports/records.ts";
+import type { ShardFence } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { DeliveryRow } from "../rows.ts";
 import { keyOf } from "../table.ts";

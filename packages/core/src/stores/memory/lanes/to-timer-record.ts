@@ -1,4 +1,4 @@
-import type { TimerRecord } from "../../../engine/records.ts";
+import type { TimerRecord } from "../../../ports/records.ts";
 import type { TimerRow } from "../rows.ts";
 
 /** A timer as the engine knows it. */

@@ -1,5 +1,5 @@
-import type { InstanceKey } from "../../../engine/engine-store.ts";
-import type { EarlierCall, InstanceWork, OpenCall } from "../../../engine/records.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
+import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import { toTimerRecord } from "../lanes/to-timer-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";

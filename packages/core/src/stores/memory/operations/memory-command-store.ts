@@ -1,6 +1,6 @@
-import type { CommandStore } from "../../../engine/engine-store.ts";
-import type { CommandRecord, RevisionRecord } from "../../../engine/records.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
+import type { CommandStore } from "../../../ports/engine-store.ts";
+import type { CommandRecord, RevisionRecord } from "../../../ports/records.ts";
 import { finishCommand } from "../commit/finish-commands.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";

@@ -1,4 +1,3 @@
-import type { CommandTarget } from "../../../engine/records.ts";
 import { newId } from "../../../kernel/ids.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import {
@@ -6,6 +5,7 @@ import {
   checkedRequest,
   requestedAudit,
 } from "../../../operations/command-request.ts";
+import type { CommandTarget } from "../../../ports/records.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { shardOf } from "../shard-of.ts";

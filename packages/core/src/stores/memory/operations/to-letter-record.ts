@@ -1,4 +1,4 @@
-import type { LetterRecord } from "../../../engine/records.ts";
+import type { LetterRecord } from "../../../ports/records.ts";
 import type { LetterRow } from "../rows.ts";
 
 /** A letter as an operator's request needs it. */

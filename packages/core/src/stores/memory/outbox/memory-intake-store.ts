@@ -1,4 +1,4 @@
-import type { IntakeStore } from "../../../engine/intake-store.ts";
+import type { IntakeStore } from "../../../ports/intake-store.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { insertEvents } from "./publish-events.ts";
 

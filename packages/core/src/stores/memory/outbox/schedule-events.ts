@@ -1,10 +1,10 @@
+import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
+import { readEnvelope } from "../../../envelope/read-envelope.ts";
 import {
   planSchedule,
   type ScheduledEvent,
   type ScheduleStore,
-} from "../../../engine/schedule-store.ts";
-import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
-import { readEnvelope } from "../../../envelope/read-envelope.ts";
+} from "../../../ports/schedule-store.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EventRow, ScheduledEventRow } from "../rows.ts";
 import { keyOf } from "../table.ts";

@@ -1,4 +1,4 @@
-import type { ChartRecord } from "../../../engine/records.ts";
+import type { ChartRecord } from "../../../ports/records.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
 import type { Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";

@@ -1,5 +1,5 @@
-import type { ReplayJobRecord } from "../../../engine/replay-jobs.ts";
 import { isSuccess, withEnded } from "../../../operations/jobs/count-job.ts";
+import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { JobItemRow } from "../rows.ts";
 import { keyOf } from "../table.ts";

@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
+import { newId } from "../../../kernel/ids.ts";
+import { requireFilter } from "../../../operations/jobs/job-request.ts";
 import type {
   LetterFilter,
   LetterSelection,
   SelectionPurpose,
-} from "../../../engine/replay-jobs.ts";
-import { newId } from "../../../kernel/ids.ts";
-import { requireFilter } from "../../../operations/jobs/job-request.ts";
+} from "../../../ports/replay-jobs.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { LetterRow, SelectionItem } from "../rows.ts";
 

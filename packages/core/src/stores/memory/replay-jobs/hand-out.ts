@@ -1,6 +1,6 @@
-import type { ReplayJobRecord } from "../../../engine/replay-jobs.ts";
 import { newId } from "../../../kernel/ids.ts";
 import { withHandedOut } from "../../../operations/jobs/count-job.ts";
+import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { JobItemRow } from "../rows.ts";
 import { shardOf } from "../shard-of.ts";

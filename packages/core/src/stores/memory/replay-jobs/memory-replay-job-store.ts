@@ -1,11 +1,11 @@
+import { burstMsOf } from "../../../operations/jobs/decide-job.ts";
+import { jobAudit } from "../../../operations/jobs/job-request.ts";
 import type {
   JobAdvance,
   JobDecision,
   ReplayJobRecord,
   ReplayJobStore,
-} from "../../../engine/replay-jobs.ts";
-import { burstMsOf } from "../../../operations/jobs/decide-job.ts";
-import { jobAudit } from "../../../operations/jobs/job-request.ts";
+} from "../../../ports/replay-jobs.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";

@@ -1,7 +1,7 @@
 import { describe } from "vitest";
-import { selectionsContract } from "../../../engine/selections.contract.ts";
-import { makeMemoryStores } from "../../../testing/memory-contract-stores.ts";
-import { sized } from "../../../testing/soak.ts";
+import { selectionsContract } from "../../../ports/contracts/selections.contract.ts";
+import { makeMemoryStores } from "../../../testing/fixtures/memory-contract-stores.ts";
+import { sized } from "../../../testing/fixtures/soak.ts";
 
 const SEEDS = Array.from({ length: sized(10, 90) }, (_seed, at) => at + 1);
 

@@ -1,5 +1,5 @@
-import type { WorkerRegistration, WorkerStore } from "../../../engine/engine-store.ts";
-import type { ShardFence } from "../../../engine/step-commit.ts";
+import type { WorkerRegistration, WorkerStore } from "../../../ports/engine-store.ts";
+import type { ShardFence } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import type { ShardRow } from "../rows.ts";

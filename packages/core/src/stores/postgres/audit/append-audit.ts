@@ -1,9 +1,9 @@
-import type { AuditEntry } from "../../../engine/step-commit.ts";
 import {
   AUDIT_GENESIS_HASH,
   type AuditRowFields,
   auditHash,
 } from "../../../operations/audit-chain.ts";
+import type { AuditEntry } from "../../../ports/step-commit.ts";
 import type { Sql } from "../sql.ts";
 
 /** One writer at a time: a chain has one end. Taken in a statement of its own, so that the next one sees the last row. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, instanceWrite, letterOf } from "../../../testing/commit-makers.ts";
+import { commitOf, instanceWrite, letterOf } from "../../../testing/fixtures/commit-makers.ts";
 import { createChangeHint } from "./change-hint.ts";
 
 function hintOf(subjects: readonly string[]) {

@@ -1,4 +1,4 @@
-import type { StepCommit } from "../../../engine/step-commit.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
 
 /** A NOTIFY payload holds at most 8,000 bytes; a hint stays well below. */
 const NAMES_MAX = 60;

@@ -1,6 +1,6 @@
-import type { EffectRecord } from "../../../engine/records.ts";
-import type { StepCommit } from "../../../engine/step-commit.ts";
 import { gather } from "../../../kernel/gather.ts";
+import type { EffectRecord } from "../../../ports/records.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { conflictOf } from "../checked.ts";
 import { deliveredProjects, fedTopics, WRITE_EVENTS } from "../outbox/write-step-events.ts";

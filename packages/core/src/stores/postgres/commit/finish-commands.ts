@@ -1,4 +1,4 @@
-import type { Settlement } from "../../../engine/step-commit.ts";
+import type { Settlement } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import type { Statement } from "../statement.ts";
 

@@ -1,5 +1,5 @@
-import type { Settlement, StepCommit } from "../../../engine/step-commit.ts";
 import { gather } from "../../../kernel/gather.ts";
+import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
 import type { Statement } from "../statement.ts";
 import { concludeCommands, finishCommands, noteCommandProgress } from "./finish-commands.ts";

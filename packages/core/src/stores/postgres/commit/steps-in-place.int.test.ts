@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { commitOf, instanceWrite } from "../../../testing/commit-makers.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
+import { commitOf, instanceWrite } from "../../../testing/fixtures/commit-makers.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import type { Statement } from "../statement.ts";
 import { createSharedTexts } from "./shared-texts.ts";
 import { createInstances, moveInstances } from "./write-instances.ts";

@@ -1,5 +1,5 @@
-import type { StepCommit } from "../../../engine/step-commit.ts";
-import { countWork, WORK_COUNTED } from "../../../engine/work-counts.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
+import { countWork, WORK_COUNTED } from "../../../ports/work-counts.ts";
 import { COUNT_COLUMNS } from "../counts/count-columns.ts";
 import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";

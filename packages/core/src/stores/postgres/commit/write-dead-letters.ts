@@ -1,6 +1,6 @@
 import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
-import type { Settlement } from "../../../engine/step-commit.ts";
+import type { Settlement } from "../../../ports/step-commit.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
 
 /** A redelivery is of a recent failure. */

@@ -1,6 +1,6 @@
-import type { EffectRecord } from "../../../engine/records.ts";
-import type { EffectWrite, StepCommit } from "../../../engine/step-commit.ts";
 import { gather } from "../../../kernel/gather.ts";
+import type { EffectRecord } from "../../../ports/records.ts";
+import type { EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
 import { overRows } from "../over-rows.ts";
 import type { Statement, TextRow } from "../statement.ts";
 

@@ -1,4 +1,4 @@
-import type { StepCommit } from "../../../engine/step-commit.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
 import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 import type { SharedTexts } from "./shared-texts.ts";

@@ -1,4 +1,4 @@
-import type { StepCommit } from "../../../engine/step-commit.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import { overRows, type Row } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";

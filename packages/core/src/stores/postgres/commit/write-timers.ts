@@ -1,5 +1,5 @@
-import type { StepCommit } from "../../../engine/step-commit.ts";
 import { gather } from "../../../kernel/gather.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import type { Statement } from "../statement.ts";
 

@@ -1,4 +1,4 @@
-import { WORK_COUNTED, type WorkCounted } from "../../../engine/work-counts.ts";
+import { WORK_COUNTED, type WorkCounted } from "../../../ports/work-counts.ts";
 
 /** Column of a count: `deadLettered` is kept as `dead_lettered`. */
 export function countColumn(what: WorkCounted): string {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { fromPg } from "../sql.ts";
 import { foldCounts, forgetOldCounts } from "./fold-counts.ts";
 import { readCounts, readTotals } from "./read-counts.ts";

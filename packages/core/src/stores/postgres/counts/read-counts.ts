@@ -1,4 +1,4 @@
-import { WORK_COUNTED, type WorkCounts } from "../../../engine/work-counts.ts";
+import { WORK_COUNTED, type WorkCounts } from "../../../ports/work-counts.ts";
 import type { Sql } from "../sql.ts";
 import { countColumn } from "./count-columns.ts";
 

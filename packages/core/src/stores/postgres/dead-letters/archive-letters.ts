@@ -1,6 +1,6 @@
-import type { SelectionPurpose } from "../../../engine/replay-jobs.ts";
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
+import type { SelectionPurpose } from "../../../ports/replay-jobs.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 

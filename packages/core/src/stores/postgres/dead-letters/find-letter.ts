@@ -1,5 +1,5 @@
-import type { LetterRecord } from "../../../engine/records.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
+import type { LetterRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
 const LETTER_COLUMNS =

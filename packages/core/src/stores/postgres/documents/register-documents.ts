@@ -1,7 +1,7 @@
 import { documentRecord } from "../../../asyncapi/document-record.ts";
 import type { Chart } from "../../../charts/chart.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
-import type { ChartRecord } from "../../../engine/records.ts";
+import type { ChartRecord } from "../../../ports/records.ts";
 import { machineIdOf, type Project } from "../../../projects/define-project.ts";
 import { machineDocumentOf, systemDocumentOf } from "../../../projects/project-documents.ts";
 import type { Sql } from "../sql.ts";

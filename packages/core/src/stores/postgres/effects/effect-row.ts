@@ -1,6 +1,6 @@
 import type { ErrorRecord } from "../../../dead-letters/letter.ts";
-import type { EffectRecord } from "../../../engine/records.ts";
-import type { EffectCall, ReplayOrigin } from "../../../engine/step-commit.ts";
+import type { EffectRecord } from "../../../ports/records.ts";
+import type { EffectCall, ReplayOrigin } from "../../../ports/step-commit.ts";
 
 /** Of `sagascope.effect e`. */
 export const EFFECT_COLUMNS = `

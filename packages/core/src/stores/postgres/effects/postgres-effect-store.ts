@@ -1,4 +1,4 @@
-import type { EffectStore } from "../../../engine/engine-store.ts";
+import type { EffectStore } from "../../../ports/engine-store.ts";
 import { NOW } from "../now.ts";
 import type { SqlPool } from "../sql.ts";
 import { withDeath } from "../worker-died.ts";

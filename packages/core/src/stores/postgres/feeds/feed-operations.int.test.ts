@@ -2,15 +2,15 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { FeedStores } from "../../../feeds/feed-stores.ts";
 import { findBrokenRow } from "../../../operations/audit-chain.ts";
 import type { FeedDefinition } from "../../../projects/feed.ts";
-import { countingSql } from "../../../testing/counting-sql.ts";
+import { countingSql } from "../../../testing/fixtures/counting-sql.ts";
 import {
   feedProject,
   numbered,
   partitionOf,
   partsOf,
-} from "../../../testing/feed-contract-stores.ts";
-import { promptFeedStores } from "../../../testing/prompt-feed-stores.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
+} from "../../../testing/fixtures/feed-contract-stores.ts";
+import { promptFeedStores } from "../../../testing/fixtures/prompt-feed-stores.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { listAudit } from "../audit/list-audit.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { registerProject } from "../projects/register-project.ts";

@@ -1,5 +1,5 @@
-import type { InstanceRecord } from "../../../engine/records.ts";
 import type { JsonObject, JsonValue } from "../../../kernel/json.ts";
+import type { InstanceRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
 const FIND_INSTANCE = `

@@ -1,4 +1,4 @@
-import type { InstancePhase } from "../../../engine/step-commit.ts";
+import type { InstancePhase } from "../../../ports/step-commit.ts";
 import type { Sql } from "../sql.ts";
 
 const LIST_INSTANCES = `

@@ -1,4 +1,4 @@
-import type { StepCommit } from "../../../engine/step-commit.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
 import { createChangeHint } from "../commit/change-hint.ts";
 import type { Sql } from "../sql.ts";
 

@@ -1,4 +1,4 @@
-import type { DeliveryRecord } from "../../../engine/records.ts";
+import type { DeliveryRecord } from "../../../ports/records.ts";
 import type { TextRow } from "../statement.ts";
 import { toInstanceRecord } from "./load-work.ts";
 

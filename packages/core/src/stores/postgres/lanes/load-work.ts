@@ -1,5 +1,5 @@
-import type { InstanceKey, LoadedWork, ReceiptKey } from "../../../engine/engine-store.ts";
-import type { InstanceRecord } from "../../../engine/records.ts";
+import type { InstanceKey, LoadedWork, ReceiptKey } from "../../../ports/engine-store.ts";
+import type { InstanceRecord } from "../../../ports/records.ts";
 import type { SqlSession } from "../sql.ts";
 import type { Statement, TextRow } from "../statement.ts";
 

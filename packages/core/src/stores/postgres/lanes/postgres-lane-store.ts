@@ -1,4 +1,4 @@
-import type { LaneStore } from "../../../engine/engine-store.ts";
+import type { LaneStore } from "../../../ports/engine-store.ts";
 import { commitSteps } from "../commit/commit-steps.ts";
 import type { Committer } from "../commit/plan-statements.ts";
 import { findEnvelope } from "../outbox/find-envelope.ts";

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { DeliveryRequest } from "../../../engine/engine-store.ts";
-import type { ShardFence } from "../../../engine/step-commit.ts";
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
-import { CONTRACT_LEASE_MS, CONTRACT_PROJECT } from "../../../testing/contract-stores.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
+import type { DeliveryRequest } from "../../../ports/engine-store.ts";
+import type { ShardFence } from "../../../ports/step-commit.ts";
+import { CONTRACT_LEASE_MS, CONTRACT_PROJECT } from "../../../testing/fixtures/contract-stores.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPg, fromPgPool, type Sql } from "../sql.ts";

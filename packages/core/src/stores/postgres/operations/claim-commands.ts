@@ -1,5 +1,5 @@
-import type { CommandRecord } from "../../../engine/records.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import type { CommandRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
 /** A command whose worker died is claimed again once its lease runs out; what it does is safe to begin twice. */

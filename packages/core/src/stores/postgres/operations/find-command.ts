@@ -1,5 +1,5 @@
-import type { CommandTarget } from "../../../engine/records.ts";
 import type { CommandReport } from "../../../operations/instance-report.ts";
+import type { CommandTarget } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
 const FIND_COMMAND = `

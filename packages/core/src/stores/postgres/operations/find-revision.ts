@@ -1,5 +1,5 @@
-import type { InstanceKey } from "../../../engine/engine-store.ts";
-import type { RevisionRecord } from "../../../engine/records.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
+import type { RevisionRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
 const FIND_REVISION = `

@@ -1,5 +1,5 @@
-import type { InstanceKey } from "../../../engine/engine-store.ts";
-import type { EarlierCall, InstanceWork, OpenCall } from "../../../engine/records.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
+import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
 import { listOpenLetters } from "../dead-letters/find-letter.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
 import type { Sql } from "../sql.ts";

@@ -1,4 +1,4 @@
-import type { CommandStore } from "../../../engine/engine-store.ts";
+import type { CommandStore } from "../../../ports/engine-store.ts";
 import { findLetter } from "../dead-letters/find-letter.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
 import type { SqlPool } from "../sql.ts";

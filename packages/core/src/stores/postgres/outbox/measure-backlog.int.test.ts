@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { fromPg, type Sql } from "../sql.ts";
 import { measureBacklog } from "./measure-backlog.ts";
 

@@ -1,4 +1,4 @@
-import type { Promotion, ScheduleStore } from "../../../engine/schedule-store.ts";
+import type { Promotion, ScheduleStore } from "../../../ports/schedule-store.ts";
 import { NOW } from "../now.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";

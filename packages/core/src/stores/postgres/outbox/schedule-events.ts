@@ -1,6 +1,6 @@
-import { planSchedule, type ScheduledEvent } from "../../../engine/schedule-store.ts";
 import { checkIndexable } from "../../../envelope/check-indexable.ts";
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
+import { planSchedule, type ScheduledEvent } from "../../../ports/schedule-store.ts";
 import type { Sql } from "../sql.ts";
 import { toJsonColumn } from "../statement.ts";
 import { EVENT_KEY } from "./event-rows.ts";

@@ -1,4 +1,4 @@
-import type { EventWrite } from "../../../engine/step-commit.ts";
+import type { EventWrite } from "../../../ports/step-commit.ts";
 import type { Statement, TextRow } from "../statement.ts";
 import { eventRows, storingEvents } from "./event-rows.ts";
 

@@ -1,4 +1,4 @@
-import type { ChartRecord } from "../../../engine/records.ts";
+import type { ChartRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
 const COLUMNS = `id, machine_id AS "machineId", version, structure_hash AS "structureHash", chart`;

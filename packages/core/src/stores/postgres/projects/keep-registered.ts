@@ -1,7 +1,7 @@
-import type { ChartRecord } from "../../../engine/records.ts";
 import { every } from "../../../kernel/every.ts";
 import { newId } from "../../../kernel/ids.ts";
 import type { Logger } from "../../../kernel/logger.ts";
+import type { ChartRecord } from "../../../ports/records.ts";
 import type { Project } from "../../../projects/define-project.ts";
 import { revisionHashOf } from "../../../projects/revision-hash.ts";
 import type { SqlPool } from "../sql.ts";

@@ -1,5 +1,5 @@
-import type { ChartRecord } from "../../../engine/records.ts";
-import { timeBudgetOf } from "../../../engine/time-budget-of.ts";
+import type { ChartRecord } from "../../../ports/records.ts";
+import { timeBudgetOf } from "../../../ports/time-budget-of.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
 import { outboundTopicOf, type Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";

@@ -1,5 +1,5 @@
-import type { JobAdvance, JobDecision, ReplayJobRecord } from "../../../engine/replay-jobs.ts";
 import { jobAudit } from "../../../operations/jobs/job-request.ts";
+import type { JobAdvance, JobDecision, ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";

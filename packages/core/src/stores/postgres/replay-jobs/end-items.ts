@@ -1,5 +1,5 @@
-import type { ReplayJobRecord } from "../../../engine/replay-jobs.ts";
 import { isSuccess, withEnded } from "../../../operations/jobs/count-job.ts";
+import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { Sql } from "../sql.ts";
 import { holdBack, passTurns } from "./pass-turns.ts";
 

@@ -1,5 +1,5 @@
-import type { LetterSelection } from "../../../engine/replay-jobs.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import type { LetterSelection } from "../../../ports/replay-jobs.ts";
 import { CAUSE_TITLE } from "../dead-letters/cause-sql.ts";
 import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";

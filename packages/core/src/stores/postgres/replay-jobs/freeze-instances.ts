@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import type { BulkActionKind } from "../../../engine/replay-jobs.ts";
 import { newId } from "../../../kernel/ids.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import { OperationRefusedError } from "../../../operations/errors.ts";
@@ -9,6 +8,7 @@ import {
   parseBulkAction,
   SELECTED_INSTANCES_MAX,
 } from "../../../operations/jobs/bulk-action.ts";
+import type { BulkActionKind } from "../../../ports/replay-jobs.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";

@@ -1,10 +1,10 @@
+import { newId } from "../../../kernel/ids.ts";
+import { filterJson, requireFilter } from "../../../operations/jobs/job-request.ts";
 import type {
   LetterFilter,
   LetterSelection,
   SelectionPurpose,
-} from "../../../engine/replay-jobs.ts";
-import { newId } from "../../../kernel/ids.ts";
-import { filterJson, requireFilter } from "../../../operations/jobs/job-request.ts";
+} from "../../../ports/replay-jobs.ts";
 import type { SqlPool } from "../sql.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
 

@@ -1,6 +1,6 @@
-import { isBulkAction, type ReplayJobRecord } from "../../../engine/replay-jobs.ts";
 import { newId } from "../../../kernel/ids.ts";
 import { withHandedOut } from "../../../operations/jobs/count-job.ts";
+import { isBulkAction, type ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { Sql } from "../sql.ts";
 import { passTurns, type Turn } from "./pass-turns.ts";
 

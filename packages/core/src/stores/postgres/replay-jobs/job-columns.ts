@@ -1,4 +1,4 @@
-import type { JobKind, JobState, ReplayJobRecord } from "../../../engine/replay-jobs.ts";
+import type { JobKind, JobState, ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 
 /** Of `replay_job j` and its `letter_selection s`. */
 export const JOB_COLUMNS = `

@@ -1,10 +1,10 @@
-import type { InstancePhase } from "../../../engine/step-commit.ts";
 import {
   appliesToFailed,
   type BulkAction,
   type InstanceTarget,
   SELECTED_INSTANCES_MAX,
 } from "../../../operations/jobs/bulk-action.ts";
+import type { InstancePhase } from "../../../ports/step-commit.ts";
 import { fieldKeyOf } from "../../../projects/searchable-fields.ts";
 import type { Sql } from "../sql.ts";
 

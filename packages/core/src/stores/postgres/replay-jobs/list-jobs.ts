@@ -1,5 +1,5 @@
-import type { JobKind, JobState } from "../../../engine/replay-jobs.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import type { JobKind, JobState } from "../../../ports/replay-jobs.ts";
 import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";
 

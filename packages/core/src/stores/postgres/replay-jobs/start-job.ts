@@ -1,4 +1,3 @@
-import type { JobKind, SelectionPurpose } from "../../../engine/replay-jobs.ts";
 import { newId } from "../../../kernel/ids.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import { ReplayRefusedError } from "../../../operations/errors.ts";
@@ -10,6 +9,7 @@ import {
   jobSettingsOf,
   type RunningJob,
 } from "../../../operations/jobs/job-request.ts";
+import type { JobKind, SelectionPurpose } from "../../../ports/replay-jobs.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { isForeignKeyViolation, isUniqueViolation } from "../pg-errors.ts";
 import type { Sql, SqlPool } from "../sql.ts";

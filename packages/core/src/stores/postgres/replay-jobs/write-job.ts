@@ -1,5 +1,5 @@
-import type { JobDecision, ReplayJobRecord } from "../../../engine/replay-jobs.ts";
 import { burstMsOf } from "../../../operations/jobs/decide-job.ts";
+import type { JobDecision, ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { Sql } from "../sql.ts";
 
 const WRITE_JOB = `

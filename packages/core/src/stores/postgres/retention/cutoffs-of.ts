@@ -1,4 +1,4 @@
-import { checkRetention, type Retained, type RetentionPolicy } from "../../../engine/retention.ts";
+import { checkRetention, type Retained, type RetentionPolicy } from "../../../ports/retention.ts";
 import type { Sql } from "../sql.ts";
 
 /** What is older than this is over; absent: kept for ever. */

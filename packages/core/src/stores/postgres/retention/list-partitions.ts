@@ -1,4 +1,4 @@
-import type { Retained } from "../../../engine/retention.ts";
+import type { Retained } from "../../../ports/retention.ts";
 import type { Sql } from "../sql.ts";
 import { listOldPartitions, type OldPartition } from "./list-old-partitions.ts";
 

@@ -1,4 +1,4 @@
-import type { RetentionPolicy } from "../../../engine/retention.ts";
+import type { RetentionPolicy } from "../../../ports/retention.ts";
 import type { LetterRetention } from "../../../projects/project.ts";
 import type { Sql } from "../sql.ts";
 

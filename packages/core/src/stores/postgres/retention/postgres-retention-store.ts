@@ -1,4 +1,4 @@
-import type { RetentionStore } from "../../../engine/retention.ts";
+import type { RetentionStore } from "../../../ports/retention.ts";
 import type { SqlPool } from "../sql.ts";
 import { previewPurge } from "./preview-purge.ts";
 import { purge } from "./purge.ts";

@@ -1,4 +1,4 @@
-import type { Purged, RetentionPolicy } from "../../../engine/retention.ts";
+import type { Purged, RetentionPolicy } from "../../../ports/retention.ts";
 import { type LowestFeedCursor, lowestFeedCursor } from "../feeds/lowest-feed-cursor.ts";
 import type { Sql } from "../sql.ts";
 import { cutoffsOf } from "./cutoffs-of.ts";

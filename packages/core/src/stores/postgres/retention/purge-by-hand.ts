@@ -1,10 +1,10 @@
+import { InvalidConfigError } from "../../../kernel/errors.ts";
+import type { JsonObject } from "../../../kernel/json.ts";
 import {
   checkRetention,
   type PurgeReport,
   type RetentionPolicy,
-} from "../../../engine/retention.ts";
-import { InvalidConfigError } from "../../../kernel/errors.ts";
-import type { JsonObject } from "../../../kernel/json.ts";
+} from "../../../ports/retention.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { purge } from "./purge.ts";

@@ -1,4 +1,4 @@
-import type { Purged, RetentionPolicy } from "../../../engine/retention.ts";
+import type { Purged, RetentionPolicy } from "../../../ports/retention.ts";
 import { forgetGoneStreams } from "../feeds/forget-gone-streams.ts";
 import { forgetFeedPositions } from "../feeds/lowest-feed-cursor.ts";
 import type { SqlPool } from "../sql.ts";

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { checkRetention, type RetentionPolicy } from "../../../engine/retention.ts";
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
+import { checkRetention, type RetentionPolicy } from "../../../ports/retention.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
-import { eventually } from "../../../testing/test-engine.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { eventually } from "../../../testing/fixtures/test-engine.ts";
 import { postgresFeedStores } from "../feeds/postgres-feed-stores.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { registerProject } from "../projects/register-project.ts";

@@ -1,4 +1,4 @@
-import type { Retained } from "../../../engine/retention.ts";
+import type { Retained } from "../../../ports/retention.ts";
 
 /**
  * Rows of a table whose time is over; $1 is the time before which it is. Bites follow each other through the table, each from the place

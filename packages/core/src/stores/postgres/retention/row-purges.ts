@@ -1,4 +1,4 @@
-import type { Retained } from "../../../engine/retention.ts";
+import type { Retained } from "../../../ports/retention.ts";
 import { EVENT_IS_NEEDED, STEP_IS_NEEDED } from "./needed.ts";
 import { OPERATION_PURGES } from "./operation-purges.ts";
 import type { RowPurge } from "./row-purge.ts";

@@ -1,5 +1,5 @@
-import type { TimerPage, TimerPlace } from "../../../engine/engine-store.ts";
-import type { TimerRecord } from "../../../engine/records.ts";
+import type { TimerPage, TimerPlace } from "../../../ports/engine-store.ts";
+import type { TimerRecord } from "../../../ports/records.ts";
 import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
 

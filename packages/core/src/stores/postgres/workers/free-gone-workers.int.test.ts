@@ -1,8 +1,8 @@
 import pg from "pg";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { defineProject } from "../../../projects/define-project.ts";
-import { moveIntoThePast } from "../../../testing/move-into-the-past.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
+import { moveIntoThePast } from "../../../testing/fixtures/move-into-the-past.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPgPool } from "../sql.ts";
 import { DEFAULT_SESSION_GRACE_MS } from "./free-gone-workers.ts";

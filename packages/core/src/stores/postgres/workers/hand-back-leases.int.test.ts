@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { LeasesNotHandedBackError } from "../../../engine/errors.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/test-database.ts";
+import { LeasesNotHandedBackError } from "../../../ports/errors.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { fromPgPool } from "../sql.ts";
 import { handBackLeases } from "./hand-back-leases.ts";
 

@@ -1,4 +1,4 @@
-import { LeasesNotHandedBackError } from "../../../engine/errors.ts";
+import { LeasesNotHandedBackError } from "../../../ports/errors.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { WORKERS_CHANNEL } from "./channels.ts";

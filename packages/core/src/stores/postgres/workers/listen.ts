@@ -1,5 +1,5 @@
-import type { WakeReason, WakeUps } from "../../../engine/engine-stores.ts";
 import type { Logger } from "../../../kernel/logger.ts";
+import type { WakeReason, WakeUps } from "../../../ports/engine-stores.ts";
 import { listenOn } from "../listen-on.ts";
 import { COMMANDS_CHANNEL, FEED_CHANNEL, WORK_CHANNEL, WORKERS_CHANNEL } from "./channels.ts";
 

@@ -1,4 +1,4 @@
-import type { UpkeepStore } from "../../../engine/engine-stores.ts";
+import type { UpkeepStore } from "../../../ports/engine-stores.ts";
 import { foldCounts, forgetOldCounts } from "../counts/fold-counts.ts";
 import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts";
 import { NOW } from "../now.ts";

@@ -1,6 +1,6 @@
-import type { WorkerRegistration, WorkerStore } from "../../../engine/engine-store.ts";
-import type { ShardFence } from "../../../engine/step-commit.ts";
 import type { Logger } from "../../../kernel/logger.ts";
+import type { WorkerRegistration, WorkerStore } from "../../../ports/engine-store.ts";
+import type { ShardFence } from "../../../ports/step-commit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { WORKERS_CHANNEL } from "./channels.ts";
 import { freeGoneWorkers } from "./free-gone-workers.ts";

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { randomCharts } from "../../../../../../../packages/core/src/testing/random-chart.ts";
+import { randomCharts } from "../../../../../../../packages/core/src/testing/fixtures/random-chart.ts";
 
 /** Names as long as people give them, for those that random charts have. */
 const NAMES: readonly (readonly [RegExp, string])[] = [

@@ -1,13 +1,20 @@
 import type pg from "pg";
 import { afterAll, beforeAll, describe } from "vitest";
 import { brokerFaultsContract } from "../../../../brokers/broker-faults.contract.ts";
-import { type FaultProxy, faultsOf, startFaultProxy } from "../../../../testing/fault-proxy.ts";
-import { createTestDatabase, type TestDatabase } from "../../../../testing/test-database.ts";
+import {
+  type FaultProxy,
+  faultsOf,
+  startFaultProxy,
+} from "../../../../testing/fixtures/fault-proxy.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../../testing/fixtures/test-database.ts";
 import {
   BROKER_TABLE,
   openCalmPool,
   outboxBrokerOn,
-} from "../../../../testing/test-outbox-broker.ts";
+} from "../../../../testing/fixtures/test-outbox-broker.ts";
 import { outboxTableSql } from "./outbox-table-sql.ts";
 
 /** One of its own is killed in the worker's tests, where Postgres can be started. */
@@ -42,7 +49,8 @@ describe("a broker on a table of Postgres, in trouble", () => {
   brokerFaultsContract({ restarts: SHARED }, () => ({
     connect: (options) => outboxBrokerOn(pool, { ...LEASE, ...options }),
     elsewhere: () => {
-      const bench = new URL("../../../../testing/test-outbox-broker.ts", import.meta.url).href;
+      const bench = new URL("../../../../testing/fixtures/test-outbox-broker.ts", import.meta.url)
+        .href;
       return {
         imports: { openCalmPool: bench, outboxBrokerOn: bench },
         broker: `outboxBrokerOn(openCalmPool(${JSON.stringify(settings())}), ${JSON.stringify(LEASE)})`,

@@ -1,0 +1,42 @@
+import type { ChartStore } from "../../ports/engine-store.ts";
+import type { Project } from "../../projects/define-project.ts";
+import { ANY_TYPE, type Subscription, subscriptionsOf } from "../../projects/subscriptions.ts";
+import type { PreparedWork } from "../batches/prepared-work.ts";
+
+/** Marks deliveries whose route is registered but unknown to this worker. Reads the store only if it sees an unknown route. */
+export type MarkNewerRoutes = (
+  prepared: readonly PreparedWork[],
+) => readonly PreparedWork[] | Promise<readonly PreparedWork[]>;
+
+/**
+ * During a rolling deploy an old worker reads deliveries of routes that only the new revision has, and its charts would
+ * dead-letter or ignore them. A route that is no longer registered is not marked: no other worker will come for it.
+ */
+export function createNewerRoutes(project: Project, store: ChartStore): MarkNewerRoutes {
+  const isOwn = routedBy(subscriptionsOf(project));
+  const isUnknown = (item: PreparedWork): boolean =>
+    item.work.kind === "delivery" && item.work.delivery.sink !== project.name && !isOwn(item);
+  return (prepared) => {
+    if (store.listSubscriptions === undefined || !prepared.some(isUnknown)) return prepared;
+    return store.listSubscriptions().then((registered) => {
+      const isRegistered = routedBy(registered);
+      return prepared.map((item) =>
+        isUnknown(item) && isRegistered(item) ? { ...item, hasNewerRoute: true } : item,
+      );
+    });
+  };
+}
+
+function routedBy(subscriptions: readonly Subscription[]): (item: PreparedWork) => boolean {
+  const byType = new Map<string, readonly Subscription[]>();
+  for (const one of subscriptions) byType.set(one.type, [...(byType.get(one.type) ?? []), one]);
+  return ({ work, decoded }) => {
+    if (work.kind !== "delivery" || decoded?.kind !== "decoded") return false;
+    const { topic, sink, event = null } = work.delivery;
+    const matches = (one: Subscription): boolean =>
+      one.sink === sink && one.topic === topic && one.event === event;
+    return Boolean(
+      byType.get(decoded.envelope.type)?.some(matches) || byType.get(ANY_TYPE)?.some(matches),
+    );
+  };
+}

@@ -1,0 +1,167 @@
+import { roundedDataOf } from "../../envelope/data-text.ts";
+import type { Envelope } from "../../envelope/envelope.ts";
+import { START_EVENT } from "../../envelope/event-names.ts";
+import { fingerprintOf } from "../../inbox/fingerprint.ts";
+import { DEFAULT_RECEIPT_TTL_MS, matchReceipt, type Receipt } from "../../inbox/receipt.ts";
+import type { MachineEvent } from "../../instances/machine-events.ts";
+import { parseExact } from "../../kernel/json-text.ts";
+import { settleOnly } from "../../ports/step-commit.ts";
+import { MISSING_KEY } from "../../projects/instance-key.ts";
+import {
+  type DeliverySettlements,
+  type DeliveryWork,
+  laneOfDelivery,
+} from "../batches/delivery-work.ts";
+import {
+  attemptsMaxOf,
+  failedPlan,
+  type Handling,
+  refusedPlan,
+  spentPlan,
+} from "../failures/give-up-delivery.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import { buildStepCommit } from "./build-step-commit.ts";
+import { causationDepthOf } from "./causation-depth.ts";
+import type { Plan } from "./plan.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+import { refuseEvent, refuseStart } from "./refuse-event.ts";
+import { takeStep } from "./take-step.ts";
+import { toMachineEvent } from "./to-machine-event.ts";
+
+/** An envelope whose chart is known. */
+type Understood = Handling & { readonly runtime: MachineRuntime; readonly envelope: Envelope };
+
+/**
+ * Decide what becomes of one envelope: pure, so that a dry run is this function without its commit.
+ *
+ * Order of the checks: shape, route, known duplicate, finished instance, data, tries used up by workers that died, then the
+ * step itself.
+ */
+export function planDelivery(
+  env: PlanEnvironment,
+  work: DeliveryWork,
+  settlements: DeliverySettlements,
+): Plan {
+  const { decoded, delivery, instance } = work;
+  const handling: Handling = { env, work, settlements };
+  if (decoded.kind === "corrupt") {
+    return refusedPlan(handling, { reason: "corrupt", error: decoded.error });
+  }
+  const { envelope } = decoded;
+  if (delivery.subject === "") {
+    const error = new Error(MISSING_KEY);
+    return refusedPlan({ ...handling, envelope }, { reason: "corrupt", error });
+  }
+  if (delivery.sink === env.project) {
+    if (isOwnPublication(env, envelope)) return settledPlan("ignored", work, settlements);
+    const error = new Error(`no route takes type '${envelope.type}' on topic '${delivery.topic}'`);
+    return refusedPlan({ ...handling, envelope }, { reason: "unknown_event", error });
+  }
+  const lookup =
+    instance === undefined
+      ? env.machines.current(delivery.sink)
+      : env.machines.version(delivery.sink, instance.chartId);
+  if (lookup.kind === "missing") {
+    return { outcome: "held", why: lookup.why, isElsewhere: true };
+  }
+  return planUnderstood({ env, work, settlements, envelope, runtime: lookup.runtime });
+}
+
+function planUnderstood(handling: Understood): Plan {
+  const { env, work, settlements, runtime, envelope } = handling;
+  const { delivery, dedup } = work;
+  const mapped = toMachineEvent(envelope, delivery.event, runtime, delivery.topic);
+  if (mapped.kind !== "event") {
+    return refusedPlan(handling, { reason: mapped.kind, error: mapped.error });
+  }
+  const { type, address } = mapped.event;
+  if (type === START_EVENT && work.instance !== undefined) {
+    return settledPlan("duplicate", work, settlements);
+  }
+  // XState ignores what an actor sends after it was stopped.
+  if (address !== undefined && work.instance?.status !== "active") {
+    return settledPlan("ignored", work, settlements);
+  }
+  if (dedup.kind === "failed") return failedPlan(handling, dedup.error);
+  const fingerprint = fingerprintOf(mapped.event);
+  const match = matchReceipt(work.receipt, fingerprint);
+  if (match === "duplicate" || (match === "mismatch" && matchesRounded(handling, mapped.event))) {
+    return settledPlan("duplicate", work, settlements);
+  }
+  if (match === "mismatch") {
+    const error = new Error(`id '${envelope.id}' was handled before with other content`);
+    return refusedPlan(handling, { reason: "idempotency_mismatch", error });
+  }
+  const refusal = refuseStart(env, work, envelope, runtime) ?? refuseEvent(env, work, envelope);
+  if (refusal !== undefined) return refusedPlan(handling, refusal);
+  if (delivery.attempts >= attemptsMaxOf(handling)) return spentPlan(handling);
+  try {
+    return processedPlan(handling, mapped.event, fingerprint);
+  } catch (error) {
+    return failedPlan(handling, error);
+  }
+}
+
+function settledPlan(
+  outcome: Plan["outcome"],
+  work: DeliveryWork,
+  { done }: DeliverySettlements,
+): Plan {
+  return { outcome, commit: settleOnly(laneOfDelivery(work), done) };
+}
+
+/** A machine need not have a consumer for everything that it publishes. */
+function isOwnPublication({ machines }: PlanEnvironment, { source, machineid }: Envelope): boolean {
+  return (
+    machineid !== undefined &&
+    source === `xsm/${machineid}` &&
+    machines.current(machineid).kind === "found"
+  );
+}
+
+/** Earlier versions rounded long numbers, both in fingerprints and in the events that they stored. */
+function matchesRounded({ work, envelope }: Understood, { type }: MachineEvent): boolean {
+  const rounded = roundedDataOf(envelope) ?? {};
+  return [rounded, parseExact(JSON.stringify(rounded))].some(
+    (payload) => fingerprintOf({ type, payload }) === work.receipt?.fingerprint,
+  );
+}
+
+function processedPlan(handling: Understood, event: MachineEvent, fingerprint: string): Plan {
+  const { env, work, settlements, runtime, envelope } = handling;
+  const { instance, delivery } = work;
+  const step = takeStep(runtime.compiled, instance, event);
+  const traceparent = work.traceparent ?? envelope.extensions.traceparent;
+  const commit = buildStepCommit(
+    env,
+    runtime,
+    delivery.subject,
+    instance,
+    step,
+    {
+      kind: "event",
+      id: envelope.id,
+      event: event.type,
+      causeEventId: envelope.id,
+      causeDepth: causationDepthOf(envelope),
+      correlationId:
+        envelope.correlationid ?? (event.address && instance?.correlationId) ?? envelope.id,
+      ...(typeof traceparent === "string" ? { traceparent } : {}),
+    },
+    settlements.done,
+    { receipt: receiptOf(handling, fingerprint, step.states) },
+  );
+  return { outcome: "processed", step, commit };
+}
+
+function receiptOf(
+  { env, work, runtime }: Understood,
+  fingerprint: string,
+  states: readonly string[],
+): Receipt | undefined {
+  if (work.dedup.kind !== "key") return undefined;
+  const { scope, key } = work.dedup.key;
+  const { receiptTtlMs: ttlMs = env.receiptTtlMs ?? DEFAULT_RECEIPT_TTL_MS } = runtime.definition;
+  const result = { revision: (work.instance?.revision ?? 0) + 1, states };
+  return { scope, key, fingerprint, result, ttlMs };
+}

@@ -1,0 +1,101 @@
+import type { LoadedWork } from "../../ports/engine-store.ts";
+import type { DeliveryRecord, TimerRecord } from "../../ports/records.ts";
+import type { DeliverySettlements, DeliveryWork } from "../batches/delivery-work.ts";
+import type { PreparedWork } from "../batches/prepared-work.ts";
+import { failedPlan } from "../failures/give-up-delivery.ts";
+import { planRelayResult } from "../relays/plan-relay-result.ts";
+import type { Plan } from "./plan.ts";
+import { planDelivery } from "./plan-delivery.ts";
+import { planEffectResult } from "./plan-effect-result.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+import { planTimer } from "./plan-timer.ts";
+
+export type { PreparedWork };
+
+const NEWER_ROUTE = "its route belongs to a newer revision of the project than this worker runs";
+
+/** Decide on one piece of work. Pure: everything it needs was read before, nothing is written. */
+export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
+  const { work } = prepared;
+  switch (work.kind) {
+    case "delivery":
+      if (prepared.hasNewerRoute) return { outcome: "held", why: NEWER_ROUTE, isElsewhere: true };
+      return planDelivery(
+        env,
+        deliveryWork(prepared, work.delivery, loaded),
+        settlementsOf(work.delivery),
+      );
+    case "effect-result":
+      return planEffectResult(env, {
+        effect: work.effect,
+        outcome: work.outcome,
+        instance: loaded.instance(work.effect),
+        causeEnvelope: prepared.causeEnvelope,
+      });
+    case "relay-result":
+      return planRelayResult(env, work.delivery, work.outcome);
+    case "timer":
+      return planTimer(env, tracedTimer(prepared, work.timer), loaded.instance(work.timer));
+  }
+}
+
+/** Decide on work that could be planned but not written: the message's fault, unless the store is down. */
+export function planWriteFailure(
+  env: PlanEnvironment,
+  prepared: PreparedWork,
+  loaded: LoadedWork,
+  error: unknown,
+): Plan {
+  const { work } = prepared;
+  if (work.kind === "delivery") {
+    const handled = deliveryWork(prepared, work.delivery, loaded);
+    const lookup = env.machines.current(work.delivery.sink);
+    const handling = {
+      env,
+      work: handled,
+      settlements: settlementsOf(work.delivery),
+      runtime: lookup.kind === "found" ? lookup.runtime : undefined,
+      envelope: handled.decoded.kind === "decoded" ? handled.decoded.envelope : undefined,
+    };
+    return failedPlan(handling, error);
+  }
+  if (work.kind === "effect-result") {
+    const failed = { ...work, outcome: { kind: "failed" as const, error } };
+    const instance = loaded.instance(work.effect);
+    return planEffectResult(env, { ...failed, instance, mustGiveUp: true });
+  }
+  return { outcome: "held", why: error instanceof Error ? error.message : String(error) };
+}
+
+function deliveryWork(
+  prepared: PreparedWork,
+  delivery: DeliveryRecord,
+  loaded: LoadedWork,
+): DeliveryWork {
+  const decoded = prepared.decoded ?? { kind: "corrupt", error: new Error("not decoded") };
+  const dedup = prepared.dedup ?? { kind: "never" };
+  const lane = { machineId: delivery.sink, subject: delivery.subject };
+  return {
+    decoded,
+    dedup,
+    delivery,
+    instance: loaded.instance(lane),
+    receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
+    traceparent: prepared.span?.traceparent,
+  };
+}
+
+/** What a timer leads to is part of firing it. */
+function tracedTimer({ span }: PreparedWork, timer: TimerRecord): TimerRecord {
+  return span?.traceparent === undefined ? timer : { ...timer, traceparent: span.traceparent };
+}
+
+function settlementsOf(delivery: DeliveryRecord): DeliverySettlements {
+  const { id: deliveryId, fence } = delivery;
+  return {
+    done: [{ kind: "delivery-done", deliveryId, fence }],
+    retry: (attempts, delayMs, errors) => [
+      { kind: "delivery-retry", deliveryId, fence, attempts, delayMs, errors },
+    ],
+  };
+}

@@ -1,0 +1,57 @@
+import { roundedDataOf } from "../../envelope/data-text.ts";
+import type { Envelope } from "../../envelope/envelope.ts";
+import { START_EVENT } from "../../envelope/event-names.ts";
+import { machineOfTopic } from "../../projects/direct-topic.ts";
+import { DataMismatchError } from "../../schemas/errors.ts";
+import type { DeliveryWork } from "../batches/delivery-work.ts";
+import type { Refusal } from "../failures/give-up-delivery.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import { causationDepthOf } from "./causation-depth.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+
+/**
+ * Why an event that is new and understood is not handed to the chart: its instance is over, its data is not what its route asks for, or
+ * the chain of envelopes that led here has no end. Undefined if it is.
+ */
+export function refuseEvent(
+  env: PlanEnvironment,
+  { delivery, instance }: DeliveryWork,
+  envelope: Envelope,
+): Refusal | undefined {
+  if (instance !== undefined && instance.status !== "active") {
+    const error = new Error(`instance '${delivery.subject}' is ${instance.status}`);
+    return { reason: "instance_done", error };
+  }
+  const check = env.dataCheck(delivery.sink, delivery.topic, envelope.type);
+  const mismatch = check?.(roundedDataOf(envelope) ?? {});
+  if (mismatch !== undefined) {
+    const error = new DataMismatchError(envelope.type, mismatch.field, mismatch.problem);
+    return { reason: "corrupt", error };
+  }
+  const depth = causationDepthOf(envelope);
+  if (depth <= env.causationDepthMax) return undefined;
+  const error = new Error(
+    `the chain of envelopes is ${depth} long, at most ${env.causationDepthMax} are followed`,
+  );
+  return { reason: "causation_depth", error };
+}
+
+/** Why an event may not create the instance that it is for. Undefined if it may, or the instance exists. */
+export function refuseStart(
+  { mayStart }: PlanEnvironment,
+  { delivery, instance }: DeliveryWork,
+  { type }: Envelope,
+  { definition }: MachineRuntime,
+): Refusal | undefined {
+  if (instance !== undefined) return undefined;
+  const { sink, topic } = delivery;
+  const starts =
+    machineOfTopic(topic) === undefined
+      ? (mayStart?.(sink, topic, type) ?? true)
+      : type === START_EVENT || type === definition.logic.startEvent;
+  if (starts) return undefined;
+  const error = new Error(
+    `machine '${sink}' has no instance for this subject, and '${type}' does not start one; start it, then replay`,
+  );
+  return { reason: "no_instance", error };
+}

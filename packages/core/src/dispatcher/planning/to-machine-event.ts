@@ -1,0 +1,61 @@
+import type { Envelope } from "../../envelope/envelope.ts";
+import { defaultEventName, isReservedEventName, START_EVENT } from "../../envelope/event-names.ts";
+import { toEvent } from "../../envelope/to-event.ts";
+import type { ActorAddress, MachineEvent } from "../../instances/machine-events.ts";
+import { ADDRESS_EXTENSION, machineOfTopic } from "../../projects/direct-topic.ts";
+import { type MachineRuntime, takesEvent } from "../machine-runtime.ts";
+
+/** What an envelope says to a machine, or why it says nothing. */
+export type ToMachineEvent =
+  | { readonly kind: "event"; readonly event: MachineEvent }
+  | { readonly kind: "corrupt" | "unknown_event"; readonly error: unknown };
+
+/**
+ * Map an envelope to the chart's event. Names of the engine's own events are refused here, after the mapping, so that
+ * neither a type nor a route can forge the end of a service call.
+ *
+ * @param routed - the event the route names; undefined means the type's default name
+ * @param topic - on a machine's direct topic the type is the event's name, and the event may be for one of its actors
+ */
+export function toMachineEvent(
+  envelope: Envelope,
+  routed: string | undefined,
+  machine: Pick<MachineRuntime, "machineId" | "compiled" | "eventKeys">,
+  topic = "",
+): ToMachineEvent {
+  const isDirect = machineOfTopic(topic) !== undefined;
+  const type = routed ?? (isDirect ? envelope.type : defaultEventName(envelope.type));
+  if (type === START_EVENT) {
+    const { data } = envelope;
+    return { kind: "event", event: data === undefined ? { type } : { type, payload: data } };
+  }
+  let event: MachineEvent;
+  try {
+    event = { ...toEvent(envelope, isOrdinary(type, machine) ? "event" : type), type };
+  } catch (error) {
+    return { kind: "corrupt", error };
+  }
+  const address = isDirect ? addressOf(envelope) : undefined;
+  if (address !== undefined) return { kind: "event", event: { ...event, address } };
+  if (!takesEvent(machine, type)) {
+    return {
+      kind: "unknown_event",
+      error: new Error(`machine '${machine.machineId}' has no transition on '${type}'`),
+    };
+  }
+  return { kind: "event", event };
+}
+
+/** `done.*`, `error.*` and `after.*` are XState 4's names, which mean nothing special to a machine object. */
+function isOrdinary(name: string, { compiled }: Pick<MachineRuntime, "compiled">): boolean {
+  if (compiled.internals.tree === undefined) return !isReservedEventName(name);
+  return (
+    name === "xstate.route" || !isReservedEventName(name.replace(/^(done|error|after)\./, "x."))
+  );
+}
+
+function addressOf({ extensions }: Envelope): ActorAddress | undefined {
+  const [, to, from] = /^(\d+)(?: (\d+))?$/.exec(String(extensions[ADDRESS_EXTENSION])) ?? [];
+  if (to === undefined) return undefined;
+  return from === undefined ? { to: Number(to) } : { to: Number(to), from: Number(from) };
+}

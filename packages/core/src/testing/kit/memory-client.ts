@@ -1,0 +1,121 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Client } from "../../client/client.ts";
+import {
+  type ClientStore,
+  type InstanceReading,
+  isSettled,
+  type LetterSummary,
+  type Settling,
+} from "../../client/client-store.ts";
+import { UnknownMachineError } from "../../client/errors.ts";
+import { createStoreClient } from "../../client/store-client.ts";
+import { START_EVENT } from "../../envelope/event-names.ts";
+import type { Clock } from "../../kernel/clock.ts";
+import { createIdMinter } from "../../kernel/ids.ts";
+import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
+import { directTopicOf } from "../../projects/direct-topic.ts";
+import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
+import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
+import type { LetterRow } from "../../stores/memory/rows.ts";
+
+/** Between looks at an instance that a callback may move, in real time. */
+const CALLBACK_POLL_MS = 5;
+
+/** What the client of an in-memory engine drives. */
+export interface DrivenEngine {
+  readonly database: MemoryDatabase;
+  readonly clock: Clock;
+  readonly lanes: Pick<LaneStore, "load">;
+  /** Let simulated time pass, but not beyond the moment when `isOver` says so. */
+  advance(ms: number, isOver: () => Promise<boolean>): Promise<unknown>;
+  hasCallbacks(): boolean;
+  heldBecause(chartId: number): string | undefined;
+}
+
+/** The client of an in-memory engine. Only `result` runs the engine, and its timeout is simulated time. */
+export function createMemoryClient(engine: DrivenEngine): Client {
+  const { clock } = engine;
+  const store = memoryClientStore(engine);
+  return createStoreClient(store, drivingSettling(engine, store), {
+    clock,
+    mintId: createIdMinter({ clock }),
+  });
+}
+
+function drivingSettling(engine: DrivenEngine, store: ClientStore): Settling {
+  return {
+    async wait(key, timeoutMs, signal) {
+      const read = async () => (await store.read([key]))[0] as InstanceReading;
+      const isOver = async () => signal?.aborted === true || isSettled(await read());
+      const endsAtMs = performance.now() + timeoutMs;
+      await engine.advance(timeoutMs, isOver);
+      // Callbacks run on real timers.
+      while (engine.hasCallbacks() && performance.now() < endsAtMs && !(await isOver())) {
+        await sleep(CALLBACK_POLL_MS);
+        await engine.advance(timeoutMs, isOver);
+      }
+      signal?.throwIfAborted();
+      return read();
+    },
+    close: async () => undefined,
+  };
+}
+
+function memoryClientStore(engine: DrivenEngine): ClientStore {
+  const { database: db, lanes } = engine;
+  const isOf =
+    (key: InstanceKey) => (row: { readonly machineId?: string; readonly subject: string }) =>
+      row.machineId === key.machineId && row.subject === key.subject;
+  const pendingEvents = ({ machineId, subject }: InstanceKey): number =>
+    db.deliveries.rows().filter((row) => row.sink === machineId && row.subject === subject).length;
+  const openLetters = (key: InstanceKey) =>
+    db.letters.rows().filter((row) => isOf(key)(row) && row.resolvedAtMs === undefined);
+  const instanceOf = async (key: InstanceKey) => (await lanes.load([key], [])).instance(key);
+
+  const readOne = async (key: InstanceKey): Promise<InstanceReading> => {
+    const instance = await instanceOf(key);
+    const blocks = ({ source, eventType, effectId = "", revision }: LetterRow): boolean => {
+      if (instance === undefined) return eventType === START_EVENT && pendingEvents(key) === 0;
+      if (source !== "effect") return source === "state" && revision === instance.revision;
+      const effect = db.effects.get(effectId);
+      return effect?.kind === "invoke" && effect.status === "dead";
+    };
+    return { instance, blocker: summaryOf(openLetters(key).findLast(blocks)) };
+  };
+
+  return {
+    async requireMachine(machineId) {
+      if (db.machines.get(machineId) === undefined) throw new UnknownMachineError(machineId);
+    },
+    publish: async (machineId, envelope) =>
+      void insertEvents(db, [{ topic: directTopicOf(machineId), envelope }], "received"),
+    read: (keys) => Promise.all(keys.map(readOne)),
+    async findPending(key) {
+      const instance = await instanceOf(key);
+      return {
+        events: pendingEvents(key),
+        calls: db.openEffects
+          .rows()
+          .filter((row) => isOf(key)(row) && row.kind === "invoke" && row.status === "pending")
+          .map(({ src, errors }) => ({ src, error: errors.at(-1)?.message })),
+        timers: db.timers
+          .rows()
+          .filter(isOf(key))
+          .map(({ label }) => label),
+        letter: summaryOf(openLetters(key).at(-1)),
+        hasWorker: true,
+        heldBecause: instance && engine.heldBecause(instance.chartId),
+      };
+    },
+  };
+}
+
+function summaryOf(letter: LetterRow | undefined): LetterSummary | undefined {
+  return (
+    letter && {
+      id: letter.id,
+      eventType: letter.eventType,
+      message: letter.errors.at(-1)?.message ?? "",
+    }
+  );
+}

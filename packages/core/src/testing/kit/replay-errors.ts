@@ -1,0 +1,20 @@
+import { SagascopeError } from "../../kernel/errors.ts";
+
+/** Which step of which instance. */
+export interface StepPlace {
+  readonly machineId: string;
+  readonly subject: string;
+  readonly revision: number;
+}
+
+/** Replaying recorded steps produced a different result. */
+export class ReplayDiffersError extends SagascopeError {
+  readonly code = "REPLAY_DIFFERS";
+  readonly fault = "caller";
+  readonly place: StepPlace;
+
+  constructor(place: StepPlace, problem: string) {
+    super(`step ${place.revision} of '${place.machineId}' '${place.subject}': ${problem}`);
+    this.place = place;
+  }
+}

@@ -1,0 +1,124 @@
+import { type CompiledMachine, compileChart } from "../../charts/compile-chart.ts";
+import { parseChart } from "../../charts/parse-chart.ts";
+import { takeStep } from "../../dispatcher/planning/take-step.ts";
+import { toMachineEvent } from "../../dispatcher/planning/to-machine-event.ts";
+import { readEnvelope } from "../../envelope/read-envelope.ts";
+import { DELAYED_EVENT } from "../../instances/actors/tree-snapshot.ts";
+import { type ContextChange, diffContext } from "../../instances/context-diff.ts";
+import {
+  type EngineEvent,
+  serviceDone,
+  serviceFailed,
+  timerFired,
+} from "../../instances/machine-events.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { EffectState } from "../../ports/engine-inspection.ts";
+import type { HistoryWrite } from "../../ports/step-commit.ts";
+import { machineIdOf } from "../../projects/define-project.ts";
+import type { MachineDefinition } from "../../projects/project.ts";
+import type { MemoryEngine } from "./memory-engine.ts";
+import { ReplayDiffersError } from "./replay-errors.ts";
+
+/** One recorded step, replayed. */
+export interface ReplayedStep {
+  readonly revision: number;
+  /** The chart's event that led to it. */
+  readonly event: string;
+  /** States and context produced by the replay. */
+  readonly states: readonly string[];
+  readonly context: JsonObject;
+  /** What differs from the recorded snapshot, by path in the snapshot; empty when nothing does. */
+  readonly changes: readonly ContextChange[];
+}
+
+const DELAYED_RAISE = "raise.";
+const FAILED_CALL = "error.platform.";
+
+/**
+ * Replay an instance's recorded steps from the start, each on the result of the previous one, using its original chart or
+ * another `chart`, and the given `logic`. Steps are pure, so unchanged code must give the same result; a difference means
+ * that an assigner or guard reads a clock, a random number or external state.
+ *
+ * @throws {StepFailedError} if a step fails during the replay
+ * @throws {ReplayDiffersError} if a step cannot be replayed because an operator command caused it, not an event
+ */
+export async function replayInstance(
+  engine: MemoryEngine,
+  machineId: string,
+  subject: string,
+  changed: Partial<Pick<MachineDefinition, "chart" | "logic">> = {},
+): Promise<readonly ReplayedStep[]> {
+  const definition = engine.project.machines.find((machine) => machineIdOf(machine) === machineId);
+  const history = await engine.inspect.history({ machineId, subject });
+  const effects = await engine.inspect.effects();
+  const logic = changed.logic ?? definition?.logic ?? {};
+  const steps: ReplayedStep[] = [];
+  let snapshot: JsonValue | undefined;
+  for (const recorded of history) {
+    const source = changed.chart ?? engine.database.charts.get(String(recorded.chartId))?.chart;
+    const machine = compileChart(parseChart(source), logic);
+    const event = eventOf(engine, machine, recorded, effects);
+    if (event === undefined) {
+      const place = { machineId, subject, revision: recorded.revision };
+      throw new ReplayDiffersError(place, `'${recorded.event}' was led to by no event`);
+    }
+    const step = takeStep(machine, snapshot === undefined ? undefined : { snapshot }, event);
+    snapshot = step.snapshot;
+    steps.push({
+      revision: recorded.revision,
+      event: recorded.event,
+      states: step.states,
+      context: step.context,
+      changes: diffContext(recorded.snapshot, step.snapshot),
+    });
+  }
+  return steps;
+}
+
+/**
+ * Assert that {@link replayInstance} reproduces every recorded step.
+ *
+ * @throws {ReplayDiffersError} naming the first step that differs, and how
+ */
+export async function assertReplayConsistent(
+  ...replay: Parameters<typeof replayInstance>
+): Promise<void> {
+  const steps = await replayInstance(...replay);
+  const different = steps.find(({ changes }) => changes.length > 0);
+  if (different === undefined) return;
+  const [, machineId, subject] = replay;
+  const paths = different.changes.map(({ path }) => path).join(", ");
+  const place = { machineId, subject, revision: different.revision };
+  throw new ReplayDiffersError(place, `'${different.event}' comes to something else: ${paths}`);
+}
+
+/** What led to a recorded step, as the engine gave it to the chart; undefined where it gave it nothing. */
+function eventOf(
+  { database }: MemoryEngine,
+  machine: CompiledMachine,
+  { causeKind, causeId, event }: HistoryWrite,
+  effects: readonly EffectState[],
+): EngineEvent | undefined {
+  if (causeKind === "timer") return timerFired({ event: timerEventOf(machine, causeId, event) });
+  if (causeKind === "event") {
+    const found = database.events.rows().find(({ id }) => id === causeId);
+    if (found === undefined) return undefined;
+    const mapped = toMachineEvent(
+      readEnvelope(found.envelope),
+      event,
+      { machineId: machine.id, compiled: machine, eventKeys: ["*"] },
+      found.topic,
+    );
+    return mapped.kind === "event" ? mapped.event : undefined;
+  }
+  const effect = effects.find(({ id }) => id === causeId);
+  if (causeKind !== "effect" || effect === undefined) return undefined;
+  if (!event.startsWith(FAILED_CALL)) return serviceDone(effect.ref, effect.output);
+  return serviceFailed(effect.ref, effect.errors.at(-1) ?? { name: "Error", message: "" });
+}
+
+/** An `after` is sent under its own id; a delayed raise says its event in its label. */
+function timerEventOf({ internals }: CompiledMachine, ref: string, label: string): string {
+  if (internals.timers.has(ref)) return ref;
+  return internals.tree === undefined ? label.slice(DELAYED_RAISE.length) : DELAYED_EVENT + ref;
+}
