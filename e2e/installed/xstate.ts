@@ -7,7 +7,8 @@ import { shell } from "../pages/shell.ts";
 import type { Folder } from "./folder.ts";
 
 const CONFIG = "sagascope.config.ts";
-const IMPORTS = 'import { fromXState } from "sagascope";\nimport { trip } from "./sagas/trip.js";\n';
+const IMPORTS =
+  'import { fromXState } from "sagascope";\nimport { trip } from "./sagas/trip.js";\n';
 /** Would change if it were decoded twice, or not at all. */
 const SUBJECT = "trip 7/50%25";
 
@@ -71,22 +72,17 @@ export async function checkXStateMachine(
     await untilShown("Deferred: ARRIVE.");
     await expect(instance.title).toHaveText(SUBJECT);
     await expect(instance.timeline).toContainText("deferred in preparing");
-    await shots(page, "deferred");
     await page.getByLabel("Chart", { exact: true }).selectOption({ label: "room: cleaning" });
     await expect(instance.tokens).toHaveAttribute("data-state", "cleaning");
-    await shots(page, "child");
   });
 
   await test.step("an edit to a chart with inline code holds the instance until it is undone", async () => {
     folder.edit("sagas/trip.ts", "expecting: { on: {", 'expecting: { on: { LEAVE: "staying",');
     await untilShown("Held: the worker has no code for this version.");
     await post("events", { event: { type: "CLEAN" } });
-    await shots(page, "held");
     folder.write("sagas/trip.ts", TRIP);
     const result = await page.request.get(`${at}/result?timeoutMs=25000`, { headers });
     expect(await result.json()).toEqual({ outcome: "done", output: { guest: "g-1" } });
-    await instance.open("trip", encodeURIComponent(SUBJECT));await shots(page, "done");
   });
   await page.close();
 }
-async function shots(page, n) { for (const colorScheme of ["light","dark"]) { await page.emulateMedia({colorScheme}); await page.waitForTimeout(1200); await page.screenshot({path:`/tmp/team/x-${n}-${colorScheme}.png`}); } }

@@ -1,5 +1,11 @@
 import type { MachineDefinition } from "@sagascope/core";
-import { fromPgPool, indexFields, registerProject } from "@sagascope/core/postgres";
+import {
+  fromPgPool,
+  indexFields,
+  registerProject,
+  type Sql,
+  type SqlPool,
+} from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { narrowDoors } from "../../access/narrow-doors.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
@@ -16,10 +22,31 @@ const OLD_ORDERS = 450;
 const register = (order: Partial<MachineDefinition>) =>
   registerProject(fromPgPool(database.pool), orderShop({ cardIsDown: false }, order));
 
-/** Index everything, without the backfill's settling time. */
+const FAULT = new Error("made to fail");
+const failedStatements = new Set<string>();
+
+/** A pool on which each statement of a transaction fails once, after the server has run it. */
+function failingOnce(): SqlPool {
+  const pool = fromPgPool(database.pool);
+  const failed = new Set<string>();
+  const wrap = <Session extends Sql>(sql: Session): Session => ({
+    ...sql,
+    async query(operation, text, values) {
+      const rows = await sql.query(operation, text, values);
+      if (failed.has(operation)) return rows;
+      for (const names of [failed, failedStatements]) names.add(operation);
+      throw FAULT;
+    },
+  });
+  return { ...pool, transaction: (name, run) => pool.transaction(name, (sql) => run(wrap(sql))) };
+}
+
+/** Index everything, without the backfill's settling time, and retry after each failure as a worker does. */
 async function index(): Promise<void> {
   await database.pool.query("UPDATE sagascope.searchable_field SET declared_at = '-infinity'");
-  while (await indexFields(fromPgPool(database.pool), "shop"));
+  const pool = failingOnce();
+  const isFault = (error: unknown) => error === FAULT || Promise.reject(error);
+  while (await indexFields(pool, "shop").catch(isFault));
 }
 
 const failure = (message: string) => [
@@ -229,5 +256,17 @@ describe("searchable fields", () => {
       await database.prisma.instanceField.count(),
       await database.prisma.searchableField.count(),
     ]).toEqual([0, 0]);
+  });
+
+  it("gave the results above although each of the indexer's writes failed", () => {
+    expect([...failedStatements]).toEqual(
+      expect.arrayContaining([
+        "lock field index",
+        "write field values",
+        "move backfill",
+        "delete field values",
+        "delete searchable field",
+      ]),
+    );
   });
 });

@@ -1,0 +1,130 @@
+import type { Page } from "@playwright/test";
+import { expect, test } from "../fixtures/test.ts";
+
+const SUBJECT = "order-4710";
+
+/** The rendered size of the smallest text in the page's graphs; 0 while there is none. */
+const SMALLEST_LABEL = `(() => {
+  const sizes = [...document.querySelectorAll(".react-flow__viewport")].flatMap((viewport) => {
+    const zoom = new DOMMatrix(getComputedStyle(viewport).transform).a;
+    return [...viewport.querySelectorAll("*")]
+      .filter((element) => [...element.childNodes].some((node) => node.nodeType === 3 && node.data.trim()))
+      .map((element) => Number.parseFloat(getComputedStyle(element).fontSize) * zoom);
+  });
+  return sizes.length === 0 ? 0 : Math.min(...sizes);
+})()`;
+
+/** Buttons and fields that reach beyond the right edge of the window. */
+const CUT_OFF = `[...document.querySelectorAll("main :is(a, button, textarea, input), dialog :is(button, textarea, input)")]
+  .filter((element) => !element.closest(".react-flow, .overflow-x-auto") && element.getBoundingClientRect().right > innerWidth)
+  .map((element) => element.textContent || element.outerHTML)`;
+
+const expectReadable = (page: Page) =>
+  expect.poll(() => page.evaluate<number>(SMALLEST_LABEL)).toBeGreaterThanOrEqual(11);
+
+test("graphs open readable, and a failed replay can be followed on a phone", async ({
+  page,
+  shell,
+  instance,
+  letters,
+  letter,
+  bulk,
+  job,
+  till,
+  world,
+  commandLine,
+}) => {
+  await world.change({ card: { down: true } });
+  try {
+    await till.placeOrder(SUBJECT);
+    await letters.open(`?q=${SUBJECT}&since=15m`);
+    await expect(letters.link(SUBJECT)).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByRole("region", { name: "Causes" })).toContainText("Card answered 503");
+
+    for (const path of [
+      `/instances/order/${SUBJECT}`,
+      "/compare?machine=fulfil",
+      "/choreography",
+    ]) {
+      await page.goto(path);
+      await expectReadable(page);
+    }
+    await expect(page.locator(".react-flow__node [data-place='machine:order']")).toBeInViewport();
+    await expect(page.locator(".react-flow__edge [data-arrow]").first()).toBeAttached();
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    const expectFitting = async () => {
+      expect(await shell.overflow()).toBe(0);
+      expect(await page.evaluate(CUT_OFF)).toEqual([]);
+    };
+    await instance.open("payment", SUBJECT);
+    await expectReadable(page);
+    await instance.chart.scrollIntoViewIfNeeded();
+    await expect(instance.tokens.first()).toBeInViewport({ ratio: 0.9 });
+    await expect(page.getByRole("img", { name: "Map of the chart" })).toBeVisible();
+    expect(
+      await instance.answers
+        .locator("div")
+        .evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length),
+    ).toBe(0);
+
+    await letters.open(`?q=${SUBJECT}`);
+    await letters.link(SUBJECT).click();
+    await expect(letter.verdict).toContainText("Would be retried");
+    await expectReadable(page);
+    await expectFitting();
+
+    await page.goBack();
+    await letters.chooseEverything();
+    await expectFitting();
+    await letters.act("Replay…");
+    await bulk.first.fill("0");
+    await bulk.dialog.getByLabel(/^Pause above/).fill("100");
+    await bulk.reason.fill("the card service is still down");
+    await expectFitting();
+    await bulk.confirm(/^Replay 1 dead letter$/).click();
+    await expect(job.state("Failed")).toBeVisible({ timeout: 60_000 });
+    await expect(job.letters).toContainText("card answered 503");
+    await expectFitting();
+  } finally {
+    await world.change({ card: { down: false } });
+    await commandLine.resolveLetters("a test's own");
+  }
+});
+
+test.describe("in Berlin", () => {
+  test.use({ timezoneId: "Europe/Berlin" });
+
+  test("times switch to UTC by keyboard, filters included, and stay there", async ({
+    page,
+    letters,
+  }) => {
+    await letters.open("?from=2026-01-15T08:00:00.000Z");
+    const from = page.getByLabel("From", { exact: true });
+    const zone = page.getByRole("button", { name: /^Time zone/ });
+    await expect(zone).toContainText(/CES?T/);
+    await expect(from).toHaveValue("2026-01-15T09:00");
+    await zone.press("ArrowDown");
+    await expect(page.getByRole("menuitemcheckbox", { name: "Europe/Berlin" })).toBeFocused();
+    await page.keyboard.press("ArrowDown");
+    await expect(page.getByRole("menuitemcheckbox", { name: "UTC" })).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(from).toHaveValue("2026-01-15T08:00");
+    await from.fill("2026-01-15T10:30");
+    await expect(page).toHaveURL(/from=2026-01-15T10%3A30%3A00.000Z/);
+    await page.reload();
+    await expect(zone).toContainText("UTC");
+  });
+});
+
+test("the console is not shown as live while it cannot load data", async ({
+  page,
+  shell,
+  database,
+}) => {
+  await database.withoutTable("letter_tally", async () => {
+    await page.goto("/settings");
+    await expect(shell.liveness).toHaveText("Not live");
+    await expect(page.getByText("The console cannot load data.")).toBeVisible();
+  });
+});
