@@ -73,6 +73,7 @@ export type {
   BrokerSubscription,
   Capability,
   DecodeMessage,
+  EncodeMessage,
   NackOptions,
   OnUndecodable,
   SubscribeOptions as BrokerSubscribeOptions,
@@ -108,14 +109,14 @@ export {
   BrokerRefusedError,
   BrokerUnavailableError,
 } from "./brokers/errors.ts";
-export type { EncodeMessage } from "./brokers/existing-endpoints.ts";
 export { decodeJson, encodeJson, type JsonMapping } from "./brokers/json-mapping.ts";
-export { type KafkaOptions, kafkaBroker } from "./brokers/kafka/kafka-broker.ts";
+export { kafkaBroker } from "./brokers/kafka/kafka-broker.ts";
 export type { KafkaPackage, KafkaSettings } from "./brokers/kafka/kafka-client.ts";
 export {
   type KafkaDeadLetterOptions,
   kafkaDeadLetters,
 } from "./brokers/kafka/kafka-dead-letters.ts";
+export type { KafkaOptions } from "./brokers/kafka/kafka-options.ts";
 export {
   createMemoryBrokerServer,
   type MemoryBrokerServer,

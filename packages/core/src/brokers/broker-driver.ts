@@ -1,6 +1,6 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
-import type { BrokerCapabilities } from "./broker.ts";
-import type { ExistingDriver } from "./existing-endpoints.ts";
+import type { BrokerCapabilities, BrokerInput, Endpoint } from "./broker.ts";
+import type { BrokerAddress } from "./broker-address.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
@@ -96,4 +96,25 @@ export interface BrokerSource {
   pause(): Promise<void>;
   /** Let go of everything; what is not settled comes again. */
   close(): Promise<void>;
+}
+
+/** How a driver reaches existing addresses. `input` and `output` do not connect, and throw `InvalidConfigError` for a wrong form. */
+export interface ExistingDriver {
+  input(
+    address: BrokerAddress,
+    group: string,
+  ): Omit<BrokerInput, "subscribe"> & { open(inflow: Inflow): BrokerSource };
+  output(address: BrokerAddress): Endpoint & { publish(message: AddressedMessage): Promise<void> };
+  /** The addresses that a user who names this topic may have meant. Absent if topics keep their names. */
+  namesakes?(topic: string): readonly BrokerAddress[];
+}
+
+/** A message for an existing address. */
+export interface AddressedMessage {
+  readonly id: string;
+  readonly type: string;
+  readonly subject: string;
+  readonly body: Uint8Array;
+  readonly contentType: string | undefined;
+  readonly headers: Readonly<Record<string, string>>;
 }

@@ -2,7 +2,6 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { BrokerAddress } from "./broker-address.ts";
-import type { BrokerInput, BrokerOutput } from "./existing-endpoints.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
@@ -155,4 +154,34 @@ export interface BrokerHealth {
   readonly problem?: string;
   /** Handed out and not settled. */
   readonly inFlight: number;
+}
+
+/** Turns an event into the message that a consumer expects. Throwing counts as a failed attempt. */
+export type EncodeMessage = (envelope: Envelope) => {
+  /** Bytes, text, or anything that can be written as JSON. */
+  readonly body?: unknown;
+  /** Default: by the type of `body`. */
+  readonly contentType?: string;
+  /** Headers, SQS message attributes or Redis fields. */
+  readonly headers?: Readonly<Record<string, string>>;
+};
+
+export interface Endpoint {
+  /** Creates and reads nothing. @throws {BrokerAddressMissingError} if the address does not exist */
+  check(): Promise<void>;
+  /** For AsyncAPI bindings. */
+  readonly layout?: TopicLayout;
+}
+
+/** An existing address to read from. */
+export interface BrokerInput extends Endpoint {
+  /** What reading does, as a clause for `doctor`. */
+  readonly effect: string;
+  subscribe(options?: SubscribeOptions): BrokerSubscription;
+}
+
+/** An existing address to publish to. */
+export interface BrokerOutput extends Endpoint {
+  /** As `Broker.publish`. Without `encode`, the message is the CloudEvents JSON. */
+  publish(envelope: Envelope | string, encode?: EncodeMessage): Promise<void>;
 }

@@ -3,8 +3,7 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { InvalidConfigError, InvalidJsonError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
-import type { DecodeMessage } from "./broker.ts";
-import type { EncodeMessage } from "./existing-endpoints.ts";
+import type { DecodeMessage, EncodeMessage } from "./broker.ts";
 import {
   bodyJson,
   bodyText,

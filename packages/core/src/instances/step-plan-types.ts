@@ -2,7 +2,6 @@ import type { GraphPublication } from "../charts/graph.ts";
 import type { MarkedState, TakenTransition } from "../charts/markers.ts";
 import type { Assign } from "../charts/witness.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-
 import type { PlannedEffect, PlannedTimer } from "./step-result.ts";
 
 /** What of a step reads or changes the context, in order. */

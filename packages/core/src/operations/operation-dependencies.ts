@@ -1,9 +1,10 @@
+import type { DeadLetterQueue } from "../brokers/dead-letter-queue.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { ChartStore, CommandStore, LaneStore } from "../ports/engine-store.ts";
+import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 import type { Route } from "../projects/project.ts";
 import type { FarSides } from "./far-side.ts";
-import type { OpenSource } from "./plan-external-replay.ts";
 
 /** What it takes to carry out operators' requests. */
 export interface OperationDependencies {
@@ -19,4 +20,10 @@ export interface OperationDependencies {
   readonly keys: SealKeyRing | undefined;
   /** Make chart versions known to the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
+}
+
+/** A project's dead-letter source and its queue. */
+export interface OpenSource {
+  readonly source: DeadLetterSourceDefinition;
+  readonly queue: DeadLetterQueue;
 }

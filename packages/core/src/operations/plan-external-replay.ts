@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { DeadLetterQueue, Redelivery } from "../brokers/dead-letter-queue.ts";
+import type { Redelivery } from "../brokers/dead-letter-queue.ts";
 import { markerOf } from "../dead-letters/imported-letter.ts";
 import { maskedMessageView, storable } from "../dead-letters/message-view.ts";
 import { unpackMessage } from "../dead-letters/stored-message.ts";
@@ -7,21 +7,12 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import {
-  allowsDestination,
-  type DeadLetterSourceDefinition,
-} from "../projects/dead-letter-source.ts";
+import { allowsDestination } from "../projects/dead-letter-source.ts";
 import { type Finding, finding, sumUp } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { dealtWith } from "./plan-handover-replay.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import { emptyReport, type ReplayReport, type ReportedDelivery } from "./replay-report.ts";
-
-/** A project's dead-letter source and its queue. */
-export interface OpenSource {
-  readonly source: DeadLetterSourceDefinition;
-  readonly queue: DeadLetterQueue;
-}
 
 type Dependencies = Pick<OperationDependencies, "env" | "keys" | "findSource">;
 

@@ -1,6 +1,11 @@
-import type { Broker, DecodeMessage } from "../brokers/broker.ts";
+import type {
+  Broker,
+  BrokerInput,
+  BrokerOutput,
+  DecodeMessage,
+  EncodeMessage,
+} from "../brokers/broker.ts";
 import { addressName, type BrokerAddress } from "../brokers/broker-address.ts";
-import type { BrokerInput, BrokerOutput, EncodeMessage } from "../brokers/existing-endpoints.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { RelayPublish } from "./relay-publish.ts";
 

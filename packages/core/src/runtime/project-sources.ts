@@ -1,4 +1,4 @@
-import type { OpenSource } from "../operations/plan-external-replay.ts";
+import type { OpenSource } from "../operations/operation-dependencies.ts";
 import { openDeadLetterQueue } from "../projects/dead-letter-source.ts";
 import type { Project } from "../projects/define-project.ts";
 

@@ -72,7 +72,7 @@ function spawnLogged({
   try {
     return spawn(execPath, ["--import", FOLLOW_PARENT, ...args], {
       cwd,
-      env,
+      env: env as NodeJS.ProcessEnv, // Next.js declares NODE_ENV as required
       detached: true,
       windowsHide: true,
       stdio: ["ignore", log, log, "ipc"],

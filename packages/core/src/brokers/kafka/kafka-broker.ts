@@ -1,54 +1,14 @@
 import { DEFAULT_MAX_BYTES } from "../../envelope/envelope.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
-import type { BrokerOptions } from "../broker-options.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
 import { BrokerNotReadyError } from "../errors.ts";
 import { createMadeTopics } from "../made-topics.ts";
-import type { KafkaPackage, KafkaSettings } from "./kafka-client.ts";
 import { kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { kafkaExisting } from "./kafka-existing.ts";
-
-/** Apache Kafka 2.4 or later, and compatible servers. */
-export interface KafkaOptions extends BrokerOptions {
-  /**
-   * `kafka://host:9092`, or `kafkas://user:password@host:9093?mechanism=SCRAM-SHA-512`; needs the package
-   * `@confluentinc/kafka-javascript`.
-   */
-  readonly url: string;
-  /** Additional librdkafka properties, such as `bootstrap.servers` or `ssl.ca.location`. */
-  readonly connection?: KafkaSettings;
-  /** Prefix for topic names on the server, followed by a dot; default none. */
-  readonly prefix?: string;
-  /** Consumer groups are `<group>.<topic>`; each group gets everything. Default `sagascope`. */
-  readonly group?: string;
-  /** Partitions of created topics; default 16. */
-  readonly partitions?: number;
-  /** Replication factor of created topics; default the server's. */
-  readonly replicas?: number;
-  /**
-   * Rebalance protocol: `consumer` (server-side, Kafka 4.0 or later) or the default `classic`. Must be the same for all
-   * consumers of a group.
-   */
-  readonly groupProtocol?: "classic" | "consumer";
-  /**
-   * Session timeout, after which a silent consumer's partitions are reassigned; default 10,000. Servers allow 6,000 and
-   * more. With the `consumer` protocol the server sets it (`group.consumer.session.timeout.ms`, 45,000).
-   */
-  readonly leaseMs?: number;
-  /** How long a consumer may take to settle in-flight messages of a revoked partition; default 30,000. */
-  readonly handoverMs?: number;
-  /** Messages of a partition fetched past an unsettled one; default 1,000. */
-  readonly aheadMax?: number;
-  /** Timeout of each call; default 5,000. */
-  readonly timeoutMs?: number;
-  /** Whether missing topics are created; default true. */
-  readonly createsTopics?: boolean;
-  /** The client package, instead of loading it automatically. */
-  readonly client?: KafkaPackage;
-}
+import type { KafkaOptions, KafkaSettingsInUse } from "./kafka-options.ts";
 
 const GROUP = "sagascope";
 const PARTITIONS = 16;
@@ -86,18 +46,6 @@ export function kafkaSettingsOf(options: KafkaOptions): KafkaSettingsInUse {
   checkWhole("timeoutMs", settings.timeoutMs, 100, 600_000);
   return settings;
 }
-
-type Defaulted =
-  | "group"
-  | "partitions"
-  | "leaseMs"
-  | "handoverMs"
-  | "aheadMax"
-  | "timeoutMs"
-  | "maxBytes";
-
-/** See {@link kafkaSettingsOf}. */
-export type KafkaSettingsInUse = KafkaOptions & Required<Pick<KafkaOptions, Defaulted>>;
 
 function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
   const { group } = options;

@@ -3,10 +3,11 @@ import type { DeadLetterAdapter, DeadLetterReader, FailedMessage } from "../dead
 import { textHeaders, withMarker } from "../raw-headers.ts";
 import { rawMessageOf } from "../read-arrival.ts";
 import { waitUnlessAborted } from "../wait-unless-aborted.ts";
-import { type KafkaOptions, kafkaSettingsOf } from "./kafka-broker.ts";
+import { kafkaSettingsOf } from "./kafka-broker.ts";
 import { type KafkaConnection, kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { KAFKA_FAILURE_HEADERS, kafkaFailure } from "./kafka-failure.ts";
+import type { KafkaOptions } from "./kafka-options.ts";
 
 /** A dead-letter topic of Spring Kafka, Kafka Connect or any other producer. */
 export interface KafkaDeadLetterOptions

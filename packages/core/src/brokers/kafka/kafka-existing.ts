@@ -1,5 +1,6 @@
 import { checkAddress } from "../broker-address.ts";
-import { type ExistingDriver, withContentType } from "../existing-endpoints.ts";
+import type { ExistingDriver } from "../broker-driver.ts";
+import { withContentType } from "../existing-endpoints.ts";
 import { createMadeTopics } from "../made-topics.ts";
 import type { KafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";

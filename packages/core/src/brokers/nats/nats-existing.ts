@@ -1,7 +1,8 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { checkAddress, fillTemplate } from "../broker-address.ts";
+import type { ExistingDriver } from "../broker-driver.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
-import { type ExistingDriver, withContentType } from "../existing-endpoints.ts";
+import { withContentType } from "../existing-endpoints.ts";
 import { createMadeTopics } from "../made-topics.ts";
 import { ensureConsumer, type JetStreamConnection, natsName } from "./nats-connection.ts";
 import { NAME } from "./nats-errors.ts";

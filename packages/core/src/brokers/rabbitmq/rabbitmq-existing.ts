@@ -1,6 +1,6 @@
 import { type BrokerAddress, checkAddress, fillTemplate } from "../broker-address.ts";
+import type { ExistingDriver } from "../broker-driver.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
-import type { ExistingDriver } from "../existing-endpoints.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";

@@ -1,7 +1,7 @@
 import { newId } from "../../kernel/ids.ts";
 import { checkAddress } from "../broker-address.ts";
+import type { ExistingDriver } from "../broker-driver.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
-import type { ExistingDriver } from "../existing-endpoints.ts";
 import { createMadeTopics } from "../made-topics.ts";
 import { createPullSource } from "../pull-source.ts";
 import { NAME } from "./redis-commands.ts";
