@@ -43,7 +43,7 @@ afterAll(() => database.drop());
 /** Empty tables, and two old partitions of a day each: 40 and 39 days ago. */
 beforeEach(async () => {
   await run(`TRUNCATE sagascope.event, sagascope.history, sagascope.delivery, sagascope.inbox, sagascope.effect,
-    sagascope.instance, sagascope.dead_letter, sagascope.dead_letter_occurrence, sagascope.feed, sagascope.feed_cursor,
+    sagascope.instance, sagascope.instance_field, sagascope.dead_letter, sagascope.dead_letter_occurrence, sagascope.feed, sagascope.feed_cursor,
     sagascope.feed_stream, sagascope.feed_pending, sagascope.feed_position`);
   for (const { name } of (await run(OLD_PARTITIONS)).rows) {
     await run(`DROP TABLE sagascope.${name}`);
