@@ -230,7 +230,7 @@ describe("sagascope instances cancel, rewind and migrate", () => {
     );
     expect(await run("migrate", "parcel/m-1", "--to", "2.0")).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining("state 'packed' does not exist there"),
+      stderr: expect.stringContaining("state 'packed' does not exist in the target version"),
     });
     const moved = await run(
       "migrate",
