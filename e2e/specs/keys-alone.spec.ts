@@ -85,12 +85,7 @@ test.describe("by keyboard alone", () => {
     await instance.open("fulfil", "order-5810");
     await expect(instance.state("steps.charge")).toHaveAttribute("data-mark", "active");
 
-    await keys.press(instance.state("steps.charge"));
-    await expect(page).toHaveURL(/[?&]state=steps\.charge/);
-    await expect(instance.selectedState).toContainText("calls chargeCard");
-    await keys.press(page.getByRole("button", { name: "Zoom in" }));
-    await keys.press(page.getByRole("button", { name: "Fit", exact: true }));
-
+    // First, because the held call times out and ends the saga after about 16 s.
     await keys.press(instance.act);
     const { dialog, outcome, reason, doIt } = instance.actions;
     await expect(dialog).toBeVisible();
@@ -102,6 +97,12 @@ test.describe("by keyboard alone", () => {
     await expect(outcome).toContainText("Done");
     await page.keyboard.press("Escape");
     await expect(dialog).toBeHidden();
+
+    await keys.press(instance.state("steps.charge"));
+    await expect(page).toHaveURL(/[?&]state=steps\.charge/);
+    await expect(instance.selectedState).toContainText("calls chargeCard");
+    await keys.press(page.getByRole("button", { name: "Zoom in" }));
+    await keys.press(page.getByRole("button", { name: "Fit", exact: true }));
 
     await keys.press(instance.conversation);
     await expect(conversation.title).toContainText("order-5810");
