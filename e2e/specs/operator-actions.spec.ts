@@ -50,6 +50,12 @@ test.describe("an operator without a mouse", () => {
     await world.change({ card: { down: false } });
 
     await instance.open("order", CALLED_OFF);
+    // A step between the dry run and the action refuses it, so the order's timer has to fire first.
+    await expect(instance.state("open.paying.overdue")).toHaveAttribute(
+      "data-mark",
+      /active|waiting|stuck|overdue/,
+      GIVEN_UP,
+    );
     await act(hands, "Send event", () => keys.choose(instance.actions.event, "shop.order.cancel"));
     await expect(instance.state("cancelled")).toHaveAttribute("data-mark", "done");
 

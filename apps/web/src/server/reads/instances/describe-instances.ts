@@ -67,7 +67,13 @@ export async function describeInstances(
     }),
     prisma.deadLetter.groupBy({
       by: ["machineId", "subject"],
-      where: { ...own, resolvedAt: null },
+      where: {
+        ...own,
+        // Implied by `own`, but PostgreSQL 15 may scan the whole index for an OR of lists.
+        machineId: { in: [...new Set(rows.map(({ machineId }) => machineId))] },
+        subject: { in: [...new Set(rows.map(({ subject }) => subject))] },
+        resolvedAt: null,
+      },
       _count: { _all: true },
     }),
     getChartGraphs(

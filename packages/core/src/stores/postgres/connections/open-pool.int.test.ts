@@ -104,7 +104,9 @@ for (const [title, mode, query] of [
     });
 
     it("waits for a slow statement, but not for a silent connection whose session is gone", async () => {
-      await open(url, { quietMs: 150, probeMs: 30_000 }).query("sleep", "SELECT pg_sleep(0.4)");
+      const patient = open(url, { quietMs: 750, probeMs: 30_000 });
+      await patient.query("ask", "SELECT 1"); // a statement queued in a pooler is not yet running
+      await patient.query("sleep", "SELECT pg_sleep(2)");
       const proxy = await throughProxy(url);
       const sql = open(proxy.url, { quietMs: 250, probeMs: 30_000 });
       const [session] = await sql.query<{ pid: number }>("ask", "SELECT pg_backend_pid() AS pid");
