@@ -72,7 +72,7 @@ export async function checkXStateMachine(
     await untilShown("Deferred: ARRIVE.");
     await expect(instance.title).toHaveText(SUBJECT);
     await expect(instance.timeline).toContainText("deferred in preparing");
-    await page.getByLabel("Chart", { exact: true }).selectOption({ label: "room: cleaning" });
+    await page.getByRole("combobox", { name: "Chart" }).selectOption({ label: "room: cleaning" });
     await expect(instance.tokens).toHaveAttribute("data-state", "cleaning");
   });
 

@@ -3,6 +3,7 @@
 import type { UseQueryResult } from "@tanstack/react-query";
 import { TRPCClientError } from "@trpc/client";
 import { type ReactNode, useEffect, useState } from "react";
+import { describeRefusal } from "@/lib/describe-refusal.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { ErrorState } from "@/ui/error-state.tsx";
 import { LoadingState } from "@/ui/loading-state.tsx";
@@ -88,7 +89,7 @@ export function wasAnswered(error: unknown): boolean {
 /** An error in words that a person may see: what the server chose to say, or that it said nothing. */
 export function messageOf(error: unknown): string {
   return error instanceof TRPCClientError && wasAnswered(error)
-    ? error.message
+    ? describeRefusal(error.message)
     : "the console did not answer";
 }
 

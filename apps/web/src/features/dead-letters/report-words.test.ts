@@ -136,6 +136,15 @@ describe("branchLines", () => {
     expect(lines[1]?.steps).toEqual([]);
   });
 
+  it("does not present the fallback of guarded branches as the result of success", () => {
+    const guarded = { id: "t", event: "e", from: "a", to: ["b"], guard: "isApproved", actions: [] };
+    const lines = branchLines({
+      outcome: "retrying",
+      branches: [{ ...branch, transitions: [guarded] }, branch],
+    });
+    expect(lines[1]?.when).toBe("if it succeeds and no guard holds");
+  });
+
   it("has nothing to say about other outcomes", () => {
     expect(branchLines({ outcome: "processed", branches: [] })).toEqual([]);
   });

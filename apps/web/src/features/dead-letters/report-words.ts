@@ -154,7 +154,7 @@ export function branchLines({
 }: Pick<Report, "branches" | "outcome">): BranchLine[] {
   if (outcome !== "retrying") return [];
   const lines = branches.map(({ when, states, status, publications, effects, transitions }) => ({
-    when: whenWords(when, transitions[0]?.guard),
+    when: whenWords(when, transitions[0]?.guard, branches),
     states,
     steps: [
       ...publications.map(({ type }) => `publishes ${type}`),
@@ -168,7 +168,13 @@ export function branchLines({
     : [...lines, { when: "if it fails again", states: [], steps: ["the dead letter reopens"] }];
 }
 
-function whenWords(when: "answers" | "fails", guard: string | undefined): string {
+function whenWords(
+  when: "answers" | "fails",
+  guard: string | undefined,
+  all: Report["branches"],
+): string {
   const words = when === "answers" ? "if it succeeds" : "if it fails again";
-  return guard === undefined ? words : `${words} and ${guard}`;
+  if (guard !== undefined) return `${words} and ${guard}`;
+  const isFallback = all.some((other) => other.when === when && other.transitions[0]?.guard);
+  return isFallback ? `${words} and no guard holds` : words;
 }
