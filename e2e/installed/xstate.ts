@@ -60,15 +60,17 @@ export async function checkXStateMachine(
   const at = `/api/v1/machines/trip/instances/${encodeURIComponent(SUBJECT)}`;
   const post = async (action: string, data: object) =>
     expect((await page.request.post(`${at}/${action}`, { headers, data })).status()).toBe(202);
-  const untilShown = (text: string) =>
+  const arrive = () => post("events", { event: { type: "ARRIVE", guest: "g-1" } });
+  const untilShown = (text: string, before?: () => Promise<void>) =>
     expect(async () => {
+      await before?.();
       await instance.open("trip", encodeURIComponent(SUBJECT));
       await expect(page.getByText(text)).toBeVisible({ timeout: 5_000 });
     }).toPass({ timeout: 90_000 });
 
   await test.step("an early event is deferred, and the child's chart can be opened", async () => {
     await expect(() => post("start", {})).toPass({ timeout: 90_000 }); // 404 until the reload
-    await post("events", { event: { type: "ARRIVE", guest: "g-1" } });
+    await arrive();
     await untilShown("Deferred: ARRIVE.");
     await expect(instance.title).toHaveText(SUBJECT);
     await expect(instance.timeline).toContainText("deferred in preparing");
@@ -78,7 +80,8 @@ export async function checkXStateMachine(
 
   await test.step("an edit to a chart with inline code holds the instance until it is undone", async () => {
     folder.edit("sagas/trip.ts", "expecting: { on: {", 'expecting: { on: { LEAVE: "staying",');
-    await untilShown("Held: the worker has no code for this version.");
+    // The new worker finds the version missing when an event needs it; the old one defers these.
+    await untilShown("Held: the worker has no code for this version.", arrive);
     await post("events", { event: { type: "CLEAN" } });
     folder.write("sagas/trip.ts", TRIP);
     const result = await page.request.get(`${at}/result?timeoutMs=25000`, { headers });
