@@ -47,6 +47,7 @@ export function planCancel(situation: Situation<CancelAction>): InstancePlan {
       phase: "cancelled",
       snapshot,
     },
+    previousSnapshot: snapshot,
     cancelledTimers: work.timers.map(({ ref }) => ref),
   });
   const done = {

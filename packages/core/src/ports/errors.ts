@@ -21,3 +21,18 @@ export class LeasesNotHandedBackError extends SagascopeError {
     this.workerId = workerId;
   }
 }
+
+/** A step's snapshot is stored as a patch, and it or an earlier row of the history was edited in the database. */
+export class HistoryCorruptError extends SagascopeError {
+  readonly code = "HISTORY_CORRUPT";
+  readonly fault = "caller";
+
+  constructor(
+    { machineId, subject }: { readonly machineId: string; readonly subject: string },
+    revision: number,
+  ) {
+    super(
+      `the snapshot of revision ${revision} of ${machineId}/${subject} cannot be restored: its history was edited in the database`,
+    );
+  }
+}

@@ -187,6 +187,8 @@ export interface StepCommit {
   readonly receipt?: Receipt;
   readonly instance?: InstanceWrite;
   readonly history?: HistoryWrite;
+  /** The snapshot before the step, so that a store can keep only what changed. */
+  readonly previousSnapshot?: JsonValue;
   readonly events: readonly EventWrite[];
   readonly effects: readonly EffectWrite[];
   /** Refs of pending calls whose state was left. */

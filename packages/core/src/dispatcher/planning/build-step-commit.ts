@@ -65,6 +65,7 @@ export function buildStepCommit(
       phase,
       snapshot: step.snapshot,
     },
+    previousSnapshot: instance?.snapshot,
     events: eventsOf(env, runtime, subject, revision, step, cause),
     effects: step.effects.map((effect) =>
       effectWrite(runtime, subject, revision, step, effect, cause),

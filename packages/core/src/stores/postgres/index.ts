@@ -122,6 +122,7 @@ export {
 } from "./feeds/lowest-feed-cursor.ts";
 export { type FeedMove, type MovedFeed, moveFeedCursor } from "./feeds/move-feed-cursor.ts";
 export { postgresFeedStores } from "./feeds/postgres-feed-stores.ts";
+export { restoreSnapshots } from "./history/restore-snapshots.ts";
 export { findInstance, type InstanceView } from "./instances/find-instance.ts";
 export { type HistoryView, listHistory } from "./instances/list-history.ts";
 export {

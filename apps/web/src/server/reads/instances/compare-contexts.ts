@@ -1,4 +1,5 @@
 import { type ContextChange, diffContext } from "@sagascope/core";
+import { fromPrisma, restoreSnapshots } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { InstanceNotFoundError, StepNotFoundError } from "../errors.ts";
 import { readRedaction, shownContext } from "../redacted.ts";
@@ -56,10 +57,12 @@ async function findSnapshot(
     if (!row) throw new InstanceNotFoundError(machineId, subject);
     return row.snapshot;
   }
-  const row = await prisma.history.findFirst({
+  const stored = await prisma.history.findMany({
     where: { machineId, subject, revision },
-    select: { snapshot: true },
+    select: { revision: true, snapshot: true },
+    take: 1,
   });
+  const [row] = await restoreSnapshots(fromPrisma(prisma), { machineId, subject }, stored);
   if (!row) throw new StepNotFoundError(revision);
   return row.snapshot;
 }

@@ -1,3 +1,4 @@
+import { fromPrisma, restoreSnapshots } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { StepNotFoundError } from "../errors.ts";
 import { readRedaction, type Shown, shownContext } from "../redacted.ts";
@@ -15,10 +16,11 @@ export async function getStep(
   prisma: PrismaClient,
   of: { readonly machineId: string; readonly subject: string; readonly revision: number },
 ): Promise<StepSnapshot> {
-  const [redaction, row] = await Promise.all([
+  const [redaction, stored] = await Promise.all([
     readRedaction(prisma),
-    prisma.history.findFirst({ where: of }),
+    prisma.history.findMany({ where: of, take: 1 }),
   ]);
+  const [row] = await restoreSnapshots(fromPrisma(prisma), of, stored);
   if (!row) throw new StepNotFoundError(of.revision);
   const { revision, at, states, snapshot } = row;
   return { revision, at, states, context: shownContext(snapshot, redaction.of(of.machineId)) };

@@ -5,6 +5,7 @@ import {
   type JsonValue,
   type TakenTransition,
 } from "@sagascope/core";
+import { fromPrisma, restoreSnapshots } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { readRedaction, shownContext } from "../redacted.ts";
 import { listPublished, type PublishedView } from "./list-published.ts";
@@ -62,7 +63,8 @@ export async function listHistory(
     orderBy: { revision: "desc" },
     take: STEPS_MAX + 1,
   });
-  const rows = newestFirst.reverse();
+  const stored = newestFirst.reverse();
+  const rows = await restoreSnapshots(fromPrisma(prisma), { machineId, subject }, stored);
   const shown = rows.length > STEPS_MAX ? rows.slice(1) : rows;
   const more = rows.length > STEPS_MAX;
   const [redaction, published, causeTypes, earlier] = await Promise.all([

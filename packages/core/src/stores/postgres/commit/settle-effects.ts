@@ -6,6 +6,8 @@ import type { Statement } from "../statement.ts";
 /**
  * Only a pending call with the token of its lease can end. Said by its end, not by its status, which would offer the index of
  * all pending calls to the planner.
+ *
+ * A call that succeeded at once drops its copy of a large context. Others keep it, because their errors are masked with its secrets.
  */
 const updateEnded = overRows(
   "end service calls",
@@ -17,7 +19,9 @@ const updateEnded = overRows(
   UPDATE sagascope.effect e
   SET status = s.status, output = CASE WHEN s.status = 'done' THEN s.outcome END,
       errors = CASE WHEN s.status = 'done' THEN e.errors ELSE s.outcome END,
-      finished_at = clock_timestamp(), leased_by = NULL, leased_until = NULL, alone = false
+      call = CASE WHEN e.brief_call IS NOT NULL AND s.status = 'done' AND e.attempts = 1 AND e.deaths = 0
+                       AND e.errors::text = '[]' AND e.late IS NULL THEN e.brief_call::json ELSE e.call END,
+      brief_call = NULL, finished_at = clock_timestamp(), leased_by = NULL, leased_until = NULL, alone = false
   FROM ${rows} s
   WHERE e.id = s.id AND e.token = s.token AND e.finished_at IS NULL`,
       5,

@@ -1,7 +1,8 @@
 import { gather } from "../../../kernel/gather.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
-import type { EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
-import { overRows } from "../over-rows.ts";
+import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
+import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
+import { overRows, type Row } from "../over-rows.ts";
 import type { Statement, TextRow } from "../statement.ts";
 
 export const WRITE_EFFECTS = "write service calls";
@@ -21,13 +22,14 @@ const insertEffects = overRows(
     cause_event_id: "text",
     cause_depth: "int",
     attempts: "int",
+    brief_call: "text",
   },
   (rows) => `
   INSERT INTO sagascope.effect
     (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth, attempts,
-     status, leased_by, token, leased_until, started_at)
-  SELECT $12, sagascope.shard_of(e.subject), e.*, 'pending', CASE WHEN e.attempts = 1 THEN $13 END, 1,
-         CASE WHEN e.attempts = 1 THEN clock_timestamp() + $14::double precision * interval '1 millisecond' END,
+     brief_call, status, leased_by, token, leased_until, started_at)
+  SELECT $13, sagascope.shard_of(e.subject), e.*, 'pending', CASE WHEN e.attempts = 1 THEN $14 END, 1,
+         CASE WHEN e.attempts = 1 THEN clock_timestamp() + $15::double precision * interval '1 millisecond' END,
          CASE WHEN e.attempts = 1 THEN clock_timestamp() END
   FROM ${rows} e
   RETURNING id`,
@@ -49,20 +51,31 @@ export function writeEffects(
   asked: readonly Asked[],
 ): readonly Statement[] {
   if (asked.length === 0) return [];
-  const rows = asked.map(({ commit, effect }) => [
+  return [insertEffects(asked.map(rowOf), owner.project, owner.workerId, owner.leaseMs)];
+}
+
+function rowOf({ commit, effect }: Asked): Row {
+  const call = JSON.stringify(effect.call);
+  return [
     commit.machineId,
     commit.subject,
     effect.revision,
     effect.ref,
     effect.kind,
     effect.src,
-    JSON.stringify(effect.call),
+    call,
     effect.idempotencyKey,
     effect.causeEventId,
     effect.causeDepth,
     effect.isQueued ? 0 : 1,
-  ]);
-  return [insertEffects(rows, owner.project, owner.workerId, owner.leaseMs)];
+    call.length < LARGE_SNAPSHOT_LENGTH ? null : briefCall(effect.call, call.length),
+  ];
+}
+
+/** The call without its context, if that saves enough. */
+function briefCall(call: EffectCall, length: number): string | null {
+  const brief = JSON.stringify({ ...call, context: {} });
+  return length - brief.length < LARGE_SNAPSHOT_LENGTH ? null : brief;
 }
 
 /** The calls as they were written. Ids were drawn in the order in which the calls stood, whatever order they come back in. */

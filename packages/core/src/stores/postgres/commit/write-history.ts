@@ -1,24 +1,14 @@
 import type { StepCommit } from "../../../ports/step-commit.ts";
-import { overRows } from "../over-rows.ts";
+import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
+import { STEP_COLUMNS } from "../history/step-columns.ts";
+import { type LargeStep, writeLargeSteps } from "../history/write-large-steps.ts";
+import { overRows, type Row } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 import type { SharedTexts } from "./shared-texts.ts";
 
 const insertHistory = overRows(
   "write history",
-  {
-    machine_id: "text",
-    subject: "text",
-    revision: "int",
-    chart_id: "int",
-    cause_kind: "text",
-    cause_id: "text",
-    event: "text",
-    transitions: "json",
-    entered: "text[]",
-    states: "text[]",
-    phase: "text",
-    snapshot: "json",
-  },
+  STEP_COLUMNS,
   (rows) => `
   INSERT INTO sagascope.history
     (machine_id, subject, revision, chart_id, cause_kind, cause_id, event, transitions, entered, states, phase, snapshot,
@@ -26,29 +16,35 @@ const insertHistory = overRows(
   SELECT h.*, $13 FROM ${rows} h`,
 );
 
-type WithHistory = StepCommit & { readonly history: NonNullable<StepCommit["history"]> };
-
 /** One row a step, for timelines and time travel. */
 export function writeHistory(
   workerId: string,
   texts: SharedTexts,
   commits: readonly StepCommit[],
 ): readonly Statement[] {
-  const steps = commits.filter((commit): commit is WithHistory => commit.history !== undefined);
-  if (steps.length === 0) return [];
-  const rows = steps.map(({ machineId, subject, history }) => [
-    machineId,
-    subject,
-    history.revision,
-    history.chartId,
-    history.causeKind,
-    history.causeId,
-    history.event,
-    texts.json(history.transitions),
-    texts.list(history.entered),
-    texts.list(history.states),
-    history.phase,
-    texts.json(history.snapshot),
-  ]);
-  return [insertHistory(rows, workerId)];
+  const small: Row[] = [];
+  const large: LargeStep[] = [];
+  for (const { machineId, subject, history, previousSnapshot } of commits) {
+    if (history === undefined) continue;
+    const text = texts.json(history.snapshot);
+    const row = [
+      machineId,
+      subject,
+      history.revision,
+      history.chartId,
+      history.causeKind,
+      history.causeId,
+      history.event,
+      texts.json(history.transitions),
+      texts.list(history.entered),
+      texts.list(history.states),
+      history.phase,
+      text,
+    ];
+    if (text.length < LARGE_SNAPSHOT_LENGTH) small.push(row);
+    else large.push({ row, text, previousSnapshot });
+  }
+  const statements = small.length === 0 ? [] : [insertHistory(small, workerId)];
+  if (large.length > 0) statements.push(writeLargeSteps(workerId, large));
+  return statements;
 }

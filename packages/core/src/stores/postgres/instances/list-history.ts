@@ -1,5 +1,6 @@
 import type { TakenTransition } from "../../../charts/markers.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
+import { restoreSnapshots } from "../history/restore-snapshots.ts";
 import type { Sql } from "../sql.ts";
 
 const LIST_HISTORY = `
@@ -31,10 +32,11 @@ export async function listHistory(
   subject: string,
   { afterRevision = 0, limit = 1_000 }: { afterRevision?: number; limit?: number } = {},
 ): Promise<readonly HistoryView[]> {
-  return sql.query<HistoryView>("list history", LIST_HISTORY, [
+  const steps = await sql.query<HistoryView>("list history", LIST_HISTORY, [
     machineId,
     subject,
     afterRevision,
     limit,
   ]);
+  return restoreSnapshots(sql, { machineId, subject }, steps);
 }

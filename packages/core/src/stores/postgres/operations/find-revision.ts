@@ -1,5 +1,6 @@
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { RevisionRecord } from "../../../ports/records.ts";
+import { restoreSnapshots } from "../history/restore-snapshots.ts";
 import type { Sql } from "../sql.ts";
 
 const FIND_REVISION = `
@@ -12,10 +13,11 @@ export async function findRevision(
   { machineId, subject }: InstanceKey,
   revision: number,
 ): Promise<RevisionRecord | undefined> {
-  const [row] = await sql.query<RevisionRecord>("find revision", FIND_REVISION, [
+  const rows = await sql.query<RevisionRecord>("find revision", FIND_REVISION, [
     machineId,
     subject,
     revision,
   ]);
+  const [row] = await restoreSnapshots(sql, { machineId, subject }, rows);
   return row;
 }

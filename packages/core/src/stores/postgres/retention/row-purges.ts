@@ -36,7 +36,9 @@ const REMOVE_INSTANCES = `
   SELECT count(*)::int AS count, (SELECT max(finished_at)::text FROM old) AS place FROM gone`;
 
 const EVENT_IS_OVER = `e.recorded_at < $1 AND NOT ${EVENT_IS_NEEDED}`;
-const STEP_IS_OVER = `e.at < $1 AND NOT ${STEP_IS_NEEDED}`;
+/** Later steps of the same week may be patches against a large snapshot, so those expire by whole weeks. */
+const STEP_IS_OVER = `
+  e.at < $1 AND (e.snapshot_hash IS NULL OR e.at < date_trunc('week', $1::timestamptz, 'UTC')) AND NOT ${STEP_IS_NEEDED}`;
 const RECEIPT_IS_OVER = "e.recorded_at < $1";
 
 /** In the order in which they are done: what is gone needs nothing of what comes after. */

@@ -1,0 +1,38 @@
+import { createHash } from "node:crypto";
+import { diffText, type TextPatch } from "./text-patch.ts";
+
+/** Shorter snapshots are always stored whole: a patch would save less than it costs. */
+export const LARGE_SNAPSHOT_LENGTH = 2_048;
+
+/**
+ * Takes the place of the state value. No chart has such a state, so a version of Sagascope that does not know patches fails a rewind
+ * to this step with these words, and changes nothing.
+ */
+const MARKER = "(upgrade Sagascope to read this snapshot)";
+const HASH_BYTES = 12;
+
+/** What `history.snapshot` holds in place of a whole snapshot. */
+export interface SnapshotPatch {
+  readonly value: typeof MARKER;
+  /** Hash of the previous revision's snapshot, which the patch applies to. */
+  readonly base: string;
+  /** Hash of the result. */
+  readonly hash: string;
+  readonly patch: TextPatch;
+}
+
+/** Identifies the JSON text of a snapshot. */
+export function hashSnapshot(text: string): string {
+  return createHash("sha256").update(text).digest().toString("base64url", 0, HASH_BYTES);
+}
+
+/** The patch between two snapshots' JSON texts; `hash` is that of the second. */
+export function buildSnapshotPatch(base: string, text: string, hash: string): SnapshotPatch {
+  return { value: MARKER, base: hashSnapshot(base), hash, patch: diffText(base, text) };
+}
+
+/** Whether a parsed value of `history.snapshot` is a patch. */
+export function isSnapshotPatch(stored: unknown): stored is SnapshotPatch {
+  const { value, patch } = (stored ?? {}) as Partial<SnapshotPatch>;
+  return value === MARKER && Array.isArray(patch);
+}

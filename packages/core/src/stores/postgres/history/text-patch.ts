@@ -1,0 +1,126 @@
+/** The parts of a text in order: literal text, or `[start, length]` to copy from the base text, in UTF-16 code units. */
+export type TextPatch = readonly (string | readonly [start: number, length: number])[];
+
+/** The base is indexed in blocks of this length; a shorter match is not worth a copy. */
+const BLOCK = 32;
+const MULTIPLIER = 31;
+/** Weight of the character that leaves the rolling hash. */
+const OUTGOING = Array.from({ length: BLOCK }).reduce<number>((w) => Math.imul(w, MULTIPLIER), 1);
+/** Keeps map keys within V8's small integers. */
+const KEY_MASK = 0x3fff_ffff;
+
+/**
+ * A patch that turns `base` into `text`, in linear time. As in rsync, a rolling hash finds the blocks of `base` wherever they moved.
+ * It works on text, so key order and the spelling of numbers need no handling. Literals never split a surrogate pair.
+ */
+export function diffText(base: string, text: string): TextPatch {
+  const parts: TextPatch[number][] = [];
+  let done = 0;
+  const copy = (at: number, from: number, length: number): void => {
+    const skipped = isLowSurrogate(text, at) ? 1 : 0;
+    const end = at + length - (isLowSurrogate(text, at + length) ? 1 : 0);
+    if (end - at - skipped <= 0) return;
+    if (at + skipped > done) parts.push(text.slice(done, at + skipped));
+    parts.push([from + skipped, end - at - skipped]);
+    done = end;
+  };
+
+  const prefix = matchForward(base, 0, text, 0, text.length);
+  const suffix = matchBackward(base, base.length, text, text.length, prefix);
+  const end = text.length - suffix;
+  copy(0, 0, prefix);
+  const blocks = end - done < BLOCK ? new Map() : indexBlocks(base, prefix, base.length - suffix);
+  for (let match = findMatch(base, blocks, text, prefix, end); match !== undefined; ) {
+    copy(match.at, match.from, match.length);
+    match = findMatch(base, blocks, text, match.at + match.length, end);
+  }
+  copy(end, base.length - suffix, suffix);
+  if (done < text.length) parts.push(text.slice(done));
+  return parts;
+}
+
+/** The text that `patch` was made for, given the same base. */
+export function applyPatch(base: string, patch: TextPatch): string {
+  return patch
+    .map((part) => (typeof part === "string" ? part : base.slice(part[0], part[0] + part[1])))
+    .join("");
+}
+
+interface Match {
+  /** Start in the text. */
+  readonly at: number;
+  /** Start in the base. */
+  readonly from: number;
+  readonly length: number;
+}
+
+/** The start of the first block with each hash. */
+function indexBlocks(base: string, start: number, end: number): ReadonlyMap<number, number> {
+  const blocks = new Map<number, number>();
+  for (let at = start; at + BLOCK <= end; at += BLOCK) {
+    const key = hashBlock(base, at) & KEY_MASK;
+    if (!blocks.has(key)) blocks.set(key, at);
+  }
+  return blocks;
+}
+
+/** The first indexed block in `text` between `start` and `end`, extended in both directions. */
+function findMatch(
+  base: string,
+  blocks: ReadonlyMap<number, number>,
+  text: string,
+  start: number,
+  end: number,
+): Match | undefined {
+  if (blocks.size === 0 || start + BLOCK > end) return undefined;
+  let hash = hashBlock(text, start);
+  for (let at = start; at + BLOCK <= end; at += 1) {
+    const from = blocks.get(hash & KEY_MASK);
+    const ahead = from === undefined ? 0 : matchForward(base, from, text, at, end);
+    if (from !== undefined && ahead >= BLOCK) {
+      const behind = matchBackward(base, from, text, at, start);
+      return { at: at - behind, from: from - behind, length: behind + ahead };
+    }
+    const outgoing = Math.imul(text.charCodeAt(at), OUTGOING);
+    hash = (Math.imul(hash, MULTIPLIER) + text.charCodeAt(at + BLOCK) - outgoing) | 0;
+  }
+  return undefined;
+}
+
+function hashBlock(text: string, start: number): number {
+  let hash = 0;
+  for (let at = start; at < start + BLOCK; at += 1) {
+    hash = (Math.imul(hash, MULTIPLIER) + text.charCodeAt(at)) | 0;
+  }
+  return hash;
+}
+
+/** How many characters are equal from these positions on, up to `end` in the text. */
+function matchForward(base: string, from: number, text: string, at: number, end: number): number {
+  const most = Math.min(base.length - from, end - at);
+  let length = 0;
+  while (length < most && base.charCodeAt(from + length) === text.charCodeAt(at + length)) {
+    length += 1;
+  }
+  return length;
+}
+
+/** How many characters are equal before these positions, back to `start` in the text. */
+function matchBackward(
+  base: string,
+  from: number,
+  text: string,
+  at: number,
+  start: number,
+): number {
+  const most = Math.min(from, at - start);
+  let length = 0;
+  while (length < most && base.charCodeAt(from - length - 1) === text.charCodeAt(at - length - 1)) {
+    length += 1;
+  }
+  return length;
+}
+
+function isLowSurrogate(text: string, at: number): boolean {
+  return (text.charCodeAt(at) & 0xfc00) === 0xdc00;
+}
