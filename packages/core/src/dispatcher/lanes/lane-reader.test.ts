@@ -14,6 +14,7 @@ const fence = (shard: number, token = "1"): ShardFence => ({ shard, token });
 /** A store of ids by shard, all of one subject a shard, with a reader over it. */
 function readerOver(rows: Map<number, number[]>, limits = { heldMax: 100, readMax: 10 }) {
   const lanes = createLanes();
+  let rowsRead = 0;
   let pause: Promise<unknown> | undefined;
   const store = {
     dueTimers: async () => ({ timers: [], cutAt: undefined }),
@@ -27,6 +28,7 @@ function readerOver(rows: Map<number, number[]>, limits = { heldMax: 100, readMa
           .map((id) => toDelivery(id, shard, token)),
       );
       await pause;
+      rowsRead += Math.min(found.length, request.limit);
       return found.sort((a, b) => Number(a.id) - Number(b.id)).slice(0, request.limit);
     },
   };
@@ -66,7 +68,7 @@ function readerOver(rows: Map<number, number[]>, limits = { heldMax: 100, readMa
       gate.emit("open");
     };
   };
-  return { reader, lanes, work, hold };
+  return { reader, lanes, work, hold, rowsRead: () => rowsRead };
 }
 
 const toDelivery = (id: number, shard: number, token: string): DeliveryRecord => ({
@@ -129,6 +131,19 @@ describe("the reader of lanes", () => {
       done.push(...work());
     }
     expect(done.map(Number)).toEqual(Array.from({ length: 131 }, (_row, at) => at + 1));
+  });
+
+  it("reads about as many rows of a hot subject as it works off", async () => {
+    const rows = new Map([[0, Array.from({ length: 2_000 }, (_row, at) => at + 1)]]);
+    const { reader, work, rowsRead } = readerOver(rows, { heldMax: 2_000, readMax: 1_000 });
+    reader.setShards([fence(0)], true);
+    await soon();
+    while (work().length > 0) {
+      reader.read(false);
+      await soon();
+    }
+    expect(rows.get(0)).toEqual([]);
+    expect(rowsRead()).toBeLessThan(2 * 2_000);
   });
 
   it("finds a row that committed late, and never takes what follows it first", async () => {

@@ -4,7 +4,7 @@ import type { ShardFence } from "../../ports/step-commit.ts";
 import type { InstanceCache } from "../batches/instance-cache.ts";
 import { type LaneName, laneOf } from "../batches/work.ts";
 import type { DeliveryClaim } from "./delivery-claim.ts";
-import type { Lanes } from "./lanes.ts";
+import { HELD_PER_LANE_MAX, type Lanes } from "./lanes.ts";
 import { createTimerReader } from "./timer-reader.ts";
 
 /** Deliveries that are claimed as they are read, with their instances: what one commit takes with ease. */
@@ -65,7 +65,8 @@ export function createLaneReader(deps: {
    * @returns whether it ended at its limit; undefined if there is no room, or what was read no longer counts
    */
   const readPage = async (only?: readonly LaneName[]): Promise<boolean | undefined> => {
-    const limit = Math.min(limits.readMax, room());
+    const wanted = only === undefined ? limits.readMax : only.length * HELD_PER_LANE_MAX;
+    const limit = Math.min(limits.readMax, wanted, room());
     if (limit <= 0 || shards.length === 0 || stopped) return undefined;
     const startedIn = epoch;
     const deliveries = await store.readDeliveries({

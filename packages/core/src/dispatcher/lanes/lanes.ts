@@ -17,7 +17,7 @@ import { createReadyLanes } from "./ready-lanes.ts";
  * How much of one lane's backlog is held in memory: enough to keep it busy, little enough that one blocked subject does not
  * fill the worker.
  */
-const HELD_PER_LANE_MAX = 50;
+export const HELD_PER_LANE_MAX = 50;
 
 /** What one read brought: of its lanes, everything in the store that was not held already, from the first on. */
 export interface Page {

@@ -1,3 +1,5 @@
+import { createShardFloors, type ShardFloors } from "./shard-floors.ts";
+
 /** What one read says about the queue, besides its deliveries: all of them whole numbers in text. */
 export interface QueueView {
   /** Oldest transaction that was under way when the read began, and the first that had not begun. */
@@ -22,6 +24,10 @@ export interface QueueView {
 export interface DeliveryFloor {
   /** The lowest id that is worth looking at. */
   readonly id: string;
+  /** No delivery can appear at or below this id, although some may be pending there. */
+  readonly settledId: string;
+  /** Floors per shard for reads that leave lanes out. They are reset and audited with this one. */
+  readonly shardFloors: ShardFloors;
   /** Learn from a read that began at the floor. */
   learn(view: QueueView): void;
   /** A delivery was found below the floor: start again from zero. */
@@ -36,6 +42,8 @@ const AUDIT_MS = 5_000;
 export function createDeliveryFloor(auditMs = AUDIT_MS): DeliveryFloor {
   let auditedAtMs = performance.now();
   let floor = 0n;
+  let settled = 0n;
+  const shardFloors = createShardFloors();
   let last: bigint | undefined; // handed out at the look before this one
   let awaited: { readonly id: bigint; readonly nextXid: bigint } | undefined;
 
@@ -43,14 +51,21 @@ export function createDeliveryFloor(auditMs = AUDIT_MS): DeliveryFloor {
     get id() {
       return floor.toString();
     },
+    get settledId() {
+      return settled.toString();
+    },
+    shardFloors,
     reset() {
       floor = 0n;
+      settled = 0n;
+      shardFloors.reset();
       last = undefined;
       awaited = undefined;
     },
     isAuditDue() {
       if (floor === 0n || performance.now() - auditedAtMs < auditMs) return false;
       auditedAtMs = performance.now();
+      shardFloors.reset();
       return true;
     },
     learn({ xmin, nextXid, lastId, lowestId }) {
@@ -58,6 +73,7 @@ export function createDeliveryFloor(auditMs = AUDIT_MS): DeliveryFloor {
         const lowest = lowestId === undefined ? awaited.id : BigInt(lowestId);
         const safe = lowest < awaited.id ? lowest : awaited.id;
         if (safe > floor) floor = safe;
+        settled = awaited.id;
         awaited = undefined;
       }
       if (awaited === undefined && last !== undefined && last > floor) {

@@ -99,6 +99,60 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     },
   );
 
+  describe("beside a hot subject", () => {
+    const BACKLOG = 10_000;
+    const lanes = { kind: "except", names: [{ machineId: "order", subject: "hot" }] } as const;
+    const readIds = async (changes: Partial<DeliveryRequest> = { lanes }) => {
+      const asked = { shards, exceptIds: [], limit: 2, ...request, ...changes };
+      return (await readDeliveries(reader, asked)).map(({ id }) => Number(id));
+    };
+    const rowsRead = async () => {
+      await reader.sql.query("flush statistics", "SELECT pg_stat_force_next_flush()::text");
+      const [row] = await reader.sql.query<{ read: string }>(
+        "count rows read",
+        "SELECT sum(idx_tup_read) AS read FROM pg_stat_user_indexes WHERE relname = 'delivery'",
+      );
+      return Number(row?.read);
+    };
+
+    /** Delivery 1 is of `o-1`, and the backlog follows it. */
+    beforeEach(async () => {
+      const pool = database.openPool(1);
+      await pool.query("SET enable_seqscan = off; SET jit = off");
+      const sql = fromPgPool(pool);
+      reader = { ...reader, sql, relaxed: sql, floor: createDeliveryFloor(Infinity) };
+      await publish(sql, ["o-1", ...Array<string>(BACKLOG).fill("hot")]);
+      await pool.query("ANALYZE sagascope.delivery");
+      const settled = { xmin: "1", nextXid: "1", lastId: String(BACKLOG + 1), lowestId: "1" };
+      for (let look = 0; look < LOOKS; look += 1) reader.floor.learn(settled);
+    });
+
+    it("passes over its backlog once, and finds it when it is wanted again", async () => {
+      expect(await readIds()).toEqual([1]);
+      await publish(reader.sql, ["o-2"]);
+      const before = await rowsRead();
+      expect(await readIds()).toEqual([1, BACKLOG + 2]);
+      expect((await rowsRead()) - before).toBeLessThan(BACKLOG / 4);
+
+      const other = { kind: "except", names: [{ machineId: "order", subject: "o-1" }] } as const;
+      const exceptIds = Array.from({ length: 10 }, (_, n) => String(n + 2));
+      await database.pool.query(
+        "UPDATE sagascope.delivery SET subject = 'o-1' WHERE id BETWEEN 12 AND 2000",
+      );
+      expect(await readIds({ lanes: other, exceptIds })).toEqual([2001, 2002]);
+    });
+
+    it("keeps a subject in order when a shard's floor is wrong", async () => {
+      expect(await readIds({ lanes, exceptIds: ["1"] })).toEqual([]);
+      await publish(reader.sql, ["hot"]);
+      await database.pool.query(
+        "UPDATE sagascope.delivery SET subject = 'late' WHERE id = ANY ($1)",
+        [[5_000, BACKLOG + 2]],
+      );
+      expect(await readIds({ lanes, exceptIds: ["1"] })).toEqual([5_000, BACKLOG + 2]);
+    });
+  });
+
   it("strands no delivery when the floor is wrong", async () => {
     reader = { ...reader, floor: createDeliveryFloor(0) };
     await publish(reader.sql, ["o-1", "o-2"]);

@@ -16,10 +16,11 @@ import { holdDeliveries } from "./hold-deliveries.ts";
 /** Rows of others and of lanes left out that are looked at for nothing before shards are read one by one. */
 const PASSED_OVER_MAX = 1_000;
 
-/** $3: ids held; $5 and $6: lanes left out. */
-const IS_WANTED = `
-  w.id NOT IN (SELECT unnest($3::bigint[]))
-  AND (w.sink, w.subject) NOT IN (SELECT sink, subject FROM unnest($5::text[], $6::text[]) n (sink, subject))`;
+/** $5 and $6: lanes left out. */
+const IS_LANE_WANTED =
+  "(w.sink, w.subject) NOT IN (SELECT sink, subject FROM unnest($5::text[], $6::text[]) n (sink, subject))";
+/** $3: ids held. */
+const IS_WANTED = `w.id NOT IN (SELECT unnest($3::bigint[])) AND ${IS_LANE_WANTED}`;
 
 /**
  * Tokens are arrays by shard (null: not held). Compared once with those of the store, so that a row costs no more than a look into
@@ -110,30 +111,62 @@ const READ_AND_CLAIM = readAndClaim(IS_WANTED);
 /** An idle worker leaves nothing out. The planner drops the condition, which is there to give its parameters their types. */
 const READ_AND_CLAIM_ANY = readAndClaim(`true OR ${IS_WANTED}`);
 
-/** From a table of ids to deliveries, without a view. */
+/** From a table of ids to deliveries. */
 const FOUND = `
-  SELECT ${skipped("first", "$7")}, ${DELIVERY_COLUMNS}
   FROM first f
   CROSS JOIN LATERAL (SELECT w.* FROM sagascope.delivery w WHERE w.id = f.id) d
-  JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at
-  ORDER BY d.id`;
+  JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at`;
 
 /**
- * Each shard's index from its start, past what is held: the cost does not grow with what others have waiting.
+ * A range of one shard, to be ordered by shard and id. With an equality the planner would walk the primary key instead whenever one
+ * subject dominates the statistics.
  */
-const READ_SHARDS = `
-  WITH ${HELD}, first AS (
-    SELECT w.id, w.subject
+const inShard = (shard: string) => `w.project = $1 AND w.shard BETWEEN ${shard} AND ${shard}`;
+
+/** Each shard's floor ($8), raised past the lanes left out, up to the settled id ($9). */
+const SHARD_FLOORS = `
+  floors AS MATERIALIZED (
+    SELECT s.place, s.token, CASE WHEN s.token IS NULL OR known.id >= $9::bigint THEN known.id ELSE least((
+      SELECT w.id FROM sagascope.delivery w
+      WHERE ${inShard("s.place - 1")} AND w.id >= known.id AND ${IS_LANE_WANTED}
+      ORDER BY w.shard, w.id LIMIT 1), $9::bigint) END AS id
     FROM held h
     CROSS JOIN LATERAL unnest(h.tokens) WITH ORDINALITY AS s (token, place)
+    CROSS JOIN LATERAL greatest($7::bigint, ($8::bigint[])[s.place]) AS known (id)
+  )`;
+
+/** As {@link skipped}, for the floors of shards. */
+const SKIPPED_IN_SHARD = `
+  (SELECT '${SKIPPED}' FROM (SELECT DISTINCT sink, subject, floor FROM first WHERE floor > $7::bigint) s
+   CROSS JOIN LATERAL (
+     SELECT FROM sagascope.delivery b
+     WHERE hashtext(b.subject) = hashtext(s.subject) AND -b.id > -s.floor
+       AND (b.project = $1 AND b.sink = s.sink AND b.subject = s.subject) IS TRUE
+     ORDER BY -b.id LIMIT 1) b
+   LIMIT 1)`;
+
+/**
+ * Each shard's index from its floor, past what is held: the cost grows neither with what others have waiting nor with the lanes left
+ * out. The first column of the first row holds the new floors.
+ */
+const READ_SHARDS = `
+  WITH ${HELD}, ${SHARD_FLOORS}, first AS (
+    SELECT w.id, w.sink, w.subject, s.id AS floor
+    FROM floors s
     CROSS JOIN LATERAL (
-      SELECT w.id, w.subject FROM sagascope.delivery w
-      WHERE w.project = $1 AND w.shard = s.place - 1 AND w.id >= $7::bigint AND ${IS_WANTED}
-      ORDER BY w.id LIMIT $4
+      SELECT w.id, w.sink, w.subject FROM sagascope.delivery w
+      WHERE ${inShard("s.place - 1")} AND w.id >= s.id AND ${IS_WANTED}
+      ORDER BY w.shard, w.id LIMIT $4
     ) w
     WHERE s.token IS NOT NULL
     ORDER BY w.id LIMIT $4
-  ) ${FOUND}`;
+  )
+  SELECT CASE WHEN row_number() OVER (ORDER BY found.id) = 1 THEN
+           coalesce(${skipped("first", "$7")}, ${SKIPPED_IN_SHARD}, ARRAY(SELECT id FROM floors ORDER BY place)::text) END,
+         found.*
+  FROM (SELECT) one
+  LEFT JOIN (SELECT ${DELIVERY_COLUMNS} ${FOUND} OFFSET 0) found ON true
+  ORDER BY found.id`;
 
 /** Only some lanes ($5 and $6), each from its start in its shard's index. */
 const READ_LANES = `
@@ -143,13 +176,14 @@ const READ_LANES = `
     CROSS JOIN unnest($5::text[], $6::text[]) AS n (sink, subject)
     CROSS JOIN LATERAL (
       SELECT w.id, h.tokens[w.shard + 1] AS token FROM sagascope.delivery w
-      WHERE w.project = $1 AND w.shard = sagascope.shard_of(n.subject) AND w.id >= $7::bigint
+      WHERE ${inShard("sagascope.shard_of(n.subject)")} AND w.id >= $7::bigint
         AND w.sink = n.sink AND w.subject = n.subject AND w.id NOT IN (SELECT unnest($3::bigint[]))
-      ORDER BY w.id LIMIT $4
+      ORDER BY w.shard, w.id LIMIT $4
     ) w
     WHERE w.token IS NOT NULL
     ORDER BY w.id LIMIT $4
-  ) ${FOUND}`;
+  )
+  SELECT ${skipped("first", "$7")}, ${DELIVERY_COLUMNS} ${FOUND} ORDER BY d.id`;
 
 /** The worker that reads, and where. */
 export interface Reader {
@@ -167,7 +201,7 @@ export async function readDeliveries(
   request: DeliveryRequest,
 ): Promise<readonly DeliveryRecord[]> {
   const { limit, exceptIds, claimWith, lanes } = request;
-  if (lanes?.kind === "only") return readBeyond(reader, request, READ_LANES);
+  if (lanes?.kind === "only") return readBeyond(reader, request, readLanes);
   const scannedMax = limit + exceptIds.length + PASSED_OVER_MAX;
   const from = reader.floor.isAuditDue() ? "0" : reader.floor.id;
   const values = [...valuesOf(reader, request), scannedMax, from];
@@ -179,13 +213,13 @@ export async function readDeliveries(
   const told = rows[0]?.[0];
   if (told === SKIPPED) return readFromStart(reader, request);
   // Only if the first delivery has lost its event: the floor must learn nothing that was not seen.
-  if (!told) return readBeyond(reader, request, READ_SHARDS);
+  if (!told) return readBeyond(reader, request, readShards);
   const view = viewOf(told);
   if (view.lowestId !== undefined && BigInt(view.lowestId) < BigInt(reader.floor.id)) {
     reader.floor.reset();
   }
   reader.floor.learn(view);
-  return view.hasMoreBehind ? readBeyond(reader, request, READ_SHARDS) : recordsOf(rows, request);
+  return view.hasMoreBehind ? readBeyond(reader, request, readShards) : recordsOf(rows, request);
 }
 
 function readFromStart(
@@ -200,9 +234,9 @@ function readFromStart(
 async function readBeyond(
   reader: Reader,
   request: DeliveryRequest,
-  text: string,
+  read: typeof readShards,
 ): Promise<readonly DeliveryRecord[]> {
-  const rows = await send(reader.sql, text, [...valuesOf(reader, request), reader.floor.id]);
+  const rows = await read(reader, request);
   if (rows[0]?.[0] === SKIPPED) return readFromStart(reader, request);
   const found = recordsOf(rows, request);
   const { claimWith } = request;
@@ -211,6 +245,20 @@ async function readBeyond(
     await holdDeliveries(reader.relaxed, reader, [...claimWith, ...ids], false);
   }
   return found;
+}
+
+function readLanes(reader: Reader, request: DeliveryRequest): Promise<readonly TextRow[]> {
+  return send(reader.sql, READ_LANES, [...valuesOf(reader, request), reader.floor.id]);
+}
+
+async function readShards(reader: Reader, request: DeliveryRequest): Promise<readonly TextRow[]> {
+  const { id, settledId, shardFloors } = reader.floor;
+  const leftOut = request.lanes?.names ?? [];
+  const floors = [id, shardFloors.find(leftOut), leftOut.length === 0 ? "0" : settledId];
+  const rows = await send(reader.sql, READ_SHARDS, [...valuesOf(reader, request), ...floors]);
+  const told = rows[0]?.[0];
+  if (told && told !== SKIPPED) shardFloors.keep(leftOut, told);
+  return rows;
 }
 
 async function send(

@@ -1,0 +1,82 @@
+import { createHash } from "node:crypto";
+import { setTimeout } from "node:timers/promises";
+import { assign, defineProject, type JsonObject, type Project, sagaBuilder } from "@sagascope/core";
+import { COMMANDS } from "../contenders/bench-project.ts";
+
+const CONTEXT_LINES = 100;
+const LINE_BYTES = 500;
+const SERVICE_MS = 100;
+
+/** About 500 bytes that compress as poorly as ids and tokens do. */
+function lineOf(index: number): JsonObject {
+  const hash = createHash("shake256", { outputLength: (LINE_BYTES - 24) / 2 });
+  return { index, text: hash.update(String(index)).digest("hex") };
+}
+
+const lines = Array.from({ length: CONTEXT_LINES }, (_line, index) => lineOf(index));
+
+const logic = {
+  actions: {
+    count: assign({ total: ({ context }) => context.total + 1 }),
+    append: assign({ lines: ({ context }) => [...context.lines, lineOf(context.lines.length)] }),
+    setSteps: assign({ steps: ({ event }) => event.steps }),
+  },
+  guards: { isDone: ({ context }: { context: JsonObject }) => context.total === context.steps },
+  services: { answer: async () => "ok" },
+};
+
+const counter = (id: string, context: JsonObject, actions: readonly string[]) => ({
+  chart: { id, initial: "open", context, states: { open: { on: { GO: { actions } } } } },
+  logic,
+});
+
+/** Calls a service once per step. */
+const caller = {
+  id: "caller",
+  initial: "idle",
+  context: { total: 1, steps: 0, lines },
+  states: {
+    idle: { on: { GO: { target: "calling", actions: ["setSteps"] } } },
+    calling: { invoke: { src: "answer", onDone: { target: "called", actions: ["count"] } } },
+    called: { always: [{ guard: "isDone", target: "done" }, { target: "calling" }] },
+    done: { type: "final" },
+  },
+} as const;
+
+const sleeper = {
+  id: "sleeper",
+  initial: "asleep",
+  states: { asleep: { after: { 86400000: "awake" }, on: { GO: "awake" } }, awake: {} },
+};
+
+function saga(id: string, service: () => Promise<string>) {
+  const builder = sagaBuilder(id, { startEvent: "GO" })
+    .step("reserve", { invoke: "service" })
+    .step("charge", { invoke: "service" })
+    .step("ship", { invoke: "service" });
+  return { chart: builder.build(), logic: { ...builder.logic(), services: { service } } };
+}
+
+/** The machines of all cases. Each takes the event type that is its id. */
+export function growthProject(): Project {
+  const machines = [
+    counter("counter", { total: 0 }, ["count"]),
+    counter("constant", { total: 0, lines }, ["count"]),
+    counter("growing", { total: 0, lines }, ["count", "append"]),
+    { chart: caller, logic },
+    { chart: sleeper, logic: {} },
+    saga("quick", async () => "ok"),
+    saga("slow", () => setTimeout(SERVICE_MS, "ok")),
+  ];
+  return defineProject({
+    name: "growth",
+    topics: [COMMANDS, "events"],
+    routes: machines.map(({ chart: { id } }) => ({
+      topic: COMMANDS,
+      type: id,
+      machine: id,
+      event: "GO",
+    })),
+    machines,
+  });
+}
