@@ -1,6 +1,7 @@
 import type { EffectCalls } from "../dispatcher/planning/effect-calls.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { createCallBacklog } from "./call-backlog.ts";
 import { CallControl } from "./call-control.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
 import { noteLate } from "./record-late.ts";
@@ -15,6 +16,8 @@ export interface EffectRunner extends EffectCalls {
   isAlone(): boolean;
   /** How many more calls this worker would take. */
   room(): number;
+  /** A claim ended; if it got all that it asked for, the next one should follow as soon as there is room. */
+  noteClaim(wasFull: boolean): void;
   /** The calls it runs, or will run. */
   heldIds(): readonly string[];
   /** Keep the leases of what runs and of these, and abort what is not held any more; call it well within a lease. */
@@ -40,17 +43,42 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   const running = new Map<string, Running>();
   const waiting: EffectRecord[] = [];
   const released = new Set<Promise<void>>();
+  const backlog = createCallBacklog();
+  const overflowing = new Set<string>(); // ids on their way back to the store
   const callbacks = createRunningCallbacks(deps.logger);
   const callDeps = { ...deps, callbacks };
   let stopping = false;
 
-  const release = (effects: readonly EffectRecord[]): void => {
+  const room = () => Math.max(0, deps.concurrency - running.size - waiting.length);
+
+  const askForBacklog = (): void => {
+    if (backlog.hasMore() && !stopping && room() > 0) deps.onBacklog?.();
+  };
+
+  const release = (effects: readonly EffectRecord[], onEnd?: () => void): void => {
     if (effects.length === 0) return;
     const task = deps.store
       .releaseEffects(effects.map(({ id }) => id))
       .catch((error: unknown) => deps.logger.warn("service calls could not be released", { error }))
-      .finally(() => released.delete(task));
+      .finally(() => {
+        released.delete(task);
+        onEnd?.();
+      });
     released.add(task);
+  };
+
+  const enqueue = (effects: readonly EffectRecord[]): void => {
+    const excess: EffectRecord[] = [];
+    for (const effect of effects) {
+      const isExcess = deps.onBacklog !== undefined && backlog.overflows(effect, waiting.length);
+      (isExcess ? excess : waiting).push(effect);
+    }
+    for (const { id } of excess) overflowing.add(id);
+    release(excess, () => {
+      for (const { id } of excess) overflowing.delete(id);
+      backlog.note(true);
+      askForBacklog();
+    });
   };
 
   const launch = (effect: EffectRecord): Promise<void> => {
@@ -62,6 +90,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       .then(() => {
         if (running.get(effect.id)?.controller === controller) running.delete(effect.id);
         pump();
+        askForBacklog();
         deps.onEnded?.();
       });
     running.set(effect.id, { effect, controller, ended });
@@ -108,7 +137,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
         deps.onSuspect !== undefined &&
         isSuspectCall(effect) &&
         !isDeadly(effect, policyOf(deps.env, effect));
-      waiting.push(...effects.filter((effect) => !isToTryAlone(effect)));
+      enqueue(effects.filter((effect) => !isToTryAlone(effect)));
       pump();
       suspects.add(effects.filter(isToTryAlone));
     },
@@ -136,9 +165,10 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     nextSuspect: suspects.next,
     isAlone: suspects.isAlone,
 
-    room: () => Math.max(0, deps.concurrency - running.size - waiting.length),
+    room,
+    noteClaim: backlog.note,
 
-    heldIds,
+    heldIds: () => [...heldIds(), ...overflowing],
 
     async renew(alsoIds) {
       const asked = [...running.values()];

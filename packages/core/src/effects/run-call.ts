@@ -48,6 +48,8 @@ export interface EffectRunnerDependencies {
    * in runs by hand, which have no turns.
    */
   readonly onSuspect?: () => void;
+  /** A slot is free, and calls wait in the store. Without this, all calls wait in memory. */
+  readonly onBacklog?: () => void;
   /** A call is over, whatever came of it. */
   readonly onEnded?: () => void;
   /** Limits calls in time; those of the process by default. */

@@ -155,6 +155,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     onResult: (effect, outcome) => dispatcher.onEffectResult(effect, outcome),
     onPutOff: (delayMs) => claims.runIn(delayMs),
     onSuspect: () => dispatcher.wake(),
+    onBacklog: () => claims.runIn(0),
   });
   const effects = lost.startThrough(runner);
   const feeds = createEngineFeeds(options);
@@ -178,7 +179,10 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     if (held.length === 0) return;
     await claimLimitedCalls(stores.effects, effects, limits);
     const room = effects.room();
-    if (room > 0) effects.start(await stores.effects.claimEffects(held, room, limits));
+    if (room === 0) return;
+    const claimed = await stores.effects.claimEffects(held, room, limits);
+    effects.noteClaim(claimed.length === room);
+    effects.start(claimed);
   };
   const claims: Repeated = every(
     timings.claimMs,

@@ -1,0 +1,40 @@
+import { isCallback } from "../instances/actors/actor-call.ts";
+import type { EffectRecord } from "../ports/records.ts";
+
+/** Calls that wait for a slot in a worker's memory. Each needs its lease renewed, so holding a whole backlog costs quadratic time. */
+export const WAITING_MAX = 2_000;
+
+/**
+ * Keeps a backlog of service calls in the store. Once too many wait in memory, new calls are released and claimed in order as slots
+ * become free, until a claim finds no more.
+ */
+export interface CallBacklog {
+  /** Whether to release this call instead of holding it behind `waiting` others. */
+  overflows(effect: EffectRecord, waiting: number): boolean;
+  /** Calls were released, or a claim ended; `hasMore` is false if it found fewer than it asked for. */
+  note(hasMore: boolean): void;
+  /** Whether a free slot is worth a claim at once. */
+  hasMore(): boolean;
+}
+
+export function createCallBacklog(): CallBacklog {
+  let isOverflowing = false;
+  let hasMore = false;
+  return {
+    overflows(effect, waiting) {
+      if (!isOverflowing && waiting < WAITING_MAX) return false;
+      isOverflowing = true;
+      return canWaitInStore(effect);
+    },
+    note(more) {
+      hasMore = more;
+      isOverflowing &&= more;
+    },
+    hasMore: () => hasMore,
+  };
+}
+
+/** A claimed call has had its turn. An XState machine's callbacks and actions must start in the order of their step. */
+function canWaitInStore({ token, kind, call }: EffectRecord): boolean {
+  return token === "1" && (call.actor === undefined || (kind === "invoke" && !isCallback(call)));
+}
