@@ -7,7 +7,7 @@ const LONE_SURROGATE = /\p{Surrogate}/u;
 /** Few characters, so that blocks repeat; the emoji share a high or a low surrogate. */
 const piece = fc.string({
   unit: fc.constantFrom("a", "b", '"', "😀", "😁", "🈀"),
-  maxLength: 90,
+  maxLength: 200,
   size: "max",
 });
 /** Two texts made of the same pieces: moved, repeated, inserted and removed. */

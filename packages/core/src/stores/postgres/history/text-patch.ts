@@ -3,6 +3,8 @@ export type TextPatch = readonly (string | readonly [start: number, length: numb
 
 /** The base is indexed in blocks of this length; a shorter match is not worth a copy. */
 const BLOCK = 32;
+/** Long matches are compared natively, this many characters at a time. */
+const STRIDE = 256;
 const MULTIPLIER = 31;
 /** Weight of the character that leaves the rolling hash. */
 const OUTGOING = Array.from({ length: BLOCK }).reduce<number>((w) => Math.imul(w, MULTIPLIER), 1);
@@ -99,6 +101,9 @@ function hashBlock(text: string, start: number): number {
 function matchForward(base: string, from: number, text: string, at: number, end: number): number {
   const most = Math.min(base.length - from, end - at);
   let length = 0;
+  while (length + STRIDE <= most && isSameStride(base, from + length, text, at + length)) {
+    length += STRIDE;
+  }
   while (length < most && base.charCodeAt(from + length) === text.charCodeAt(at + length)) {
     length += 1;
   }
@@ -115,10 +120,18 @@ function matchBackward(
 ): number {
   const most = Math.min(from, at - start);
   let length = 0;
+  for (let next = STRIDE; next <= most; next += STRIDE) {
+    if (!isSameStride(base, from - next, text, at - next)) break;
+    length = next;
+  }
   while (length < most && base.charCodeAt(from - length - 1) === text.charCodeAt(at - length - 1)) {
     length += 1;
   }
   return length;
+}
+
+function isSameStride(base: string, from: number, text: string, at: number): boolean {
+  return base.slice(from, from + STRIDE) === text.slice(at, at + STRIDE);
 }
 
 function isLowSurrogate(text: string, at: number): boolean {
