@@ -1,103 +1,118 @@
-/** What bulk replay makes over a PostgreSQL of your own; see bench/README.md. `DATABASE_URL=… npx tsx bench/replay.ts` */
+/** Bulk replay against the engine's transitions per second; see bench/README.md. `DATABASE_URL=… npx tsx bench/replay.ts` */
+import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { assign, defineProject } from "@sagascope/core";
-import {
-  findReplayJob,
-  freezeSelection,
-  fromPgPool,
-  startReplayJob,
-} from "@sagascope/core/postgres";
-import { openBenchEngine } from "./contenders/bench-engine.ts";
+import { openDatabases } from "./comparison/databases.ts";
+import { spreadOf } from "./comparison/statistics.ts";
+import { describeMachine, writeResults } from "./comparison/write-results.ts";
+import { openContender } from "./contenders/sagascope.ts";
+import { measureReplay, type ReplayTimings } from "./replaying/measure-replay.ts";
+import { type Timing, timed } from "./replaying/timed.ts";
+
+/** A pool's `end` resolves before its connections have closed, and dropping their database would fail them. */
+const CLOSE_MS = 250;
 
 const { values } = parseArgs({
   options: {
-    letters: { type: "string", default: "1000000" },
-    replayed: { type: "string", default: "100000" },
-    subjects: { type: "string", default: "20000" },
-    parallel: { type: "string", default: "500" },
+    rounds: { type: "string", default: "3" },
+    replayed: { type: "string", default: "20000" },
+    letters: { type: "string" },
+    subjects: { type: "string", default: "4000" },
+    parallel: { type: "string", default: "default,500" },
   },
 });
-const [letters, replayed, subjects, parallel] = [
-  Number(values.letters),
-  Number(values.replayed),
-  Number(values.subjects),
-  Number(values.parallel),
-];
+const roundCount = countOf("rounds", values.rounds);
+const replayed = countOf("replayed", values.replayed);
+const letters = Math.max(replayed, countOf("letters", values.letters ?? values.replayed));
+const subjects = countOf("subjects", values.subjects);
+const concurrencies = values.parallel.split(",").map((name) => ({
+  name,
+  parallel: name === "default" ? undefined : countOf("parallel", name),
+}));
 
-/** Letters of events that go through by now, with nothing in them that was masked. */
-const WRITE_LETTERS = `
-  INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, machine_id, subject, topic,
-    event_type, envelope_id, attempts, errors, fingerprint, cause_title, envelope, captured_at)
-  SELECT 'l-' || n, 'bench-replay', 'counter', 'envelope:e-' || n, 'envelope', 'max_attempts', 'counter',
-    's-' || n % $2::int, 'commands', 'count', 'e-' || n, 5, '[]',
-    CASE WHEN n <= $3::int THEN 'mended' ELSE 'open' END, 'the bank is away',
-    json_build_object('specversion', '1.0', 'id', 'e-' || n, 'type', 'count', 'source', '/bench', 'subject',
-      's-' || n % $2::int, 'data', json_build_object('n', n)),
-    clock_timestamp() - interval '1 day' + n * interval '1 millisecond'
-  FROM generate_series(1, $1::int) n`;
-
-const project = defineProject({
-  name: "bench-replay",
-  topics: ["commands", { name: "events", onUnknown: "ignore" }],
-  routes: [{ topic: "commands", type: "count", machine: "counter", event: "COUNT" }],
-  machines: [
-    {
-      chart: {
-        id: "counter",
-        initial: "open",
-        context: { count: 0 },
-        states: { open: { on: { COUNT: { actions: ["count"] } } } },
-      },
-      logic: { actions: { count: assign({ count: ({ context }) => context.count + 1 }) } },
-    },
-  ],
-});
-
-const databaseUrl = process.env.DATABASE_URL;
-if (databaseUrl === undefined) throw new Error("set DATABASE_URL to a database of its own");
-const engine = await openBenchEngine(databaseUrl, project);
-const sql = fromPgPool(engine.pool);
-
-async function timed<Result>(what: string, run: () => Promise<Result>): Promise<Result> {
-  const startMs = performance.now();
-  const startCpu = process.cpuUsage();
-  const result = await run();
-  const seconds = (performance.now() - startMs) / 1_000;
-  const { user, system } = process.cpuUsage(startCpu);
-  // On a busy machine the processor time of this process is the truer figure.
-  const cpu = `${((user + system) / 1e6).toFixed(2)} s here`;
-  console.log(what.padEnd(60), `${seconds.toFixed(2)} s`.padEnd(12), cpu);
-  return result;
+function countOf(option: string, text: string): number {
+  if (/^[1-9]\d*$/.test(text)) return Number(text);
+  throw new Error(`--${option} must be a positive whole number, got '${text}'`);
 }
 
-await timed(`write ${letters} letters`, () =>
-  engine.pool.query(WRITE_LETTERS, [letters, subjects, replayed]),
-);
-await engine.pool.query("ANALYZE sagascope.dead_letter");
-const actor = "bench";
-const whole = await timed(`freeze a selection of ${letters} letters`, () =>
-  freezeSelection(sql, { project: project.name, filter: {}, actor }),
-);
-const part = await timed(`freeze ${replayed} of them by their cause`, () =>
-  freezeSelection(sql, { project: project.name, filter: { cause: "mended" }, actor }),
-);
-if (whole.letters !== letters || part.letters !== replayed) throw new Error("not what was asked");
-const id = await timed(`start a job of ${replayed} letters`, () =>
-  startReplayJob(sql, {
-    ...{ selectionId: part.id, hash: part.hash, actor, reason: "a benchmark", dryRun: false },
-    ...{ canary: 0, parallel, force: true },
-  }),
-);
-await engine.start();
-await timed(`replay ${replayed} letters of ${subjects} subjects, ${parallel} at once`, async () => {
-  for (;;) {
-    const job = await findReplayJob(sql, id);
-    if (job?.state === "done") {
-      if (job.succeeded !== replayed) throw new Error(`only ${job.succeeded} came through`);
-      return;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-});
+interface Round {
+  readonly transitions: Timing;
+  /** By the name of the concurrency. */
+  readonly replays: Readonly<Record<string, ReplayTimings>>;
+}
 
-await engine.close();
+const serverUrl = process.env.DATABASE_URL;
+if (serverUrl === undefined) throw new Error("set DATABASE_URL to a role that has CREATEDB");
+const startedAt = new Date();
+const machine = await describeMachine(serverUrl);
+const databases = openDatabases(serverUrl);
+
+async function inNewDatabase<Result>(run: (url: string) => Promise<Result>): Promise<Result> {
+  const { name, url } = await databases.create();
+  try {
+    return await run(url);
+  } finally {
+    await sleep(CLOSE_MS);
+    await databases.drop(name);
+  }
+}
+
+async function measureTransitions(databaseUrl: string): Promise<Timing> {
+  const others = { redisUrl: undefined, absurdSql: undefined, restateServer: undefined };
+  const contender = await openContender({ databaseUrl, name: "replay", ...others });
+  try {
+    const work = await contender.transitions?.(replayed);
+    if (work === undefined) throw new Error("the contender does not measure transitions");
+    return (await timed(work))[0];
+  } finally {
+    await contender.close();
+  }
+}
+
+const perSecond = ({ seconds }: Timing) => Math.round(replayed / seconds);
+
+function print(what: string, timing: Timing, more = ""): void {
+  const cpuMs = ((timing.cpuSeconds * 1_000) / replayed).toFixed(3);
+  const rate = String(perSecond(timing)).padStart(6);
+  console.log(`${what.padEnd(30)} ${rate}/s, ${cpuMs} ms of worker CPU each${more}`);
+}
+
+async function runRound(): Promise<Round> {
+  const transitions = await inNewDatabase(measureTransitions);
+  print("transitions", transitions);
+  const replays: Record<string, ReplayTimings> = {};
+  for (const { name, parallel } of concurrencies) {
+    const task = { letters, replayed, subjects, parallel };
+    const timings = await inNewDatabase((url) => measureReplay(url, task));
+    const { freeze, start, replay } = timings;
+    const before = `; freeze ${freeze.seconds.toFixed(2)} s, start ${start.seconds.toFixed(2)} s`;
+    print(`replays, --parallel ${name}`, replay, before);
+    replays[name] = timings;
+  }
+  return { transitions, replays };
+}
+
+const rounds: Round[] = [];
+try {
+  while (rounds.length < roundCount) rounds.push(await runRound());
+} finally {
+  await databases.close();
+}
+
+const summary = concurrencies.map(({ name }) => {
+  const pairs = rounds.flatMap(({ transitions, replays }) =>
+    replays[name] === undefined ? [] : [{ transitions, replay: replays[name].replay }],
+  );
+  return {
+    parallel: name,
+    transitionsPerSecond: spreadOf(pairs.map(({ transitions }) => perSecond(transitions))),
+    replaysPerSecond: spreadOf(pairs.map(({ replay }) => perSecond(replay))),
+    ratio: spreadOf(pairs.map(({ transitions, replay }) => transitions.seconds / replay.seconds)),
+  };
+});
+console.log("\nreplays per transition, median of the rounds:");
+for (const { parallel, ratio } of summary) {
+  const range = `${ratio.min.toFixed(2)} to ${ratio.max.toFixed(2)}`;
+  console.log(`--parallel ${parallel.padEnd(8)} ${ratio.median.toFixed(2)} (${range})`);
+}
+const results = { startedAt, machine, task: { letters, replayed, subjects }, summary, rounds };
+console.log(`\nwritten to ${writeResults(startedAt, "replay", results)}`);

@@ -230,8 +230,10 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     }
     cache.drop(work.lane);
     lanes.finish(work);
-    read(true);
+    readAfterCommands();
   };
+
+  const readAfterCommands = onceATurn(() => read(true));
 
   const readAndPump = (): void => {
     read(true);

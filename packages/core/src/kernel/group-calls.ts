@@ -10,6 +10,8 @@ export interface GroupOptions<Item, Answer> {
   readonly choose: (waiting: readonly Item[]) => readonly number[];
   /** Groups under way at once. */
   readonly groupsMax: number;
+  /** Calls that must be waiting before a group starts beside one in flight; default 1. */
+  readonly besideMin?: number;
   /** Whether a failure is everybody's. Of any other one of them may be the cause: then each is done alone. */
   readonly isShared: (error: unknown) => boolean;
 }
@@ -27,7 +29,7 @@ interface Waiting<Item, Answer> {
 export function groupCalls<Item, Answer>(
   options: GroupOptions<Item, Answer>,
 ): (item: Item) => Promise<Answer> {
-  const { run, choose, groupsMax, isShared } = options;
+  const { run, choose, groupsMax, besideMin = 1, isShared } = options;
   const waiting: Waiting<Item, Answer>[] = [];
   let underWay = 0;
   let isDue = false;
@@ -51,7 +53,7 @@ export function groupCalls<Item, Answer>(
 
   const pump = (): void => {
     isDue = false;
-    while (underWay < groupsMax && waiting.length > 0) {
+    while (underWay < groupsMax && waiting.length >= (underWay === 0 ? 1 : besideMin)) {
       underWay += 1;
       void runAll(takeNext()).then(() => {
         underWay -= 1;

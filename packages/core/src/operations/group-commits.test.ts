@@ -72,6 +72,25 @@ describe("groupCommits", () => {
     expect(await ends).toHaveLength(4);
   });
 
+  it("commits dead letters without a subject together", async () => {
+    const { store, groups, answer } = slowStore();
+    const { ends } = await commitAll(store, ["x", "", ""]);
+    for (let turn = 0; turn < 2; turn += 1) await answer();
+    expect(groups).toEqual([["x"], ["", ""]]);
+    await ends;
+  });
+
+  it("starts a full transaction beside the one in flight", async () => {
+    const { store, groups, answer } = slowStore();
+    const subjects = Array.from({ length: 103 }, (_subject, at) => `s${at}`);
+    const { ends } = await commitAll(store, subjects);
+    await new Promise(setImmediate);
+    expect(groups.map(({ length }) => length)).toEqual([1, 100]);
+    for (let turn = 0; turn < 3; turn += 1) await answer();
+    expect(groups.map(({ length }) => length)).toEqual([1, 100, 2]);
+    await ends;
+  });
+
   it("does each alone when they do not fit together", async () => {
     const { store, groups, answer } = slowStore();
     const { ends } = await commitAll(store, ["x", "a", "b", "c"]);

@@ -19,18 +19,19 @@ export function groupCommits(store: LaneStore): LaneStore {
     commit: groupCalls({
       run: (requests) => commitTogether(store, requests),
       choose: lanesApart,
-      groupsMax: 1,
+      groupsMax: 2,
+      besideMin: TOGETHER_MAX,
       isShared: (error) => error instanceof StoreUnavailableError,
     }),
   };
 }
 
-/** Commits of one transaction have different lanes; of one lane the first goes now. */
+/** Commits of one transaction have different lanes; of one lane the first goes now. Dead letters without a subject have no lane. */
 function lanesApart(waiting: readonly Request[]): readonly number[] {
   const lanes = new Set<string>();
   const chosen: number[] = [];
   for (const [at, request] of waiting.entries()) {
-    const own = request.map(laneOf);
+    const own = request.filter(({ subject }) => subject !== "").map(laneOf);
     if (chosen.length === TOGETHER_MAX || own.some((lane) => lanes.has(lane))) continue;
     for (const lane of own) lanes.add(lane);
     chosen.push(at);

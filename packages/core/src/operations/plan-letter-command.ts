@@ -131,15 +131,14 @@ async function planReplay(
     machineId: target.kind === "machine" ? target.machine : letter.consumer,
     subject: letter.subject,
   };
+  const decoded = original.kind === "none" ? undefined : decodeForPlan(original.text);
   const dedup: Dedup =
-    original.kind === "none"
-      ? { kind: "never" }
-      : dedupOf(deps.env.machines, key, decodeForPlan(original.text));
+    decoded === undefined ? { kind: "never" } : dedupOf(deps.env.machines, key, decoded);
   const loaded = await deps.lanes.load([key], dedup.kind === "key" ? [dedup.key] : []);
   const instance = loaded.instance(key);
   await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
   const receipt = dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined;
-  const replay = { command, letter, original, target, instance, receipt, dedup };
+  const replay = { command, letter, original, decoded, target, instance, receipt, dedup };
   return planEnvelopeReplay(deps.env, edit === undefined ? replay : { ...replay, edit });
 }
 

@@ -1,5 +1,4 @@
-import type { Dedup } from "../dispatcher/batches/delivery-work.ts";
-import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
+import type { DecodedEnvelope, Dedup } from "../dispatcher/batches/delivery-work.ts";
 import type { Plan } from "../dispatcher/planning/plan.ts";
 import { planDelivery } from "../dispatcher/planning/plan-delivery.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
@@ -17,6 +16,8 @@ export interface EnvelopeReplay {
   readonly command: CommandRecord;
   readonly letter: LetterRecord;
   readonly original: ReplayOriginal;
+  /** Undefined if there is no original. */
+  readonly decoded: DecodedEnvelope | undefined;
   /** Where the envelope goes: the machine that gave it up, or the one a route names by now. */
   readonly target: ReplayTarget;
   readonly instance: InstanceRecord | undefined;
@@ -48,11 +49,16 @@ const OUTCOMES: Readonly<Record<Plan["outcome"], ReplayOutcome>> = {
  * function without its commit. One try only: a replay that fails again is one more occurrence of its letter.
  */
 export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay): ReplayPlan {
-  const { command, letter, original, target } = replay;
+  const { command, letter, original, decoded, target } = replay;
   const now = env.clock.now();
   const base = emptyReport(letter, command.dryRun, now);
   const checks = checkReplay(env, replay);
-  if (checks.refusals.length > 0 || original.kind === "none" || target.kind === "none") {
+  if (
+    checks.refusals.length > 0 ||
+    original.kind === "none" ||
+    !decoded ||
+    target.kind === "none"
+  ) {
     const report = { ...base, ...checks };
     return { report, commit: refusedCommit(command, letter, report) };
   }
@@ -60,7 +66,7 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
   const plan = planDelivery(
     env,
     {
-      decoded: decodeForPlan(text),
+      decoded,
       delivery: {
         sink: target.machine,
         subject: letter.subject,
@@ -77,17 +83,18 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
     },
     { done: [], retry: () => [] },
   );
-  const report: ReplayReport = {
-    ...base,
-    ...checks,
-    outcome: OUTCOMES[plan.outcome],
-    ...(plan.why === undefined ? {} : { refusals: [plan.why] }),
-    ...(replay.edit === undefined
+  // Node 20 copies fields that override a spread slowly, and a bulk replay does this for every dead letter.
+  const report: ReplayReport = Object.assign(
+    base,
+    checks,
+    { outcome: OUTCOMES[plan.outcome] },
+    plan.why === undefined ? {} : { refusals: [plan.why] },
+    replay.edit === undefined
       ? {}
-      : { edit: { envelopeId: replay.edit.envelope.id, changes: replay.edit.changes } }),
-    machineId: target.machine,
-    ...describeStep(env, target.machine, replay.instance, plan),
-  };
+      : { edit: { envelopeId: replay.edit.envelope.id, changes: replay.edit.changes } },
+    { machineId: target.machine },
+    describeStep(env, target.machine, replay.instance, plan),
+  );
   return { report, commit: command.dryRun ? undefined : realCommit(replay, plan, report) };
 }
 

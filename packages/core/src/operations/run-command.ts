@@ -86,13 +86,14 @@ async function giveUp(deps: OperationDependencies, command: CommandRecord): Prom
       : emptyInstanceReport(command, kind, now)),
     refusals,
   };
+  const { jobId } = command.parameters;
   const audit = {
     actor: command.actor,
     action: command.kind,
     target: kind === undefined ? `dead letter ${letterId}` : instanceTarget({ machineId, subject }),
     ...(command.reason === undefined ? {} : { reason: command.reason }),
     outcome: "failed",
-    detail: { commandId: command.id, refusals },
+    detail: { commandId: command.id, ...(typeof jobId === "string" ? { jobId } : {}), refusals },
   };
   await tryCommit(
     deps,

@@ -124,6 +124,8 @@ export interface CommandRecord {
   readonly force: boolean;
   readonly reason?: string;
   readonly actor: string;
+  /** The lane of its dead letter, if the store has already read it. */
+  readonly lane?: { readonly machineId: string; readonly subject: string };
 }
 
 /** What a request is about: a letter, or an instance. */

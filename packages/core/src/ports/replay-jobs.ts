@@ -1,3 +1,5 @@
+import type { CommandRecord } from "./records.ts";
+
 /** Which open dead letters somebody means; what is absent narrows nothing. */
 export interface LetterFilter {
   /** The machine, relay or feed that gave up. */
@@ -118,6 +120,8 @@ export interface JobAdvance {
   readonly ended: number;
   readonly handedOut: number;
   readonly state: JobState;
+  /** The new commands that are already claimed for the caller, who must run them. */
+  readonly claimed?: readonly CommandRecord[];
 }
 
 /** Bulk replays as the workers see them. Every implementation passes `replayJobStoreContract`. */
@@ -128,10 +132,12 @@ export interface ReplayJobStore {
    * else looks at the job meanwhile; a worker that dies in the middle has done nothing.
    *
    * @param exceptIds - jobs that were looked at already
+   * @param shards - the store may claim new commands of these shards for the caller, which saves claiming them separately
    * @returns undefined when no job is left to look at
    */
   advanceJob(
     exceptIds: readonly string[],
     decide: (job: ReplayJobRecord) => JobDecision,
+    shards?: readonly number[],
   ): Promise<JobAdvance | undefined>;
 }

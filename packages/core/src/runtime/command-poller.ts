@@ -2,9 +2,10 @@ import type { LaneName, Work } from "../dispatcher/batches/work.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { OperationDependencies } from "../operations/operation-dependencies.ts";
 import { runCommand } from "../operations/run-command.ts";
+import type { CommandStore } from "../ports/engine-store.ts";
 import type { CommandRecord } from "../ports/records.ts";
 
-const COMMANDS_MAX = 50;
+const COMMANDS_MAX = 100;
 
 export interface CommandPollerDependencies extends OperationDependencies {
   readonly logger: Logger;
@@ -13,6 +14,8 @@ export interface CommandPollerDependencies extends OperationDependencies {
   readonly dispatcher: { add(work: Extract<Work, { readonly kind: "command" }>): void };
   /** A call may be waiting to be claimed. */
   readonly onEffects: () => void;
+  /** Called after a command that did not need a lane has run. */
+  readonly onAnswered?: (command: CommandRecord) => void;
 }
 
 /** Takes operators' requests: dry runs are answered at once, real ones go through the lane of their subject. */
@@ -20,6 +23,8 @@ export interface CommandPoller {
   poll(): Promise<void>;
   /** Poll now; a poll under way is followed by another. */
   wake(): void;
+  /** Run commands that are already claimed for this worker. */
+  run(claimed: readonly CommandRecord[]): void;
 }
 
 export function createCommandPoller(deps: CommandPollerDependencies): CommandPoller {
@@ -38,7 +43,7 @@ export function createCommandPoller(deps: CommandPollerDependencies): CommandPol
         const shards = deps.heldShards();
         if (shards.length === 0) return;
         const claimed = await deps.commands.claimCommands(shards, COMMANDS_MAX);
-        for (const command of claimed) await perform(deps, command);
+        await performAll(deps, claimed);
         again ||= claimed.length === COMMANDS_MAX;
       } while (again);
     } finally {
@@ -48,10 +53,27 @@ export function createCommandPoller(deps: CommandPollerDependencies): CommandPol
 
   return {
     poll,
+    run: (claimed) => void performAll(deps, claimed),
     wake: () => {
       poll().catch((error: unknown) => deps.logger.warn("commands could not be read", { error }));
     },
   };
+}
+
+/** In order, except that a job's commands run concurrently and so share statements: a job issues one at a time per subject. */
+async function performAll(
+  deps: CommandPollerDependencies,
+  commands: readonly CommandRecord[],
+): Promise<void> {
+  const ofJobs: Promise<void>[] = [];
+  for (const command of commands) {
+    if (command.parameters.jobId !== undefined) ofJobs.push(perform(deps, command));
+    else {
+      await Promise.all(ofJobs.splice(0));
+      await perform(deps, command);
+    }
+  }
+  await Promise.all(ofJobs);
 }
 
 async function perform(deps: CommandPollerDependencies, command: CommandRecord): Promise<void> {
@@ -59,6 +81,7 @@ async function perform(deps: CommandPollerDependencies, command: CommandRecord):
     const lane = command.dryRun ? undefined : await laneOf(deps, command);
     if (lane === undefined) {
       await runCommand(deps, command);
+      deps.onAnswered?.(command);
       return;
     }
     deps.dispatcher.add({ kind: "command", command, lane });
@@ -72,11 +95,17 @@ async function perform(deps: CommandPollerDependencies, command: CommandRecord):
 /** Whose order it is; undefined when it moves no instance. */
 async function laneOf(
   { commands }: CommandPollerDependencies,
-  { kind, target }: CommandRecord,
+  { kind, target, lane }: CommandRecord,
 ): Promise<LaneName | undefined> {
   const { machineId, subject, letterId } = target;
   if (machineId !== undefined && subject !== undefined) return { machineId, subject };
   if (kind === "resolve" || letterId === undefined) return undefined;
+  const found = lane ?? (await findLane(commands, letterId));
+  // Dead letters without a subject have no order, so each gets a lane of its own.
+  return found?.subject === "" ? { ...found, subject: letterId } : found;
+}
+
+async function findLane(commands: CommandStore, letterId: string): Promise<LaneName | undefined> {
   const letter = await commands.findLetter(letterId);
   return letter && { machineId: letter.machineId ?? letter.consumer, subject: letter.subject };
 }

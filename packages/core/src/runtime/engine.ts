@@ -9,10 +9,11 @@ import { every, type Repeated } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import { groupCommits } from "../operations/group-commits.ts";
+import { groupLoads } from "../operations/group-loads.ts";
 import { advanceJobs, hasMoved } from "../operations/jobs/advance-jobs.ts";
 import { runCommand } from "../operations/run-command.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
-import type { ChartRecord } from "../ports/records.ts";
+import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
 import { serviceLimitsOf } from "../projects/service-limits.ts";
 import { abortEnded } from "./abort-ended.ts";
@@ -53,7 +54,7 @@ const DEFAULT_STALL_MS = 30_000;
 const RELEASE_MS = 3_000;
 
 export const DEFAULT_EFFECT_CONCURRENCY = 256;
-/** Between looks at a bulk replay that moves: letters end in milliseconds. */
+/** Polling interval of a running job, for its rate limit and for retried service calls that end. */
 const JOB_LOOK_MS = 50;
 /** Between adding up what was counted; whoever reads counts meanwhile sees what is not added up yet, too. */
 const FOLD_MS = 5_000;
@@ -126,7 +127,11 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     stores,
     onMissingVersion: registration.reportMissing,
   });
-  const operations = { ...parts.operations, lanes: groupCommits(stores.lanes) };
+  const operations = { ...parts.operations, lanes: groupLoads(groupCommits(stores.lanes)) };
+  /** A job issues its next commands as soon as earlier ones end. */
+  const wakeJob = ({ parameters }: CommandRecord): void => {
+    if (parameters.jobId !== undefined) jobs.runIn(0);
+  };
   const sinks = createProjectSinks(options.project, logger, options.onResult);
 
   const limits = serviceLimitsOf(options.project.machines);
@@ -138,8 +143,11 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     relays,
     logger,
     limits: { ...DEFAULT_LIMITS, ...options.limits },
-    runCommand: async ({ command }) =>
-      abortEnded(effects, await runCommand(operations, command)).effects,
+    async runCommand({ command }) {
+      const outcome = await runCommand(operations, command);
+      wakeJob(command);
+      return abortEnded(effects, outcome).effects;
+    },
     onResult(result) {
       if (limits.length > 0 && changesLimited(limits, result)) claims.runIn(0);
       sinks.onResult(result);
@@ -196,6 +204,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     heldShards: () => shards.held(),
     dispatcher,
     onEffects: () => claims.runIn(0),
+    onAnswered: wakeJob,
   });
   const renewals: Repeated = every(
     timings.effectLeaseMs / 3,
@@ -219,7 +228,8 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const jobs: Repeated = every(
     timings.claimMs,
     async () => {
-      if ((await advanceJobs(stores.jobs)).some(hasMoved)) jobs.runIn(JOB_LOOK_MS);
+      const runner = { heldShards: () => shards.held(), run: commands.run };
+      if ((await advanceJobs(stores.jobs, runner)).some(hasMoved)) jobs.runIn(JOB_LOOK_MS);
     },
     logger,
     "bulk replays could not be polled",

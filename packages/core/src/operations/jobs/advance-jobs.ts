@@ -1,16 +1,27 @@
+import type { CommandRecord } from "../../ports/records.ts";
 import type { JobAdvance, ReplayJobStore } from "../../ports/replay-jobs.ts";
 import { decideJob } from "./decide-job.ts";
 
 /** Jobs looked at in one go; more than anybody has at once. */
 const JOBS_MAX = 32;
 
+/** A worker that runs the new commands of its own shards without polling for them. */
+export interface JobRunner {
+  heldShards(): readonly number[];
+  run(claimed: readonly CommandRecord[]): void;
+}
+
 /** Look at every bulk replay once, and let it do what it may. */
-export async function advanceJobs(store: ReplayJobStore): Promise<readonly JobAdvance[]> {
+export async function advanceJobs(
+  store: ReplayJobStore,
+  runner?: JobRunner,
+): Promise<readonly JobAdvance[]> {
   const looked: JobAdvance[] = [];
   while (looked.length < JOBS_MAX) {
     const ids = looked.map(({ id }) => id);
-    const advance = await store.advanceJob(ids, decideJob);
+    const advance = await store.advanceJob(ids, decideJob, runner?.heldShards());
     if (advance === undefined) break;
+    if (advance.claimed !== undefined) runner?.run(advance.claimed);
     looked.push(advance);
   }
   return looked;

@@ -53,7 +53,10 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
     }),
     effects: postgresEffectStore(sql, owner),
     commands: postgresCommandStore(sql, owner),
-    jobs: { advanceJob: (exceptIds, decide) => advanceJob(sql, project, exceptIds, decide) },
+    jobs: {
+      advanceJob: (exceptIds, decide, shards = []) =>
+        advanceJob(sql, { project, workerId, shards }, exceptIds, decide),
+    },
     workers: {
       ...workers,
       leave: async () => {

@@ -4,7 +4,8 @@ import {
   auditHash,
 } from "../../../operations/audit-chain.ts";
 import type { AuditEntry } from "../../../ports/step-commit.ts";
-import type { Sql } from "../sql.ts";
+import type { Sql, SqlSession } from "../sql.ts";
+import type { Statement, TextRow } from "../statement.ts";
 
 /** One writer at a time: a chain has one end. Taken in a statement of its own, so that the next one sees the last row. */
 const LOCK_CHAIN = "SELECT pg_advisory_xact_lock(727073, 2)::text"; // as text: Prisma cannot read void
@@ -34,7 +35,32 @@ export async function appendAudit(sql: Sql, entries: readonly AuditEntry[]): Pro
   if (entries.length === 0) return;
   await sql.query("lock audit chain", LOCK_CHAIN);
   const [last] = await sql.query<LastRow>("read audit chain", LAST_ROW);
-  const rows = linked(entries, last ?? { seq: null, hash: null, now: "" });
+  await insertAfter(sql, last ?? { seq: null, hash: null, now: "" }, entries);
+}
+
+/**
+ * Send statements and then {@link appendAudit}, in two round trips. Needs an open transaction.
+ *
+ * @returns the rows of each statement
+ */
+export async function batchWithAudit(
+  sql: SqlSession,
+  operation: string,
+  statements: readonly Statement[],
+  entries: readonly AuditEntry[],
+): Promise<readonly (readonly TextRow[])[]> {
+  const answers = await sql.batch(operation, [
+    ...statements,
+    { operation: "lock audit chain", text: LOCK_CHAIN, values: [] },
+    { operation: "read audit chain", text: LAST_ROW, values: [] },
+  ]);
+  const [seq = null, hash = null, now] = answers.at(-1)?.[0] ?? [];
+  await insertAfter(sql, { seq, hash, now: now ?? "" }, entries);
+  return answers.slice(0, statements.length);
+}
+
+async function insertAfter(sql: Sql, last: LastRow, entries: readonly AuditEntry[]): Promise<void> {
+  const rows = linked(entries, last);
   const column = <Value>(pick: (row: ChainRow) => Value) => rows.map(pick);
   await sql.query("append audit", INSERT_ROWS, [
     column(({ seq }) => seq),
@@ -53,17 +79,24 @@ export async function appendAudit(sql: Sql, entries: readonly AuditEntry[]): Pro
 /** Each row points back to the one before. */
 function linked(entries: readonly AuditEntry[], last: LastRow): readonly ChainRow[] {
   const rows: ChainRow[] = [];
-  for (const { detail: facts, ...entry } of entries) {
-    const before = rows.at(-1) ?? { seq: last.seq ?? "0", hash: last.hash ?? AUDIT_GENESIS_HASH };
-    const seq = (BigInt(before.seq) + 1n).toString();
+  let seq = BigInt(last.seq ?? "0");
+  for (const { actor, action, target, reason = null, outcome, detail } of entries) {
+    seq += 1n;
+    const prevHash = rows.at(-1)?.hash ?? last.hash ?? AUDIT_GENESIS_HASH;
     const row = {
-      ...entry,
-      seq,
+      seq: seq.toString(),
       at: last.now,
-      detail: JSON.stringify(facts),
-      prevHash: before.hash,
+      actor,
+      action,
+      target,
+      reason,
+      outcome,
+      detail: JSON.stringify(detail),
+      prevHash,
+      hash: "",
     };
-    rows.push({ ...row, hash: auditHash(row) });
+    row.hash = auditHash(row);
+    rows.push(row);
   }
   return rows;
 }

@@ -1,7 +1,7 @@
 import { gather } from "../../../kernel/gather.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { StepCommit } from "../../../ports/step-commit.ts";
-import { appendAudit } from "../audit/append-audit.ts";
+import { batchWithAudit } from "../audit/append-audit.ts";
 import { conflictOf } from "../checked.ts";
 import { deliveredProjects, fedTopics, WRITE_EVENTS } from "../outbox/write-step-events.ts";
 import type { SqlPool } from "../sql.ts";
@@ -78,9 +78,7 @@ function run(
 ): Promise<Answers> {
   const audit = gather(commits, (commit) => commit.audit);
   if (audit.length === 0) return pool.batch("commit steps", statements);
-  return pool.transaction("commit steps", async (sql) => {
-    const answers = await sql.batch("commit steps", statements);
-    await appendAudit(sql, audit);
-    return answers;
-  });
+  return pool.transaction("commit steps", (sql) =>
+    batchWithAudit(sql, "commit steps", statements, audit),
+  );
 }

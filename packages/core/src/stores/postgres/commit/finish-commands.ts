@@ -1,16 +1,23 @@
 import type { Settlement } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
+import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 
-const FINISH_COMMANDS = checked(
-  "operator command",
-  `
+/** `|| ''` keeps the planner from scanning the index of open commands, which it takes for empty, once per row. */
+const FINISH_COMMANDS = overRows(
+  "finish commands",
+  { id: "text", status: "text", result: "json" },
+  (rows) =>
+    checked(
+      "operator command",
+      `
   UPDATE sagascope.operator_command c
-  SET status = s.status, result = s.result::json, finished_at = clock_timestamp(), claimed_until = NULL,
+  SET status = s.status, result = s.result, finished_at = clock_timestamp(), claimed_until = NULL,
       parameters = CASE WHEN c.parameters -> 'edit' IS NULL THEN c.parameters ELSE '{}'::json END
-  FROM unnest($1::text[], $2::text[], $3::text[]) AS s (id, status, result)
-  WHERE c.id = s.id AND c.status = 'running'`,
-  4,
+  FROM ${rows} s
+  WHERE c.id = s.id AND c.status || '' = 'running'`,
+      4,
+    ),
 );
 
 /** A replayed call is on its way: the command stays open, shows what is known, and needs no lease, since the call has one. */
@@ -36,13 +43,8 @@ type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 /** Fails if a command was already finished: a replay happens once. What an edit put in may be secret, and is not kept. */
 export function finishCommands(finished: readonly Of<"command-finished">[]): readonly Statement[] {
   if (finished.length === 0) return [];
-  const values = [
-    finished.map((settlement) => settlement.commandId),
-    finished.map((settlement) => settlement.status),
-    finished.map((settlement) => JSON.stringify(settlement.result)),
-    finished.length,
-  ];
-  return [{ operation: "finish commands", text: FINISH_COMMANDS, values }];
+  const rows = finished.map((one) => [one.commandId, one.status, JSON.stringify(one.result)]);
+  return [FINISH_COMMANDS(rows, finished.length)];
 }
 
 /** Fails if a command was already finished: a call starts over once for it. */

@@ -5,7 +5,10 @@ import type { Sql } from "../sql.ts";
 const LETTER_COLUMNS =
   "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, sealed, occurrences, resolved_at";
 
-const FIND_LETTER = `SELECT ${LETTER_COLUMNS} FROM sagascope.dead_letter WHERE id = $1 AND project = $2`;
+const FIND_LETTERS = `
+  SELECT l.* FROM unnest($1::text[]) AS k (letter_id),
+    LATERAL (SELECT ${LETTER_COLUMNS}, project FROM sagascope.dead_letter WHERE id = k.letter_id OFFSET 0) l
+  WHERE l.project = $2`;
 
 const LIST_OPEN_LETTERS = `
   SELECT ${LETTER_COLUMNS} FROM sagascope.dead_letter
@@ -33,14 +36,15 @@ interface Row {
   readonly resolved_at: Date | null;
 }
 
-/** A letter as replaying needs it, the sealed original included: for workers only. */
-export async function findLetter(
+/** Dead letters with their sealed originals, for workers only: one answer per id, in order. */
+export async function findLetters(
   sql: Sql,
   project: string,
-  letterId: string,
-): Promise<LetterRecord | undefined> {
-  const [row] = await sql.query<Row>("find dead letter", FIND_LETTER, [letterId, project]);
-  return row === undefined ? undefined : toLetter(row);
+  letterIds: readonly string[],
+): Promise<readonly (LetterRecord | undefined)[]> {
+  const rows = await sql.query<Row>("find dead letters", FIND_LETTERS, [letterIds, project]);
+  const byId = new Map(rows.map((row) => [row.id, toLetter(row)]));
+  return letterIds.map((id) => byId.get(id));
 }
 
 /** The letters of an instance that nobody has dealt with, oldest first. */

@@ -2,6 +2,9 @@ import type { JsonObject } from "../../../kernel/json.ts";
 import type { CommandRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
+/** Long enough for any dry run; a worker that dies holds a command no longer. */
+export const COMMAND_LEASE_MS = 15_000;
+
 /** A command whose worker died is claimed again once its lease runs out; what it does is safe to begin twice. */
 const CLAIM_COMMANDS = `
   WITH claimed AS (

@@ -1,13 +1,15 @@
+import { StoreUnavailableError } from "../../../kernel/errors.ts";
+import { groupCalls, upToWeight } from "../../../kernel/group-calls.ts";
 import type { CommandStore } from "../../../ports/engine-store.ts";
-import { findLetter } from "../dead-letters/find-letter.ts";
+import { findLetters } from "../dead-letters/find-letter.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
 import type { SqlPool } from "../sql.ts";
-import { claimCommands } from "./claim-commands.ts";
+import { COMMAND_LEASE_MS, claimCommands } from "./claim-commands.ts";
 import { findRevision } from "./find-revision.ts";
 import { findCalls, findWork } from "./find-work.ts";
 
-/** Long enough for any dry run; a worker that dies holds a command no longer. */
-const COMMAND_LEASE_MS = 15_000;
+/** Dead letters that are requested at the same time are read by one statement. */
+const LETTERS_PER_READ_MAX = 100;
 
 const FIND_EFFECT = `SELECT ${EFFECT_COLUMNS} FROM sagascope.effect e WHERE id = $1`;
 
@@ -25,7 +27,12 @@ export function postgresCommandStore(
   return {
     claimCommands: (shards, limit) =>
       claimCommands(sql, { ...owner, leaseMs: COMMAND_LEASE_MS }, shards, limit),
-    findLetter: (letterId) => findLetter(sql, owner.project, letterId),
+    findLetter: groupCalls({
+      run: (letterIds: readonly string[]) => findLetters(sql, owner.project, letterIds),
+      choose: upToWeight(() => 1, LETTERS_PER_READ_MAX),
+      groupsMax: 1,
+      isShared: (error) => error instanceof StoreUnavailableError,
+    }),
 
     findEffect: async (effectId) => {
       const [row] = await sql.query<EffectRow>("find service call", FIND_EFFECT, [effectId]);

@@ -4,7 +4,7 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 import { endItems } from "./end-items.ts";
-import { handOut } from "./hand-out.ts";
+import { type Claimant, handOut } from "./hand-out.ts";
 import { JOB_COLUMNS, type JobRow, toJobRecord } from "./job-columns.ts";
 import { writeJob } from "./write-job.ts";
 
@@ -20,43 +20,47 @@ const TAKE_JOB = `
   WHERE j.project = $1 AND (j.state = 'running' OR j.open > 0) AND j.id <> ALL ($2::text[])
   ORDER BY j.looked_at NULLS FIRST LIMIT 1 FOR UPDATE OF j SKIP LOCKED`;
 
-const WAKE = `SELECT pg_notify('${COMMANDS_CHANNEL}', $1)`;
-const HINT = `SELECT pg_notify('sagascope_change', '{"d":1}')`;
+/** Notifies the console, and the workers of project `$1` unless it is null. */
+const NOTIFY = `
+  SELECT pg_notify('sagascope_change', '{"d":1}'),
+         CASE WHEN $1::text IS NOT NULL THEN pg_notify('${COMMANDS_CHANNEL}', $1) END`;
 
 /** Look at one job: see what ended, decide, hand letters out. */
 export async function advanceJob(
   pool: SqlPool,
-  project: string,
+  worker: Claimant & { readonly project: string },
   exceptIds: readonly string[],
   decide: (job: ReplayJobRecord) => JobDecision,
 ): Promise<JobAdvance | undefined> {
+  const { project } = worker;
   const jobs = await pool.query("look for replay jobs", HAS_JOBS, [project, exceptIds]);
   if (jobs.length === 0) return undefined;
   return pool.transaction("advance replay job", async (sql) => {
     const [row] = await sql.query<JobRow>("take replay job", TAKE_JOB, [project, exceptIds]);
-    return row === undefined ? undefined : advance(sql, row, decide);
+    return row === undefined ? undefined : advance(sql, worker, row, decide);
   });
 }
 
 async function advance(
   sql: Sql,
+  worker: Claimant,
   row: JobRow,
   decide: (job: ReplayJobRecord) => JobDecision,
 ): Promise<JobAdvance> {
   const before = toJobRecord(row);
   const seen = await endItems(sql, row.no, before);
   const decision = decide(seen.job);
-  const given = await handOut(sql, row.no, seen.job, decision.handOut);
+  const given = await handOut(sql, row.no, seen.job, decision.handOut, worker);
   await writeJob(sql, row.no, given.job, decision, given.handedOut);
   if (decision.state !== before.state && !before.dryRun) {
     await appendAudit(sql, [changeAudit(given.job, decision)]);
   }
-  if (given.handedOut > 0) await sql.query("wake workers", WAKE, [before.project]);
-  if (seen.ended + given.handedOut > 0 || decision.state !== before.state) {
-    await sql.query("hint at changes", HINT);
+  const { handedOut, claimed } = given;
+  if (seen.ended + handedOut > 0 || decision.state !== before.state) {
+    await sql.query("wake workers", NOTIFY, [handedOut > claimed.length ? before.project : null]);
   }
-  const { id } = before;
-  return { id, ended: seen.ended, handedOut: given.handedOut, state: decision.state };
+  const advanced = { id: before.id, ended: seen.ended, handedOut, state: decision.state };
+  return claimed.length === 0 ? advanced : { ...advanced, claimed };
 }
 
 /** What a job did by itself. */

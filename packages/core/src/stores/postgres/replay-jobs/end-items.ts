@@ -2,6 +2,7 @@ import { isSuccess, withEnded } from "../../../operations/jobs/count-job.ts";
 import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { Sql } from "../sql.ts";
 import { holdBack, passTurns } from "./pass-turns.ts";
+import { updateItems } from "./update-items.ts";
 
 /** A command that is gone was taken away by somebody: nobody knows what came of it. */
 const LIST_ENDED = `
@@ -10,10 +11,11 @@ const LIST_ENDED = `
   FROM sagascope.replay_item i LEFT JOIN sagascope.operator_command c ON c.id = i.command_id
   WHERE i.job_no = $1 AND i.state = 'open' AND (c.id IS NULL OR c.status NOT IN ('waiting', 'running'))`;
 
-const END_ITEMS = `
-  UPDATE sagascope.replay_item i SET state = e.state, outcome = e.outcome
-  FROM unnest($2::int[], $3::text[], $4::text[]) AS e (ordinal, state, outcome)
-  WHERE i.job_no = $1 AND i.ordinal = e.ordinal AND i.state = 'open'`;
+const END_ITEMS = updateItems(
+  "state = k.state, outcome = k.outcome",
+  "unnest($2::int[], $3::text[], $4::text[]) AS k (ordinal, state, outcome)",
+  "m.ordinal = k.ordinal",
+);
 
 interface EndedRow {
   readonly ordinal: number;

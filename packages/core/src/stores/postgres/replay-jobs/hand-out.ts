@@ -1,12 +1,15 @@
 import { newId } from "../../../kernel/ids.ts";
 import { withHandedOut } from "../../../operations/jobs/count-job.ts";
+import type { CommandRecord } from "../../../ports/records.ts";
 import { isBulkAction, type ReplayJobRecord } from "../../../ports/replay-jobs.ts";
+import { COMMAND_LEASE_MS } from "../operations/claim-commands.ts";
 import type { Sql } from "../sql.ts";
 import { passTurns, type Turn } from "./pass-turns.ts";
 
 /** A dead letter that was resolved or deleted meanwhile is skipped. */
 const PICK_LETTERS = `
-  SELECT i.ordinal, i.lane, i.turn, l.subject, l.id IS NOT NULL AND l.resolved_at IS NULL AS is_open,
+  SELECT i.ctid AS address, i.ordinal, i.lane, i.turn, l.subject, coalesce(l.machine_id, l.consumer) AS machine_id,
+         l.id IS NOT NULL AND l.resolved_at IS NULL AS is_open,
          json_build_object('letterId', i.letter_id) AS target, json_build_object('jobId', $5::text) AS parameters
   FROM sagascope.replay_item i LEFT JOIN sagascope.dead_letter l ON l.id = i.letter_id
   WHERE i.job_no = $1 AND i.state = 'ready' ORDER BY i.ordinal LIMIT $2`;
@@ -16,37 +19,57 @@ const PICK_LETTERS = `
  * after this statement. The parameters are joined as text, because jsonb would reorder a payload's keys.
  */
 const PICK_INSTANCES = `
-  SELECT i.ordinal, i.lane, i.turn, i.subject,
+  SELECT i.address, i.ordinal, i.lane, i.turn, i.subject, s.machine_id,
          EXISTS (SELECT FROM sagascope.instance n
                  WHERE n.machine_id = s.machine_id AND n.subject = i.subject AND n.revision = i.revision) AS is_open,
          json_build_object('machineId', s.machine_id, 'subject', i.subject) AS target,
          (left(json_build_object('jobId', $5::text, 'ifRevision', i.revision)::text, -1)
            || CASE s.parameters::text WHEN '{}' THEN '}' ELSE ',' || substr(s.parameters::text, 2) END)::json AS parameters
-  FROM (SELECT * FROM sagascope.replay_item WHERE job_no = $1 AND state = 'ready' ORDER BY ordinal LIMIT $2) i
+  FROM (SELECT ctid AS address, * FROM sagascope.replay_item WHERE job_no = $1 AND state = 'ready' ORDER BY ordinal LIMIT $2) i
   JOIN sagascope.letter_selection s ON s.no = (SELECT selection_no FROM sagascope.replay_job WHERE no = $1)`;
 
-/** What is not skipped becomes a command like any other. */
+/** What is not skipped becomes a command like any other. Those of the shards `$12` are written as claimed by worker `$11`. */
 const handOutText = (pick: string): string => `
-  WITH picked AS MATERIALIZED (${pick}
-  ), named AS MATERIALIZED (
-    SELECT p.*, ids.id AS command_id
-    FROM (SELECT picked.*, row_number() OVER (ORDER BY ordinal) AS n FROM picked WHERE is_open) p
-    JOIN unnest($3::text[]) WITH ORDINALITY AS ids (id, n) ON ids.n = p.n
+  WITH picked AS MATERIALIZED (
+    SELECT p.*, CASE WHEN is_open THEN ($3::text[])[row_number() OVER (ORDER BY ordinal)] END AS command_id,
+           sagascope.shard_of(subject) AS shard, is_open AND sagascope.shard_of(subject) = ANY ($12::smallint[]) AS is_claimed
+    FROM (${pick}) p
   ), written AS (
     INSERT INTO sagascope.operator_command
-      (id, project, kind, target, parameters, dry_run, force, reason, actor, shard)
-    SELECT command_id, $4, $10, target, parameters, $6, $7, $8, $9, sagascope.shard_of(subject)
-    FROM named
+      (id, project, kind, target, parameters, dry_run, force, reason, actor, shard, status, claimed_by, claimed_until)
+    SELECT command_id, $4, $10, target, parameters, $6, $7, $8, $9, shard,
+           CASE WHEN is_claimed THEN 'running' ELSE 'waiting' END, CASE WHEN is_claimed THEN $11::text END,
+           CASE WHEN is_claimed THEN clock_timestamp() + interval '${COMMAND_LEASE_MS} milliseconds' END
+    FROM picked WHERE is_open
   ), marked AS (
     UPDATE sagascope.replay_item i
-    SET state = CASE WHEN p.is_open THEN 'open' ELSE 'skipped' END, command_id = named.command_id
-    FROM picked p LEFT JOIN named ON named.ordinal = p.ordinal
-    WHERE i.job_no = $1 AND i.ordinal = p.ordinal
+    SET state = CASE WHEN p.is_open THEN 'open' ELSE 'skipped' END, command_id = p.command_id
+    FROM picked p WHERE i.ctid = p.address
   )
-  SELECT lane, turn, is_open AS "isOpen" FROM picked`;
+  SELECT lane, turn, is_open AS "isOpen", is_claimed AS "isClaimed", command_id AS id, target, parameters,
+         machine_id AS "machineId", subject
+  FROM picked ORDER BY ordinal`;
 
-interface PickedRow extends Turn {
+const HAND_OUT_LETTERS = handOutText(PICK_LETTERS);
+const HAND_OUT_INSTANCES = handOutText(PICK_INSTANCES);
+
+/** The worker that advances a job, and the shards whose commands it runs itself. */
+export interface Claimant {
+  readonly workerId: string;
+  readonly shards: readonly number[];
+}
+
+interface PickedRow extends Turn, Pick<CommandRecord, "id" | "target" | "parameters"> {
   readonly isOpen: boolean;
+  readonly isClaimed: boolean;
+  readonly machineId: string;
+  readonly subject: string;
+}
+
+interface HandedOut {
+  readonly job: ReplayJobRecord;
+  readonly handedOut: number;
+  readonly claimed: readonly CommandRecord[];
 }
 
 /** Give the next letters to the workers. */
@@ -55,9 +78,10 @@ export async function handOut(
   jobNo: number,
   job: ReplayJobRecord,
   limit: number,
-): Promise<{ readonly job: ReplayJobRecord; readonly handedOut: number }> {
-  if (limit <= 0) return { job, handedOut: 0 };
-  const text = handOutText(isBulkAction(job.kind) ? PICK_INSTANCES : PICK_LETTERS);
+  claimant: Claimant,
+): Promise<HandedOut> {
+  if (limit <= 0) return { job, handedOut: 0, claimed: [] };
+  const text = isBulkAction(job.kind) ? HAND_OUT_INSTANCES : HAND_OUT_LETTERS;
   const picked = await sql.query<PickedRow>("hand letters out", text, [
     jobNo,
     limit,
@@ -69,9 +93,28 @@ export async function handOut(
     job.reason ?? null,
     job.actor,
     job.kind,
+    claimant.workerId,
+    claimant.shards,
   ]);
   const skipped = picked.filter(({ isOpen }) => !isOpen);
   await passTurns(sql, jobNo, skipped);
   const handedOut = picked.length - skipped.length;
-  return { job: withHandedOut(job, handedOut, skipped.length), handedOut };
+  const claimed = picked.filter(({ isClaimed }) => isClaimed).map((row) => commandOf(job, row));
+  return { job: withHandedOut(job, handedOut, skipped.length), handedOut, claimed };
+}
+
+function commandOf(job: ReplayJobRecord, row: PickedRow): CommandRecord {
+  const { kind, dryRun, force, reason, actor } = job;
+  const { id, target, parameters, machineId, subject } = row;
+  const command = {
+    id,
+    kind,
+    target,
+    parameters,
+    dryRun,
+    force,
+    actor,
+    lane: { machineId, subject },
+  };
+  return reason === undefined ? command : { ...command, reason };
 }

@@ -1,14 +1,13 @@
 import type { Sql } from "../sql.ts";
+import { updateItems } from "./update-items.ts";
 
-const PASS_TURNS = `
-  UPDATE sagascope.replay_item i SET state = 'ready'
-  FROM unnest($2::int[], $3::int[]) AS t (lane, turn)
-  WHERE i.job_no = $1 AND i.lane = t.lane AND i.turn = t.turn + 1 AND i.state = 'blocked'`;
+const TURNS = "unnest($2::int[], $3::int[]) AS k (lane, turn)";
 
-const HOLD_BACK = `
-  UPDATE sagascope.replay_item i SET state = 'held'
-  FROM unnest($2::int[], $3::int[]) AS t (lane, turn)
-  WHERE i.job_no = $1 AND i.lane = t.lane AND i.turn > t.turn AND i.state = 'blocked'
+const PASS_TURNS = `${updateItems("state = 'ready'", TURNS, "m.lane = k.lane AND m.turn = k.turn + 1")}
+    AND found.state = 'blocked'`;
+
+const HOLD_BACK = `${updateItems("state = 'held'", TURNS, "m.lane = k.lane AND m.turn > k.turn")}
+    AND found.state = 'blocked'
   RETURNING i.ordinal`;
 
 /** A letter's place among those of its subject. */

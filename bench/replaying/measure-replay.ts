@@ -1,0 +1,89 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  freezeSelection,
+  fromPgPool,
+  type SqlPool,
+  startReplayJob,
+} from "@sagascope/core/postgres";
+import { openBenchEngine } from "../contenders/bench-engine.ts";
+import { benchProject, COMMANDS, COUNT_AND_PUBLISH } from "../contenders/bench-project.ts";
+import { type Timing, timed } from "./timed.ts";
+
+const POLL_MS = 50;
+const IS_RUNNING = "SELECT FROM sagascope.replay_job WHERE id = $1 AND state = 'running'";
+
+/** Dead letters of the event that the transition benchmark sends. The first `$3` share a cause. */
+const WRITE_LETTERS = `
+  INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, machine_id, subject, topic,
+    event_type, envelope_id, attempts, errors, fingerprint, cause_title, envelope, captured_at)
+  SELECT 'l-' || n, $4, 'ledger', 'envelope:e-' || n, 'envelope', 'max_attempts', 'ledger',
+    's-' || n % $2::int, $5, $6::text, 'e-' || n, 5, '[]',
+    CASE WHEN n <= $3::int THEN 'fixed' ELSE 'open' END, 'the bank is unavailable',
+    json_build_object('specversion', '1.0', 'id', 'e-' || n, 'type', $6::text, 'source', '/bench', 'subject',
+      's-' || n % $2::int, 'data', json_build_object('n', n)),
+    clock_timestamp() - interval '1 day' + n * interval '1 millisecond'
+  FROM generate_series(1, $1::int) n`;
+
+const COUNT_WORK = `
+  SELECT (SELECT count(*) FROM sagascope.dead_letter WHERE resolution = 'replayed')::int AS resolved,
+         (SELECT count(*) FROM sagascope.event WHERE direction = 'published')::int AS published,
+         (SELECT count(*) FROM sagascope.audit WHERE action = 'replay' AND outcome = 'processed')::int AS audited`;
+
+/** The size of one bulk replay. */
+export interface ReplayTask {
+  /** Stored dead letters, including those that are not replayed. */
+  readonly letters: number;
+  readonly replayed: number;
+  readonly subjects: number;
+  /** Undefined: the product's default. */
+  readonly parallel: number | undefined;
+}
+
+/** The steps of one bulk replay. */
+export interface ReplayTimings {
+  readonly freeze: Timing;
+  readonly start: Timing;
+  readonly replay: Timing;
+}
+
+/**
+ * Replay dead letters on one worker in an empty database. The job has its default canary and failure limit.
+ *
+ * @throws {Error} unless every dead letter was resolved, audited and published its event
+ */
+export async function measureReplay(databaseUrl: string, task: ReplayTask): Promise<ReplayTimings> {
+  const { letters, subjects, replayed, parallel } = task;
+  const project = benchProject(async () => {});
+  const engine = await openBenchEngine(databaseUrl, project);
+  try {
+    const sql = fromPgPool(engine.pool);
+    const names = [project.name, COMMANDS, COUNT_AND_PUBLISH];
+    await engine.pool.query(WRITE_LETTERS, [letters, subjects, replayed, ...names]);
+    await engine.pool.query("ANALYZE sagascope.dead_letter");
+    const actor = "bench";
+    const [freeze, { id: selectionId, hash }] = await timed(() =>
+      freezeSelection(sql, { project: project.name, filter: { cause: "fixed" }, actor }),
+    );
+    const [start, jobId] = await timed(() =>
+      startReplayJob(sql, {
+        ...{ selectionId, hash, actor, reason: "a benchmark", dryRun: false },
+        ...(parallel === undefined ? {} : { parallel }),
+      }),
+    );
+    const [replay] = await timed(async () => {
+      await engine.start();
+      await jobEnd(sql, jobId);
+    });
+    const [done = {}] = await sql.query<Record<string, number>>("count the work", COUNT_WORK);
+    if (Object.values(done).some((count) => count !== replayed)) {
+      throw new Error(`${replayed} replays led to ${JSON.stringify(done)}`);
+    }
+    return { freeze, start, replay };
+  } finally {
+    await engine.close();
+  }
+}
+
+async function jobEnd(sql: SqlPool, jobId: string): Promise<void> {
+  while ((await sql.query("poll the job", IS_RUNNING, [jobId])).length > 0) await sleep(POLL_MS);
+}
