@@ -39,7 +39,8 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
       export default defineProject({
         name: "ops",
         topics: ["in"],
-        deadLetterSources: [{ name: "billing", url, queue: "${dlq}" }, { name: "typo", url, queue: "${dlq}x" }],
+        deadLetterSources: [{ name: "billing", url, queue: "${dlq}" }, { name: "typo", url, queue: "${dlq}x" },
+          { name: "loop", url, queue: "${origin}", replayTo: "${origin}" }],
         intakes: [{ broker, from: "${origin}", topic: "in" }, { broker, from: { queue: "${origin}x" }, topic: "in" }],
       });`,
     );
@@ -47,6 +48,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     expect(findings.slice(1).map(({ state, found }) => `${state}: ${found}`)).toEqual([
       `ok: rabbitmq '${dlq}' exists with 2 message(s); importing removes messages from the queue`,
       `problem: rabbitmq: queue '${dlq}x' does not exist`,
+      `problem: replayTo '${origin}' is the dead-letter queue of source 'loop', so a replay would be imported again`,
       `warning: uses its own 'sagascope.${origin}.0', not the existing queue '${origin}'`,
       `problem: rabbitmq: queue '${origin}x' does not exist`,
     ]);
@@ -79,9 +81,10 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     expect((await dlq("replay", letters[0].id, "--edit", edit)).stderr).toContain(
       "an imported message is replayed byte for byte and cannot be edited",
     );
-    expect((await dlq("put-back", "--source", "biling")).stdout).toBe(
-      "no open dead letters have the source 'biling'",
-    );
+    expect(await dlq("put-back", "--source", "biling")).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("is named 'biling'; known sources: billing"),
+    });
     const putBack = ["put-back", "--source", "billing"];
     expect(await dlq(...putBack)).toMatchObject({
       code: 2,
@@ -96,5 +99,9 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
       "put back 2 dead letter(s)",
     );
     expect(await waiting()).toBe(2);
+    expect(await dlq(...putBack)).toMatchObject({
+      code: 0,
+      stdout: "no open dead letters have the source 'billing'",
+    });
   });
 });

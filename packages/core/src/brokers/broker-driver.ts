@@ -23,6 +23,8 @@ export interface BrokerDriver {
   ping?(): Promise<void>;
   /** The names used for a topic on the server, for AsyncAPI bindings. Does not connect. */
   readonly layoutOf?: (topic: string) => TopicLayout;
+  /** See `Broker.checkTopic`. */
+  readonly checkTopic?: (topic: string) => Promise<void>;
   readonly existing?: ExistingDriver;
   close(): Promise<void>;
 }
@@ -106,7 +108,7 @@ export interface ExistingDriver {
   ): Omit<BrokerInput, "subscribe"> & { open(inflow: Inflow): BrokerSource };
   output(address: BrokerAddress): Endpoint & { publish(message: AddressedMessage): Promise<void> };
   /** The addresses that a user who names this topic may have meant. Absent if topics keep their names. */
-  namesakes?(topic: string): readonly BrokerAddress[];
+  namesakes?(topic: string): readonly BrokerAddress[] | Promise<readonly BrokerAddress[]>;
 }
 
 /** A message for an existing address. */

@@ -59,6 +59,12 @@ export interface Broker {
   input?(address: BrokerAddress, group: string): BrokerInput;
   /** The same to publish to. */
   output?(address: BrokerAddress): BrokerOutput;
+  /**
+   * Check that a topic could be created, without creating it.
+   *
+   * @throws {InvalidConfigError} if something on the server prevents that
+   */
+  checkTopic?(topic: string): Promise<void>;
   /** An existing queue or stream with a topic's name, with or without the broker's prefix, which `subscribe` and `publish` do not use. */
   findNamesake?(topic: string): Promise<BrokerAddress | undefined>;
   /** Envelopes received and buffered, not yet dispatched. */

@@ -101,7 +101,7 @@ export function createBroker(
       };
     },
     async findNamesake(topic) {
-      for (const address of existing.namesakes?.(topic) ?? []) {
+      for (const address of (await existing.namesakes?.(topic)) ?? []) {
         try {
           await existing.input({ ...address, dedicated: true }, "").check();
           return address;
@@ -133,6 +133,7 @@ export function createBroker(
     createTopics: (topics) => driver.createTopics(topics),
     ...(askDriver === undefined ? {} : { ping: () => ping(askDriver) }),
     ...(driver.layoutOf === undefined ? {} : { layoutOf: driver.layoutOf }),
+    ...(driver.checkTopic === undefined ? {} : { checkTopic: driver.checkTopic }),
     health: () => ({
       ...watch.health(),
       inFlight: all().reduce((sum, subscription) => sum + subscription.inFlight(), 0),

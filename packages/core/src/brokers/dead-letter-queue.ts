@@ -11,6 +11,8 @@ export interface DeadLetterQueue {
   readonly name: string;
   /** What importing does to it, as a clause for `doctor`: `removes messages from the queue`. */
   readonly importEffect: string;
+  /** The destination that delivers to this queue itself, if there is one. Replays to it are refused. */
+  readonly ownDestination?: string;
   /** Check that it exists, without reading or creating anything. */
   inspect(): Promise<{ readonly messages?: number }>;
   /** Start reading. Several readers may be open, in any process; a message may then reach more than one. */

@@ -7,7 +7,7 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import { allowsDestination } from "../projects/dead-letter-source.ts";
+import { allowsDestination, problemOfLoop } from "../projects/dead-letter-source.ts";
 import { type Finding, finding, sumUp } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { dealtWith } from "./plan-handover-replay.ts";
@@ -86,6 +86,8 @@ async function prepare(
   const to = source.replayTo ?? origin.failedIn;
   if (to === undefined)
     return refused("the message names no destination on this broker: set 'replayTo' on its source");
+  const loop = problemOfLoop(source, queue, to);
+  if (loop !== undefined) return refused(loop);
   if (source.replayTo === undefined && !allowsDestination(source, to))
     return refused(`'${to}' is not in the allowedDestinations of source '${source.name}'`);
   return { kind: "ready", stored, redelivery: await queue.planReplay(stored, to, marker) };

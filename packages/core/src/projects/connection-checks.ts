@@ -1,6 +1,7 @@
 import type { Broker } from "../brokers/broker.ts";
 import { addressName } from "../brokers/broker-address.ts";
-import { openDeadLetterQueue } from "./dead-letter-source.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
+import { openDeadLetterQueue, problemOfLoop } from "./dead-letter-source.ts";
 import { inputOf, isBrokerPublish } from "./intake.ts";
 import type { ProjectDefinition } from "./project.ts";
 
@@ -8,7 +9,7 @@ import type { ProjectDefinition } from "./project.ts";
 export interface ConnectionCheck {
   /** For people: `intake from queue 'orders'`. */
   readonly what: string;
-  /** If false, `run` only looks for a likely mistake. */
+  /** If false, `run` only looks for a mistake, and a failure does not stop a worker from starting. */
   readonly mustExist: boolean;
   /**
    * @returns undefined if there is nothing to report
@@ -30,7 +31,12 @@ function sourceChecks({ name, deadLetterSources = [] }: Checked): ConnectionChec
     mustExist: true,
     async run() {
       const queue = openDeadLetterQueue(name, source);
-      const { messages } = await queue.inspect().finally(() => queue.close());
+      const loop = problemOfLoop(source, queue, source.replayTo);
+      const inspected =
+        loop === undefined
+          ? queue.inspect()
+          : Promise.reject(new InvalidConfigError("replayTo", loop));
+      const { messages } = await inspected.finally(() => queue.close());
       const count = messages === undefined ? "" : ` with ${messages} message(s)`;
       const paused = source.paused ? " (paused)" : "";
       const effect = `importing ${queue.importEffect}${paused}`;
@@ -69,6 +75,7 @@ function namesakeCheck(what: string, broker: Broker, topic: string): ConnectionC
     what,
     mustExist: false,
     async run() {
+      await broker.checkTopic?.(topic);
       const namesake = await broker.findNamesake?.(topic);
       if (namesake === undefined) return undefined;
       const own = broker.layoutOf?.(topic).addresses[0];

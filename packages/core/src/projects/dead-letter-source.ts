@@ -57,6 +57,17 @@ export function allowsDestination(source: DeadLetterSourceDefinition, name: stri
   return source.allowedDestinations?.some(matches) ?? true;
 }
 
+/** Why a replay to this destination would loop; undefined if it would not. */
+export function problemOfLoop(
+  source: DeadLetterSourceDefinition,
+  queue: DeadLetterQueue,
+  destination: string | undefined,
+): string | undefined {
+  return destination === undefined || destination !== queue.ownDestination
+    ? undefined
+    : `'${destination}' is the dead-letter queue of source '${source.name}', so a replay would be imported again`;
+}
+
 /** @throws {InvalidProjectError} naming the setting that cannot be used */
 export function requireDeadLetterSources(sources: readonly DeadLetterSourceDefinition[]): void {
   for (const [index, source] of sources.entries()) {

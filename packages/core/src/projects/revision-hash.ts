@@ -6,8 +6,8 @@ import { redactionRulesOf } from "./redaction-rules.ts";
 import { subscriptionsOf } from "./subscriptions.ts";
 
 /**
- * Identifies what a project declares to the database: charts, routes, relays, feeds, observers and redaction rules. Code, addresses
- * and the order of declarations are left out, so that all workers of one deploy agree.
+ * Identifies what a project declares to the database: charts, routes, relays, feeds, observers, sources and redaction rules. Code,
+ * addresses and the order of declarations are left out, so that all workers of one deploy agree.
  */
 export function revisionHashOf(project: Project): string {
   const lists: readonly (readonly unknown[])[] = [
@@ -21,8 +21,10 @@ export function revisionHashOf(project: Project): string {
   const searchable = project.machines.flatMap((one) =>
     (one.searchable ?? []).map((field) => [machineIdOf(one), field]),
   );
-  // Left out when empty, so that projects without searchable fields keep their hash.
-  const sorted = (searchable.length === 0 ? lists : [...lists, searchable]).map((list) =>
+  const sources = (project.deadLetterSources ?? []).map(({ name }) => name);
+  // Left out when empty, so that projects without them keep their hash.
+  const optional = [searchable, sources].filter((list) => list.length > 0);
+  const sorted = [...lists, ...optional].map((list: readonly unknown[]) =>
     list.map((entry) => JSON.stringify(entry)).sort(),
   );
   return createHash("sha256").update(JSON.stringify(sorted)).digest("hex");

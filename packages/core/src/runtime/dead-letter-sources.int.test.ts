@@ -5,6 +5,7 @@ import { rabbitMqDeadLetters } from "../brokers/rabbitmq/rabbitmq-dead-letters.t
 import type { ReplayReport } from "../operations/replay-report.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 import { defineProject } from "../projects/define-project.ts";
+import { createSignalReader } from "../stores/postgres/alerts/read-signals.ts";
 import {
   awaitCommand,
   freezeSelection,
@@ -18,6 +19,7 @@ import { failingServices } from "../testing/fixtures/failing-services/failing-se
 import { startOutboxService } from "../testing/fixtures/failing-services/outbox-service.ts";
 import { startRabbitService } from "../testing/fixtures/failing-services/rabbitmq-service.ts";
 import { startSqsService } from "../testing/fixtures/failing-services/sqs-service.ts";
+import { replayJobEnd } from "../testing/fixtures/replay-job-end.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import {
   eventually,
@@ -192,6 +194,64 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
         `dead-letter source 'billing': rabbitmq: queue '${dlq}-none' does not exist`,
       );
     context.expect((await channel.checkQueue(dlq)).messageCount).toBe(1);
+  });
+
+  it("refuses to replay into the source's own dead-letter queue", async (context) => {
+    const { expect } = context;
+    const { channel, dlq, adapter } = await closing(context, startRabbitService());
+    const ops = opsProject(context);
+    const loop = `'${dlq}' is the dead-letter queue of source 'billing'`;
+    await expect(ops.start({ adapter, replayTo: dlq })).rejects.toThrow(`replayTo ${loop}`);
+    channel.sendToQueue(dlq, Buffer.from("x"), { headers: { "NServiceBus.FailedQ": dlq } });
+    await ops.start({ adapter });
+    const [letter] = await ops.letters(1);
+    expect((await ops.act(letter.id)).refusals).toEqual([expect.stringContaining(loop)]);
+  });
+
+  it("raises the alert signals for an import, and for a source without a worker", async (context) => {
+    const { expect } = context;
+    const service = await closing(context, startRabbitService());
+    const ops = opsProject(context);
+    const name = uniqueName();
+    const signals = async () =>
+      (await createSignalReader(ops.sql)()).filter(({ subject }) =>
+        [name, ops.project].includes(subject),
+      );
+    await service.publish(service.bodies[0]);
+    await service.consume("fail");
+    const engine = await ops.start({ name, adapter: service.adapter });
+    await ops.letters(1);
+    expect(await signals()).toEqual([{ signal: "new-letter", subject: name, value: 1 }]);
+    await engine.stop();
+    expect(await signals()).toContainEqual({ signal: "no-worker", subject: ops.project, value: 1 });
+  });
+
+  it("replays messages without a subject concurrently in a bulk replay", async (context) => {
+    const service = await closing(context, startRabbitService());
+    const ops = opsProject(context);
+    const headers = { "NServiceBus.FailedQ": service.origin };
+    for (const body of ["a", "b", "c"])
+      service.channel.sendToQueue(service.dlq, Buffer.from(body), { headers });
+    let planned = 0;
+    const adapter: DeadLetterAdapter = (consumer) => {
+      const queue = service.adapter(consumer);
+      return {
+        ...queue,
+        async planReplay(...args) {
+          planned += 1;
+          await eventually("all three in flight", async () => planned === 3);
+          return queue.planReplay(...args);
+        },
+      };
+    };
+    await ops.start({ adapter });
+    await ops.letters(3);
+    const { project, sql } = ops;
+    const { id, hash } = await freezeSelection(sql, { project, filter: {}, actor: "test" });
+    const real = { dryRun: false, actor: "test", reason: "fixed" };
+    const job = await startReplayJob(sql, { selectionId: id, hash, ...real });
+    context.expect(await replayJobEnd(sql, job)).toMatchObject({ state: "done", succeeded: 3 });
+    context.expect((await service.channel.checkQueue(service.origin)).messageCount).toBe(3);
   });
 
   it("keeps header types and properties, and sends to the failed queue alone", async (context) => {

@@ -241,6 +241,25 @@ describe("somebody who may only see one machine", () => {
     expect(await outcomeOf(CLERK, "deadLetters.archive", plain)).toMatch(/^FORBIDDEN: /);
   });
 
+  it("neither sees nor acts on an imported dead letter, as a role without the limit does", async () => {
+    const id = "letter-imported";
+    await seedLetter(database.prisma, {
+      ...{ id, consumer: "billing", machineId: null, source: "external" },
+      ...{ subject: "order-42", eventType: "invoice", fingerprint: "cause-imported" },
+    });
+    const everything = { ...CLERK, permissions: actorAs("admin").permissions };
+    expect(await outcomeOf(everything, "deadLetters.list", { filter: {} })).not.toContain(id);
+    expect(await outcomeOf(everything, "deadLetters.get", { id })).toMatch(/^NOT_FOUND: /);
+    const order = { id, ids: [id], cause: "cause-imported", machine: "billing", reason: "r" };
+    for (const path of mutations)
+      expect(await outcomeOf(everything, path, order), path).toMatch(/^FORBIDDEN: /);
+    const { machines: _none, ...responder } = CLERK;
+    expect(await outcomeOf(responder, "deadLetters.list", { filter: {} })).toContain(id);
+    expect(await call(responder, "replayJobs.preview", { machine: "billing" })).toMatchObject({
+      letters: 1,
+    });
+  });
+
   it("is judged without reading every letter of a cause", async () => {
     const { prisma, pool } = database;
     const like = { consumer: "parcel", eventType: "open.type", fingerprint: "cause-large" };

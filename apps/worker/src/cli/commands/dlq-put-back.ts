@@ -57,6 +57,7 @@ async function putBackAll(door: OperatorDoor, source: string, act: PutBack): Pro
   const done = new Set<string>();
   for (;;) {
     const letters = await door.listLetters(filter);
+    if (letters.length + done.size === 0) await requireSource(door, source);
     for (const { id: letterId } of act.dryRun ? letters.slice(0, 1) : letters) {
       if (done.has(letterId))
         throw new UsageError(`a worker still imports '${source}': restart it with 'paused: true'`);
@@ -66,4 +67,12 @@ async function putBackAll(door: OperatorDoor, source: string, act: PutBack): Pro
     if (act.dryRun) return letters.length;
     if (letters.length === 0) return done.size;
   }
+}
+
+async function requireSource(door: OperatorDoor, source: string): Promise<void> {
+  const known = await door.listSources();
+  if (known.includes(source)) return;
+  const hint =
+    known.length === 0 ? "no project declares one" : `known sources: ${known.join(", ")}`;
+  throw new UsageError(`no dead-letter source is named '${source}'; ${hint}`);
 }

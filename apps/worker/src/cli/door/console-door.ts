@@ -13,6 +13,7 @@ export function consoleDoor(api: ConsoleApi): OperatorDoor {
   return {
     ...consoleEngineDoor(api),
     listLetters: (filter) => listLetters(api, filter),
+    listSources: () => api.query("deadLetters.sources", {}),
     findLetter: (id) => findLetter(api, id),
     act: (act) => performAct(api, act),
     purge: (purge) => api.mutate("deadLetters.purge", purge),

@@ -11,6 +11,7 @@ import {
   freezeSelection,
   listInstanceTargets,
   listLetterGroups,
+  listLetterSources,
   listLetters,
   listReplayItems,
   listReplayJobs,
@@ -37,6 +38,7 @@ export function databaseDoor(
   return {
     ...databaseEngineDoor(sql, actor),
     listLetters: (filter) => listLetters(sql, filter),
+    listSources: () => listLetterSources(sql),
     async findLetter(id) {
       const letter = await findLetterView(sql, id);
       if (letter === undefined) return undefined;

@@ -48,6 +48,8 @@ export interface LetterAct {
  */
 export interface OperatorDoor extends EngineDoor {
   listLetters(filter: LetterListFilter): Promise<readonly LetterSummary[]>;
+  /** The names of the declared dead-letter sources. */
+  listSources(): Promise<readonly string[]>;
   findLetter(id: string): Promise<LetterView | undefined>;
   /** @throws {CommandFailedError} if no worker answered in time */
   act(act: LetterAct): Promise<ReplayReport>;

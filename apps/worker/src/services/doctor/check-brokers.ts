@@ -47,7 +47,7 @@ async function runCheck(
     const { found, advice } = result;
     return [advice === undefined ? ok(what, found) : warning(what, found, advice)];
   } catch (error) {
-    return mustExist ? [judgeBrokerError(what, error)] : [];
+    return mustExist || codeOf(error) === "INVALID_CONFIG" ? [judgeBrokerError(what, error)] : [];
   }
 }
 

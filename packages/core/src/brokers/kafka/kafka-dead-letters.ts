@@ -34,6 +34,7 @@ export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAda
     return {
       kind: NAME,
       name: topic,
+      ownDestination: topic,
       importEffect: "reads through its own consumer group and leaves records in the topic",
       inspect: () => kafka.partitionsOf(topic).then(() => ({})),
       open: () => openReader(kafka, topic, group),

@@ -14,7 +14,7 @@ import { jetStreamConnection, natsName } from "./nats-connection.ts";
 import { isStreamMissing, NAME } from "./nats-errors.ts";
 import { natsExisting } from "./nats-existing.ts";
 import { createNatsSource } from "./nats-source.ts";
-import { checkNatsTopic, makeNatsTopic } from "./nats-topic.ts";
+import { checkNatsTopic, makeNatsTopic, requireFreeSubjects } from "./nats-topic.ts";
 import { moveStrayMessages } from "./stray-messages.ts";
 
 /** NATS JetStream, from server 2.9 on. */
@@ -133,7 +133,12 @@ function natsDriver(options: Settings): BrokerDriver {
         },
       };
     },
-    existing: natsExisting(nats, options),
+    existing: natsExisting(nats, options, (stream) => stream.startsWith(`${prefix}_`)),
+    async checkTopic(topic) {
+      if (options.createsTopics === false) return; // the topic may then use a stream of any name
+      const wanted = { topic, stream: streamOf(topic), subjectPrefix: `${prefix}.${topic}` };
+      await nats.manage(`topic '${topic}'`, (manager) => requireFreeSubjects(manager, wanted));
+    },
     layoutOf: (topic) => ({
       protocol: "nats",
       addresses: perShard(shards, (shard) => subjectOf(topic, shard)),

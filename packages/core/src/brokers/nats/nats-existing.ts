@@ -11,10 +11,15 @@ import { createNatsSource } from "./nats-source.ts";
 /** The server closes a connection whose protocol line exceeds 4,096 bytes. */
 const SUBJECT_BYTES_MAX = 3_500;
 
-/** Existing streams and subjects. An input has a durable consumer of its own, with one message in flight. */
+/**
+ * Existing streams and subjects. An input has a durable consumer of its own, with one message in flight.
+ *
+ * @param isOwn - whether a stream belongs to one of the broker's topics
+ */
 export function natsExisting(
   nats: JetStreamConnection,
   { leaseMs, timeoutMs }: { readonly leaseMs: number; readonly timeoutMs: number },
+  isOwn: (stream: string) => boolean,
 ): ExistingDriver {
   const requireStreamFor = (subject: string, what: string) =>
     nats.manage(what, async ({ streams }) => {
@@ -23,7 +28,14 @@ export function natsExisting(
       return names;
     });
   return {
-    namesakes: (stream) => [{ stream }],
+    async namesakes(topic) {
+      const bySubject = await nats.manage(`topic '${topic}'`, async ({ streams }) => [
+        ...(await streams.names(topic).next()),
+        ...(await streams.names(`${topic}.>`).next()),
+      ]);
+      const others = bySubject.filter((name) => !isOwn(name));
+      return [topic, ...others].map((stream) => ({ stream }));
+    },
     input(address, group) {
       checkAddress(NAME, address, [[["stream"], ["subject", "group", "dedicated"]]]);
       const { stream = "", subject, dedicated } = address;

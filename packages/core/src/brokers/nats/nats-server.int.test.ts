@@ -41,6 +41,20 @@ describe.skipIf(isMissing)(
       ).rejects.toMatchObject({ code: "BROKER_DENIED" });
     });
 
+    it("finds a stream that overlaps a topic's subjects, or captures subjects of its name", async () => {
+      await manager.streams.add({ name: "WIDE", subjects: ["taken.>", "invoices.*"] });
+      await expect(open({ prefix: "taken" }).checkTopic?.("orders")).rejects.toMatchObject({
+        code: "INVALID_CONFIG",
+        message: expect.stringContaining("'taken.orders.*', which overlap those of stream 'WIDE'"),
+      });
+      await open({ prefix: "taken", createsTopics: false }).checkTopic?.("orders");
+      const broker = open();
+      expect(await broker.findNamesake?.("invoices")).toEqual({ stream: "WIDE" });
+      await broker.createTopics(["free"]);
+      await broker.checkTopic?.("free");
+      expect(await broker.findNamesake?.("free")).toBeUndefined();
+    });
+
     it("blames a message over the size limit of the server or the stream", async () => {
       const broker = open();
       const refused = { fault: "message" };

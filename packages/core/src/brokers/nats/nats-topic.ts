@@ -1,4 +1,5 @@
 import type { ConsumerInfo, JetStreamManager } from "@nats-io/jetstream";
+import { InvalidConfigError } from "../../kernel/errors.ts";
 import { shardMismatch } from "../check-broker-options.ts";
 import { isDenied } from "./nats-errors.ts";
 
@@ -53,6 +54,18 @@ export async function makeNatsTopic(
     }
   }
   await checkNatsTopic(manager, wanted); // another client may have created it at the same time
+}
+
+/** @throws {InvalidConfigError} if another stream captures the topic's subjects: JetStream allows one stream per subject */
+export async function requireFreeSubjects(
+  manager: JetStreamManager,
+  { topic, stream, subjectPrefix }: Pick<NatsTopic, "topic" | "stream" | "subjectPrefix">,
+): Promise<void> {
+  const subjects = `${subjectPrefix}.*`;
+  const [other] = (await manager.streams.names(subjects).next()).filter((name) => name !== stream);
+  if (other === undefined) return;
+  const problem = `'${topic}' needs the subjects '${subjects}', which overlap those of stream '${other}': change the topic or the broker's prefix`;
+  throw new InvalidConfigError("topic", problem);
 }
 
 /** @throws {InvalidConfigError} if the topic has another shard count */

@@ -1,3 +1,4 @@
+import type { Replies } from "amqplib";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { checkUrl } from "../check-broker-options.ts";
 import type { DeadLetterAdapter, Redelivery } from "../dead-letter-queue.ts";
@@ -36,9 +37,17 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
     const publishing = rabbitConnection({ ...options, timeoutMs });
     const consuming = rabbitConnection({ ...options, timeoutMs, keepsHeaderBytes: true });
 
+    // Each check opens a channel, so concurrent replays to one queue share it.
+    const checking = new Map<string, Promise<Replies.AssertQueue>>();
     const check = async (name: string) => {
       if (!isAmqpName(name)) throw new BrokerAddressMissingError(NAME, `queue '${name}'`);
-      return consuming.ask(`queue '${name}'`, (channel) => channel.checkQueue(name));
+      const answer =
+        checking.get(name) ??
+        consuming
+          .ask(`queue '${name}'`, (channel) => channel.checkQueue(name))
+          .finally(() => checking.delete(name));
+      checking.set(name, answer);
+      return answer;
     };
 
     const plan = async (to: string, given: RawMessage): Promise<Redelivery> => {
@@ -68,6 +77,7 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
     return {
       kind: NAME,
       name: queue,
+      ownDestination: queue,
       importEffect: "removes messages from the queue",
       inspect: async () => ({ messages: (await check(queue)).messageCount }),
       async open() {

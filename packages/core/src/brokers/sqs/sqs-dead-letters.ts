@@ -60,6 +60,7 @@ export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter
     return {
       kind: NAME,
       name: queue,
+      ownDestination: queue,
       importEffect: "removes messages from the queue",
       async inspect() {
         const QueueUrl = await sqs.urlOf(queue);

@@ -179,6 +179,7 @@ export {
   type Registration,
   type RegistrationOptions,
 } from "./projects/keep-registered.ts";
+export { listLetterSources } from "./projects/letter-sources.ts";
 export { listVersionsInUse } from "./projects/list-versions-in-use.ts";
 export { readDisplayRedaction } from "./projects/read-redaction.ts";
 export { registerProject } from "./projects/register-project.ts";

@@ -5,6 +5,7 @@ import {
   fromPg,
   fromPgPool,
   listLetterGroups,
+  listLetterSources,
   noteLetterGroup,
   purgeLetters,
 } from "@sagascope/core/postgres";
@@ -138,6 +139,9 @@ export const deadLettersRouter = router({
     .query(({ ctx, input: { all, machine: consumer, limit } }) =>
       listLetterGroups(fromPg(ctx.pool), { state: all ? "all" : "open", consumer }, limit),
     ),
+
+  /** The names of the declared dead-letter sources. */
+  sources: readProcedure().query(({ ctx }) => listLetterSources(fromPg(ctx.pool))),
 
   /** Who looks after a cause, and what was noted about it. */
   care: readProcedure()

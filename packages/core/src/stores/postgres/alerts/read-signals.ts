@@ -46,10 +46,11 @@ const OLDEST_WAITING = `
          extract(epoch FROM clock_timestamp() - min(due_at))::float8 AS value
   FROM sagascope.delivery WHERE due_at <= clock_timestamp() GROUP BY 2`;
 
-/** Of each project that a worker has something to do for: what machines, relays or nobody takes, or a feed. */
+/** Of each project that a worker has something to do for: machines, subscriptions, feeds or dead-letter sources. */
 const NO_WORKER = `
   SELECT 'no-worker' AS signal, p.project AS subject, 1::float8 AS value FROM (
     SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.subscription UNION SELECT project FROM sagascope.feed
+    UNION SELECT project FROM sagascope.letter_source
   ) p
   WHERE NOT EXISTS (
     SELECT FROM sagascope.worker w WHERE w.project = p.project AND w.stopped_at IS NULL

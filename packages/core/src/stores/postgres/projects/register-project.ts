@@ -9,6 +9,7 @@ import { registerDocuments } from "../documents/register-documents.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
 import { registerFields } from "../search/register-fields.ts";
 import type { Sql, SqlPool } from "../sql.ts";
+import { registerLetterSources } from "./letter-sources.ts";
 import { registerObservers } from "./register-observers.ts";
 import { registerRedaction } from "./register-redaction.ts";
 import { registerSubscriptions } from "./register-subscriptions.ts";
@@ -82,6 +83,7 @@ export function registerRevision(
     if (isCurrent) {
       await registerSubscriptions(sql, project);
       await registerObservers(sql, project);
+      await registerLetterSources(sql, project);
       await registerRedaction(sql, project);
       await registerFields(sql, project);
       await registerFeeds(sql, project);
