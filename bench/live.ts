@@ -75,6 +75,7 @@ function pageOfInstance(at: number): readonly PageRead[] {
     { path: "instances.get", input: { machineId: "m", subject }, ...live },
     { path: "instances.history", input: { machineId: "m", subject }, ...live },
     { path: "envelopes.list", input: { subject }, ...live },
+    { path: "subjects.diagnosis", input: { subject }, ...live, intervalMs: 1_000 },
     FRAME,
   ];
 }
@@ -169,7 +170,10 @@ for (const moving of [true, false]) {
   const one = await measure(1, moving);
   const many = await measure(BROWSERS, moving);
   const times = Number((many.statementsASecond / one.statementsASecond).toFixed(2));
-  console.log(`${moving ? "while instances move" : "at rest"}: ${times} times one browser's`);
+  console.log(
+    `${moving ? "while instances change" : "idle"}: ${many.statementsASecond} statements per second with ${BROWSERS} browsers, ` +
+      `${one.statementsASecond} with one; ratio ${times}`,
+  );
   figures.push(one, many, { moving, times });
 }
 const stamp = new Date().toISOString().slice(0, 10);

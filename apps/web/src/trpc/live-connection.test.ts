@@ -14,6 +14,7 @@ interface Stream {
 const NOTHING: LiveHint = {
   everything: false,
   again: false,
+  resync: false,
   instances: [],
   anyInstance: false,
   correlations: [],
@@ -93,6 +94,19 @@ describe("createLiveConnection", () => {
     expect(last(streams)).toMatchObject({ lastEventId: "e.7", filter: { instances: ["a/2"] } });
   });
 
+  it("re-reads an instance once when the stream starts to cover it", () => {
+    const { streams, connection } = fakeClient();
+    connection.watch({ filter: { audit: true }, onChange: vi.fn() });
+    settle();
+    last(streams).say("e.7", {});
+    const onChange = vi.fn();
+    connection.watch({ filter: { instances: ["a/2"] }, onChange });
+    settle();
+    last(streams).say("e.7", {});
+    last(streams).say("e.8", { again: true });
+    expect(onChange).toHaveBeenCalledTimes(1);
+  });
+
   it("keeps its stream when a page is drawn anew and watches the same", () => {
     const { streams, connection } = fakeClient();
     const leave = connection.watch({ filter: { audit: true }, onChange: vi.fn() });
@@ -113,6 +127,7 @@ describe("createLiveConnection", () => {
     connection.watch({ filter: { instances: ["a/1"] }, onChange: onInstance });
     settle();
     last(streams).say("e.3", {});
+    onInstance.mockClear(); // the resync of a new stream
     connection.pause();
     expect(connection.state()).toBe("paused");
     expect(connection.waiting()).toEqual([]);

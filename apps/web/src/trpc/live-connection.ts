@@ -43,6 +43,7 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
   let held: LiveHint | undefined; // what came while paused
   let waiting: readonly string[] = NOTHING_WAITS;
   let lastId: string | undefined;
+  let synced: readonly string[] = []; // the instances of the stream that `lastId` came from
   let subscription: { filter: string; unsubscribe: () => void } | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let hiddenTimer: ReturnType<typeof setTimeout> | undefined;
@@ -96,9 +97,12 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
       { filter, lastEventId: lastId },
       {
         onData: unlessClosed(({ id, data }) => {
+          // An instance that is new to the stream may have changed after it was read, but before `lastId`.
+          const isAnyNew = filter.instances?.some((name) => !synced.includes(name));
+          synced = filter.instances ?? [];
           lastId = id;
           setState("live");
-          spread(data);
+          spread(isAnyNew ? { ...data, resync: true } : data);
         }),
         onConnectionStateChange: unlessClosed(({ state: connection, error }) => {
           if (connection === "connecting" && error) setState("stale");

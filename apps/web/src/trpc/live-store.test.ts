@@ -5,6 +5,7 @@ import { concerns, unionOfFilters, unionOfHints, wordsOfHint } from "./live-stor
 const hint: LiveHint = {
   everything: false,
   again: false,
+  resync: false,
   instances: [],
   anyInstance: false,
   correlations: [],
@@ -35,7 +36,14 @@ describe("concerns", () => {
     expect(concerns(moved, { deadLetters: true })).toBe(false);
   });
 
-  it("wakes everyone when anything may have moved", () => {
+  it("wakes an instance's page only for that instance or a resync", () => {
+    const page = { instances: ["a/1"] };
+    const general = { ...hint, again: true, everything: true, deadLetters: true, workers: true };
+    expect(concerns(general, page)).toBe(false);
+    expect(concerns({ ...hint, resync: true }, page)).toBe(true);
+  });
+
+  it("wakes every other page when anything may have moved", () => {
     expect(concerns({ ...hint, everything: true }, { audit: true })).toBe(true);
   });
 });

@@ -23,8 +23,9 @@ export function unionOfFilters(filters: readonly LiveFilter[]): LiveFilter {
   };
 }
 
-/** Whether a hint concerns a watcher. */
+/** Whether a hint concerns a watcher. The server checks named instances itself, so their watchers need no fallback. */
 export function concerns(hint: LiveHint, filter: LiveFilter): boolean {
+  if (filter.instances) return hint.resync || shareName(hint.instances, filter.instances);
   return (
     hint.everything ||
     hint.again ||
@@ -33,7 +34,6 @@ export function concerns(hint: LiveHint, filter: LiveFilter): boolean {
     (hint.deadLetters && filter.deadLetters === true) ||
     (hint.audit && filter.audit === true) ||
     (hint.workers && filter.workers === true) ||
-    shareName(hint.instances, filter.instances) ||
     shareName(hint.correlations, filter.correlations) ||
     shareName(hint.commands, filter.commands)
   );
@@ -47,6 +47,7 @@ export function unionOfHints(one: LiveHint, other: LiveHint): LiveHint {
   return {
     everything: one.everything || other.everything,
     again: one.again || other.again,
+    resync: one.resync || other.resync,
     instances: names((hint) => hint.instances),
     anyInstance: one.anyInstance || other.anyInstance,
     correlations: names((hint) => hint.correlations),

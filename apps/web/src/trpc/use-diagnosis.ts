@@ -8,12 +8,12 @@ export const SUBJECT_CHANGES: LiveFilter = { anyInstance: true, deadLetters: tru
 /** How often a subject is read again at most. */
 export const SUBJECT_PACE = { intervalMs: 1_000 } as const;
 
-/** A subject's diagnosis, live. */
-export function useDiagnosis(subject: string) {
+/** A subject's diagnosis, live. @param machineId - the machine whose instance page shows it */
+export function useDiagnosis(subject: string, machineId?: string) {
   const trpc = useTRPC();
   return useLiveQuery(
     trpc.subjects.diagnosis.queryOptions({ subject }),
-    SUBJECT_CHANGES,
+    machineId === undefined ? SUBJECT_CHANGES : { instances: [`${machineId}/${subject}`] },
     SUBJECT_PACE,
   );
 }

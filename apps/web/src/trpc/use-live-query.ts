@@ -31,12 +31,13 @@ export function useLiveQuery<Data, Failure, Shown, Key extends QueryKey>(
   useLive(filter, () => throttle.call(() => void readAgain(queryClient, options.queryKey)));
   return useQuery({
     ...options,
-    refetchInterval: pollMs(state),
+    refetchInterval: (query) => pollMs(state, query.state.status === "error"),
     refetchOnWindowFocus: state === "paused" ? false : "always",
   });
 }
 
-function pollMs(state: string): number | false {
-  if (state === "paused" || state === "live") return false;
+/** A failed read is retried even while the stream is live, because no change may follow it. */
+function pollMs(state: string, hasFailed: boolean): number | false {
+  if (state === "paused" || (state === "live" && !hasFailed)) return false;
   return state === "stale" ? POLL_WITHOUT_HINTS_MS : POLL_MS;
 }

@@ -13,7 +13,7 @@ const IMMUTABLE = Number.POSITIVE_INFINITY;
 /** The instance and its newest steps, live. */
 export function useInstance(key: InstanceKey) {
   const trpc = useTRPC();
-  const watched = { instances: [`${key.machineId}/${key.subject}`], deadLetters: true };
+  const watched = { instances: [`${key.machineId}/${key.subject}`] };
   const instance = useLiveQuery(trpc.instances.get.queryOptions(key), watched);
   const history = useLiveQuery(trpc.instances.history.queryOptions(key), watched);
   return { instance, history };

@@ -337,10 +337,11 @@ describe("somebody who may only see one machine", () => {
     context.hub.publish({
       ...NO_CHANGE,
       instances: [`payroll-${MARK}/x`],
+      instancePages: [`payroll-${MARK}/x`],
       correlations: ["c-1"],
       audit: true,
     });
-    context.hub.publish({ ...NO_CHANGE, instances: ["parcel/x"] });
+    context.hub.publish({ ...NO_CHANGE, instancePages: ["parcel/x"] });
     const { value } = await iterator.next();
     expect(JSON.stringify(value)).toContain("parcel/x");
     expect(JSON.stringify(value)).not.toContain(MARK);

@@ -28,9 +28,9 @@ export function narrowHub(hub: LiveHub, machines: readonly string[]): LiveHub {
  * together with one of them. That letters, commands or workers changed is no secret: the reading that follows is narrowed itself.
  */
 export function narrowToMachines(change: Change, machines: readonly string[]): Change {
-  const instances = change.instances.filter((name) =>
-    machines.some((machine) => name.startsWith(`${machine}/`)),
-  );
+  const isVisible = (name: string) => machines.some((machine) => name.startsWith(`${machine}/`));
+  const instances = change.instances.filter(isVisible);
+  const instancePages = change.instancePages.filter(isVisible);
   const correlations = instances.length > 0 ? change.correlations : [];
-  return { ...change, instances, correlations, audit: false };
+  return { ...change, instances, instancePages, correlations, audit: false };
 }

@@ -14,6 +14,8 @@ const payloadSchema = z.object({
 export interface Change {
   /** `<machine>/<subject>` of instances that moved. */
   readonly instances: readonly string[];
+  /** `<machine>/<subject>` of watched instances whose pages are out of date; see `InstanceWatch`. */
+  readonly instancePages: readonly string[];
   /** Correlation ids that got an envelope. */
   readonly correlations: readonly string[];
   /** Operator commands that moved. */
@@ -30,6 +32,7 @@ export interface Change {
 /** Nothing at all. */
 export const NO_CHANGE: Change = {
   instances: [],
+  instancePages: [],
   correlations: [],
   commands: [],
   deadLetters: false,
@@ -52,6 +55,7 @@ export function parseChange(payload: string | undefined): Change {
   const { i = [], e = [], c = [], d, a, w, more } = parsed.data;
   return {
     instances: i,
+    instancePages: [],
     correlations: e,
     commands: c,
     deadLetters: d === 1,
@@ -66,6 +70,7 @@ export function parseChange(payload: string | undefined): Change {
 export function mergeChanges(one: Change, other: Change): Change {
   return {
     instances: union(one.instances, other.instances),
+    instancePages: union(one.instancePages, other.instancePages),
     correlations: union(one.correlations, other.correlations),
     commands: union(one.commands, other.commands),
     deadLetters: one.deadLetters || other.deadLetters,

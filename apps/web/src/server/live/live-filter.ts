@@ -6,7 +6,7 @@ const names = z.array(z.string().max(2_100)).max(NAMES_MAX).optional();
 
 /** What a browser wants to hear about; nothing unless it says so. */
 export const liveFilterSchema = z.object({
-  /** `<machine>/<subject>` */
+  /** `<machine>/<subject>`: everything on the pages of these instances. A watcher that sets this needs no other field. */
   instances: names,
   anyInstance: z.boolean().optional(),
   correlations: names,
@@ -25,7 +25,8 @@ export function narrowChange(change: Change, filter: LiveFilter): LiveHint {
   return {
     everything: change.everything,
     again: change.again,
-    instances: common(change.instances, filter.instances),
+    resync: false,
+    instances: common(change.instancePages, filter.instances),
     anyInstance: filter.anyInstance === true && change.instances.length > 0,
     correlations: common(change.correlations, filter.correlations),
     anyCorrelation: filter.anyCorrelation === true && change.correlations.length > 0,
@@ -40,6 +41,8 @@ export function narrowChange(change: Change, filter: LiveFilter): LiveHint {
 export interface LiveHint {
   readonly everything: boolean;
   readonly again: boolean;
+  /** Changes to the watched instances may have been missed. Their pages ignore `everything` and `again`. */
+  readonly resync: boolean;
   readonly instances: readonly string[];
   readonly anyInstance: boolean;
   readonly correlations: readonly string[];

@@ -1,4 +1,8 @@
+import { database } from "../database/database.ts";
 import { env } from "../env.ts";
+import { NO_CHANGE } from "./change.ts";
+import { readInstanceDigests } from "./instance-digests.ts";
+import { createInstanceWatch, type InstanceWatch } from "./instance-watch.ts";
 import { type ChangeListening, listenForChanges } from "./listen-for-changes.ts";
 import { createLiveHub, type LiveHub } from "./live-hub.ts";
 import { createReadCache, type ReadCache } from "./read-cache.ts";
@@ -6,6 +10,7 @@ import { createReadCache, type ReadCache } from "./read-cache.ts";
 /** This process's stream of changes and the reads that it makes stale. */
 export interface ProcessHub {
   readonly hub: LiveHub;
+  readonly instanceWatch: InstanceWatch;
   readonly reads: ReadCache;
   readonly listening: ChangeListening;
 }
@@ -25,14 +30,23 @@ const ASK_AGAIN_MS = 15_000;
 function startHub(): ProcessHub {
   const hub = createLiveHub();
   const reads = createReadCache();
+  const instanceWatch = createInstanceWatch({
+    readDigests: (names) => readInstanceDigests(database().pool, names),
+    onChecked(instancePages) {
+      reads.clear();
+      if (instancePages.length > 0) hub.publish({ ...NO_CHANGE, instancePages });
+    },
+  });
   const url = env().SAGASCOPE_DIRECT_DATABASE_URL ?? env().DATABASE_URL;
   const listening = listenForChanges(url, (change) => {
     reads.clear(); // before anyone is told to read again
     hub.publish(change);
+    void instanceWatch.check();
   });
   setInterval(() => {
     reads.clear();
     hub.askAgain();
+    void instanceWatch.check();
   }, ASK_AGAIN_MS).unref();
-  return { hub, reads, listening };
+  return { hub, instanceWatch, reads, listening };
 }

@@ -1,14 +1,26 @@
 import { describe, expect, it } from "vitest";
 import { NO_CHANGE } from "./change.ts";
+import { createInstanceWatch } from "./instance-watch.ts";
 import { createLiveHub } from "./live-hub.ts";
 import { watchChanges } from "./watch-changes.ts";
 
-const moved = (...instances: string[]) => ({ ...NO_CHANGE, instances });
+const moved = (...instancePages: string[]) => ({ ...NO_CHANGE, instancePages });
+const instanceWatch = createInstanceWatch({
+  readDigests: async (names) => names,
+  onChecked() {},
+  pauseMs: 0,
+});
 
 function watch(hub: ReturnType<typeof createLiveHub>, instances: string[], lastId?: string) {
   const controller = new AbortController();
   const { signal } = controller;
-  const hints = watchChanges(hub, { filter: { instances }, lastId, signal, gatherMs: 0 });
+  const hints = watchChanges(hub, {
+    filter: { instances },
+    instanceWatch,
+    lastId,
+    signal,
+    gatherMs: 0,
+  });
   return { hints, stop: () => controller.abort() };
 }
 
@@ -60,6 +72,16 @@ describe("watchChanges", () => {
     for (let each = 0; each < 1_200; each += 1) hub.publish(moved(`a/${each}`));
     const { hints } = watch(hub, ["a/1"], "e.7");
     expect((await nextOf(hints)).hint.everything).toBe(true);
+  });
+
+  it("asks for a resync only when changes to an instance may have been missed", async () => {
+    const hub = createLiveHub("e");
+    const resyncs = async (lastId?: string) =>
+      (await nextOf(watch(hub, ["a/resync"], lastId).hints)).hint.resync;
+    expect(await resyncs("e.0")).toBe(true); // no digest yet
+    expect(await resyncs("e.0")).toBe(false);
+    expect(await resyncs(undefined)).toBe(true);
+    expect(await resyncs("old.7")).toBe(true);
   });
 
   it("gathers a burst into one hint", async () => {

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { AGAIN, type Change, EVERYTHING, mergeChanges, NO_CHANGE } from "./change.ts";
+import type { InstanceWatch } from "./instance-watch.ts";
 import { isEmptyHint, type LiveFilter, type LiveHint, narrowChange } from "./live-filter.ts";
 import type { LiveHub } from "./live-hub.ts";
 
@@ -14,6 +15,7 @@ const GATHER_MS = 100; // a burst becomes one hint; still far below what a perso
 /** What a watcher says: its filter, and the last id it saw before it lost its stream. */
 export interface Watch {
   readonly filter: LiveFilter;
+  readonly instanceWatch: InstanceWatch;
   readonly lastId: string | undefined;
   readonly signal: AbortSignal;
   readonly gatherMs?: number;
@@ -24,17 +26,22 @@ export interface Watch {
  * "everything". The first hint comes at once and tells the id to resume from.
  */
 export async function* watchChanges(hub: LiveHub, watch: Watch): AsyncGenerator<IdentifiedHint> {
-  const { filter, lastId, signal, gatherMs = GATHER_MS } = watch;
+  const { filter, instanceWatch, lastId, signal, gatherMs = GATHER_MS } = watch;
   const gathered = gatherChanges(hub, signal);
+  const watched = instanceWatch.watch(filter.instances ?? []);
   try {
+    const wereKnown = await watched.wereKnown;
+    gathered.take(); // the first hint covers what was published meanwhile
     const missed = changeSince(hub, lastId) ?? NO_CHANGE;
-    yield { id: idOf(hub), hint: narrowChange(missed, filter) };
+    const resync = !wereKnown || missed.everything || missed.again;
+    yield { id: idOf(hub), hint: { ...narrowChange(missed, filter), resync } };
     while (await gathered.arrival()) {
       await pause(gatherMs, undefined, { signal }).catch(() => {});
       const hint = narrowChange(gathered.take(), filter);
       if (!isEmptyHint(hint)) yield { id: idOf(hub), hint };
     }
   } finally {
+    watched.end();
     gathered.end();
   }
 }

@@ -9,6 +9,7 @@ import { database } from "../database/database.ts";
 import { env } from "../env.ts";
 import { bearerOf } from "../http/bearer.ts";
 import { clientAddress, countedAddress } from "../http/client-address.ts";
+import type { InstanceWatch } from "../live/instance-watch.ts";
 import type { LiveHub } from "../live/live-hub.ts";
 import { liveHub } from "../live/process-hub.ts";
 import type { ReadCache } from "../live/read-cache.ts";
@@ -35,12 +36,13 @@ export interface Context {
   readonly prisma: PrismaClient;
   readonly pool: pg.Pool;
   readonly hub: LiveHub;
+  readonly instanceWatch: InstanceWatch;
   readonly reads: ReadCache;
 }
 
 /** The context of one HTTP request. */
 export async function createContext({ headers }: { readonly headers: Headers }): Promise<Context> {
-  const { hub, reads } = liveHub();
+  const { hub, instanceWatch, reads } = liveHub();
   const doors = database();
   const token = bearerOf(headers);
   // Who shows a token is that token alone: a session beside it counts for nothing.
@@ -55,6 +57,7 @@ export async function createContext({ headers }: { readonly headers: Headers }):
     findActorNow: whoseNow,
     ...doors,
     hub,
+    instanceWatch,
     reads,
   };
 }

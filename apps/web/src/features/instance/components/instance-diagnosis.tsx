@@ -8,7 +8,7 @@ import type { InstanceKey } from "../use-instance.ts";
 
 /** Why the instance is where it is now, followed across machines. */
 export function InstanceDiagnosis({ machineId, subject }: InstanceKey) {
-  const { data, error } = useDiagnosis(subject);
+  const { data, error } = useDiagnosis(subject, machineId);
   if (error) {
     return (
       <Note kind="warn" title="The diagnosis could not be loaded.">

@@ -2,7 +2,7 @@ import { eventWords } from "@/lib/event-words.ts";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import { Button } from "@/ui/button.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
-import { Countdown, Time } from "@/ui/time.tsx";
+import { Countdown } from "@/ui/time.tsx";
 import { buildNext, buildTimeline, type NextEntry, type TimelineEntry } from "../build-timeline.ts";
 import type { Moment } from "../instance.ts";
 import { useOlderCalls } from "../use-older-calls.ts";
@@ -62,25 +62,17 @@ export function TimelinePanel(props: {
           </li>
         ))}
       </ol>
-      {next.length > 0 && <Next entries={next} readAt={moment.instance.readAt} />}
+      {next.length > 0 && <Next entries={next} />}
       <RisksList moment={moment} />
     </div>
   );
 }
 
-function Next({
-  entries,
-  readAt,
-}: {
-  readonly entries: readonly NextEntry[];
-  readonly readAt: Date;
-}) {
+function Next({ entries }: { readonly entries: readonly NextEntry[] }) {
   return (
     <>
       <div className="flex items-center gap-2.5 px-3.5 py-1.5 text-12 font-strong">
-        <span>
-          now, <Time at={readAt} show="clock" />
-        </span>
+        <span>now</span>
         <span className="h-px flex-1 bg-line" aria-hidden="true" />
       </div>
       <ol>

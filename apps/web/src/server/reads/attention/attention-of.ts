@@ -22,7 +22,8 @@ export type Attention =
   | { readonly kind: "stuck" }
   | { readonly kind: "overdue"; readonly since: Date };
 
-const LATE_MS = 5_000; // past this, work that is due is late; less is the pace of polling
+/** Work is overdue this long after it was due; a shorter delay is normal polling latency. */
+export const LATE_MS = 5_000;
 
 /**
  * Judge one instance. Stuck: active, no call and no timer under way, and no event of its chart can move it or one of its

@@ -20,6 +20,7 @@ export const liveRouter = router({
       try {
         const hints = watchChanges(ctx.hub, {
           filter: input.filter,
+          instanceWatch: ctx.instanceWatch,
           lastId: input.lastEventId ?? undefined,
           signal: entitled.signal,
         });

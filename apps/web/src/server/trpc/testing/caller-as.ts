@@ -2,6 +2,7 @@ import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { type Actor, actorInRole } from "../../access/actor.ts";
 import type { Role } from "../../access/permissions.ts";
+import { createInstanceWatch } from "../../live/instance-watch.ts";
 import { createLiveHub } from "../../live/live-hub.ts";
 import { createReadCache } from "../../live/read-cache.ts";
 import type { Context } from "../context.ts";
@@ -26,6 +27,7 @@ export function contextAs(role: Role | undefined, parts: Partial<Context> = {}):
     prisma: missing<PrismaClient>("prisma"),
     pool: missing<pg.Pool>("pool"),
     hub: createLiveHub(),
+    instanceWatch: createInstanceWatch({ readDigests: async (names) => names, onChecked() {} }),
     reads: createReadCache(),
     ...parts,
   };

@@ -1,0 +1,107 @@
+import { heldBecause } from "@sagascope/core/postgres";
+import type pg from "pg";
+import { LATE_MS } from "../reads/attention/attention-of.ts";
+import { WORKER_SILENCE_SECONDS } from "../reads/workers/count-workers-alive.ts";
+
+/** At least as many rows as a page lists of each kind, and bounded so that one hot subject cannot slow the check. */
+const ROWS_MAX = 500;
+const RELATED_MAX = 50;
+
+/** A hash of a query's rows that does not depend on their order. `xmin` changes with every update of a row. */
+const digest = (query: string): string =>
+  `(SELECT sum(hashtextextended(r::text, 0)) FROM (${query}) r)`;
+
+const NOW = "$2::timestamptz";
+const LATE = `(${NOW} - interval '${LATE_MS} milliseconds')`;
+
+/** What every page depends on. Workers are listed by id, so that one that is replaced between two checks is noticed. */
+const SHARED = [
+  "SELECT machine_id, chart_id, topic FROM sagascope.machine",
+  "SELECT s FROM sagascope.subscription s",
+  "SELECT name, key_from FROM sagascope.topic",
+  "SELECT name, topic, types FROM sagascope.observer",
+  "SELECT project, machine_id, settings FROM sagascope.redaction_rule",
+  `SELECT id FROM sagascope.worker
+   WHERE stopped_at IS NULL AND heartbeat_at > now() - interval '${WORKER_SILENCE_SECONDS} seconds'`,
+];
+
+const OF_INSTANCE = "machine_id = i.machine_id AND subject = i.subject";
+
+const CALLS = `
+  SELECT xmin, id, status = 'pending' AND leased_until > ${NOW}, status = 'pending' AND due_at < ${LATE}
+  FROM sagascope.effect WHERE ${OF_INSTANCE} ORDER BY revision DESC LIMIT ${ROWS_MAX}`;
+
+const TIMERS = `SELECT ref, due_at, due_at < ${NOW}, due_at < ${LATE} FROM sagascope.timer WHERE ${OF_INSTANCE}`;
+
+/** Every machine's instance of the subject `s`, with each comparison against the clock that a page makes. */
+const INSTANCES = `
+  SELECT i.xmin, i.machine_id, i.revision, ${heldBecause("i")}, ${digest(CALLS)}, ${digest(TIMERS)},
+    (SELECT min(revision) FROM sagascope.history WHERE ${OF_INSTANCE}),
+    (SELECT i.status = 'active' AND time_budget_ms < extract(epoch FROM ${LATE} - i.started_at) * 1000
+     FROM sagascope.machine_version WHERE id = i.chart_id)
+  FROM sagascope.instance i WHERE i.subject = s.subject`;
+
+/** Sequence numbers can commit out of order, so the newest one alone is not enough. The oldest reveals retention. */
+const eventsWhere = (condition: string): string[] => [
+  `SELECT seq FROM sagascope.event WHERE ${condition} ORDER BY seq DESC LIMIT ${ROWS_MAX}`,
+  `SELECT min(seq) FROM sagascope.event WHERE ${condition}`,
+];
+
+const lettersWhere = (condition: string): string =>
+  `SELECT xmin, id FROM sagascope.dead_letter WHERE ${condition}`;
+
+const OF_SUBJECT = [
+  INSTANCES,
+  ...eventsWhere("subject = s.subject"),
+  lettersWhere("subject = s.subject"),
+  // In the terms of `delivery_subject_idx`.
+  `SELECT id, attempts, due_at, due_at > ${NOW} FROM sagascope.delivery
+   WHERE hashtext(subject) = hashtext(s.subject) AND subject = s.subject ORDER BY -id DESC LIMIT ${ROWS_MAX}`,
+];
+
+const OF_CONVERSATION = [
+  ...eventsWhere("correlation_id = own.correlation_id"),
+  lettersWhere("correlation_id = own.correlation_id"),
+];
+
+/** The page's subject, and the others that its diagnosis follows when a route takes its key from another field. */
+const SUBJECTS = `
+  SELECT page.subject
+  UNION
+  SELECT related.subject FROM sagascope.instance i CROSS JOIN LATERAL (
+    SELECT subject FROM sagascope.instance WHERE correlation_id = i.correlation_id AND subject <> i.subject
+    LIMIT ${RELATED_MAX}) related
+  WHERE i.subject = page.subject AND i.status = 'active' AND EXISTS (
+    SELECT FROM sagascope.subscription route LEFT JOIN sagascope.topic ON topic.name = route.topic
+    WHERE coalesce(route.key_from, topic.key_from) IS NOT NULL)`;
+
+const digests = (queries: readonly string[]): string => queries.map(digest).join(", ");
+
+const READ_DIGESTS = `
+  SELECT watched.at::int, string_agg(md5(ROW(
+    ${digests(SHARED)}, ${digests(OF_CONVERSATION)},
+    ${digest(`SELECT ${digests(OF_SUBJECT)} FROM (${SUBJECTS}) s`)})::text), '' ORDER BY m.machine_id) AS digest
+  FROM unnest($1::text[]) WITH ORDINALITY AS watched (name, at)
+  JOIN sagascope.machine m ON starts_with(watched.name, m.machine_id || '/')
+  CROSS JOIN LATERAL (SELECT substr(watched.name, length(m.machine_id) + 2) AS subject) page
+  LEFT JOIN LATERAL (
+    SELECT correlation_id FROM sagascope.instance WHERE machine_id = m.machine_id AND subject = page.subject LIMIT 1) own ON true
+  GROUP BY watched.at`;
+
+/**
+ * For each `<machine>/<subject>`, a text that changes when anything on that instance's page does: the instance, its history, events,
+ * dead letters and diagnosis, or a status that depends on the time. One statement, however many names there are.
+ * A read that an instance page adds must be covered here, or the page will not refresh for it.
+ *
+ * @param now - the console's clock, by which pages decide what is overdue
+ * @returns the digests in the order of the names
+ */
+export async function readInstanceDigests(
+  pool: pg.Pool,
+  names: readonly string[],
+  now: Date = new Date(),
+): Promise<string[]> {
+  const { rows } = await pool.query<{ at: number; digest: string }>(READ_DIGESTS, [names, now]);
+  const found = new Map(rows.map(({ at, digest }) => [at, digest]));
+  return names.map((_name, at) => found.get(at + 1) ?? "");
+}
