@@ -18,7 +18,8 @@ export const CONSOLE_POOL: PoolOptions = {
   name: "sagascope-web",
   max: 10,
   connectMs: 5_000,
-  settings: { statement_timeout: "10s" },
+  // Compiling a query with many subqueries takes longer than running it.
+  settings: { statement_timeout: "10s", jit: "off" },
 };
 
 /** A `pg` pool that works through poolers, overrides server defaults that would change results, and bounds every wait. */
