@@ -31,9 +31,17 @@ const cli = async (...argv: string[]) => {
 };
 const REAL = ["--no-dry-run", "--yes", "--reason", CARELESS_REASON];
 
+/** Keeps every version of a dead letter's row, so that a secret which is masked only by a later update is found too. */
+const RECORD_WRITES = `
+  CREATE TABLE public.written (letter jsonb, sealed bytea);
+  CREATE FUNCTION public.record_write() RETURNS trigger LANGUAGE plpgsql AS $$
+    BEGIN INSERT INTO public.written VALUES (to_jsonb(NEW) - 'sealed', NEW.sealed); RETURN NULL; END $$;
+  CREATE TRIGGER record_write AFTER INSERT OR UPDATE ON sagascope.dead_letter FOR EACH ROW EXECUTE FUNCTION public.record_write()`;
+
 beforeAll(async () => {
   database = await createTestDatabase();
   dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-secrets-"));
+  await database.pool.query(RECORD_WRITES);
   const logger = jsonLogger((line) => void logged.push(line));
   engine = await startTestEngine(database, leakyProject(leaky), { logger });
   await publish(database.pool, "commands", "tell", "hero-1", SECRET_DATA);
@@ -107,7 +115,24 @@ describe("sixty secrets of every kind and in every place", () => {
     expect(leaksIn(seen)).toEqual([]);
   });
 
-  it("never appear in columns that are shown to people [DLQ-13][RED-06]", async () => {
+  it("are never written to a dead letter: its envelope, snapshot and errors are masked, and its original is encrypted [DLQ-13]", async () => {
+    const { rows } = await database.pool.query<{ letter: Record<string, unknown>; sealed: Buffer }>(
+      "SELECT letter, sealed FROM public.written",
+    );
+    const firstOf = (subject: string) =>
+      rows.find(({ letter }) => letter.subject === subject)?.letter;
+    const masked = { byKey: { password: "***" }, amount: 5 };
+    const errors = [{ message: "'***' was refused, sent Bearer ***" }];
+    expect(firstOf("hero-1")).toMatchObject({ envelope: { data: masked }, errors });
+    expect(firstOf("hero-2")).toMatchObject({ snapshot: { context: masked }, errors });
+    expect(firstOf("hero-3")).toMatchObject({ envelope: { data: masked } });
+    for (const { letter, sealed } of rows) {
+      expect(leaksIn(JSON.stringify(letter))).toEqual([]);
+      expect(leaksIn(sealed.toString("latin1"))).toEqual([]);
+    }
+  });
+
+  it("never appear in columns that are shown to people [RED-06]", async () => {
     for (const query of SHOWN_COLUMNS) {
       const { rows } = await database.pool.query<{ row: unknown }>(query);
       expect(leaksIn(JSON.stringify(rows)), query).toEqual([]);

@@ -51,9 +51,47 @@ describe("publishing", () => {
     return [rows[0].n, (await storage().stats()).pending];
   };
 
-  it("joins the caller's transaction: both rows or neither [OBX-20][OBX-29][OBX-40][EXA-11]", async () => {
+  it("joins the caller's transaction: both rows or neither [OBX-20][OBX-29][EXA-11]", async () => {
     expect(await inTransaction("ROLLBACK")()).toEqual([0, 0]);
     expect(await inTransaction("COMMIT")()).toEqual([1, 1]);
+  });
+
+  it("returns the id of the row that it wrote, in the caller's transaction or on a connection of its own [OBX-40]", async () => {
+    const read = async (from: pg.Client | pg.Pool, id: string | undefined) => {
+      const { columns: c } = table;
+      const { rows } = await from.query(
+        `SELECT ${c.topic} AS topic, ${c.key} AS key, ${c.headers} ->> 'tenant' AS tenant, convert_from(${c.payload}, 'UTF8') AS body
+         FROM ${table.table} WHERE ${c.id} = $1`,
+        [id],
+      );
+      return rows;
+    };
+    const keyed = createMessage({
+      topic: "orders",
+      body: { id: 1 },
+      key: "k",
+      headers: { tenant: "a" },
+    });
+    const keyedRow = { topic: "orders", key: "k", tenant: "a", body: '{"id":1}' };
+
+    await client.query("BEGIN");
+    const [inside] = await publishMessages(fromPg(client as unknown as pg.PoolClient), table, [
+      keyed,
+    ]);
+    const [own] = await publishMessages(fromPg(database.pool), table, [message({ id: 2 })]);
+    const beforeCommit = [
+      await read(client, inside),
+      await read(database.pool, inside),
+      await read(database.pool, own),
+    ];
+    await client.query("COMMIT");
+
+    expect(beforeCommit).toEqual([
+      [keyedRow],
+      [],
+      [{ topic: "orders", key: null, tenant: null, body: '{"id":2}' }],
+    ]);
+    expect(await read(database.pool, inside)).toEqual([keyedRow]);
   });
 
   it("is one statement and one round trip, whatever the number, and none for nothing [OBX-29][OBX-30]", async () => {
