@@ -22,24 +22,24 @@ interface Request {
   readonly actor: string;
 }
 
-/** What an operator asks for about a dead letter. */
+/** An operator's command on a dead letter. */
 export interface LetterRequest extends Request {
   readonly kind: "replay" | "resolve" | "put-back";
   readonly target: { readonly letterId: string };
-  /** Go on although structure or version changed, or only the redacted form is left. */
+  /** Proceed even if the chart's structure or version changed, or only the redacted form is stored. */
   readonly force?: boolean;
-  /** Replay other data than was sent: a new envelope, caused by the old one. */
+  /** Replay edited data, as a new envelope caused by the original. */
   readonly edit?: readonly EditStep[];
 }
 
-/** What an operator asks for about an instance. */
+/** An operator's command on an instance. */
 export interface InstanceRequest extends Request {
   readonly kind: "instance";
   readonly target: { readonly machineId: string; readonly subject: string };
   readonly action: InstanceAction;
 }
 
-/** What an operator asks for. */
+/** An operator's command. */
 export type CommandRequest = LetterRequest | InstanceRequest;
 
 /** A request as its row keeps it. */

@@ -1,26 +1,26 @@
 import type { CommandRecord } from "./records.ts";
 
-/** Which open dead letters somebody means; what is absent narrows nothing. */
+/** A filter on open dead letters; omitted fields match everything. */
 export interface LetterFilter {
-  /** The machine, relay or feed that gave up. */
+  /** The machine, relay or feed that dead-lettered it. */
   readonly consumer?: string;
   readonly reason?: string;
   /** Fingerprint of the cause. */
   readonly cause?: string;
   readonly eventType?: string;
-  /** A part of the subject, in any case. */
+  /** A case-insensitive substring of the subject. */
   readonly subject?: string;
   readonly capturedFrom?: Date;
   readonly capturedBefore?: Date;
-  /** These and no others. */
+  /** Only these ids. */
   readonly ids?: readonly string[];
   /** Excluded, even if they match everything else. */
   readonly exceptIds?: readonly string[];
 }
 
 /**
- * What a selection is frozen for. `replay` takes the open letters that can be replayed, `resolve` and `assign` all open ones,
- * `archive` those that are resolved, `restore` those that are archived.
+ * What a selection is frozen for. `replay` selects replayable open dead letters, `resolve` and `assign` all open ones,
+ * `archive` resolved ones, and `restore` archived ones.
  */
 export const SELECTION_PURPOSES = ["replay", "resolve", "archive", "restore", "assign"] as const;
 export type SelectionPurpose = (typeof SELECTION_PURPOSES)[number];
@@ -37,18 +37,18 @@ export function isBulkAction(kind: string): kind is BulkActionKind {
   return BULK_ACTIONS.some((action) => action === kind);
 }
 
-/** Dead letters as they were when somebody looked: what is replayed is what was seen. */
+/** A frozen set of dead letters, so that exactly the previewed ones are replayed. */
 export interface LetterSelection {
   readonly id: string;
   readonly project: string;
   readonly purpose: SelectionPurpose;
   readonly letters: number;
   readonly subjects: number;
-  /** Letters captured later are not in it. */
+  /** Dead letters captured later are excluded. */
   readonly cutOffAt: Date;
-  /** SHA-256 in hex over the ids, one a line, in order of capture. */
+  /** Hex SHA-256 of the ids, one per line, in capture order. */
   readonly hash: string;
-  /** Letters that the filter finds and that cannot be replayed at once, by source: those of chart states, relays and feeds. */
+  /** Counts, by source, of matching dead letters that cannot be replayed in bulk. */
   readonly leftOut: Readonly<Record<string, number>>;
 }
 

@@ -30,7 +30,7 @@ export const WORK_COUNTED = [
 
 export type WorkCounted = (typeof WORK_COUNTED)[number];
 
-/** How often each thing happened. */
+/** The value of each work counter. */
 export type WorkCounts = Readonly<Record<WorkCounted, number>>;
 
 const ENDS = ["completed", "compensated", "failed", "cancelled"] as const;

@@ -3,7 +3,7 @@ import { BULK_ACTIONS, isBulkAction } from "../../ports/replay-jobs.ts";
 import { OperationRefusedError } from "../errors.ts";
 import { parseInstanceAction } from "../instance-action.ts";
 
-/** Instances per selection. Their keys pass through the memory of whoever freezes them. */
+/** The most instances in one selection. The process that freezes them holds their keys in memory. */
 export const SELECTED_INSTANCES_MAX = 100_000;
 
 /** An action for many instances. It has no parameter that belongs to a single instance, such as a revision. */

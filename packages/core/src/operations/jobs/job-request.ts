@@ -21,12 +21,12 @@ const DEFAULT_PARALLEL = 32;
 const DEFAULT_CANARY = 5;
 const DEFAULT_PAUSE_SHARE = 0.2;
 
-/** What somebody asks for when they start a job. */
+/** A request to start a job. */
 export interface JobRequest extends Partial<Omit<JobSettings, "actor">> {
   readonly selectionId: string;
-  /** The selection's hash: what is replayed is what was seen. */
+  /** The selection's hash, which ensures that exactly the previewed selection is replayed. */
   readonly hash: string;
-  /** What is meant to be done, where the caller says it: a selection frozen for something else is refused. */
+  /** The intended action. If given, a selection frozen for a different action is refused. */
   readonly kind?: JobKind;
   readonly actor: string;
 }
@@ -52,11 +52,11 @@ export function jobSettingsOf(request: JobRequest): JobSettings {
   return { dryRun, force, actor, canary, parallel, pauseShare, ...rate, ...reason };
 }
 
-/** How fast a job goes. */
+/** A job's concurrency and rate limit. */
 export interface JobPace {
-  /** Letters under way at once; undefined: as it was. */
+  /** Dead letters in flight at once; undefined leaves it unchanged. */
   readonly parallel?: number;
-  /** Letters a second; null: no limit; undefined: as it was. */
+  /** Dead letters per second; null removes the limit, undefined leaves it unchanged. */
   readonly ratePerSecond?: number | null;
 }
 
@@ -151,7 +151,7 @@ export function filterJson({
   };
 }
 
-/** What an operator may do to a job that is under way. */
+/** The changes that an operator can make to an unfinished job. */
 export const JOB_CHANGES = ["pause", "resume", "cancel"] as const;
 export type JobChange = (typeof JOB_CHANGES)[number];
 

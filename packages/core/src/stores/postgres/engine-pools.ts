@@ -40,10 +40,7 @@ const RELAXED = { ...DURABLE, synchronous_commit: "off" };
 export interface EnginePools {
   /** For steps. */
   readonly work: pg.Pool;
-  /**
-   * For claims: committed without waiting for the disk. A crash of the server may forget the newest of them, and then only
-   * that a worker had begun.
-   */
+  /** For claims, with asynchronous commit. A server crash can lose the newest ones, which only record that a worker had started. */
   readonly relaxed: pg.Pool;
   /** For feeds; opened when the first one needs it. */
   readonly feeds: pg.Pool;

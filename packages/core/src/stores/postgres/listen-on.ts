@@ -26,10 +26,10 @@ export interface ListenOptions {
 }
 
 /**
- * LISTEN on a connection of its own, so that it is never busy with anything else.
+ * LISTEN on a dedicated connection.
  *
- * @returns closes it, also while it is gone
- * @throws what `pg` throws if the first connection cannot be made
+ * @returns a handle that closes it, even while it is disconnected
+ * @throws the `pg` error if the first connection fails
  */
 export async function listenOn(options: ListenOptions): Promise<{ close(): Promise<void> }> {
   const { connectionString, channels, onListening, logger, reconnectMs = RECONNECT_MS } = options;

@@ -17,14 +17,14 @@ import { postgresWorkerStore } from "./workers/postgres-worker-store.ts";
 
 export interface PostgresEngineSettings {
   readonly pools: Pick<EnginePools, "work" | "relaxed">;
-  /** For the one connection that listens. */
+  /** For the LISTEN connection. */
   readonly connectionString: string;
   readonly project: string;
-  /** Unique to this run of the process: a worker that comes back is another worker. */
+  /** Unique to this run of the process: a restarted worker has a new id. */
   readonly workerId: string;
   /** How long a shard is held without renewal. */
   readonly leaseMs: number;
-  /** How long another worker whose database session broke may take to be heard of again; 2 s by default. */
+  /** How long another worker has to reconnect after its database session broke; 2 s by default. */
   readonly sessionGraceMs?: number;
   readonly effectLeaseMs: number;
   readonly logger: Logger;

@@ -7,8 +7,8 @@ import { type Statement, statementName, type TextRow } from "./statement.ts";
 import { sendBatch } from "./statement-batch.ts";
 
 /**
- * The one way this package talks to Postgres: positional parameters in, plain rows out. Bound to a pool (each call its
- * own transaction) or to one open transaction; a store cannot tell which, and must not need to.
+ * The package's interface to Postgres: positional parameters in, plain rows out. It is bound to a pool (one transaction per
+ * call) or to an open transaction; stores must work with either.
  */
 export interface Sql {
   /**

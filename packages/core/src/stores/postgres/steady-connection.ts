@@ -1,6 +1,6 @@
 /**
- * How every connection of ours meets a network that swallows what is sent: one that cannot be made, or had, in this time is given up as
- * an outage, and one that is idle is asked by the kernel whether its far side is still there. `watchAnswers` sees to those that wait.
+ * Connection options for a network that drops packets silently: a connection attempt times out as an outage, and idle connections
+ * use TCP keepalive. `watchAnswers` covers connections that are waiting for a response.
  */
 export const STEADY_CONNECTION = {
   connectionTimeoutMillis: 10_000,

@@ -26,7 +26,7 @@ interface Session {
 
 type Verdict = "working" | "lost" | "unknown";
 
-/** How patient a watch is. */
+/** The timeouts for detecting an unresponsive server. */
 export interface AnswerPatience {
   readonly quietMs?: number;
   readonly probeMs?: number;

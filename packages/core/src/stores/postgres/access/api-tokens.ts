@@ -2,7 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { newId } from "../../../kernel/ids.ts";
 import type { Sql } from "../sql.ts";
 
-/** What a token may do. */
+/** The scopes that a token can have. */
 export const TOKEN_SCOPES = [
   "ingest",
   "read",
@@ -26,7 +26,7 @@ const FIND_TOKEN = `
 
 const TOUCH_TOKEN = `UPDATE sagascope.api_token SET last_used_at = clock_timestamp() WHERE id = $1`;
 
-/** Make a token. Only its hash is stored: the answer is the one chance to see it. */
+/** Create a token. Only its hash is stored, so the value is returned only here. */
 export async function createApiToken(
   sql: Sql,
   request: {
@@ -49,13 +49,13 @@ export async function createApiToken(
   return { id, token };
 }
 
-/** What a presented token is good for. `forbidden`: it is ours and live, but without the scope. */
+/** The result of checking a token. `forbidden`: it is valid but lacks the scope. */
 export type TokenCheck =
   | { readonly kind: "valid"; readonly id: string; readonly name: string }
   | { readonly kind: "forbidden" }
   | { readonly kind: "unknown" };
 
-/** Check a token by its hash; when it was last used is noted to the minute. */
+/** Check a token by its hash, and record its last use to the minute. */
 export async function checkApiToken(
   sql: Sql,
   token: string,
@@ -67,7 +67,7 @@ export async function checkApiToken(
   return { kind: "valid", id: found.id, name: found.name };
 }
 
-/** A live token with all that it may do; when it was last used is noted to the minute. */
+/** Find a valid token with its scopes, and record its last use to the minute. */
 export async function findApiToken(
   sql: Sql,
   token: string,
@@ -84,7 +84,7 @@ export async function findApiToken(
   return row === undefined ? undefined : { id: row.id, name: row.name, scopes: row.scopes };
 }
 
-/** The token's owner, if it may do what `scope` says. */
+/** The token's owner, if the token has the scope. */
 export async function verifyApiToken(
   sql: Sql,
   token: string,

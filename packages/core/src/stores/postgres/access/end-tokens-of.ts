@@ -2,8 +2,8 @@ import type { Sql } from "../sql.ts";
 import type { TokenScope } from "./api-tokens.ts";
 
 /**
- * What a person does, and what a token lets do in their place: who may not do it any more must not do it by a token they know.
- * `ingest`, `client` and `metrics` are what services do; ending those would stop the services.
+ * Scopes that act on behalf of a user. Their tokens are revoked when that user loses access.
+ * `ingest`, `client` and `metrics` are used by services, which revoking them would stop.
  */
 export const PERSONAL_SCOPES = [
   "read",
@@ -25,7 +25,7 @@ const END_TOKENS = `
   RETURNING t.id`;
 
 /**
- * Make every token good for nothing that stands in for a person and was made by somebody.
+ * Revoke every token that a user created with a personal scope.
  *
  * @returns their ids
  */

@@ -5,7 +5,7 @@ const LIST_TOKENS = `
          last_used_at AS "lastUsedAt", revoked_at AS "revokedAt"
   FROM sagascope.api_token ORDER BY created_at DESC, id LIMIT $1`;
 
-/** A token as people may see it: neither it nor its hash. */
+/** A token for display, without its value or hash. */
 export interface ApiTokenView {
   readonly id: string;
   readonly name: string;

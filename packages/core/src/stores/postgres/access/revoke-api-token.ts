@@ -4,7 +4,7 @@ const REVOKE_TOKEN = `
   UPDATE sagascope.api_token SET revoked_at = coalesce(revoked_at, clock_timestamp()) WHERE id = $1 RETURNING name`;
 
 /**
- * Make a token good for nothing from now on. May be repeated.
+ * Revoke a token. Idempotent.
  *
  * @returns its name; undefined if there is no such token
  */

@@ -17,22 +17,22 @@ const LEFT = `
 const FORGET =
   "DELETE FROM sagascope.rate_limit WHERE resets_at < clock_timestamp() - interval '1 hour'";
 
-/** How often something may be done: `max` times in each window of `windowMs`, by the database's clock. */
+/** A rate limit: `max` calls per window of `windowMs`, by the database's clock. */
 export interface RateLimit {
-  /** Whom or what it counts: `sign-in:10.0.0.7`. */
+  /** What is counted, such as `sign-in:10.0.0.7`. */
   readonly key: string;
   readonly max: number;
   readonly windowMs: number;
 }
 
-/** How many permits there were, and how long the window still lasts, in ms. */
+/** The number of permits granted, and the time left in the window in ms. */
 export interface Permits {
   readonly granted: number;
   readonly leftMs: number;
 }
 
 /**
- * Take `count` permits at once, or what is left of the window's, and count them for all processes of the database together.
+ * Take `count` permits, or as many as remain in the window. The count is shared by all processes that use the database.
  * Concurrent callers are never granted more than `max` calls in a window.
  */
 export async function takePermits(sql: Sql, limit: RateLimit, count = 1): Promise<Permits> {
@@ -51,7 +51,7 @@ export async function takePermits(sql: Sql, limit: RateLimit, count = 1): Promis
   return { granted: 0, leftMs: Number(row?.leftMs ?? windowMs) };
 }
 
-/** Forget windows that are long over. */
+/** Delete expired rate limit windows. */
 export async function forgetOldRateLimits(sql: Sql): Promise<void> {
   await sql.query("forget old rate limits", FORGET);
 }

@@ -48,7 +48,7 @@ export interface ChannelDraft {
 }
 
 /**
- * Make or change a channel. Audited with its name and kind, never with its secrets.
+ * Create or update a channel. Audited with its name and kind, never with its secrets.
  *
  * @returns its id
  * @throws {InvalidConfigError} naming the field that cannot be used
@@ -89,7 +89,7 @@ export function saveChannel(
   });
 }
 
-/** Delete a channel; rules that name it go on without. */
+/** Delete a channel. Rules that used it remain. */
 export function deleteChannel(pool: SqlPool, id: string, actor: string): Promise<void> {
   return pool.transaction("delete channel", async (sql) => {
     const [gone] = await sql.query<{ name: string }>("delete channel", DELETE_CHANNEL, [id]);
@@ -98,7 +98,7 @@ export function deleteChannel(pool: SqlPool, id: string, actor: string): Promise
 }
 
 /**
- * Have a channel told something by whoever leads. Audited.
+ * Queue a test notification, which the process that evaluates alerts sends. Audited.
  *
  * @returns the id of the notice, by which its outcome is found
  * @throws {InvalidConfigError} if there is no such channel
@@ -121,7 +121,7 @@ export function testChannel(pool: SqlPool, id: string, actor: string): Promise<s
 }
 
 /**
- * Make or change a rule. Audited.
+ * Create or update a rule. Audited.
  *
  * @param rule - with an empty id for a new one
  * @returns its id

@@ -3,13 +3,13 @@ import type { Sql } from "../sql.ts";
 
 const LIST = "SELECT sealed FROM sagascope.alert_channel";
 
-/** How many alert channels one key has sealed. */
+/** The number of alert channels sealed with one key. */
 export interface AlertKeyUse {
   readonly keyId: string;
   readonly channels: number;
 }
 
-/** Which keys alert channels are sealed with. */
+/** The keys that alert channels are sealed with. */
 export async function listAlertKeyUse(sql: Sql): Promise<readonly AlertKeyUse[]> {
   const rows = await sql.query<{ sealed: Uint8Array }>("list channel keys", LIST);
   const counts = new Map<string, number>();

@@ -69,7 +69,7 @@ type Nullable<Row, Key extends keyof Row> = Omit<Row, Key> & {
 /**
  * {@link AlertStore} over Postgres.
  *
- * @param keys - open the channels' secrets; without them nothing can be told, which each notice says
+ * @param keys - decrypt the channels' secrets; without them every notification fails with that reason
  */
 export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined): AlertStore {
   const readings = createSignalReader(pool);

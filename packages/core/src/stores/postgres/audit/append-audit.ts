@@ -28,8 +28,8 @@ interface LastRow {
 type ChainRow = AuditRowFields & { readonly hash: string };
 
 /**
- * Append to the audit chain, in the caller's transaction: the entry is there if and only if what it speaks of is.
- * Needs an open transaction, since the chain is locked until its end; so it is best written last.
+ * Append to the audit chain in the caller's transaction, so that the entry commits with the change it records.
+ * Needs an open transaction. The chain stays locked until that ends, so call this last.
  */
 export async function appendAudit(sql: Sql, entries: readonly AuditEntry[]): Promise<void> {
   if (entries.length === 0) return;

@@ -13,7 +13,7 @@ export const AUDIT_COLUMNS = `
 
 const LIST_AUDIT = `SELECT ${AUDIT_COLUMNS} FROM sagascope.audit a WHERE a.seq > $1 ORDER BY a.seq LIMIT $2`;
 
-/** A page of the audit chain in its order, after a row. */
+/** A page of the audit chain in order, after a given row. */
 export function listAudit(
   sql: Sql,
   { afterSeq = "0", limit }: { readonly afterSeq?: string; readonly limit: number },

@@ -11,22 +11,22 @@ const SEARCH = `
     AND ($6::bigint IS NULL OR a.seq < $6)
   ORDER BY a.seq DESC LIMIT $7`;
 
-/** What the audit may be narrowed to. */
+/** A filter on the audit log. */
 export interface AuditFilter {
   readonly actor?: string;
   readonly action?: string;
-  /** A part of the target, the reason or the outcome. */
+  /** A substring of the target, reason or outcome. */
   readonly text?: string;
   readonly from?: Date;
   readonly before?: Date;
 }
 
-/** A row of the audit for people: whatever secret got into it is masked. */
+/** An audit log row for display, with secrets masked. */
 export interface AuditView extends Omit<AuditRow, "detail"> {
   readonly detail: JsonValue;
 }
 
-/** The newest rows that a filter finds, newest first, from before a row on. */
+/** The rows that match a filter, newest first, optionally before a given row. */
 export async function searchAudit(
   sql: Sql,
   filter: AuditFilter,

@@ -2,12 +2,12 @@ import { WORK_COUNTED, type WorkCounts } from "../../../ports/work-counts.ts";
 import type { Sql } from "../sql.ts";
 import { countColumn } from "./count-columns.ts";
 
-/** What one machine did within one span of time. */
+/** One machine's work counters for one time bucket. */
 export interface CountedSpan extends WorkCounts {
   readonly project: string;
   /** A machine, or a relay. */
   readonly machineId: string;
-  /** Number of the span, from 0. */
+  /** The bucket's index, from 0. */
   readonly bucket: number;
 }
 
@@ -39,7 +39,7 @@ const READ_TOTALS = `
   GROUP BY 1, 2 ORDER BY 1, 2`;
 
 /**
- * What each machine did since a time, span by span; spans in which it did nothing are left out.
+ * Each machine's work counters since a time, by bucket. Empty buckets are omitted.
  *
  * @param span - `since` is a whole minute or hour (`grain`) in UTC; `bucketMs` a multiple of it
  */
@@ -50,7 +50,7 @@ export function readCounts(
   return sql.query("read counts", READ_SPANS, [span.grain, span.since, span.bucketMs]);
 }
 
-/** What each machine did since it was first counted. These numbers never go down. */
+/** Each machine's cumulative work counters, which never decrease. */
 export function readTotals(sql: Sql): Promise<CountedSpan[]> {
   return sql.query("read totals", READ_TOTALS);
 }

@@ -31,7 +31,7 @@ export type LettersMeant =
   | { readonly ids: readonly string[] }
   | { readonly selectionId: string; readonly hash: string };
 
-/** What is to be put out of sight, or back. */
+/** The dead letters to archive or restore. */
 export type ArchiveRequest = LettersMeant & {
   readonly kind: "archive" | "restore";
   /** Only say which would move. */
@@ -41,11 +41,11 @@ export type ArchiveRequest = LettersMeant & {
 };
 
 /**
- * Put resolved letters out of sight, or back. Those that are not resolved, or are there already, stay as they are.
+ * Archive resolved dead letters, or restore them. Open ones, and those already in that state, are unchanged.
  *
- * @returns the ids that moved, or would
- * @throws {ReplayRefusedError} if a real one gives no reason
- * @throws {OperationRefusedError} if there are no letters, or too many, or the selection is another
+ * @returns the ids that changed, or would in a dry run
+ * @throws {ReplayRefusedError} without a reason, unless it is a dry run
+ * @throws {OperationRefusedError} if there are no dead letters or too many, or the selection does not match
  */
 export async function archiveLetters(
   sql: SqlPool,

@@ -12,9 +12,9 @@ const LIST_PROJECTS = `
   ) tally GROUP BY project HAVING sum(letters) > 0 ORDER BY project LIMIT 100`;
 
 /**
- * The project whose letters are meant: the one that is named, or the only one that has letters like these.
+ * The named project, or else the only one with matching dead letters.
  *
- * @throws {OperationRefusedError} if several have and none is named
+ * @throws {OperationRefusedError} if several projects match and none is named
  */
 export async function chooseLetterProject(
   sql: Sql,

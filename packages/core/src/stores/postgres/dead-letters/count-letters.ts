@@ -14,12 +14,12 @@ export interface LetterFacet {
   readonly letters: number;
 }
 
-/** How many letters a search finds, and what else they could be narrowed to. */
+/** The number of dead letters that match a search, and its facet counts. */
 export interface LetterCounts {
   readonly letters: number;
-  /** Set where not every letter was looked through: the counts are of this many of the newest. */
+  /** Set if the scan was truncated: the counts cover this many of the newest dead letters. */
   readonly lookedThrough: number | undefined;
-  /** Each as if it were not chosen yet; the most frequent first. */
+  /** Each facet is counted without its own filter, most frequent value first. */
   readonly machines: readonly LetterFacet[];
   readonly reasons: readonly LetterFacet[];
   readonly types: readonly LetterFacet[];
@@ -29,7 +29,7 @@ interface Row extends LetterFacet {
   readonly facet: "letters" | "machines" | "reasons" | "types";
 }
 
-/** Count letters by what they can be narrowed to. Without a part of a subject it costs the same however many letters there are. */
+/** Count dead letters by facet. Without a subject filter, the cost does not depend on their number. */
 export async function countLetters(sql: Sql, search: LetterSearch): Promise<LetterCounts> {
   const count = async (facet: Row["facet"], column: string, narrowed: LetterSearch) => {
     const text = `
@@ -54,7 +54,7 @@ export async function countLetters(sql: Sql, search: LetterSearch): Promise<Lett
   };
 }
 
-/** How many letters there are that nobody has dealt with, of one cause or of all. */
+/** Count open dead letters, of one cause or of all. */
 export function countOpenLetters(sql: Sql, cause?: string): Promise<number> {
   return countTallied(sql, { state: "open", cause });
 }

@@ -31,7 +31,7 @@ const LIST_CAUSES = `
 const HAS_LETTERS = "SELECT 1 FROM sagascope.dead_letter WHERE fingerprint = $1 LIMIT 1";
 const HINT = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
 
-/** Who looks after a cause, and what was noted about it, oldest first. */
+/** A cause's assignee and its notes, oldest first. */
 export interface LetterCare {
   readonly assignee: string | null;
   readonly assignedBy: string | null;
@@ -44,6 +44,7 @@ export interface LetterCare {
   }[];
 }
 
+/** A cause's assignee and notes. */
 export async function findLetterCare(sql: Sql, fingerprint: string): Promise<LetterCare> {
   const [[care], notes] = await Promise.all([
     sql.query<Omit<LetterCare, "notes">>("find care of group", FIND_CARE, [fingerprint]),
@@ -53,7 +54,7 @@ export async function findLetterCare(sql: Sql, fingerprint: string): Promise<Let
 }
 
 /**
- * Say who looks after a cause; undefined for nobody.
+ * Assign a cause to a person; undefined unassigns it.
  *
  * @throws {OperationRefusedError} if there is no such cause, or the name is too long
  */
@@ -78,7 +79,7 @@ export function assignLetterGroup(
 }
 
 /**
- * Say who looks after every cause that a frozen selection has letters of; undefined for nobody.
+ * Assign every cause in a frozen selection to a person; undefined unassigns them.
  *
  * @returns the causes' fingerprints
  * @throws {OperationRefusedError} if there is no such selection with this hash, it has too many causes, or the name is too long
@@ -130,7 +131,7 @@ export async function assignSelection(
 }
 
 /**
- * Note something about a cause; secrets in it are masked before it is kept.
+ * Add a note to a cause. Secrets are masked before it is stored.
  *
  * @throws {OperationRefusedError} if there is no such cause, or the note is empty or too long
  */

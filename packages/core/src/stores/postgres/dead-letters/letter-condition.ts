@@ -1,8 +1,8 @@
-/** Whether somebody has dealt with a letter, and whether it is out of sight; `all` leaves out what is archived. */
+/** The statuses that dead letters can be filtered by; `all` excludes archived ones. */
 export const LETTER_STATES = ["open", "resolved", "archived", "all"] as const;
 export type LetterState = (typeof LETTER_STATES)[number];
 
-/** What letters are looked for by; what is absent narrows nothing. */
+/** A search for dead letters; omitted fields match everything. */
 export interface LetterSearch {
   readonly state: LetterState;
   readonly consumer?: string;
@@ -10,11 +10,11 @@ export interface LetterSearch {
   /** Fingerprint of the cause. */
   readonly cause?: string;
   readonly eventType?: string;
-  /** Captured then or later. Counting and listing begin at the start of that hour, some days ago at that of the day, in UTC. */
+  /** Captured at or after this time, rounded down to the UTC hour, or to the UTC day if it is several days ago. */
   readonly capturedFrom?: Date;
   /** An exact range, used instead of `capturedFrom`. Counts then read the dead letters in the range rather than the tallies. */
   readonly capturedWithin?: { readonly from?: Date; readonly before?: Date };
-  /** A part of the subject, in any case. */
+  /** A case-insensitive substring of the subject. */
   readonly subject?: string;
 }
 

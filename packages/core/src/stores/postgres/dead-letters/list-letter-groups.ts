@@ -15,24 +15,24 @@ const NAMES_MAX = 5;
 /** Exact times are read of so many causes, those with the newest captures. */
 const CANDIDATES_MAX = 500;
 
-/** Letters of one cause, as a search finds them. */
+/** The dead letters of one cause that match a search. */
 export interface LetterGroup {
   readonly fingerprint: string;
   readonly title: string;
   readonly reason: string;
   readonly letters: number;
-  /** Of these, those that nobody has dealt with. */
+  /** How many of them are open. */
   readonly open: number;
-  /** Of these, those that were given up more than once. */
+  /** How many of them were dead-lettered more than once. */
   readonly cameBack: number;
-  /** Captured from states of charts, so that there is nothing to replay. */
+  /** Captured from chart states, so there is no envelope to replay. */
   readonly fromState: boolean;
-  /** The machines, relays and feeds that gave up; the first few by name. */
+  /** The first few machines, relays and feeds that dead-lettered them, by name. */
   readonly consumers: readonly string[];
   readonly eventTypes: readonly string[];
   readonly firstAt: Date;
   readonly lastAt: Date;
-  /** Letters captured in each of the last 24 hours by the clock, UTC, the running hour last. */
+  /** Dead letters captured in each of the last 24 UTC hours, the current hour last. */
   readonly trend: readonly number[];
   readonly assignee: string | null;
   readonly notes: number;
@@ -88,7 +88,7 @@ interface HourRow {
   readonly letters: number;
 }
 
-/** Group letters by cause, the one that was seen last first. */
+/** Group dead letters by cause, most recent first. */
 export async function listLetterGroups(
   sql: Sql,
   search: LetterSearch,

@@ -21,7 +21,7 @@ const FIND_LETTER_VIEW = `
          redacted_paths AS "redactedPaths", snapshot, sealed IS NOT NULL AS "originalKept"
   FROM sagascope.dead_letter WHERE id = $1`;
 
-/** One line of a list of dead letters. */
+/** One row of a list of dead letters. */
 export interface LetterSummary {
   readonly id: string;
   readonly project: string;
@@ -39,11 +39,11 @@ export interface LetterSummary {
   readonly lastSeenAt: Date;
   readonly resolvedAt: Date | null;
   readonly resolution: string | null;
-  /** Of the cause. */
+  /** The cause's fingerprint. */
   readonly fingerprint: string;
 }
 
-/** A dead letter for people: everything in it was redacted when it was captured. */
+/** A dead letter for display. Its contents were redacted at capture. */
 export interface LetterView extends LetterSummary {
   readonly machineVersion: string | null;
   readonly structureHash: string | null;

@@ -1,41 +1,41 @@
 import type { Sql } from "../sql.ts";
 import { CAUSE_TITLE } from "./cause-sql.ts";
 
-/** Spans of time, from a whole hour or day in UTC on, that letters are counted in. */
+/** The time buckets to count dead letters in, starting at a whole UTC hour or day. */
 export interface LetterSpans {
   readonly since: Date;
-  /** Whole hours, or whole days where it looks further back than tallies are kept by the hour. */
+  /** Whole hours, or whole days if the range starts before the oldest hourly tallies. */
   readonly bucketMs: number;
 }
 
-/** Open letters captured in one span. */
+/** Open dead letters captured in one time bucket. */
 export interface LetterBucket {
-  /** Number of the span, from 0. */
+  /** The bucket's index, from 0. */
   readonly bucket: number;
   readonly letters: number;
 }
 
-/** Open letters of one cause. */
+/** The open dead letters of one cause. */
 export interface OpenCause {
   readonly fingerprint: string;
   readonly title: string;
-  /** One of those that gave up. */
+  /** One of their consumers. */
   readonly consumer: string;
   readonly letters: number;
-  /** Of these, those captured in the running hour by the clock and the one before. */
+  /** How many were captured in the current or the previous clock hour. */
   readonly lately: number;
   readonly firstAt: Date;
   readonly lastAt: Date;
-  /** Those captured since; spans in which none was are left out. */
+  /** Counts by capture time. Empty buckets are omitted. */
   readonly buckets: readonly LetterBucket[];
 }
 
-/** How many letters nobody has dealt with, in one view of the store for each part. */
+/** Counts of open dead letters. Each field is read from one consistent snapshot. */
 export interface OpenLetters {
   readonly byConsumer: readonly { readonly consumer: string; readonly letters: number }[];
-  /** Of all causes. */
+  /** Counts by capture time, over all causes. */
   readonly buckets: readonly LetterBucket[];
-  /** The causes with the most of them. */
+  /** The largest causes. */
   readonly causes: readonly OpenCause[];
   /** How many causes there are. */
   readonly causeCount: number;
@@ -81,10 +81,9 @@ const BUCKETS_OF_CAUSES = `
   WHERE hour >= $1 AND fingerprint = ANY ($3::text[]) GROUP BY 1, 2 HAVING sum(letters) > 0`;
 
 /**
- * Measure the open letters, by who gave up, by cause and over time. Asked for again and again, so it reads tallies: the cost is the same
- * however many letters there are.
+ * Count open dead letters by consumer, by cause and over time. It reads tallies, so the cost does not depend on their number.
  *
- * @param causesMax - so many causes, those with the most letters
+ * @param causesMax - how many of the largest causes to return
  */
 export async function measureOpenLetters(
   sql: Sql,

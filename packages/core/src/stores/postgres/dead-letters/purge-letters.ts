@@ -38,26 +38,26 @@ const biteText = ({ at, condition }: typeof OLD_OPEN) => `
   SELECT count(*)::int AS n FROM gone`;
 const HINT = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
 
-/** Which letters are to go: one, or all of an age. */
+/** The dead letters to purge: one by id, or all older than an age. */
 export interface LetterPurge {
   readonly id?: string;
   readonly olderThanMs?: number;
-  /** Open ones, too; otherwise only what is resolved. */
+  /** Include open dead letters; by default only resolved ones are purged. */
   readonly unresolved?: boolean;
-  /** Of one project only. */
+  /** Limit the purge to one project. */
   readonly project?: string;
-  /** Only say how many. */
+  /** Only count them. */
   readonly dryRun: boolean;
   readonly actor: string;
   readonly reason?: string;
 }
 
 /**
- * Delete letters with their occurrences for good, or say how many it would be. A real purge is audited with their number: one of an age
- * goes in bites, each with its own entry, so that none is ever gone that the audit does not count.
+ * Permanently delete dead letters and their occurrences, or count them in a dry run. A purge by age runs in batches, each with its
+ * own audit entry, so the audit log counts every deleted dead letter.
  *
- * @throws {OperationRefusedError} unless exactly one of `id` and `olderThanMs` is given, the age is a length of time
- * @throws {ReplayRefusedError} if a real one gives no reason
+ * @throws {OperationRefusedError} unless exactly one of `id` and a non-negative `olderThanMs` is given
+ * @throws {ReplayRefusedError} without a reason, unless it is a dry run
  */
 export async function purgeLetters(sql: SqlPool, purge: LetterPurge): Promise<{ letters: number }> {
   const { id, olderThanMs, unresolved = false, dryRun } = purge;

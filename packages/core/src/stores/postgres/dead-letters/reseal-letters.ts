@@ -17,13 +17,13 @@ const RESEAL = `
   UPDATE sagascope.dead_letter l SET sealed = s.sealed, seal_key_id = $3
   FROM unnest($1::text[], $2::bytea[]) AS s (id, sealed) WHERE l.id = s.id`;
 
-/** How many originals one key has sealed. */
+/** The number of originals sealed with one key. */
 export interface SealKeyUse {
   readonly keyId: string;
   readonly letters: number;
 }
 
-/** Which keys are in use: one that seals nothing may leave the ring. */
+/** The keys in use. An unused key can be removed from the key ring. */
 export function listSealKeyUse(sql: Sql): Promise<readonly SealKeyUse[]> {
   return sql.query<SealKeyUse>("count seal keys", COUNT_KEYS);
 }
@@ -36,8 +36,8 @@ export interface Resealing {
 }
 
 /**
- * Seal every original with the ring's current key that another key of the ring has sealed, some at a time, so that what was done
- * stays done if it is cut short. Audited at the end with their number.
+ * Re-encrypt with the current key every original sealed with another key of the ring. It commits in batches, so an interruption
+ * loses no progress. The total is audited at the end.
  *
  * @throws {ReplayRefusedError} if no reason is given
  */

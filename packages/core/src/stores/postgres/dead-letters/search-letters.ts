@@ -16,12 +16,12 @@ export interface FoundLetter extends LetterSummary {
   readonly archivedAt: Date | null;
 }
 
-/** One page of letters, the newest capture first. */
+/** One page of dead letters, newest first. */
 export interface LetterSearchPage {
   readonly rows: readonly FoundLetter[];
   /** Where the next page begins; undefined on the last. */
   readonly nextCursor: string | undefined;
-  /** Whether the page ends because so many letters were looked through, not because it is full: there may be more behind it. */
+  /** Whether the page ends at the scan limit instead of being full. More matches may follow. */
   readonly lookedEnough: boolean;
 }
 
@@ -61,10 +61,10 @@ const MATCHING_PAGE = (search: LetterSearch, isFirst: boolean) => `
   ORDER BY c.n`;
 
 /**
- * Letters that a search finds. Where a part of the subject is given, a page looks through so many letters and no further.
+ * The dead letters that match a search. With a subject filter, each page scans a bounded number of them.
  *
- * @param page.cursor - of the page before
- * @throws {OperationRefusedError} if the cursor is none
+ * @param page.cursor - from the previous page
+ * @throws {OperationRefusedError} if the cursor is invalid
  */
 export async function searchLetters(
   sql: Sql,

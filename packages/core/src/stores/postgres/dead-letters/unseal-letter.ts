@@ -15,7 +15,7 @@ const FIND_SEALED = `
 const HINT = `SELECT pg_notify('sagascope_change', '{"a":1}')`;
 const PATHS_MAX = 100;
 
-/** What somebody wants to see of a sealed original. */
+/** A request to reveal fields of a sealed original. */
 export interface UnsealRequest {
   readonly id: string;
   /** JSON Pointers into the envelope; default: everything that was masked in it. */
@@ -39,9 +39,9 @@ interface Sealed {
 }
 
 /**
- * Open fields of a letter's original. Who, why and which fields stand in the audit before anything is shown; so does a refusal.
+ * Decrypt fields of a dead letter's original. The actor, reason and fields are audited before anything is returned. Refusals are audited too.
  *
- * @throws {OperationRefusedError} if there is no such letter, no original or no key that opens it, or a path is malformed
+ * @throws {OperationRefusedError} if the dead letter, its original or the key is missing, or a path is malformed
  * @throws {ReplayRefusedError} if no reason is given
  */
 export async function unsealLetter(

@@ -12,20 +12,21 @@ const FORGET = `
 /** What a service may be called: it stands in links, lists and on the map. */
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N} _.-]{0,99}$/u;
 
-/** Who imports what. */
+/** A request to import a document. */
 export interface DocumentImport {
-  /** What the service is called; default: the document's title. */
+  /** The service's name; default: the document's title. */
   readonly name?: string;
-  /** As `readForeignDocument` gives it. */
+  /** As returned by `readForeignDocument`. */
   readonly document: JsonObject;
   readonly actor: string;
 }
 
 /**
- * Keep the document of somebody else's service; a newer one of the same name replaces it and can be compared with it.
- * Audited in the same transaction. @returns its name and id
+ * Store an external service's document. A later import under the same name becomes its next version.
+ * Audited in the same transaction.
  *
- * @throws {InvalidDocumentError} if it has no name that can be used
+ * @returns its name and id
+ * @throws {InvalidDocumentError} if it has no valid name
  */
 export async function importDocument(
   pool: SqlPool,
@@ -55,7 +56,11 @@ export async function importDocument(
   });
 }
 
-/** Forget every version of an imported document. Audited. @returns how many there were */
+/**
+ * Delete every version of an imported document. Audited.
+ *
+ * @returns the number of versions deleted
+ */
 export async function forgetImport(pool: SqlPool, name: string, actor: string): Promise<number> {
   return pool.transaction("forget document", async (sql) => {
     const rows = await sql.query("forget document", FORGET, [name]);

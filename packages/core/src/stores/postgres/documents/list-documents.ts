@@ -28,13 +28,13 @@ const FIND = `
   SELECT ${COLUMNS}, d.document, d.passages ${FROM}
   WHERE d.kind = $1 AND d.name = $2 AND ($3::int IS NULL OR d.id = $3) ORDER BY ${ORDER} LIMIT 1`;
 
-/** One kept version of a document, without itself. */
+/** A stored version of a document, without its content. */
 export interface DocumentVersion {
   readonly id: number;
   readonly kind: DocumentKind;
   readonly name: string;
   readonly project: string | null;
-  /** The chart version it was made from. */
+  /** The chart version it was generated from. */
   readonly chartId: number | null;
   readonly version: string;
   readonly isHidden: boolean;
@@ -44,13 +44,13 @@ export interface DocumentVersion {
   readonly structureHash: string | null;
 }
 
-/** A kept document. */
+/** A stored document. */
 export interface StoredDocument extends DocumentVersion {
   readonly document: JsonObject;
   readonly passages: readonly Passage[];
 }
 
-/** The present document of everything, by kind and name. */
+/** The current version of every document, by kind and name. */
 export function listCurrentDocuments(
   sql: Sql,
   filter: { readonly kind?: DocumentKind; readonly limit: number },
@@ -58,7 +58,7 @@ export function listCurrentDocuments(
   return sql.query("list documents", LIST_CURRENT, [filter.kind ?? null, filter.limit]);
 }
 
-/** The kept versions of a document, the present one first. */
+/** The stored versions of a document, the current one first. */
 export function listDocumentVersions(
   sql: Sql,
   kind: DocumentKind,
@@ -68,7 +68,7 @@ export function listDocumentVersions(
   return sql.query("list document versions", LIST_VERSIONS, [kind, name, limit]);
 }
 
-/** A document: the present one, or the version with an id. */
+/** A document's current version, or the version with a given id. */
 export async function findDocument(
   sql: Sql,
   kind: DocumentKind,

@@ -9,13 +9,13 @@ const WRITE = `
   INSERT INTO sagascope.setting (key, value, updated_at) VALUES ($1, $2::json, clock_timestamp())
   ON CONFLICT (key) DO UPDATE SET value = excluded.value, updated_at = excluded.updated_at`;
 
-/** Whether anybody may read the documents without signing in; not unless an admin said so. */
+/** Whether documents can be read without signing in. False unless an admin enabled it. */
 export async function arePagesPublic(sql: Sql): Promise<boolean> {
   const [row] = await sql.query<{ value: unknown }>("read setting", READ, [KEY]);
   return row?.value === true;
 }
 
-/** Open the documents to anybody, or close them again. Audited in the same transaction. */
+/** Enable or disable public access to documents. Audited in the same transaction. */
 export async function setPagesPublic(
   pool: SqlPool,
   isPublic: boolean,

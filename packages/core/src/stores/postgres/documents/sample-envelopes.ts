@@ -16,7 +16,7 @@ const SAMPLE = `
   ) placed WHERE place <= $4 AND length(envelope::text) <= $5
   ORDER BY topic, type, place`;
 
-/** The newest real envelopes of some messages, unmasked: for `withTraffic`, which shows no value of them. */
+/** The newest recorded envelopes of some messages, unmasked. For `withTraffic`, which masks them. */
 export function sampleEnvelopes(sql: Sql, passages: readonly Passage[]): Promise<TrafficSample[]> {
   return sql.query("sample envelopes", SAMPLE, [
     passages.map(({ topic }) => topic),

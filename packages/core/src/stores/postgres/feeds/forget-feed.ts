@@ -23,9 +23,8 @@ const DELETE_STREAM = `
 const HINT = `SELECT pg_notify('${CHANGE_CHANNEL}', '{"a":1}')`;
 
 /**
- * Forget a feed and how far it came; if it was the last one on its topic, publishing there does nothing for feeds any more, and a
- * later feed numbers the topic anew. Audited in the same transaction; the numbers of its events go after it, in bites, and workers that
- * purge take what a crash leaves of them.
+ * Delete a feed and its cursors. If it was the topic's last feed, the topic is no longer sequenced, and a later feed sequences it again.
+ * Audited in the same transaction. Event positions are then deleted in batches; retention deletes any that a crash leaves behind.
  *
  * @throws {FeedOperationRefusedError} without a reason, or while a worker leads the feed
  * @throws {UnknownFeedError} if there is no such feed

@@ -32,25 +32,25 @@ const LIST_HOLDERS = `
   WHERE h.pid IS DISTINCT FROM pg_backend_pid()
   ORDER BY h.topic, a.xact_start NULLS LAST, h.pid`;
 
-/** An open transaction that feeds of a topic wait for. */
+/** An open transaction that blocks the feeds of a topic. */
 export interface FeedHolder {
   readonly topic: string;
   /** The server process; null: a prepared transaction. `SELECT pg_terminate_backend(pid)` ends it. */
   readonly pid: number | null;
-  /** Which may be another one of the same server. */
+  /** Its database, which may be another one on the same server. */
   readonly database: string | null;
   readonly application: string | null;
   readonly user: string | null;
-  /** `active`, `idle in transaction` …; null if it may not be seen. */
+  /** Such as `active` or `idle in transaction`; null if this role may not see it. */
   readonly state: string | null;
   readonly openSince: Date | null;
-  /** The database's time of this view: what `openSince` is old by. */
+  /** The database's time of this read, for computing the age of `openSince`. */
   readonly now: Date;
-  /** When the oldest event was recorded that waits. */
+  /** When the oldest pending event was recorded. */
   readonly oldestPendingAt: Date | null;
 }
 
-/** What holds up the feeds, longest open first; only transactions that something waits for. */
+/** The transactions that block pending feed events, longest open first. */
 export function listFeedHolders(sql: Sql): Promise<readonly FeedHolder[]> {
   return sql.query<FeedHolder>("list what holds up feeds", LIST_HOLDERS);
 }

@@ -26,46 +26,46 @@ const LIST_FEEDS = `
   WHERE $1::text IS NULL OR f.project = $1
   ORDER BY f.project, f.name, c.partition`;
 
-/** One partition of a feed, for people: who leads it, how far it is, what stands in its way. */
+/** One partition of a feed, for display: its leader, position and errors. */
 export interface FeedView {
   readonly project: string;
   readonly name: string;
   readonly topic: string;
-  /** What kind of sink. */
+  /** The kind of sink. */
   readonly sink: string;
   readonly target: string | null;
-  /** False: its project does not declare it any more, and nobody runs it. */
+  /** False if its project no longer declares it, so no worker runs it. */
   readonly declared: boolean;
   readonly partitions: number;
   readonly partition: number;
   readonly registeredAt: Date;
-  /** Nothing is handed on before the topic is `open`. */
+  /** Nothing is delivered until the topic is `open`. */
   readonly streamState: "new" | "waiting" | "sweeping" | "open";
-  /** How far the topic is numbered. */
+  /** The topic's highest assigned position. */
   readonly lastPosition: string;
-  /** The last position handed on; null: none yet. */
+  /** The last delivered position; null if there is none yet. */
   readonly position: string | null;
-  /** At most so many events are still to be handed on. */
+  /** An upper bound on the undelivered events. */
   readonly behind: string;
   /** Published, but without a position yet. */
   readonly notNumbered: string;
-  /** When the oldest event was recorded that is still to be handed on; null: there is none. */
+  /** When the oldest undelivered event was recorded; null if there is none. */
   readonly oldestAt: Date | null;
-  /** The database's time of this view: what `oldestAt` is old by. */
+  /** The database's time of this read, for computing the age of `oldestAt`. */
   readonly now: Date;
-  /** The worker that leads; null: none does. */
+  /** The leading worker; null if there is none. */
   readonly leader: string | null;
   readonly leasedUntil: Date | null;
-  /** The fence token of the last leader, which each move of the cursor names. */
+  /** The last leader's fencing token, which every cursor update checks. */
   readonly token: string;
-  /** Failures in a row that count towards poison. */
+  /** Consecutive failures, counted towards the poison message limit. */
   readonly failures: number;
   readonly failingSince: Date | null;
   readonly lastError: ErrorRecord | null;
   readonly advancedAt: Date | null;
 }
 
-/** All feeds that are registered, a row a partition. */
+/** All registered feeds, one row per partition. */
 export function listFeeds(
   sql: Sql,
   { project }: { readonly project?: string } = {},

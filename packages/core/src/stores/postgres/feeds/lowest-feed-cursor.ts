@@ -40,9 +40,9 @@ export interface LowestFeedCursor {
   readonly project: string;
   readonly feed: string;
   readonly topic: string;
-  /** The last position handed on; null: none yet. */
+  /** The last delivered position; null if there is none yet. */
   readonly position: string | null;
-  /** Events recorded then or later must stay; the start of time while a feed's topic is still being numbered. */
+  /** Events recorded at or after this time must be kept. The earliest possible time while a feed's topic is being sequenced. */
   readonly heldSince: Date;
 }
 
@@ -60,9 +60,9 @@ export async function lowestFeedCursor(sql: Sql): Promise<LowestFeedCursor | und
 }
 
 /**
- * Forget the positions of events recorded before a time, once those events are dropped.
+ * Delete the positions of events recorded before a time, once those events are dropped.
  *
- * @returns how many were forgotten; at most ten thousand a topic at a time
+ * @returns the number deleted; at most 10,000 per topic and call
  */
 export async function forgetFeedPositions(sql: Sql, before: Date): Promise<number> {
   const [row] = await sql.query<{ count: number }>("forget positions", FORGET_POSITIONS, [

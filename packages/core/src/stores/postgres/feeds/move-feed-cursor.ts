@@ -24,26 +24,25 @@ const STAND = `SELECT position AS "from" FROM sagascope.feed_cursor WHERE feed_i
 
 const HINT = `SELECT pg_notify('${FEED_CHANNEL}', $1), pg_notify('${CHANGE_CHANNEL}', '{"a":1}')`;
 
-/** Where a feed is to go. A dry run says where from and where to, needs no reason and changes nothing. */
+/** A request to move a feed's cursors. A dry run reports the old and new positions, needs no reason and changes nothing. */
 export interface FeedMove extends FeedOperation {
   readonly to: FeedStart;
   readonly dryRun?: boolean;
 }
 
-/** Where a feed stood before it was moved. */
+/** A feed's positions before and after a move. */
 export interface MovedFeed {
-  /** The last position handed on of each partition; null: none. */
+  /** Each partition's last delivered position before the move; null if there was none. */
   readonly from: readonly (string | null)[];
-  /** Where all of them stand now; null: before the first. */
+  /** The new position of all partitions; null for the beginning. */
   readonly to: string | null;
 }
 
 /**
- * Put all cursors of a feed somewhere else, backwards too: what follows is handed on again, under the same message ids. Audited in the same
- * transaction. Whoever leads the feed finds out before its next batch.
+ * Move all cursors of a feed, forwards or backwards. Later events are delivered, again if need be, with the same message ids.
+ * Audited in the same transaction. The feed's leader notices before its next batch.
  *
- * @throws {FeedOperationRefusedError} without a reason, if the position lies ahead of what was published, or the feed's topic is
- *   still being numbered
+ * @throws {FeedOperationRefusedError} without a reason, if the position is past the end of the topic, or while the topic is being sequenced
  * @throws {UnknownFeedError} if there is no such feed
  */
 export async function moveFeedCursor(pool: SqlPool, operation: FeedMove): Promise<MovedFeed> {

@@ -17,6 +17,7 @@ export interface InstanceView extends InstanceRecord {
   readonly finishedAt: Date | null;
 }
 
+/** A machine's instance for a subject, if it exists. */
 export async function findInstance(
   sql: Sql,
   machineId: string,

@@ -13,7 +13,7 @@ const LIST_OF_SUBJECT = `
          updated_at AS "updatedAt", finished_at AS "finishedAt"
   FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
 
-/** One line of a list of instances. */
+/** One row of a list of instances. */
 export interface InstanceSummary {
   readonly machineId: string;
   readonly subject: string;
@@ -27,7 +27,7 @@ export interface InstanceSummary {
   readonly finishedAt: Date | null;
 }
 
-/** Instances, those started last first. */
+/** Instances, most recently started first. */
 export function listInstances(
   sql: Sql,
   filter: { readonly machineId?: string; readonly phase?: InstancePhase; readonly limit: number },

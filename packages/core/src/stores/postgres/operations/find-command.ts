@@ -7,7 +7,7 @@ const FIND_COMMAND = `
          finished_at AS "finishedAt", result
   FROM sagascope.operator_command WHERE id = $1`;
 
-/** An operator's request and how far it has come. */
+/** An operator's command and its progress. */
 export interface CommandView {
   readonly id: string;
   readonly project: string;
@@ -23,6 +23,7 @@ export interface CommandView {
   readonly result: CommandReport | null;
 }
 
+/** An operator's command by id, if it exists. */
 export async function findCommand(sql: Sql, id: string): Promise<CommandView | undefined> {
   const [row] = await sql.query<CommandView>("find command", FIND_COMMAND, [id]);
   return row;
@@ -32,9 +33,9 @@ const FIRST_WAIT_MS = 15;
 const LONGEST_WAIT_MS = 250;
 
 /**
- * Wait for a command to end, reading with growing waits.
+ * Wait for a command to finish, polling with exponential backoff.
  *
- * @returns the command as it stands when it ends or the time is up: the caller looks at `status`
+ * @returns the command when it finishes or the timeout expires; check its `status`
  */
 export async function awaitCommand(
   sql: Sql,

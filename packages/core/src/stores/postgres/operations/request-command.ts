@@ -17,12 +17,11 @@ const INSERT_COMMAND = `
 const WAKE = `SELECT pg_notify('${COMMANDS_CHANNEL}', $1), pg_notify('sagascope_change', $2)`;
 
 /**
- * Write an operator's request as a row, together with its audit entry when it is a real one, and wake the workers:
- * only they hold user code.
+ * Store an operator's command, with its audit entry unless it is a dry run, and notify the workers, which alone run user code.
  *
  * @returns the command's id
- * @throws {ReplayRefusedError} if a real request about a letter gives no reason
- * @throws {OperationRefusedError} if one about an instance gives none, or is malformed
+ * @throws {ReplayRefusedError} if a command on a dead letter has no reason and is not a dry run
+ * @throws {OperationRefusedError} likewise for a command on an instance, or if that is malformed
  */
 export async function requestCommand(sql: SqlPool, request: CommandRequest): Promise<string> {
   const checked = checkedRequest(request);

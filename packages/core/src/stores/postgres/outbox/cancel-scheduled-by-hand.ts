@@ -2,7 +2,7 @@ import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 
-/** One event that a person takes back, and why. */
+/** An operator's request to cancel a scheduled event. */
 export interface ScheduledCancellation {
   readonly topic: string;
   readonly key: string;
@@ -11,7 +11,7 @@ export interface ScheduledCancellation {
   readonly reason: string | undefined;
 }
 
-/** What was taken back: enough to schedule it anew, but for its data. */
+/** A cancelled event: everything needed to schedule it again, except its data. */
 export interface CancelledEvent {
   readonly envelopeId: string;
   readonly type: string;
@@ -25,10 +25,10 @@ const CANCEL = `
   RETURNING id AS "envelopeId", type, subject, due_at AS "dueAt"`;
 
 /**
- * Take back one scheduled event because somebody asks for it; the audit says so in the same transaction. An application that takes
- * back what it scheduled itself uses `cancelScheduled`, in a transaction of its own and without an audit entry.
+ * Cancel one scheduled event for an operator. Audited in the same transaction. An application cancels its own events with
+ * `cancelScheduled`, in its own transaction and without an audit entry.
  *
- * @returns undefined if nothing waits under the key: it was published, or never set. Nothing is audited then
+ * @returns undefined if no event is pending under the key, in which case nothing is audited
  * @throws {ReplayRefusedError} if no reason is given
  */
 export async function cancelScheduledByHand(

@@ -3,13 +3,13 @@ import type { Envelope } from "../../../envelope/envelope.ts";
 import { overRows, type Row, type RowsStatement } from "../over-rows.ts";
 import type { Direction } from "./direction.ts";
 
-/** An envelope on its way to a topic. */
+/** An envelope to publish to a topic. */
 export interface OutgoingEvent {
   readonly topic: string;
   readonly envelope: Envelope;
-  /** How it came, where that is to be kept to the byte. */
+  /** Its received text, if that must be preserved byte for byte. */
   readonly text?: string;
-  /** The step of the instance that publishes it; absent from outside. */
+  /** The revision of the publishing instance; absent for external events. */
   readonly revision?: number;
 }
 

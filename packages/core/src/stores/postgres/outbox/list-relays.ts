@@ -4,7 +4,7 @@ const LIST = `
   SELECT project, sink AS name, topic, array_agg(type ORDER BY type) AS types FROM sagascope.subscription
   WHERE kind = 'relay' GROUP BY project, sink, topic ORDER BY project, sink, topic`;
 
-/** A relay as its project declared it last. */
+/** A relay as its project last declared it. */
 export interface RelayView {
   readonly project: string;
   readonly name: string;
@@ -13,7 +13,7 @@ export interface RelayView {
   readonly types: readonly string[];
 }
 
-/** All relays that are declared, whether or not something waits for them. */
+/** All declared relays, with or without a backlog. */
 export function listRelays(sql: Sql): Promise<readonly RelayView[]> {
   return sql.query<RelayView>("list relays", LIST);
 }

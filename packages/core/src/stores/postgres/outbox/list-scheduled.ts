@@ -6,7 +6,7 @@ const LIST = `
   FROM sagascope.scheduled_event WHERE $1::text IS NULL OR topic = $1
   ORDER BY due_at, seq LIMIT $2`;
 
-/** An event that waits for its time. */
+/** A scheduled event that has not been published yet. */
 export interface ScheduledEventView {
   readonly topic: string;
   readonly key: string;
@@ -15,13 +15,13 @@ export interface ScheduledEventView {
   readonly envelopeId: string;
   readonly correlationId: string;
   readonly dueAt: Date;
-  /** When it was set, or set again. */
+  /** When it was last scheduled. */
   readonly setAt: Date;
-  /** The database's time, which decides. */
+  /** The database's time, which decides when it is due. */
   readonly now: Date;
 }
 
-/** What is scheduled, soonest first; looking holds nothing up. */
+/** Scheduled events, soonest first. Takes no row locks. */
 export function listScheduled(
   sql: Sql,
   { topic, limit }: { readonly topic?: string; readonly limit: number },

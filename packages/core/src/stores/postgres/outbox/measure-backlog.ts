@@ -25,25 +25,25 @@ const SCHEDULED = `
          count(*) >= $1 AS "isCut", min(s.due_at) AS "nextDueAt", clock_timestamp() AS now
   FROM (SELECT due_at FROM sagascope.scheduled_event ORDER BY due_at, seq LIMIT $1) s`;
 
-/** What one machine or relay still has to do of one topic. */
+/** The backlog of one machine or relay on one topic. */
 export interface BacklogRow {
   readonly topic: string;
   readonly project: string;
-  /** A machine, a relay, or the project for types that nobody takes. */
+  /** A machine, a relay, or the project for types without a consumer. */
   readonly sink: string;
   readonly kind: "queue" | "relay";
   readonly waiting: number;
-  /** Of those, tried before. */
+  /** How many of them were attempted before. */
   readonly retrying: number;
   readonly oldestAt: Date;
 }
 
-/** What is open in the outbox. */
+/** The outbox's pending deliveries. */
 export interface Backlog {
   readonly rows: readonly BacklogRow[];
-  /** More wait than were looked at: the counts are of the oldest hundred thousand. */
+  /** The backlog exceeds the scan limit: the counts cover the oldest 100,000 deliveries. */
   readonly isCut: boolean;
-  /** Open letters, all of them. */
+  /** The total number of open dead letters. */
   readonly letters: readonly {
     readonly topic: string | null;
     readonly sink: string;
@@ -72,8 +72,8 @@ const NOTHING_SCHEDULED = {
 } as const;
 
 /**
- * Measure what waits, and how old it is. Dashboards and alerts ask for it again and again, so that nothing in it costs more the more
- * there is: what is looked at is bounded and says so, and letters are counted as they are written.
+ * Measure the backlog's size and age. Dashboards and alerts poll it, so its cost is bounded: the scan has a limit, reported
+ * in `isCut`, and dead letters are counted from tallies.
  */
 export async function measureBacklog(sql: Sql): Promise<Backlog> {
   const measured = await measureRows(sql);

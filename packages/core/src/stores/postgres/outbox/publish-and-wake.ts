@@ -15,7 +15,7 @@ const publish = storingEvents(
   FROM waiting`,
 );
 
-/** What publishing wrote: an envelope nobody subscribes to is an event without deliveries. */
+/** The rows that publishing wrote. An envelope without subscribers is an event without deliveries. */
 export interface PublishedCounts {
   readonly events: number;
   readonly deliveries: number;

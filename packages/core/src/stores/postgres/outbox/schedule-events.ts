@@ -38,11 +38,11 @@ const SCHEDULE = `
   )
   SELECT count(*) FILTER (WHERE replaced)::int AS replaced FROM set`;
 
-/** What was scheduled. */
+/** The result of scheduling events. */
 export interface Scheduled {
-  /** The name of each event on its topic, in the order given; one that occurs twice counts once, the last. */
+  /** Each event's key on its topic, in the order given. Of duplicate keys, the last one counts. */
   readonly keys: readonly string[];
-  /** How many took the place of one that waited under the same key. */
+  /** How many replaced a pending event with the same key. */
   readonly replaced: number;
 }
 

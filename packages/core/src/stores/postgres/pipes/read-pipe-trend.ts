@@ -1,15 +1,15 @@
 import type { Sql } from "../sql.ts";
 import type { PipeKind, PipeSample } from "./samples-of.ts";
 
-/** The most that was seen within one span of time. */
+/** The peak values within one time bucket. */
 export interface SampledBucket {
-  /** Number of the span, from 0. */
+  /** The bucket's index, from 0. */
   readonly bucket: number;
   readonly kind: PipeKind;
   readonly project: string;
   readonly name: string;
   readonly waiting: number;
-  /** Age of the oldest that waited then; 0: nothing did. */
+  /** The age of the oldest pending item; 0 if there was none. */
   readonly ageMs: number;
 }
 
@@ -26,7 +26,7 @@ const READ = `
   GROUP BY 1, 2, 3, 4 ORDER BY 2, 3, 4, 1`;
 
 /**
- * What was recorded since a time, of everything together and of each of `pipes`: in a span without a sample of `all` nobody looked.
+ * The backlog samples since a time, in total and for each of `pipes`. A bucket without a sample of `all` was not sampled.
  *
  * @param span - `since` is a whole minute or hour (`grain`) in UTC; `bucketMs` a multiple of it
  */

@@ -39,8 +39,8 @@ const FORGET = `
   SELECT count(*)::int AS count FROM gone`;
 
 /**
- * Record how much waits and for how long, unless somebody has for this minute. Any worker may do it at any time; it looks at the
- * oldest hundred thousand deliveries, as the page about pipes does.
+ * Record the backlog's size and age, unless this minute already has a sample. Any worker may call it at any time.
+ * It scans the oldest 100,000 deliveries, like the queues and workers page.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached
  */

@@ -1,21 +1,21 @@
 import type { FeedView } from "../feeds/list-feeds.ts";
 import type { BacklogRow } from "../outbox/measure-backlog.ts";
 
-/** What is recorded of: a feed, a relay, a machine (`queue`), or all relays and machines together. */
+/** What a sample measures: a feed, a relay, a machine (`queue`), or all relays and machines together. */
 export type PipeKind = "all" | "feed" | "relay" | "queue";
 
-/** How much waits for one of them. */
+/** The backlog of one feed, relay or machine, or the total. */
 export interface PipeSample {
   readonly kind: PipeKind;
   readonly project: string;
-  /** Empty for all of them together. */
+  /** Empty for the total. */
   readonly name: string;
   readonly waiting: number;
-  /** When the oldest of it came; null: nothing waits. */
+  /** When the oldest pending item arrived; null if there is none. */
   readonly oldestAt: Date | null;
 }
 
-/** A sample of everything, always, and one of each that something waits for: what is not in it, has nothing to do. */
+/** A sample of the total, and one for each feed, relay or machine that has a backlog. */
 export function samplesOf(
   rows: readonly BacklogRow[],
   feeds: readonly FeedView[],

@@ -9,7 +9,7 @@ const READ_RULES = `
   SELECT nullif(machine_id, '') AS "machineId", settings FROM sagascope.redaction_rule
   ORDER BY project, machine_id`;
 
-/** How this database's data is masked where people look, by the rules of every project that runs on it. */
+/** The redaction for display, from the rules of every project in this database. */
 export async function readDisplayRedaction(sql: Sql): Promise<DisplayRedaction> {
   const rows = await sql.query<{ readonly machineId: string | null; readonly settings: unknown }>(
     "read redaction",

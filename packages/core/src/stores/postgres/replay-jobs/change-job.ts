@@ -47,9 +47,9 @@ interface Job {
 }
 
 /**
- * Pause a job, let it go on, or end it. What the workers have in hand ends by itself.
+ * Pause, resume or cancel a job. In-flight work finishes.
  *
- * @throws {ReplayRefusedError} if there is no such job, it is not in a state for that, or no reason is given for a real one
+ * @throws {ReplayRefusedError} if there is no such job, its state does not allow the change, or a real job's change has no reason
  */
 export async function changeReplayJob(
   sql: SqlPool,

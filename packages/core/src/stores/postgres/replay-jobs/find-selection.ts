@@ -47,9 +47,9 @@ export interface NamedLetter {
   readonly eventType: string;
 }
 
-/** A selection with what is in it. */
+/** A selection with a summary of its contents. */
 export interface SelectionView extends LetterSelection {
-  /** What the letters were found by. */
+  /** The filter that selected the dead letters. */
   readonly filter: JsonObject;
   readonly createdBy: string;
   /** Its oldest dead letters. */
@@ -57,13 +57,13 @@ export interface SelectionView extends LetterSelection {
   /** The first of the dead letters that were excluded by id. */
   readonly excluded: readonly NamedLetter[];
   readonly excludedCount: number;
-  /** The most frequent first; undefined for a selection too large to look through. */
+  /** Most frequent first; undefined if the selection is too large to scan. */
   readonly kinds: readonly SelectionKind[] | undefined;
   /** There are more kinds than are listed. */
   readonly moreKinds: boolean;
 }
 
-/** A frozen selection, as it was made. */
+/** A frozen selection of dead letters, as it was created. */
 export async function findSelection(sql: Sql, id: string): Promise<SelectionView | undefined> {
   const [row] = await sql.query<SelectionView & { readonly no: number }>(
     "find selection",

@@ -15,7 +15,7 @@ import { LONG_STATEMENT } from "./long-statement.ts";
 
 const SAMPLE_MAX = 5;
 
-/** Instances of one machine as they were when somebody looked, with the action to apply. Start it with `startReplayJob`. */
+/** A frozen set of one machine's instances, with the action to apply. Start it with `startReplayJob`. */
 export interface InstanceSelection {
   readonly id: string;
   readonly project: string;

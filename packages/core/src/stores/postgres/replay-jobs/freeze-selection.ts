@@ -47,8 +47,8 @@ const FREEZE = `
   SELECT id, project, purpose, letters, subjects, cut_off_at AS "cutOffAt", hash, left_out AS "leftOut" FROM made`;
 
 /**
- * Freeze the letters that a filter finds, and say what they are: for a replay unless told otherwise, see `SelectionPurpose`.
- * Nothing but the selection is written.
+ * Freeze and summarize the dead letters that match a filter, by default for a replay; see `SelectionPurpose`.
+ * Only the selection is written.
  *
  * @throws {ReplayRefusedError} if the filter cannot be used
  */

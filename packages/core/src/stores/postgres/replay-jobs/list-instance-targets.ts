@@ -8,7 +8,7 @@ import type { InstancePhase } from "../../../ports/step-commit.ts";
 import { fieldKeyOf } from "../../../projects/searchable-fields.ts";
 import type { Sql } from "../sql.ts";
 
-/** Which instances of a machine a bulk action is for; what is absent narrows nothing. */
+/** The instances of a machine that a bulk action applies to; omitted fields match everything. */
 export interface InstanceTargetFilter {
   readonly machine: string;
   readonly version?: string;

@@ -58,11 +58,11 @@ const ITEM_CONDITIONS = {
   waiting: "i.state IN ('ready', 'blocked')",
 } as const;
 
-/** Which letters of a job are listed: `notThrough` are those that failed, were held back or passed over. */
+/** Which items of a job to list; `notThrough` means failed, held back or skipped. */
 export type JobItemFilter = keyof typeof ITEM_CONDITIONS;
 export const JOB_ITEM_FILTERS = Object.keys(ITEM_CONDITIONS) as readonly JobItemFilter[];
 
-/** A bulk replay for people. */
+/** A bulk job for display. */
 export interface ReplayJobView {
   readonly id: string;
   readonly project: string;
@@ -100,12 +100,12 @@ export interface ReplayJobView {
   readonly action?: JsonObject | null;
 }
 
-/** One letter of a job. */
+/** One dead letter or instance of a job. */
 export interface ReplayItemView {
   readonly ordinal: number;
   /** Empty for an instance. */
   readonly letterId: string;
-  /** Of the letter, as what follows: null once it is deleted. */
+  /** This and the following fields of the dead letter are null once it is deleted. */
   readonly subject: string | null;
   readonly consumer: string | null;
   readonly machineId: string | null;
@@ -114,11 +114,11 @@ export interface ReplayItemView {
   readonly state: string;
   readonly outcome: string | null;
   readonly commandId: string | null;
-  /** What it was refused for, or failed with. */
+  /** Why it was refused or failed. */
   readonly why: string | null;
 }
 
-/** Bulk replays, the newest first: after one of them, or of one selection. */
+/** Bulk jobs, newest first, optionally after a given job or for one selection. */
 export function listReplayJobs(
   sql: Sql,
   page: { readonly limit: number; readonly afterId?: string; readonly selectionId?: string },
@@ -127,12 +127,13 @@ export function listReplayJobs(
   return sql.query<ReplayJobView>("list replay jobs", LIST_JOBS, [limit, afterId, selectionId]);
 }
 
+/** A job by id, if it exists. */
 export async function findReplayJob(sql: Sql, id: string): Promise<ReplayJobView | undefined> {
   const [row] = await sql.query<ReplayJobView>("find replay job", FIND_JOB, [id]);
   return row;
 }
 
-/** Letters of a job after a place in it: those that did not come through unless asked for others. */
+/** A job's items after a given ordinal; by default those that did not succeed. */
 export async function listReplayItems(
   sql: Sql,
   page: {

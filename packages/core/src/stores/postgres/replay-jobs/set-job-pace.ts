@@ -26,9 +26,9 @@ interface Paced {
 }
 
 /**
- * Let a job that has not ended go faster or slower from now on. A real one stands in the audit.
+ * Change an unfinished job's rate limit or concurrency. Audited unless the job is a dry run.
  *
- * @throws {ReplayRefusedError} if a value is out of its bounds, nothing is to change, or the job is not there or has ended
+ * @throws {ReplayRefusedError} if a value is out of range, none is given, or the job does not exist or has finished
  */
 export async function setJobPace(
   sql: SqlPool,

@@ -58,11 +58,11 @@ interface InstanceColumns {
 }
 
 /**
- * Start the job that a selection of dead letters or instances was frozen for, or its dry run. Workers do it; a real one stands in the audit.
+ * Start the job that a selection of dead letters or instances was frozen for, or its dry run. Workers run it. Audited unless it is a dry run.
  *
  * @returns the job's id
- * @throws {ReplayRefusedError} if there is no such selection, its hash is another, it is being replayed already, or a
- *   setting cannot be used
+ * @throws {ReplayRefusedError} if there is no such selection, its hash does not match, it is already being replayed, or a
+ *   setting is invalid
  */
 export async function startReplayJob(sql: SqlPool, request: JobRequest): Promise<string> {
   const settings = jobSettingsOf(request);

@@ -2,7 +2,7 @@ import type { Retained } from "../../../ports/retention.ts";
 import type { Sql } from "../sql.ts";
 import { listOldPartitions, type OldPartition } from "./list-old-partitions.ts";
 
-/** A partition, old or not. */
+/** One time partition. */
 export interface PartitionView extends OldPartition {
   readonly what: Retained;
 }
@@ -10,7 +10,7 @@ export interface PartitionView extends OldPartition {
 /** Later than any partition begins. */
 const EVER = new Date("9999-01-01T00:00:00Z");
 
-/** All partitions by time of the tables that have them, with what they take on disk. */
+/** All time partitions of the partitioned tables, with their size on disk. */
 export async function listPartitions(sql: Sql): Promise<readonly PartitionView[]> {
   const found: PartitionView[] = [];
   for (const what of ["events", "history"] as const) {

@@ -12,24 +12,24 @@ const LIST = `
   SELECT substr(key, ${KEY_PREFIX.length + 1}) AS project, value, updated_at AS "notedAt" FROM sagascope.setting
   WHERE key LIKE '${KEY_PREFIX}%' ORDER BY key`;
 
-/** How long a project's workers keep what is over, in ms; what is absent is kept for ever. */
+/** How long a project's workers keep finished data, in ms; data without a value is kept forever. */
 export interface RetentionNote {
   readonly policy: RetentionPolicy;
   readonly letters: LetterRetention;
 }
 
-/** What a worker said when it started. */
+/** The retention policy that a worker reported at startup. */
 export interface NotedRetention extends RetentionNote {
   readonly project: string;
   readonly notedAt: Date;
 }
 
-/** Write down by what policy a worker works, for people to see: it stands in the worker's environment and the project's code. */
+/** Record a worker's retention policy for display. It is configured in the worker's environment and the project's code. */
 export async function noteRetention(sql: Sql, project: string, note: RetentionNote): Promise<void> {
   await sql.query("note retention", WRITE, [KEY_PREFIX + project, JSON.stringify(note)]);
 }
 
-/** The policies of all projects, as the worker that started last said. */
+/** Each project's retention policy, as reported by its most recently started worker. */
 export async function listRetention(sql: Sql): Promise<readonly NotedRetention[]> {
   const rows = await sql.query<{ project: string; value: RetentionNote; notedAt: Date }>(
     "list retention",

@@ -3,7 +3,7 @@ import type { SqlPool } from "../sql.ts";
 import { previewPurge } from "./preview-purge.ts";
 import { purge } from "./purge.ts";
 
-/** {@link RetentionStore} over Postgres: whole partitions where a table has them, rows in small bites elsewhere. */
+/** {@link RetentionStore} over Postgres. It drops whole partitions where possible, and otherwise deletes rows in small batches. */
 export function postgresRetentionStore(pool: SqlPool): RetentionStore {
   return {
     purge: async (policy, signal) => ({ purged: await purge(pool, policy, signal) }),

@@ -9,7 +9,7 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { purge } from "./purge.ts";
 
-/** Who wants something purged, and why. */
+/** The actor and reason of a purge. */
 export interface PurgeRequest {
   readonly policy: RetentionPolicy;
   readonly actor: string;
@@ -18,7 +18,7 @@ export interface PurgeRequest {
 }
 
 /**
- * Purge because somebody asks for it. The audit says so before the first row goes, and again what went.
+ * Purge data for an operator. Audited before the first row is deleted, and again with the result.
  *
  * @throws {InvalidConfigError} without a reason, or if an age cannot be used
  */

@@ -12,9 +12,9 @@ const COUNT = `
     SELECT due_at FROM sagascope.timer WHERE due_at < n.now + $1::int * interval '1 minute' LIMIT $2) t
   GROUP BY 1 ORDER BY 1`;
 
-/** Timers of charts, by when they are due. */
+/** Counts of chart timers by due time. */
 export interface DueTimers {
-  /** Due already: a worker is about to fire them, or none runs. */
+  /** Already due: a worker is about to fire them, or none is running. */
   readonly late: number;
   /** Due in each of the next sixty minutes. */
   readonly byMinute: readonly number[];

@@ -23,30 +23,30 @@ const MARK_STOPPED =
 
 const TELL = `SELECT pg_notify('${WORKERS_CHANNEL}', $1), pg_notify('sagascope_change', '{"w":1,"a":1}')`;
 
-/** What a worker holds. */
+/** The leases that a worker holds. */
 export interface HeldLeases {
-  /** Lanes, by the shard. */
+  /** Leased shards. */
   readonly shards: number;
   /** Deliveries that it may have been handling. */
   readonly deliveries: number;
-  /** Service calls under way. */
+  /** Service calls in flight. */
   readonly calls: number;
 }
 
 export interface HandBack {
   readonly workerId: string;
   readonly actor: string;
-  /** Says what would be handed back, and changes nothing. */
+  /** Report what would be released, and change nothing. */
   readonly dryRun: boolean;
   /** Required unless it is a dry run. Kept in the audit. */
   readonly reason?: string;
 }
 
 /**
- * Take from a dead worker what it holds, so that others go on with it at once. If it was only slow, it finds its leases gone and
- * commits nothing; a service call that it has under way may be made once more. Audited in the same transaction.
+ * Release a dead worker's leases so that other workers take over immediately. If it was only slow, it finds its leases gone and
+ * commits nothing; a service call in flight may run again. Audited in the same transaction.
  *
- * @throws {LeasesNotHandedBackError} if there is no such worker, it was heard of within the length of a lease, or no reason is given
+ * @throws {LeasesNotHandedBackError} if there is no such worker, its last heartbeat is within the lease duration, or no reason is given
  */
 export function handBackLeases(pool: SqlPool, request: HandBack): Promise<HeldLeases> {
   const { workerId, actor, dryRun } = request;

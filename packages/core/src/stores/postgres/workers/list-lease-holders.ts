@@ -6,20 +6,20 @@ const LIST = `
   FROM sagascope.lane_shard WHERE owner IS NOT NULL AND leased_until > clock_timestamp()
   GROUP BY project, owner ORDER BY project, count(*) DESC, owner`;
 
-/** A worker that holds lanes of a project: all relays and machines of it work under these leases. */
+/** A worker that holds shards of a project. All the project's relays and machines run under these leases. */
 export interface LeaseHolder {
   readonly project: string;
   /** The worker's id. */
   readonly owner: string;
   readonly shards: number;
-  /** Each shard has a fence token of its own, which goes up with each hand-over and is checked by each commit. */
+  /** The lowest of its shards' fencing tokens. A token increases with each takeover and is checked by each commit. */
   readonly lowestToken: string;
   readonly highestToken: string;
-  /** When the first of its leases runs out, unless it is renewed. */
+  /** When its first lease expires, unless it is renewed. */
   readonly leasedUntil: Date;
 }
 
-/** Who holds the lanes of each project, by a lease that has not run out; who holds most of them first. */
+/** The workers with unexpired shard leases in each project, most shards first. */
 export function listLeaseHolders(sql: Sql): Promise<readonly LeaseHolder[]> {
   return sql.query<LeaseHolder>("list lease holders", LIST);
 }

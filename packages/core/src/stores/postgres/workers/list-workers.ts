@@ -15,7 +15,7 @@ const LIST = `
   WHERE w.stopped_at IS NULL OR w.stopped_at > clock_timestamp() - interval '10 minutes'
   ORDER BY w.stopped_at IS NOT NULL, w.project, w.started_at DESC LIMIT $1`;
 
-/** A worker that runs, or that ended in the last ten minutes. */
+/** A worker that is running, or stopped in the last ten minutes. */
 export interface WorkerView {
   readonly id: string;
   readonly project: string;
@@ -24,16 +24,16 @@ export interface WorkerView {
   readonly version: string;
   readonly startedAt: Date;
   readonly heartbeatAt: Date;
-  /** When it left, or was found gone. */
+  /** When it stopped, or was found dead. */
   readonly stoppedAt: Date | null;
-  /** Shards that it holds, by a lease that has not run out. */
+  /** Shards on which it has an unexpired lease. */
   readonly shards: number;
   /** All shards of its project. */
   readonly shardsInAll: number;
   readonly now: Date;
 }
 
-/** Workers with what they hold, those that run first. */
+/** Workers with their leases, running ones first. */
 export function listWorkers(sql: Sql): Promise<readonly WorkerView[]> {
   return sql.query<WorkerView>("list workers", LIST, [WORKERS_MAX]);
 }

@@ -2,26 +2,26 @@ import { redactErrorText } from "../../../../kernel/redaction/redactor.ts";
 import type { Sql } from "../../sql.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
-/** A message that was given up, without its body. */
+/** A dead-lettered message, without its body. */
 export interface OutboxLetterView {
-  /** The message's; for `requeueDeadLetters` and `resolveDeadLetters`. */
+  /** The message's id, for `requeueDeadLetters` and `resolveDeadLetters`. */
   readonly id: string;
   readonly topic: string;
   readonly key: string | null;
   readonly attempts: number;
   readonly deliveries: number;
-  /** Null in tables that keep dead letters themselves: they have no column for it. */
+  /** Null without a separate dead-letter table, because the message table has no such column. */
   readonly reason: string | null;
   /** With secrets masked. */
   readonly error: string | null;
   readonly createdAt: Date;
-  /** Null likewise. */
+  /** Null without a separate dead-letter table. */
   readonly diedAt: Date | null;
   readonly resolvedAt: Date | null;
 }
 
 export interface OutboxLetterFilter {
-  /** Resolved ones too; default only those that somebody still has to look at. */
+  /** Include resolved dead letters; by default only open ones are listed. */
   readonly withResolved?: boolean;
   readonly limit: number;
 }

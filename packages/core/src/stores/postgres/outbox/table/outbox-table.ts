@@ -1,9 +1,9 @@
 import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import { quoteIdentifier, quoteTable } from "./identifiers.ts";
 
-/** What each column is called. */
+/** The column names of an outbox table. */
 export interface OutboxColumns {
-  /** Goes up with each row that is written; see {@link OutboxTableOptions.idType}. */
+  /** Increases with each inserted row; see {@link OutboxTableOptions.idType}. */
   readonly id: string;
   readonly topic: string;
   readonly key: string;
@@ -11,7 +11,7 @@ export interface OutboxColumns {
   readonly headers: string;
   /** `pending`, `delivered` or `dead`. */
   readonly status: string;
-  /** Not claimed before: the end of a lease, of a wait, or of a delay. */
+  /** The earliest time it can be claimed: the end of a lease, backoff or delay. */
   readonly availableAt: string;
   readonly token: string;
   readonly owner: string;
@@ -21,7 +21,7 @@ export interface OutboxColumns {
   readonly lastError: string;
   readonly createdAt: string;
   readonly settledAt: string;
-  /** A message's name on its topic; only tables that timers are set in need it. */
+  /** A timer's name on its topic; needed only in tables that hold timers. */
   readonly timerId: string;
 }
 
@@ -69,25 +69,25 @@ const PAYLOADS = {
   },
 } as const;
 
-/** A table of messages of a user's naming. */
+/** The options of a user-defined outbox table. */
 export interface OutboxTableOptions {
   /** `name` or `schema.name`. */
   readonly table: string;
-  /** Where other names than those of `outboxTableSql` are used. */
+  /** Column names that differ from those of `outboxTableSql`. */
   readonly columns?: Partial<OutboxColumns>;
   /** Default `bigint`. */
   readonly idType?: keyof typeof LOWEST_ID;
   /** Default `bytea`. */
   readonly payloadType?: keyof typeof PAYLOADS;
-  /** Where dead letters go, with the columns of `outboxTableSql`; default: they stay, with status `dead`. */
+  /** The dead-letter table, with the columns of `outboxTableSql`. By default dead letters stay in this table with status `dead`. */
   readonly deadLetterTable?: string;
-  /** Delivered messages stay, with status `delivered`, until they are purged; default. Or they are deleted. */
+  /** Keep delivered messages with status `delivered` until they are purged (the default), or delete them. */
   readonly onDelivered?: "keep" | "delete";
-  /** Publishing tells this channel; default none. */
+  /** The channel that publishing notifies; none by default. */
   readonly notifyChannel?: string;
 }
 
-/** A table of messages whose names are checked, ready to stand in statements. */
+/** An outbox table whose identifiers are validated and safe to use in SQL. */
 export interface OutboxTable {
   /** As it was given. */
   readonly name: string;

@@ -5,11 +5,11 @@ import { listenOn } from "../../listen-on.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
 export interface OutboxWakeUpOptions {
-  /** Of a connection of its own; not one of a pooler that hands out another session for each transaction. */
+  /** For a dedicated connection, which must not go through a pooler in transaction mode. */
   readonly connectionString: string;
-  /** Told of these topics only; default all. */
+  /** Notify for these topics only; all by default. */
   readonly topics?: readonly string[];
-  /** A consumer that leaves young messages alone is woken when they are old enough, once for all that came meanwhile. */
+  /** For a consumer that skips new messages: delay the wake-up until they are old enough, once for all that arrived meanwhile. */
   readonly visibilityDelayMs?: number;
   readonly logger?: Logger;
   readonly reconnectMs?: number;
