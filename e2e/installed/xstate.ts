@@ -81,7 +81,7 @@ export async function checkXStateMachine(
   await test.step("an edit to a chart with inline code holds the instance until it is undone", async () => {
     folder.edit("sagas/trip.ts", "expecting: { on: {", 'expecting: { on: { LEAVE: "staying",');
     // The new worker finds the version missing when an event needs it; the old one defers these.
-    await untilShown("Held: the worker has no code for this version.", arrive);
+    await untilShown("Held: the worker cannot run version", arrive);
     await post("events", { event: { type: "CLEAN" } });
     folder.write("sagas/trip.ts", TRIP);
     const result = await page.request.get(`${at}/result?timeoutMs=25000`, { headers });

@@ -146,7 +146,7 @@ test.describe("nothing serious is in the way of anybody", () => {
   test("on a dead letter, in light and in dark", async ({ page, shell, letters }) => {
     await letters.open();
     await letters.link(MISTYPED).click();
-    await expect(page.getByRole("heading", { level: 1 })).toContainText("no route takes");
+    await expect(page.getByRole("heading", { level: 1 })).toContainText("no route matches");
     await lookAt(page, shell, false);
   });
 

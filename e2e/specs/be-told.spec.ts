@@ -51,7 +51,7 @@ test("tries out what is masked, and sees which key seals and what is kept", asyn
   await expect(operations.masked).toContainText("/token");
 
   await operations.openKeys();
-  await expect(operations.keys).toContainText("seals and opens");
+  await expect(operations.keys).toContainText("encrypts and decrypts");
 
   await operations.openRetention();
   await expect(operations.policies).toContainText("forever");

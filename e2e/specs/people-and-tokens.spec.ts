@@ -134,9 +134,9 @@ test("one's own account lists its sessions and ends the others", async ({
   await expect(other.getByRole("complementary")).toContainText(ADMIN.name);
 
   await page.goto("/settings/account");
-  await expect(page.getByText("This one")).toBeVisible();
-  await page.getByRole("button", { name: "End the others" }).click();
-  await expect(page.getByRole("button", { name: "End the others" })).toBeHidden();
+  await expect(page.getByText("This session")).toBeVisible();
+  await page.getByRole("button", { name: "End other sessions" }).click();
+  await expect(page.getByRole("button", { name: "End other sessions" })).toBeHidden();
   await other.goto("/instances");
   await expect(accountPages(other).signInTitle).toBeVisible();
   await other.context().close();

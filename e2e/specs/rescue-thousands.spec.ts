@@ -44,7 +44,7 @@ test.describe("rescue one group among many dead letters", () => {
       .poll(() => database.openLetters(OWN), GIVEN_UP)
       .toEqual({
         [CARD]: GROUP,
-        "Error: no route takes type 'shop.order.plaec' on topic 'commands'": OTHERS_EACH,
+        "Error: no route matches type 'shop.order.plaec' on topic 'commands'": OTHERS_EACH,
         "InvalidOrderError: card must be an object": OTHERS_EACH,
         "InvalidOrderError: lines must be a list with at least one line": OTHERS_EACH,
         "InvalidOrderError: total must be a whole number of at least 1": OTHERS_EACH,

@@ -10,14 +10,17 @@ describe("checkLines", () => {
         { name: "Original", ok: false, detail: "the original was not kept" },
       ],
       warnings: ["version moved from 3 to 4"],
-      refusals: ["the original was not kept", "the instance kept moving: try again"],
+      refusals: [
+        "the original was not kept",
+        "the instance changed during every attempt: try again",
+      ],
     });
 
     expect(lines.map(({ kind, text }) => [kind, text])).toEqual([
       ["fine", "Not processed before"],
       ["warning", "Version moved from 3 to 4"],
       ["refusal", "The original was not kept"],
-      ["refusal", "The instance kept moving: try again"],
+      ["refusal", "The instance changed during every attempt: try again"],
     ]);
   });
 });

@@ -26,3 +26,9 @@ export function joinOr(words: readonly string[]): string {
   if (words.length <= 1) return words[0] ?? "";
   return `${words.slice(0, -1).join(", ")} or ${words.at(-1)}`;
 }
+
+/** An event as the trigger of something: `on PAID`, `after 5 s`, `automatically`. */
+export function triggerWords(event: string): string {
+  if (event === "") return "automatically";
+  return event.startsWith("after.") ? afterWords(event) : `on ${eventWords(event)}`;
+}

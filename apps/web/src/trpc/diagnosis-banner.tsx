@@ -13,7 +13,7 @@ const AMBER = "border-amber-line bg-amber-tint";
 const PLAIN = "border-line bg-surface";
 
 const LOOKS = {
-  blocked: { label: "Needs attention", tone: "red", glyph: "alert", box: RED },
+  blocked: { label: "Blocked", tone: "red", glyph: "alert", box: RED },
   retrying: { label: "Retrying", tone: "amber", glyph: "replay", box: AMBER },
   unknown: { label: "Cause unknown", tone: "amber", glyph: "st-stuck", box: AMBER },
   running: { label: "In progress", tone: "blue", glyph: "st-active", box: PLAIN },

@@ -10,7 +10,7 @@ import { useTRPC } from "./react.tsx";
 export function ForAdmins(props: { readonly what: string; readonly children: ReactNode }) {
   const me = useMe();
   return (
-    <QueryView query={me} what="your role" consequence="It may allow this." rows={4}>
+    <QueryView query={me} what="your role" consequence="You may still have permission." rows={4}>
       {({ role, permissions }) =>
         permissions.includes("administer") ? (
           props.children

@@ -57,9 +57,9 @@ describe("throwUnlessDone", () => {
   });
 
   it("says why a real one could not be carried out", () => {
-    const failed = report({ refusals: ["the instance kept moving: try again"] });
+    const failed = report({ refusals: ["the instance changed during every attempt: try again"] });
     expect(() => throwUnlessDone("skip", { ...failed, outcome: "ignored" })).toThrow(
-      "the skip ended as ignored: the instance kept moving: try again",
+      "the skip ended as ignored: the instance changed during every attempt: try again",
     );
   });
 

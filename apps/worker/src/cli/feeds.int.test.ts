@@ -87,7 +87,7 @@ describe("sagascope feeds", () => {
       ...{ code: 1, remarks: /runs it: stop that first/ },
     });
     expect(await sagascope(...forget, "--project", "store")).toMatchObject({
-      ...{ code: 0, out: "feed store/far is forgotten" },
+      ...{ code: 0, out: "feed store/far was deleted" },
     });
   });
 });

@@ -6,7 +6,7 @@ export function selectionText(selection: LetterSelection): string {
   const left = countsText(selection.leftOut);
   return fieldsText([
     ["selection", selection.id],
-    ["letters", `${selection.letters} of ${selection.subjects} subject(s)`],
+    ["dead letters", `${selection.letters} of ${selection.subjects} subject(s)`],
     ["as of", timeText(new Date(selection.cutOffAt))],
     ["hash", selection.hash],
     ...(left === ""
@@ -25,7 +25,7 @@ export function jobText(job: ReplayJobView): string {
           ["action", JSON.stringify(job.action)],
           ["instances", `${job.letters} of ${job.machineId}`],
         ] as const)
-      : ([["letters", `${job.letters} of ${job.subjects} subject(s)`]] as const)),
+      : ([["dead letters", `${job.letters} of ${job.subjects} subject(s)`]] as const)),
     ["succeeded", String(job.succeeded)],
     ["failed", String(job.failed)],
     ["held back", String(job.held)],
@@ -47,7 +47,7 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
       job.machineId
         ? `${job.kind}${job.dryRun ? " (dry run)" : ""}`
         : job.dryRun
-          ? "rehearsal"
+          ? "replay (dry run)"
           : "replay",
       String(job.letters),
       String(job.succeeded),

@@ -171,7 +171,9 @@ describe("machines that feed each other in a circle", () => {
       warn: (_m: string, fields: LogFields = {}) => warnings.push(fields),
     };
     const engine = createMemoryEngine(circle("on"), { logger });
-    expect(warnings).toEqual([{ circle: ["ping says ping.said", "pong says pong.said"] }]);
+    expect(warnings).toEqual([
+      { circle: ["ping publishes ping.said", "pong publishes pong.said"] },
+    ]);
     await engine.publish("events", first());
     await engine.runUntilQuiet();
     expect(await engine.openLetters()).toMatchObject([{ reason: "causation_depth" }]);

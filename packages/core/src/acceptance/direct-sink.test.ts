@@ -150,7 +150,7 @@ describe("a sink without an outbox", () => {
     }
     await engine.advance(ANY_WAIT_MS);
     expect(told).toEqual(["slow", "quick"]);
-    expect(lines).toMatchObject([{ fields: { why: "3 others wait" } }]);
+    expect(lines).toMatchObject([{ fields: { why: "3 events are already pending" } }]);
 
     let isSettled = false;
     const settled = sink.settled().then(() => {

@@ -67,12 +67,12 @@ describe("compareDocuments", () => {
     [
       "a server with another protocol",
       { servers: { main: { ...server, protocol: "amqp" } } },
-      "server main speaks another protocol",
+      "server main uses a different protocol",
     ],
     [
       "a server elsewhere",
       { servers: { main: { ...server, host: "b:1" } } },
-      "server main is elsewhere",
+      "server main has a different host",
     ],
     [
       "a new field that is required of senders",
@@ -196,7 +196,7 @@ describe("compareDocuments", () => {
     [
       "a topic that stands otherwise on its broker",
       { withBindings: true },
-      "topic commands stands on its broker another way",
+      "topic commands has different broker bindings",
     ],
   ])("cannot judge %s", (_name, change, line) => {
     const before = payment(pay(money({ note: { type: "string", maxLength: 80, pattern: "^a" } })));

@@ -101,9 +101,9 @@ function* compareServers(one: Outline, other: Outline): Generator<DocumentChange
     if (now === undefined) yield change("breaking", about, "is gone", server.host, undefined);
     else {
       if (now.protocol !== server.protocol)
-        yield change("breaking", about, "speaks another protocol", server.protocol, now.protocol);
+        yield change("breaking", about, "uses a different protocol", server.protocol, now.protocol);
       if (now.host !== server.host)
-        yield change("breaking", about, "is elsewhere", server.host, now.host);
+        yield change("breaking", about, "has a different host", server.host, now.host);
     }
   }
   for (const { name, host } of other.servers) {
@@ -121,7 +121,7 @@ function* compareChannels(one: Outline, other: Outline): Generator<DocumentChang
     yield change(
       "unclear",
       `topic ${channel.address}`,
-      "stands on its broker another way",
+      "has different broker bindings",
       channel.bindings,
       now.bindings,
     );
@@ -192,13 +192,7 @@ function* compareMessage(
   }
   if (canonicalJson(before.bindings) !== canonicalJson(after.bindings)) {
     yield {
-      ...change(
-        "unclear",
-        type,
-        "stands on its broker another way",
-        before.bindings,
-        after.bindings,
-      ),
+      ...change("unclear", type, "has different broker bindings", before.bindings, after.bindings),
       direction,
     };
   }

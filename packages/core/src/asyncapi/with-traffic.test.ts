@@ -56,7 +56,7 @@ describe("withTraffic", () => {
         password: { type: "integer" },
         total: { type: "integer" },
       },
-      description: "Inferred from 2 envelopes; nobody declared it.",
+      description: "Inferred from 2 envelopes; not declared.",
       "x-inferred": { envelopes: 2 },
     });
     expect(at(described, "components/messages/publish.paid/payload")).toEqual(

@@ -54,7 +54,7 @@ function described(
     .slice(0, EXAMPLES_MAX)
     .map((envelope, at) => ({
       name: `seen-${at + 1}`,
-      summary: "An envelope that really came by; what is secret is masked.",
+      summary: "A recorded envelope, with secrets masked.",
       payload: envelope,
     }));
   return {
@@ -72,7 +72,7 @@ function inferred(message: JsonObject, seen: readonly TrafficSample[]): JsonValu
   const schema = inferSchema(seen.map(({ envelope: { data } }) => data ?? {}));
   const data = {
     ...schema,
-    description: `Inferred from ${seen.length === 1 ? "one envelope" : `${seen.length} envelopes`}; nobody declared it.`,
+    description: `Inferred from ${seen.length === 1 ? "one envelope" : `${seen.length} envelopes`}; not declared.`,
     "x-inferred": { envelopes: seen.length },
   };
   const properties = { ...partOf(partOf(own).properties), data };

@@ -206,7 +206,10 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     inFlight.delete(delivery);
     try {
       if (held.isLost) {
-        throw new BrokerUnavailableError(driver.name, "the connection is gone: it comes again");
+        throw new BrokerUnavailableError(
+          driver.name,
+          "the connection was lost; the message will be redelivered",
+        );
       }
       if (how.kind === "requeue") await requeue(held, how.delayMs);
       else {

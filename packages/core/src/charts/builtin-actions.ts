@@ -33,7 +33,7 @@ export function problemOfAction(action: unknown): string | undefined {
   if (typeof action !== "function") return `must be a function, got ${typeof action}`;
   if (!isBuiltinAction(action)) return undefined;
   if (!PURE_BUILTINS.has(action.type)) {
-    return `${action.type.slice("xstate.".length)}() has no durable meaning; publish an envelope or use a service`;
+    return `${action.type.slice("xstate.".length)}() is not supported in a durable chart; publish an envelope or use a service`;
   }
   if ([action.assignment, action.collect].some(isAsyncFunction)) {
     return "must be synchronous, got an async function";

@@ -79,7 +79,7 @@ function checkEventKey(key: string, place: Place): void {
       place.path,
       INVOKE_KEY.test(key)
         ? "no service of this state has that id; use onDone or onError of the invoke"
-        : "is an event name of the engine",
+        : "is reserved for the engine",
     );
   }
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import type { CauseRule } from "../projects/cause-rule.ts";
 import { toErrorRecord } from "./capture.ts";
 import { causeOf } from "./cause.ts";
 import { normaliseMessage } from "./normalise-message.ts";
@@ -41,6 +42,51 @@ describe("causeOf", () => {
 
   const of = (message: string, more: object = {}) =>
     causeOf({ ...letter, error: { name: "Error", message }, ...more }).fingerprint;
+
+  it.each([
+    ["no route takes type 'a' on topic 'b'", "no route matches type 'a' on topic 'b'"],
+    [
+      "id 'e' was handled before with other content",
+      "id 'e' was already processed with different content",
+    ],
+    [
+      "event 'x' is a name of the engine and cannot be sent",
+      "event 'x' is reserved for the engine and cannot be sent",
+    ],
+    [
+      "the chain of envelopes is 65 long, at most 64 are followed",
+      "the causation chain has 65 envelopes, the limit is 64",
+    ],
+    [
+      "each of 3 workers that fired this timer by itself died",
+      "3 workers crashed while firing this timer in isolation",
+    ],
+    ["every try ended the worker", "every attempt crashed the worker"],
+    [
+      "service 's' ended its worker: 3 died while they called it, the last ones doing nothing else",
+      "service 's' crashed its worker: 3 workers died while calling it, the last ones in isolation",
+    ],
+    [
+      "the worker died while it handled this envelope alone",
+      "the worker crashed while processing this envelope in isolation",
+    ],
+    [
+      "feed: workers die of the event at position 7, also when it is handed on alone",
+      "feed: the event at position 7 crashes workers, even when delivered in isolation",
+    ],
+  ])(
+    "keeps the group of %j after its rewording, also under a project's rule",
+    (former, current) => {
+      expect(of(current)).toBe(of(former));
+      const now = { ...letter, error: { name: "Error", message: current } };
+      expect(causeOf(now).title).toBe(`Error: ${current}`);
+      for (const text of [former, current]) {
+        const rule: CauseRule = ({ error }) =>
+          error?.message === text ? { key: "mine" } : undefined;
+        expect(causeOf(now, rule).title).toBe("mine");
+      }
+    },
+  );
 
   it("separates status codes, but not durations", () => {
     expect(of("card answered 503 after 120 ms")).toBe(of("card answered 503 after 450 ms"));

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { CauseFacts, CauseRule } from "../projects/cause-rule.ts";
 import { errorLineOf } from "./error-line.ts";
+import { formerWording } from "./former-wording.ts";
 import { normaliseMessage } from "./normalise-message.ts";
 import { statusCodesOf } from "./status-codes.ts";
 
@@ -29,14 +30,16 @@ export function causeOf(
   letter: CauseFacts & { readonly source?: string },
   rule?: CauseRule,
 ): Cause {
-  const ruled = ask(rule, letter);
+  const error = letter.error && inFormerWording(letter.error);
+  const ruled =
+    ask(rule, { ...letter, error }) ??
+    (error?.message === letter.error?.message ? undefined : ask(rule, letter));
   if (ruled !== undefined) {
     return {
       fingerprint: fingerprintOf(["rule", ruled.key]),
       title: cut(ruled.title ?? ruled.key),
     };
   }
-  const { error } = letter;
   const pattern = error
     ? `${error.name}: ${normaliseMessage(error.message)}`
     : `${letter.reason} ${letter.eventType}`;
@@ -50,7 +53,8 @@ export function causeOf(
     ...statusCodesOf(error.message),
     ...(root ? [root.name, normaliseMessage(root.message), ...statusCodesOf(root.message)] : []),
   ];
-  const lines = [error, ...(root ? [root] : [])].map(({ message }) => errorLineOf(message));
+  const shown = [letter.error, letter.error?.causes?.at(-1)];
+  const lines = shown.flatMap((each) => (each ? [errorLineOf(each.message)] : []));
   return {
     fingerprint:
       variant.length === 0
@@ -58,6 +62,14 @@ export function causeOf(
         : `${family}.${fingerprintOf(variant).slice(0, VARIANT_DIGITS)}`,
     title: cut([error.name, ...lines].filter((part) => part !== "").join(": ")),
   };
+}
+
+function inFormerWording(error: NonNullable<CauseFacts["error"]>): typeof error {
+  const causes = error.causes?.map((cause) => ({
+    ...cause,
+    message: formerWording(cause.message),
+  }));
+  return { ...error, message: formerWording(error.message), ...(causes && { causes }) };
 }
 
 function ask(rule: CauseRule | undefined, letter: CauseFacts): ReturnType<CauseRule> {

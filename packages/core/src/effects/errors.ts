@@ -27,7 +27,7 @@ export class CallKillsWorkerError extends SagascopeError {
 
   constructor(service: string, deaths: number) {
     super(
-      `service '${service}' ended its worker: ${deaths} died while they called it, the last ones doing nothing else`,
+      `service '${service}' crashed its worker: ${deaths} workers died while calling it, the last ones in isolation`,
     );
   }
 }

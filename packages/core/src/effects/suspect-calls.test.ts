@@ -173,7 +173,7 @@ describe("a call with which workers died", () => {
       ["killer", { kind: "failed", error: { code: "CALL_KILLS_WORKER", fault: "message" } }, 5],
     ]);
     expect(`${results[0]?.[1].kind === "failed" && results[0][1].error}`).toContain(
-      "service 'charge' ended its worker: 6 died",
+      "service 'charge' crashed its worker: 6 workers died",
     );
     expect(log).toEqual(["call lowered"]);
     await runner.stop(0);

@@ -85,7 +85,7 @@ describe("an event that ends the process", () => {
 
   it("stops a feed that is to block, without ending one worker after the other", async () => {
     const fields = { onPoison: "block" as const, leaseMs: LEASE_MS };
-    await expect(run(3, [1], fields)).rejects.toThrow("die of the event at position 1");
+    await expect(run(3, [1], fields)).rejects.toThrow("the event at position 1 crashes workers");
   });
 });
 

@@ -32,7 +32,7 @@ export class SinkAbandonedError extends SagascopeError {
   readonly fault = "infrastructure";
 
   constructor() {
-    super("sink: abandoned, since the worker stops");
+    super("sink: abandoned because the worker is stopping");
   }
 }
 
@@ -43,7 +43,7 @@ export class DeadlyEventError extends SagascopeError {
 
   constructor(position: string) {
     super(
-      `feed: workers die of the event at position ${position}, also when it is handed on alone`,
+      `feed: the event at position ${position} crashes workers, even when delivered in isolation`,
     );
   }
 }
@@ -54,7 +54,9 @@ export class ForeignCursorError extends SagascopeError {
   readonly fault = "caller";
 
   constructor(feed: string, problem: string) {
-    super(`feed '${feed}': its cursor ${problem}; forget the feed, or give it another name`);
+    super(
+      `feed '${feed}': its cursor ${problem}; run 'sagascope feeds forget', or rename the feed`,
+    );
   }
 }
 

@@ -33,7 +33,7 @@ export class ReservedEventError extends SagascopeError {
   readonly event: string;
 
   constructor(event: string) {
-    super(`event '${event}' is a name of the engine and cannot be sent`);
+    super(`event '${event}' is reserved for the engine and cannot be sent`);
     this.event = event;
   }
 }

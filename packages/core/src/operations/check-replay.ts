@@ -111,5 +111,5 @@ function checkInstance({ instance, letter }: Question): Finding {
 function checkResolved({ letter }: Question): Finding | undefined {
   return letter.resolvedAt === undefined
     ? undefined
-    : finding("Letter", "warning", "the dead letter is resolved already");
+    : finding("Dead letter", "warning", "the dead letter is resolved already");
 }

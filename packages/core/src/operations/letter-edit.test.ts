@@ -27,7 +27,7 @@ describe("applyEdit", () => {
     "refuses a step that leads nowhere: %s",
     (path) => {
       const steps = parseLetterEdit([{ op: "replace", path, value: 1 }]);
-      expect(() => applyEdit(envelope, steps)).toThrow(`edit[0].path '${path}' leads nowhere`);
+      expect(() => applyEdit(envelope, steps)).toThrow(`edit[0].path '${path}' does not exist`);
     },
   );
 });

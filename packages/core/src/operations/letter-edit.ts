@@ -68,7 +68,7 @@ function applyStep(envelope: Record<string, JsonValue>, step: EditStep, place: s
   const names = pointerNames(step.path);
   const name = names.at(-1) ?? "";
   const holder = names.length === 1 ? envelope : valueAt(envelope, parentOf(step.path));
-  const nowhere = () => refused(`${place}.path '${step.path}' leads nowhere`);
+  const nowhere = () => refused(`${place}.path '${step.path}' does not exist`);
   if (typeof holder !== "object" || holder === null || hasNumberTag(holder)) throw nowhere();
   if (Array.isArray(holder)) {
     applyToList(holder, name, step, nowhere);

@@ -66,7 +66,7 @@ export function dealtWith(
 }
 
 function lookAt(command: CommandRecord, letter: LetterRecord, far: FarSide): readonly Finding[] {
-  const name = letter.source === "intake" ? "Message" : "Far side";
+  const name = letter.source === "intake" ? "Message" : "Destination";
   const needsReason = !command.dryRun && (command.reason ?? "").trim() === "";
   return [
     ...(needsReason ? [finding("Reason", "refusal", "a reason is required")] : []),
@@ -80,7 +80,11 @@ function lookAt(command: CommandRecord, letter: LetterRecord, far: FarSide): rea
     ...(letter.resolvedAt === undefined
       ? []
       : [
-          finding("Letter", "forcible", "the dead letter is resolved: it would be delivered again"),
+          finding(
+            "Dead letter",
+            "forcible",
+            "the dead letter is resolved: it would be delivered again",
+          ),
         ]),
   ];
 }

@@ -45,7 +45,7 @@ export function planSend(situation: Situation<SendAction>): InstancePlan {
       ...(payload === undefined ? {} : { payload: env.capture.redact(payload, machineId).value }),
     };
     if (step.transitions.length === 0) {
-      const warning = `nothing takes '${type}' in '${instance.states.join("', '")}': nothing moves`;
+      const warning = `no transition handles '${type}' in '${instance.states.join("', '")}': nothing changes`;
       const ignored = { ...report, ...story, outcome: "ignored" as const, warnings: [warning] };
       return donePlan(command, ignored, settleOnly(instance, []), detail);
     }

@@ -42,7 +42,9 @@ function onlyFailure(situation: Situation<ResumeAction>): ResumeTarget {
     ...stuck.map(({ id }) => `letter '${id}'`),
   ];
   if (names.length === 0)
-    return none("the instance has no failure to resume from: specify a revision");
+    return none(
+      "the instance has no failure to resume from; to return to an earlier step, rewind it",
+    );
   if (names.length > 1) return none(`there are several failures, choose one: ${names.join(", ")}`);
   const [call] = dead;
   if (call !== undefined) return { kind: "call", call };
@@ -77,7 +79,7 @@ function targetOfLetter(
   if (ref !== undefined) return { kind: "timer", letter, ref };
   if (captured !== instance.revision) {
     return none(
-      `the instance moved on to revision ${instance.revision} since it failed at ${captured}: specify the revision to go back to`,
+      `the instance moved on to revision ${instance.revision} since it failed at ${captured}: resume this instance with 'From revision' on its dead letter, or with --revision`,
     );
   }
   if (captured < 2) return none("it failed at its first step: there is no earlier revision");

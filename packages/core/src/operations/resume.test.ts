@@ -53,7 +53,7 @@ describe("resuming a call that gave up", () => {
     shop.services.chargeCard = () => clock.sleep(HOUR_MS).then(() => "tx");
     await engine.handle(orderEvent("PLACE"));
     expect((await operate(engine, { kind: "resume" })).refusals).toEqual([
-      "the instance has no failure to resume from: specify a revision",
+      "the instance has no failure to resume from; to return to an earlier step, rewind it",
     ]);
     expect((await operate(engine, { kind: "resume", call: "charge" })).refusals).toEqual([
       "call 'charge' has not failed: it is still in flight",
@@ -105,7 +105,7 @@ describe("resuming a state that left a dead letter", () => {
     await engine.handle(orderEvent("RESCUE"));
     const { id: letterId } = await onlyLetter(engine);
     expect((await operate(engine, { kind: "resume", letterId })).refusals).toEqual([
-      "the instance moved on to revision 4 since it failed at 3: specify the revision to go back to",
+      "the instance moved on to revision 4 since it failed at 3: resume this instance with 'From revision' on its dead letter, or with --revision",
     ]);
     await operate(engine, { kind: "resume", letterId, revision: 1 });
     expect(shop.calls).toEqual(Array(2).fill("chargeCard order/o-1/charge/1"));

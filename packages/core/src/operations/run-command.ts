@@ -76,7 +76,7 @@ async function tryCommit(
 
 /** Somebody settled the request meanwhile, or the instance moves faster than we can plan: then say so. */
 async function giveUp(deps: OperationDependencies, command: CommandRecord): Promise<void> {
-  const refusals = ["the instance kept moving: try again"];
+  const refusals = ["the instance changed during every attempt: try again"];
   const { machineId = "", subject = "", letterId = "" } = command.target;
   const kind = INSTANCE_ACTIONS.find((action) => action === command.kind);
   const now = deps.env.clock.now();

@@ -91,7 +91,7 @@ describe("sending an event to an instance", () => {
     const report = await operate(engine, { kind: "send", event: "SHIPPED" });
     expect(report).toMatchObject({
       outcome: "ignored",
-      warnings: ["nothing takes 'SHIPPED' in 'paying': nothing moves"],
+      warnings: ["no transition handles 'SHIPPED' in 'paying': nothing changes"],
     });
     expect(await history()).toHaveLength(1);
   });

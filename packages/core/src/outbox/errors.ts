@@ -36,6 +36,6 @@ export class NotAQueueOperationError extends SagascopeError {
   readonly fault = "caller";
 
   constructor(operation: string, instead: string) {
-    super(`${operation} is not something a table of messages can do: ${instead}`);
+    super(`${operation} is not supported by an outbox table: ${instead}`);
   }
 }

@@ -2,22 +2,22 @@ import type { Message } from "../envelope/messages/message.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { checkScheduleKey, checkScheduleTime } from "../ports/schedule-store.ts";
 
-/** When a message may be claimed at first: after a delay or from a time on, by the store's clock; default at once. */
+/** When a message can first be claimed: after a delay or at a time, by the store's clock. Default: immediately. */
 export interface OutgoingTime {
   readonly delayMs?: number;
   /** Instead of a delay. */
   readonly deliverAt?: Date;
 }
 
-/** What of a message is written; `createMessage` makes it of an application's own object. */
+/** The stored fields of a message; `createMessage` builds them from an application's object. */
 export type OutgoingMessage = Pick<Message, "topic" | "key" | "payload" | "headers"> & OutgoingTime;
 
-/** A message with a name on its topic, under which it is replaced and cancelled. */
+/** A message with a name that is unique on its topic, by which it can be replaced or cancelled. */
 export type OutgoingTimer = OutgoingMessage & { readonly timerId: string };
 
-/** What becomes of a timer that is set while one of its name waits or is worked on. */
+/** How to handle a timer whose name is already pending or in flight. */
 export interface TimerOptions {
-  /** It takes the place of that one, which is not settled any more if somebody has it; default. Or nothing happens. */
+  /** Replace the existing timer (the default), which its consumer can then no longer settle, or keep it. */
   readonly whereSet?: "replace" | "keep";
 }
 
@@ -62,6 +62,6 @@ export function planTimers(
 function refuseKey(key: string | null | undefined): void {
   if (key === undefined || key === null) return;
   const why =
-    "must be left out of what is published later: what waits would hold up all of its key";
+    "must not be set on a delayed message, which would block later messages with the same key";
   throw new InvalidConfigError("key", `${why}, got '${key}'`);
 }

@@ -49,7 +49,7 @@ it("refuses to observe a queue that other consumers need, and to read what a rel
       intakes: [{ broker, from: { queue: "q" }, topic: "t" }],
       relays: [{ name: "out", topic: "t", publish: toBroker(broker, { queue: "q" }) }],
     }),
-  ).toThrow("would go round for ever");
+  ).toThrow("would loop forever");
 });
 
 it("decodeJson keeps an id across redeliveries, separates equal messages, and names a missing field", () => {

@@ -25,10 +25,8 @@ describe("intakes of a project", () => {
   });
 
   it("are refused where they would bring back what a relay sends", () => {
-    expect(() => projectOf([{ broker, from: "events" }])).toThrow(/relay 'out' .* for ever/);
-    expect(() => projectOf([{ broker, from: "sent", topic: "events" }], "sent")).toThrow(
-      /for ever/,
-    );
+    expect(() => projectOf([{ broker, from: "events" }])).toThrow(/relay 'out' .* forever/);
+    expect(() => projectOf([{ broker, from: "sent", topic: "events" }], "sent")).toThrow(/forever/);
     expect(() => projectOf([{ broker: other, from: "events" }])).not.toThrow();
     expect(() => projectOf([{ broker, from: "events", topic: "in" }])).not.toThrow();
   });

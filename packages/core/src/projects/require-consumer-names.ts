@@ -50,7 +50,7 @@ export function requireConsumerNames(
     if (holder !== undefined) {
       throw new InvalidProjectError(
         consumer.field,
-        `'${consumer.name}' is taken by ${holder}: a project, its machines, relays and feeds need names of their own`,
+        `'${consumer.name}' is taken by ${holder}: a project, its machines, relays and feeds need distinct names`,
       );
     }
     takenBy.set(consumer.name, consumer.what);

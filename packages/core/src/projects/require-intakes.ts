@@ -39,7 +39,7 @@ export function requireIntakes(project: ProjectDefinition, topics: ReadonlySet<s
     if (back === undefined) continue;
     throw new InvalidProjectError(
       `${field}.from`,
-      `${name} is where relay '${back.name}' sends topic '${topic}': an envelope would go round for ever`,
+      `${name} is where relay '${back.name}' sends topic '${topic}': envelopes would loop forever`,
     );
   }
 }

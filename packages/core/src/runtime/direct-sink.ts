@@ -54,7 +54,7 @@ export function createDirectSink(options: DirectSinkOptions): DirectSink {
   const enqueue = (event: DirectEvent): void => {
     if (topics?.has(event.topic) === false) return;
     if (waiting >= waitingMax) {
-      lose(event, `${waitingMax} others wait`);
+      lose(event, `${waitingMax} events are already pending`);
       return;
     }
     waiting += 1;

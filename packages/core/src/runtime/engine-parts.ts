@@ -111,7 +111,7 @@ function warnOfCircles(project: Project, logger: Logger): void {
   for (const { links } of choreographyOfProject(project).cycles.filter(
     (cycle) => cycle.isEndless,
   )) {
-    const types = links.map(({ from, type }) => `${from} says ${type}`);
+    const types = links.map(({ from, type }) => `${from} publishes ${type}`);
     logger.warn("machines trigger each other in a cycle", { circle: types });
   }
 }

@@ -311,7 +311,7 @@ describe("machines that feed each other in a circle", () => {
       await publish(database.pool, "echoes", "ping.said", "c-1");
       expect(await letterOf("c-1")).toMatchObject({
         reason: "causation_depth",
-        errors: [{ message: "the chain of envelopes is 13 long, at most 12 are followed" }],
+        errors: [{ message: "the causation chain has 13 envelopes, the limit is 12" }],
       });
     } finally {
       await other.stop();

@@ -51,7 +51,7 @@ async function findFeed(parts: FarSideParts, letter: LetterRecord): Promise<FarS
     source: sourceOf(letter),
   });
   if (found === undefined)
-    return none("the event, or its place in the topic, is gone from the store");
+    return none("the event, or its position in the topic, is no longer stored");
   const { record, shard } = found;
   const { partitions, timeoutMs } = feedSettingsOf(feed, `feeds[${index}]`);
   const place = { feed: feed.name, topic: feed.topic, partition: shard % partitions, partitions };

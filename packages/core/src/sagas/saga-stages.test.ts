@@ -139,9 +139,7 @@ describe("parallel steps", () => {
     expect(() => saga().parallel("p", { a: { invoke: "A" } })).toThrow("duplicate step 'a'");
     expect(() => saga().waitFor("a", { event: "GO" })).toThrow("duplicate step 'a'");
     expect(() => saga().parallel("p", {})).toThrow("needs at least one step");
-    expect(() => saga().waitFor("w", { event: "done.x" })).toThrow(
-      "is an event name of the engine",
-    );
+    expect(() => saga().waitFor("w", { event: "done.x" })).toThrow("is reserved for the engine");
   });
 });
 

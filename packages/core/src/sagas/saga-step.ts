@@ -56,7 +56,7 @@ export function checkEventName(option: string, name: unknown): void {
     throw new InvalidSagaError(`${option} ${quoted(text)} must be a plain event name`);
   }
   if (isReservedEventName(text)) {
-    throw new InvalidSagaError(`${option} ${quoted(text)} is an event name of the engine`);
+    throw new InvalidSagaError(`${option} ${quoted(text)} is reserved for the engine`);
   }
 }
 

@@ -35,7 +35,7 @@ const FOUND: readonly PaletteItem[] = [
     subtitle: "fulfil v3, compensating.reserve",
     glyph: "st-compensating",
     tone: "violet",
-    aside: "exact",
+    aside: "compensating",
     href: "/specimen/charts",
   },
   {

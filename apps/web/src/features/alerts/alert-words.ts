@@ -14,7 +14,7 @@ export const SIGNALS = {
   "new-letter": { label: "New dead letters", unit: "dead letters per consumer in 5 min", from: 1 },
   "stuck-compensation": { label: "Stuck compensation", unit: "instances per machine", from: 1 },
   overdue: { label: "Overdue", unit: "instances per machine", from: 1 },
-  "oldest-waiting": { label: "Oldest waiting envelope", unit: "seconds", from: 60 },
+  "oldest-waiting": { label: "Oldest pending envelope", unit: "seconds", from: 60 },
   "no-worker": { label: "No worker", unit: "project without a worker", from: 1 },
   "compensation-ratio": {
     label: "Compensation ratio",
@@ -65,7 +65,7 @@ export function noticeWords({ channel, kind, outcome, attempts, lastError }: Not
   const what = kind === "recovered" ? `${channel} (recovery)` : channel;
   if (outcome === "sent") return `notified ${what}`;
   if (outcome === "needless") return `did not notify ${what}: resolved during quiet hours`;
-  if (outcome === "gave up") return `failed to notify ${what}: ${lastError ?? "it failed"}`;
+  if (outcome === "gave up") return `failed to notify ${what}: ${lastError ?? "unknown error"}`;
   if (attempts === 0) return `will notify ${what}`;
   return `retrying ${what} after ${formatPlural(attempts, "attempt")}: ${lastError ?? "no response yet"}`;
 }

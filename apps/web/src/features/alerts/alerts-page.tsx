@@ -45,7 +45,7 @@ export function AlertsPage() {
       >
         {alerts.data && <WatchLine watch={alerts.data.watch} at={alerts.data.at} />}
       </PageTitle>
-      <QueryView query={alerts} what="alerts" consequence="There may be some." rows={6}>
+      <QueryView query={alerts} what="alerts" consequence="There may be active alerts." rows={6}>
         {(list) => (
           <>
             <AlertsCard
@@ -55,7 +55,12 @@ export function AlertsPage() {
               {...whenEmpty(rules.data, isEvaluated(list.watch.evaluatedAt, list.at))}
               checkedAt={list.watch.evaluatedAt}
             />
-            <QueryView query={rules} what="rules" consequence="Some may be there." rows={4}>
+            <QueryView
+              query={rules}
+              what="rules"
+              consequence="Existing rules still apply."
+              rows={4}
+            >
               {(all) => (
                 <>
                   <RulesCard rules={all} onEdit={mayEdit ? setEdited : undefined} />

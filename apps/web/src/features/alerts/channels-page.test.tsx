@@ -15,7 +15,7 @@ const read: ReadPage = {
   page: <ChannelsPage />,
   path: "alerts.channels",
   unreadable: "Channels",
-  consequence: "Some may be there.",
+  consequence: "Existing channels are unaffected.",
   answer: [CHANNEL],
   shown: "on call",
   none: { answer: [], words: "No alert channels yet." },

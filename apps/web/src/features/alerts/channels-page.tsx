@@ -41,7 +41,12 @@ function Channels({ onEdit }: { readonly onEdit: (channel: Channel) => void }) {
   const query = useLiveQuery(trpc.alerts.channels.queryOptions(), { audit: true });
   return (
     <Card label="Channels" className="flex flex-col">
-      <QueryView query={query} what="channels" consequence="Some may be there." rows={4}>
+      <QueryView
+        query={query}
+        what="channels"
+        consequence="Existing channels are unaffected."
+        rows={4}
+      >
         {(channels) =>
           channels.length === 0 ? (
             <EmptyState title="No alert channels yet." because="filtered">

@@ -48,7 +48,7 @@ export function DocumentPage(props: { readonly kind: DocumentKind; readonly name
   );
   if (isNotFound(document.error)) return <NoDocument name={name} />;
   return (
-    <QueryView query={document} what="the document" consequence="It may be there." rows={12}>
+    <QueryView query={document} what="the document" consequence="It may still exist." rows={12}>
       {(read) => (
         <Shown
           document={read}

@@ -5,7 +5,7 @@ import {
   type Message,
   madeExample,
   openingMessage,
-  shortEvent,
+  publishedWords,
   type Traffic,
   trafficOf,
   worstOf,
@@ -148,13 +148,14 @@ describe("madeExample", () => {
   });
 });
 
-describe("shortEvent", () => {
+describe("when a message is published", () => {
   it.each([
-    ["done.invoke.charge", "done.charge"],
-    ["error.platform.charge", "error.charge"],
-    ["after.5000", "after 5000 ms"],
-    ["PAY", "PAY"],
-  ])("shortens %s to %s", (event, short) => {
-    expect(shortEvent(event)).toBe(short);
+    ["done.invoke.charge", "on done.charge in paying"],
+    ["error.platform.charge", "on error.charge in paying"],
+    ["after.5000", "after 5 s in paying"],
+    ["", "automatically in paying"],
+    ["PAY", "on PAY in paying"],
+  ])("describes %j as %j", (event, words) => {
+    expect(publishedWords({ from: "paying", event })).toBe(words);
   });
 });

@@ -1,3 +1,4 @@
+import { triggerWords } from "@/lib/event-words.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
 /** A document, taken apart. */
@@ -80,15 +81,7 @@ export function madeExample(message: Message, name: string): unknown {
 
 /** Where and when the chart publishes a message, in words. */
 export function publishedWords({ from, event }: Message["publishedAt"][number]): string {
-  return event === null ? `on entering ${from}` : `on ${shortEvent(event)} in ${from}`;
-}
-
-/** The engine's events without what only the engine needs: `done.invoke.charge` is `done.charge`. */
-export function shortEvent(event: string): string {
-  return event
-    .replace(/^done\.invoke\./, "done.")
-    .replace(/^error\.platform\./, "error.")
-    .replace(/^after\.(\d+)$/, "after $1 ms");
+  return event === null ? `on entering ${from}` : `${triggerWords(event)} in ${from}`;
 }
 
 /** A value of a change in a line. */

@@ -41,7 +41,7 @@ export function DocumentsPage() {
       <QueryView
         query={query}
         what="documents"
-        consequence="There may be some."
+        consequence="There may be documents."
         rows={6}
         className="flex-1"
       >

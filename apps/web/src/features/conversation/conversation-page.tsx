@@ -73,7 +73,12 @@ export function ConversationPage({ correlationId, renderGraph }: ConversationPag
     );
   }
   return (
-    <QueryView query={query} what="the conversation" consequence="It has envelopes." rows={12}>
+    <QueryView
+      query={query}
+      what="the conversation"
+      consequence="There may be envelopes."
+      rows={12}
+    >
       {(conversation) => (
         <Chain
           conversation={conversation}

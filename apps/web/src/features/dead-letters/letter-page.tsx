@@ -40,7 +40,7 @@ export function LetterPage(props: {
   });
   if (query.isError && isNotFound(query.error)) return <NoLetter id={props.id} />;
   return (
-    <QueryView query={query} what="the dead letter" consequence="It may be there." rows={12}>
+    <QueryView query={query} what="the dead letter" consequence="It may still exist." rows={12}>
       {(letter) => <Shown letter={letter} renderChart={props.renderChart} />}
     </QueryView>
   );

@@ -142,7 +142,7 @@ describe("branchLines", () => {
       outcome: "retrying",
       branches: [{ ...branch, transitions: [guarded] }, branch],
     });
-    expect(lines[1]?.when).toBe("if it succeeds and no guard holds");
+    expect(lines[1]?.when).toBe("if it succeeds and no guard passes");
   });
 
   it("has nothing to say about other outcomes", () => {

@@ -176,5 +176,5 @@ function whenWords(
   const words = when === "answers" ? "if it succeeds" : "if it fails again";
   if (guard !== undefined) return `${words} and ${guard}`;
   const isFallback = all.some((other) => other.when === when && other.transitions[0]?.guard);
-  return isFallback ? `${words} and no guard holds` : words;
+  return isFallback ? `${words} and no guard passes` : words;
 }

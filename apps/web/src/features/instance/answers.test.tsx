@@ -32,6 +32,11 @@ describe("answersOf", () => {
     expect(way).toMatch(/^reserveStock, attempt 1, running 20 s \|/);
   });
 
+  it("names missing code, not the awaited event or call, as what blocks a held instance", () => {
+    const way = read(makeMoment({ calls: [makeCall()], heldBecause: "no code" })).at(-1);
+    expect(way).toMatch(/^missing code \| Held: the worker cannot run version/);
+  });
+
   it("counts no milliseconds of what has just begun", () => {
     const call = makeCall({ startedAt: at(30) });
     const [where, , , way] = read(makeMoment({ calls: [call] }, [makeStep(3)]));

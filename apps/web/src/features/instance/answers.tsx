@@ -114,6 +114,10 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
   const question = "Blocked by";
   if (!isLive)
     return { question, answer: "not evaluated for past steps", detail: "Follow live to see." };
+  if (instance.heldBecause !== undefined) {
+    const detail = `Held: the worker cannot run version ${instance.version}.`;
+    return { question, answer: "missing code", detail, tone: "red" };
+  }
   const call = instance.calls.findLast(({ status }) => status === "pending" || status === "dead");
   if (call) return { question, ...callInTheWay(call, now) };
   const letter = instance.letters.find(({ own, resolvedAt }) => own && resolvedAt === null);

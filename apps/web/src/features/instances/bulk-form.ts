@@ -21,9 +21,10 @@ export function targetOf(
 ): Omit<Preview, "action"> | string {
   const [machine, ...others] = new Set(chosen.map(({ machineId }) => machineId));
   if (others.length > 0)
-    return "The ticked instances belong to several machines. Tick those of one machine.";
+    return "The selected instances belong to several machines. Select instances of one machine.";
   if (machine !== undefined) return { machine, subjects: chosen.map(({ subject }) => subject) };
-  if (filter.machine === undefined) return "Filter by a machine, or tick instances of one machine.";
+  if (filter.machine === undefined)
+    return "Filter by a machine, or select instances of one machine.";
   return { ...filter, machine: filter.machine };
 }
 

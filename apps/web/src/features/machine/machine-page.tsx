@@ -159,7 +159,8 @@ function Figures(props: {
         })}
         <p className="flex-none border-t border-line px-3.5 py-1.5 text-11 text-ink-2">
           Blue: active instances; the stronger the tint, the more. Grey: finished instances. Red:
-          open dead letters. Select a state to list its instances.
+          open dead letters. Medians count only completed stays, not instances still in the state.
+          Select a state to list its instances.
         </p>
       </Card>
       <div className="grid grid-cols-1 items-start gap-3.5 drawer:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">

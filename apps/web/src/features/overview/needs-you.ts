@@ -55,7 +55,7 @@ function waitingNeeds({ queue, workersAlive, at }: Overview): Need[] {
       key: "queue",
       state: "overdue",
       what: formatPlural(queue.waiting, "envelope"),
-      detail: `${queue.waiting === 1 ? "waits" : "wait"}: ${why}`,
+      detail: `${queue.waiting === 1 ? "is" : "are"} pending: ${why}`,
       since: new Date(at.getTime() - queue.oldestMs),
       action: { label: "Outbox", href: `${paths.pipes()}#outbox` },
     },

@@ -22,8 +22,8 @@ export function moveLines({ from, to }: Moved): readonly string[] {
     const target = after === 0n ? "the beginning" : behind(after);
     const way = `from ${placeOf(before)} to ${target}`;
     return after < before
-      ? `${who} go back ${way}. Later events are delivered again.`
-      : `${who} go ahead ${way}. Events in between are skipped.`;
+      ? `${who} move back ${way}. Later events are delivered again.`
+      : `${who} move forward ${way}. Events in between are skipped.`;
   });
 }
 
@@ -32,5 +32,5 @@ function placeOf(position: bigint): string {
 }
 
 function behind(position: bigint): string {
-  return `behind ${placeOf(position)}`;
+  return `after ${placeOf(position)}`;
 }

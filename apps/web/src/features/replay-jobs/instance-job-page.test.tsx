@@ -56,3 +56,14 @@ it("shows a dry run on instances with its action, and links each row to its inst
     expect(screen.getByText(text)).toBeDefined();
   }
 });
+
+it("does not offer to apply a dry run in which no instance would succeed", async () => {
+  drawWithAnswers(<JobPage id="j-1" />, {
+    "session.me": () => ({ permissions: ["operate"], role: "operator" }),
+    "replayJobs.get": () => ({ ...JOB, letters: 3, succeeded: 0, failed: 2, skipped: 1 }),
+    "replayJobs.items": () => [{ ...ITEM, state: "failed", outcome: "refused" }],
+  });
+  expect(await screen.findByText("Nothing to apply: no instance would succeed.")).toBeDefined();
+  expect(screen.queryByRole("button", { name: /^Apply/ })).toBeNull();
+  expect(await screen.findByRole("columnheader", { name: "Machine" })).toBeDefined();
+});

@@ -40,3 +40,8 @@ export function instanceFilterWords(filter: Job["filter"]): string {
     .map(([name, value]) => `${FILTER_NAMES[name] ?? name} ${String(value)}`)
     .join(", ");
 }
+
+/** Whether a dry run has checked every instance, and each one would fail or be skipped. */
+export function isNothingToApply(job: Pick<Job, "letters" | "failed" | "skipped">): boolean {
+  return job.failed + job.skipped >= job.letters;
+}

@@ -1,4 +1,4 @@
-import { stateOfPhase } from "@/lib/phase-state.ts";
+import { stateOfPhase, wordOfPhase } from "@/lib/phase-state.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { lookOf, type Tone } from "@/ui/state-table.ts";
@@ -50,15 +50,22 @@ function noteOf({ kind, hits, more }: Group): string | undefined {
 }
 
 function toItem(hit: Hit): AnswerItem {
-  const { title, subtitle, href, exact, attention } = hit;
+  const { title, subtitle, href } = hit;
   return {
     id: `${hit.kind} ${hit.id}`,
     title,
     subtitle,
     href,
     ...lookOfHit(hit),
-    aside: attention ? "needs attention" : exact ? "exact" : undefined,
+    aside: statusOfHit(hit),
   };
+}
+
+/** A subject's instances can differ, so only a single instance is described by its phase. */
+function statusOfHit({ kind, phase, attention }: Hit): string | undefined {
+  if (attention) return "needs attention";
+  if (kind !== "instance" || phase === undefined) return undefined;
+  return (wordOfPhase(phase) ?? lookOf(stateOfPhase(phase)).label).toLowerCase();
 }
 
 function lookOfHit({ kind, phase, attention }: Hit): {

@@ -18,7 +18,7 @@ export function SearchPage({ text }: { readonly text: string }) {
   const query = useQuery(trpc.search.all.queryOptions({ text }));
   return (
     <>
-      <PageTitle title="Search" sub={text === "" ? "Nothing was asked." : `for “${text}”`} />
+      <PageTitle title="Search" sub={text === "" ? "No search term." : `for “${text}”`} />
       <QueryView query={query} what="matches" consequence="There may be matches.">
         {(answer) => {
           const groups = toGroups(answer);
@@ -45,7 +45,7 @@ function NothingFound({ text }: { readonly text: string }) {
   return (
     <Card>
       <EmptyState
-        title={text === "" ? "Type an order's number." : `Nothing is called “${text}”.`}
+        title={text === "" ? "Enter a search term." : `No results for “${text}”.`}
         because="filtered"
       >
         Search covers subjects, searchable fields, error texts, ids, event types and machines.

@@ -17,7 +17,12 @@ export function AccountPage() {
   return (
     <>
       <PageTitle title="Account" />
-      <QueryView query={query} what="the account" consequence="It is still there." rows={8}>
+      <QueryView
+        query={query}
+        what="the account"
+        consequence="Your account is unaffected."
+        rows={8}
+      >
         {(account) => (
           <div className="grid max-w-260 grid-cols-1 items-start gap-3.5 drawer:grid-cols-2">
             <div className="flex min-w-0 flex-col gap-3.5">

@@ -18,7 +18,7 @@ const read: ReadPage = {
   page: <RolesPage />,
   path: "roles.list",
   unreadable: "Roles",
-  consequence: "There may be some.",
+  consequence: "Existing roles still apply.",
   answer: [CLERK],
   shown: "parcel-clerk",
 };
@@ -50,7 +50,7 @@ describe("RolesPage", () => {
     await screen.findByLabelText("order");
     expect(
       screen.queryAllByText(
-        "Only the first 1 of 1,234 machines are listed, and those that the role has.",
+        "Only the first 1 of 1,234 machines are listed, plus those already in this role.",
       ),
     ).toHaveLength(notes);
   });

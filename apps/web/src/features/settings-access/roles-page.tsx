@@ -45,7 +45,7 @@ function Roles({ onChange }: { readonly onChange: (role: RoleRow) => void }) {
   const query = useQuery(trpc.roles.list.queryOptions());
   return (
     <Card label="Roles" className="overflow-x-auto">
-      <QueryView query={query} what="roles" consequence="There may be some." rows={4}>
+      <QueryView query={query} what="roles" consequence="Existing roles still apply." rows={4}>
         {(roles) => (
           <Table caption="Roles">
             <thead>

@@ -18,7 +18,7 @@ const read: ReadPage = {
   page: <TokensPage />,
   path: "tokens.list",
   unreadable: "Tokens",
-  consequence: "There may be some.",
+  consequence: "Existing tokens are unaffected.",
   answer: { tokens: [TILL] },
   shown: "till",
   none: { answer: { tokens: [] }, words: "No tokens yet." },

@@ -46,7 +46,7 @@ function Tokens({ onRevoke }: { readonly onRevoke: (token: TokenRow) => void }) 
   const query = useQuery(trpc.tokens.list.queryOptions());
   return (
     <Card label="API tokens" className="overflow-x-auto">
-      <QueryView query={query} what="tokens" consequence="There may be some." rows={5}>
+      <QueryView query={query} what="tokens" consequence="Existing tokens are unaffected." rows={5}>
         {({ tokens }) =>
           tokens.length === 0 ? (
             <EmptyState title="No tokens yet." because="filtered">

@@ -22,7 +22,7 @@ const read: ReadPage = {
   page: <UsersPage />,
   path: "users.list",
   unreadable: "Users",
-  consequence: "There may be some.",
+  consequence: "Existing users are unaffected.",
   answer: { users: [ADA], more: false },
   shown: "ada@example.com",
 };

@@ -46,7 +46,7 @@ function Users({ onChange }: { readonly onChange: (user: UserRow) => void }) {
   const query = useQuery(trpc.users.list.queryOptions());
   return (
     <Card label="Users" className="overflow-x-auto">
-      <QueryView query={query} what="users" consequence="There may be some." rows={6}>
+      <QueryView query={query} what="users" consequence="Existing users are unaffected." rows={6}>
         {({ users, more }) => (
           <>
             <UsersTable users={users} onChange={onChange} />

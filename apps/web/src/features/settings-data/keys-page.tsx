@@ -17,8 +17,8 @@ type SealKeys = RouterOutputs["settings"]["sealKeys"];
 type State = SealKeys["keys"][number]["state"];
 
 const STATES = {
-  current: { words: "seals and opens", tone: "green" },
-  opens: { words: "opens only", tone: "plain" },
+  current: { words: "encrypts and decrypts", tone: "green" },
+  opens: { words: "decrypts only", tone: "plain" },
   missing: { words: "missing", tone: "red" },
 } as const satisfies Record<State, { words: string; tone: Tone }>;
 
@@ -58,13 +58,13 @@ function KeysCard({ keys: { hasKeys, keys, unsealedLetters } }: { readonly keys:
       )}
       {keys.some(({ state }) => state === "missing") && (
         <Note kind="bad" title="A key that is still in use is missing.">
-          What it sealed cannot be opened until the key is back in SAGASCOPE_SEAL_KEYS.
+          Its data cannot be decrypted until the key is restored to SAGASCOPE_SEAL_KEYS.
         </Note>
       )}
       {unsealedLetters > 0 && (
         <Note kind="info" className="max-w-180">
           Of {formatPlural(unsealedLetters, "open dead letter")} no original was kept: nothing had
-          to be masked, or no key was there.
+          to be masked, or no key was configured.
         </Note>
       )}
       <Card label="Seal keys" className="max-w-180">

@@ -13,7 +13,7 @@ const read: ReadPage = {
   page: <RetentionPage />,
   path: "settings.retention",
   unreadable: "Retention",
-  consequence: "Policies may be there.",
+  consequence: "Existing policies still apply.",
   answer: RETENTION,
   shown: "shop",
   none: {

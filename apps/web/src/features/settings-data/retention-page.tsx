@@ -30,7 +30,12 @@ export function RetentionPage() {
         title="Retention"
         sub="set by SAGASCOPE_KEEP_… of the workers, and letterRetention of a project"
       />
-      <QueryView query={query} what="retention" consequence="Policies may be there." rows={6}>
+      <QueryView
+        query={query}
+        what="retention"
+        consequence="Existing policies still apply."
+        rows={6}
+      >
         {(retention) => (
           <>
             <PoliciesCard policies={retention.policies} />

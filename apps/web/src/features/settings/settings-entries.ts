@@ -42,7 +42,7 @@ export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
   {
     href: "/settings/channels",
     label: "Alert channels",
-    says: "Where alerts go: signed webhook, Slack-compatible webhook, mail",
+    says: "Alert destinations: signed webhook, Slack-compatible webhook or email",
     glyph: "send",
     needs: "administer",
   },
@@ -61,7 +61,7 @@ export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
   {
     href: "/settings/keys",
     label: "Seal keys",
-    says: "Which keys seal originals and secrets; never a key",
+    says: "Encryption keys in use, by id; key values are never shown",
     glyph: "key",
     needs: "administer",
   },

@@ -30,7 +30,9 @@ export function SettingsIndex() {
                   <b className="block font-strong">{label}</b>
                   <span className="text-12 text-ink-3">{says}</span>
                 </span>
-                {!may(needs) && <span className="text-12 text-ink-3">not for your role</span>}
+                {!may(needs) && (
+                  <span className="text-12 text-ink-3">not available to your role</span>
+                )}
                 <Glyph name="right" size="sm" className="text-ink-3" />
               </Link>
             </li>

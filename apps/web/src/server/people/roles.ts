@@ -45,9 +45,9 @@ export interface RoleView {
 }
 
 const DESCRIPTIONS = {
-  viewer: "Looks at everything, changes nothing",
+  viewer: "Read-only access",
   responder: "Replays, resolves and acts on instances",
-  admin: "Everything, users and settings too",
+  admin: "Full access, including users and settings",
 } as const;
 
 /** Built-in roles, then an admin's own by name. */

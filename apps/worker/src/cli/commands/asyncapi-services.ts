@@ -84,6 +84,6 @@ export const asyncapiForget: Command = {
       forgetImport(sql, name, currentActor()),
     );
     if (versions === 0) throw new NotFoundError(`no service '${name}' was imported`);
-    invocation.output.result({ name, versions }, `${name} is forgotten`);
+    invocation.output.result({ name, versions }, `${name} was deleted`);
   },
 };

@@ -58,7 +58,7 @@ export const feedsMove: Command = {
       return { project: owner, moved: await door.moveFeed({ project: owner, feed, reason, to }) };
     });
     const from = moved.from.map((position) => position ?? "the beginning").join(", ");
-    const target = moved.to === null ? "the beginning" : `behind ${moved.to}`;
+    const target = moved.to === null ? "the beginning" : `after ${moved.to}`;
     output.result(
       { project, feed, ...moved },
       `feed ${project}/${feed}: from ${from} to ${target}`,
@@ -91,7 +91,7 @@ export const feedsForget: Command = {
       await door.forgetFeed({ project: owner, feed, reason });
       return owner;
     });
-    output.result({ project, feed, forgotten: true }, `feed ${project}/${feed} is forgotten`);
+    output.result({ project, feed, forgotten: true }, `feed ${project}/${feed} was deleted`);
   },
 };
 

@@ -21,13 +21,13 @@ const ACTION_HELP = {
   send: {
     event: "send: the event (required)",
     payload: "send: its payload, as JSON",
-    "payload-file": "send: the same from a file, or from stdin for -",
+    "payload-file": "send: read the payload from a file, or from stdin with -",
   },
-  resume: { call: "resume: the call to retry, where several failed" },
+  resume: { call: "resume: the call to retry, if several failed" },
   cancel: {},
   migrate: {
-    to: "migrate: the target version (the current one)",
-    states: "migrate: OLD=NEW,… for states that the target lacks",
+    to: "migrate: the target version (default: the current one)",
+    states: "migrate: OLD=NEW,… for states missing from the target version",
   },
 } as const;
 
@@ -40,7 +40,7 @@ const HELP: Readonly<Record<string, string>> = Object.assign(
 /** `sagascope instances select` */
 export const instancesSelect: Command = {
   summary:
-    "Freeze the instances that a filter finds for a bulk action. Run it with replay-job start.",
+    "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start.",
   usage:
     "send|resume|cancel|migrate --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
   options: {

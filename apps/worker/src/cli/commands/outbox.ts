@@ -111,7 +111,7 @@ function statsText(backlog: Backlog, partitions: readonly PartitionView[]): stri
         String(row.retrying),
         age(row.oldestAt),
       ]),
-      "nothing waits",
+      "no backlog",
     ),
     ...(backlog.isCut ? ["(counts cover the oldest 100,000; the backlog is larger)"] : []),
     `open dead letters: ${backlog.letters.reduce((sum, { dead }) => sum + dead, 0)}`,

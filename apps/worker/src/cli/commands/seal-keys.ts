@@ -33,7 +33,7 @@ export const sealKeysList: Command = {
       String(letters),
       current ? "current" : inRing ? "yes" : "no: its payloads cannot be decrypted",
     ]);
-    const text = tableText(["KEY", "LETTERS", "IN THE RING"], lines, "no keys");
+    const text = tableText(["KEY", "LETTERS", "IN KEY RING"], lines, "no keys");
     invocation.output.result({ count: keys.length, keys }, text);
   },
 };

@@ -53,7 +53,7 @@ describe("checkBroker", () => {
     expect(await checkBroker(use, LIMITS)).toEqual({
       what: "broker fake (relay 'mail')",
       state: "ok",
-      found: "answers, and lets the project in",
+      found: "is reachable and accepts the project's credentials",
     });
     expect(close).toHaveBeenCalledWith({ drainMs: 0 });
   });
@@ -102,14 +102,14 @@ describe("checkBroker", () => {
 describe("judgeBrokerError", () => {
   const refused = Object.assign(new Error(`redis://me:${PASSWORD}@x`), { code: "ECONNREFUSED" });
   it.each([
-    [new BrokerDeniedError("r", PASSWORD), "does not let the project in", "permissions"],
+    [new BrokerDeniedError("r", PASSWORD), "denies the project access", "permissions"],
     [
       new BrokerUnavailableError("r", PASSWORD, { cause: refused }),
       "cannot be reached (ECONNREFUSED)",
       "address",
     ],
     [new BrokerUnavailableError("r", PASSWORD), "cannot be reached", "address"],
-    [new TypeError(PASSWORD), "refuses to answer (TypeError)", "log"],
+    [new TypeError(PASSWORD), "rejected the request (TypeError)", "log"],
   ])("says what to mend, and no password: %#", (error, found, mend) => {
     const finding = judgeBrokerError("broker r", error);
     expect(finding).toMatchObject({ state: "problem", found, mend: expect.stringContaining(mend) });

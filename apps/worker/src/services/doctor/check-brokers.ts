@@ -89,7 +89,7 @@ export async function checkBroker(
     const answer = await withRetry(broker.ping.bind(broker), answerMs);
     return answer === LATE
       ? problem(what, `does not answer within ${answerMs / 1_000} s`, MEND_REACH)
-      : ok(what, "answers, and lets the project in");
+      : ok(what, "is reachable and accepts the project's credentials");
   } catch (error) {
     return judgeBrokerError(what, error);
   } finally {
@@ -120,7 +120,7 @@ const MEND_RIGHTS =
 export function judgeBrokerError(what: string, error: unknown): Finding {
   switch (codeOf(error)) {
     case "BROKER_DENIED":
-      return problem(what, "does not let the project in", MEND_RIGHTS);
+      return problem(what, "denies the project access", MEND_RIGHTS);
     case "BROKER_ADDRESS_MISSING":
       return problem(
         what,
@@ -136,7 +136,7 @@ export function judgeBrokerError(what: string, error: unknown): Finding {
     default:
       return problem(
         what,
-        `refuses to answer (${nameOf(error)})`,
+        `rejected the request (${nameOf(error)})`,
         "check the broker's log, and that the project configures the right broker type",
       );
   }
@@ -144,8 +144,8 @@ export function judgeBrokerError(what: string, error: unknown): Finding {
 
 function judgeUnasked(what: string, { healthy }: { readonly healthy: boolean }): Finding {
   return healthy
-    ? ok(what, "has no server of its own to ask")
-    : problem(what, "says that it does not work", "see the worker's log");
+    ? ok(what, "has no server to check")
+    : problem(what, "reports that it is unhealthy", "see the worker's log");
 }
 
 function usesText(by: readonly string[]): string {

@@ -8,7 +8,7 @@ export async function checkConsole(address: string): Promise<Finding> {
   try {
     const url = new URL("/api/health", address);
     const answer = await askAddress(url);
-    if (answer.ok) return ok(what, `${url.origin} is well`);
+    if (answer.ok) return ok(what, `${url.origin} is healthy`);
     const { missing } = (await answer.json()) as { readonly missing?: string };
     const found = `${url.origin} answers ${answer.status}${missing ? `: no ${missing}` : ""}`;
     return warning(what, found, missing === "worker" ? "start a worker" : mend);

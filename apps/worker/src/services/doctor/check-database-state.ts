@@ -112,7 +112,7 @@ async function checkPeople(pool: pg.Pool): Promise<readonly Finding[]> {
       ? ok("admins", String(admins))
       : warning(
           "admins",
-          "nobody yet",
+          "no users yet",
           "open the one-time link that the console prints when it starts",
         ),
     endless === 0

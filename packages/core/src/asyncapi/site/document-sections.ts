@@ -5,9 +5,9 @@ import { type Html, html } from "./html.ts";
 
 const ORIGINS = {
   declared: "as declared",
-  inferred: "inferred from real envelopes; nobody declared it",
-  named: "the chart names the fields and not their types",
-  any: "any object: nobody declared a field",
+  inferred: "inferred from recorded envelopes; not declared",
+  named: "the chart names the fields, not their types",
+  any: "any object: no fields are declared",
 } as const satisfies Record<MessageData["origin"], string>;
 
 /** The address of a message on its page. */
@@ -34,14 +34,14 @@ function messageArticle(document: JsonObject, message: OutlineMessage): Html {
 <p class="sub">${message.summary} Topic <code>${topic}</code>. ${partyWords(message)}${data.isEnvelope ? "CloudEvents 1.0, JSON." : message.contentType}</p>
 ${fieldsTable(data)}
 ${example === undefined ? "" : html`<details><summary>Example</summary>${jsonBlock(example)}</details>`}
-${Object.keys(message.bindings).length === 0 ? "" : html`<details><summary>On its broker</summary>${jsonBlock(message.bindings)}</details>`}
+${Object.keys(message.bindings).length === 0 ? "" : html`<details><summary>Broker bindings</summary>${jsonBlock(message.bindings)}</details>`}
 </article>
 `;
 }
 
 function partyWords({ parties, direction }: OutlineMessage): string {
   if (parties.length === 0) return "";
-  return `${direction === "sends" ? "Sent" : "Taken"} by ${parties.join(", ")}. `;
+  return `${direction === "sends" ? "Sent" : "Received"} by ${parties.join(", ")}. `;
 }
 
 function fieldsTable({ fields, origin, isCut }: MessageData): Html {
@@ -52,8 +52,8 @@ function fieldsTable({ fields, origin, isCut }: MessageData): Html {
       html`<tr><td><code>${path}</code></td><td>${type}</td><td>${isRequired ? "required" : "optional"}</td><td>${meaning}</td></tr>
 `,
   );
-  return html`${origins}<div class="wide"><table><thead><tr><th scope="col">Field</th><th scope="col">Type</th><th scope="col">Need</th><th scope="col">Meaning</th></tr></thead><tbody>
-${rows}</tbody></table></div>${isCut ? html`<p class="sub">The first fields; there are more.</p>` : ""}`;
+  return html`${origins}<div class="wide"><table><thead><tr><th scope="col">Field</th><th scope="col">Type</th><th scope="col">Required</th><th scope="col">Description</th></tr></thead><tbody>
+${rows}</tbody></table></div>${isCut ? html`<p class="sub">Only the first fields are shown.</p>` : ""}`;
 }
 
 /** The topics and what passes through them. */
@@ -66,11 +66,11 @@ export function channelsSection({ channels, messages }: Outline): Html | string 
     const broker =
       Object.keys(bindings).length === 0
         ? ""
-        : html`<details><summary>On its broker</summary>${jsonBlock(bindings)}</details>`;
+        : html`<details><summary>Broker bindings</summary>${jsonBlock(bindings)}</details>`;
     return html`<tr><td><code>${address ?? "no topic yet"}</code></td><td>${description ?? ""}${broker}</td><td>${passing}</td></tr>
 `;
   });
-  return html`<section><h2>Channels</h2><div class="wide"><table><thead><tr><th scope="col">Topic</th><th scope="col">What passes</th><th scope="col">Messages</th></tr></thead><tbody>
+  return html`<section><h2>Channels</h2><div class="wide"><table><thead><tr><th scope="col">Topic</th><th scope="col">Description</th><th scope="col">Messages</th></tr></thead><tbody>
 ${rows}</tbody></table></div></section>`;
 }
 
@@ -82,7 +82,7 @@ export function serversSection({ servers }: Outline): Html | string {
       html`<tr><td><code>${name}</code></td><td><code>${host}</code></td><td>${protocol}</td><td>${description ?? ""}</td></tr>
 `,
   );
-  return html`<section><h2>Servers</h2><div class="wide"><table><thead><tr><th scope="col">Name</th><th scope="col">Host</th><th scope="col">Protocol</th><th scope="col">What it is</th></tr></thead><tbody>
+  return html`<section><h2>Servers</h2><div class="wide"><table><thead><tr><th scope="col">Name</th><th scope="col">Host</th><th scope="col">Protocol</th><th scope="col">Description</th></tr></thead><tbody>
 ${rows}</tbody></table></div></section>`;
 }
 

@@ -66,8 +66,9 @@ function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
     name: NAME,
     capabilities: {
       delaysAlone:
-        "others go on beside it, but Kafka commits no further than to the first unsettled message of a partition: what is settled behind one that waits comes again if its consumer dies, and after `aheadMax` messages the partition waits along",
-      countsRedeliveries: "Kafka keeps an offset a partition and no count a message",
+        "other messages continue, but Kafka commits only up to a partition's first unsettled message: later ones are redelivered if the consumer dies, and the partition pauses after `aheadMax` messages",
+      countsRedeliveries:
+        "Kafka stores one offset per partition, and no delivery count per message",
       survivesRestart: true,
     },
     async publish(message) {

@@ -63,7 +63,7 @@ export function memoryDriver(server: MemoryBrokerServer): BrokerDriver {
     capabilities: {
       delaysAlone: true,
       countsRedeliveries: true,
-      survivesRestart: "it is memory of this process",
+      survivesRestart: "messages are kept in this process's memory",
     },
     async publish({ topic, subject, body, contentType }) {
       server.put(topic, subject, body, { "content-type": contentType });

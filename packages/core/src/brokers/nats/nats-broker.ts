@@ -98,7 +98,7 @@ function natsDriver(options: Settings): BrokerDriver {
   return {
     name: NAME,
     capabilities: {
-      delaysAlone: "of a shard one envelope is in flight: what shares it waits along",
+      delaysAlone: "one envelope per shard is in flight, so a delay holds up its whole shard",
       countsRedeliveries: true,
       survivesRestart: true,
     },

@@ -76,7 +76,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
   return {
     name: NAME,
     capabilities: {
-      delaysAlone: "of a shard one envelope is in flight: what shares it waits along",
+      delaysAlone: "one envelope per shard is in flight, so a delay holds up its whole shard",
       countsRedeliveries: true,
       survivesRestart: true,
     },

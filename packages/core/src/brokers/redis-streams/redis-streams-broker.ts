@@ -63,7 +63,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
     capabilities: {
       delaysAlone: true,
       countsRedeliveries: true,
-      survivesRestart: "as far as the server's own persistence goes: turn `appendonly` on",
+      survivesRestart: "depends on the server's persistence: enable `appendonly`",
     },
     async publish({ topic, subject, body, contentType }) {
       await topics.ensure(topic);

@@ -54,7 +54,9 @@ export function planDelivery(
   }
   if (delivery.sink === env.project) {
     if (isOwnPublication(env, envelope)) return settledPlan("ignored", work, settlements);
-    const error = new Error(`no route takes type '${envelope.type}' on topic '${delivery.topic}'`);
+    const error = new Error(
+      `no route matches type '${envelope.type}' on topic '${delivery.topic}'`,
+    );
     return refusedPlan({ ...handling, envelope }, { reason: "unknown_event", error });
   }
   const lookup =
@@ -89,7 +91,7 @@ function planUnderstood(handling: Understood): Plan {
     return settledPlan("duplicate", work, settlements);
   }
   if (match === "mismatch") {
-    const error = new Error(`id '${envelope.id}' was handled before with other content`);
+    const error = new Error(`id '${envelope.id}' was already processed with different content`);
     return refusedPlan(handling, { reason: "idempotency_mismatch", error });
   }
   const refusal = refuseStart(env, work, envelope, runtime) ?? refuseEvent(env, work, envelope);

@@ -59,7 +59,7 @@ export function planTimer(
 function workersDied({ clock }: PlanEnvironment, { attempts, label }: TimerRecord): ErrorRecord {
   return {
     name: WORKER_DIED,
-    message: `each of ${attempts} workers that fired this timer by itself died`,
+    message: `${attempts} workers crashed while firing this timer in isolation`,
     at: clock.now().toISOString(),
     attempt: attempts,
     source: label,

@@ -31,7 +31,7 @@ export function refuseEvent(
   const depth = causationDepthOf(envelope);
   if (depth <= env.causationDepthMax) return undefined;
   const error = new Error(
-    `the chain of envelopes is ${depth} long, at most ${env.causationDepthMax} are followed`,
+    `the causation chain has ${depth} envelopes, the limit is ${env.causationDepthMax}`,
   );
   return { reason: "causation_depth", error };
 }

@@ -116,7 +116,7 @@ function refusalOf(
   const relay = relays.get(sink);
   if (relay === undefined) return { kind: "failed", error: new UnknownRelayError(sink) };
   return attempts >= relayAttemptsMax(relay)
-    ? { kind: "failed", error: new Error("every try ended the worker") }
+    ? { kind: "failed", error: new Error("every attempt crashed the worker") }
     : undefined;
 }
 

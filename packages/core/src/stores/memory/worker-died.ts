@@ -10,7 +10,7 @@ export function workerDied(
 ): ErrorRecord {
   return {
     name: WORKER_DIED,
-    message: `the worker died while it handled this ${what} alone`,
+    message: `the worker crashed while processing this ${what} in isolation`,
     at: db.clock.now().toISOString(),
     attempt,
   };

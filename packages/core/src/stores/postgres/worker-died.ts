@@ -7,7 +7,7 @@ import { WORKER_DIED } from "../../ports/worker-died.ts";
  */
 export function withDeath(row: string, what: "delivery" | "call", attempt: string): string {
   return `(${row}.errors::jsonb || jsonb_build_object(
-        'name', '${WORKER_DIED}', 'message', 'the worker died while it handled this ${what} alone',
+        'name', '${WORKER_DIED}', 'message', 'the worker crashed while processing this ${what} in isolation',
         'at', to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'),
         'attempt', ${attempt}))::json`;
 }

@@ -32,7 +32,7 @@ export function ChangesCard(props: { readonly changes: Changes; readonly documen
           ))}
         </ScrollArea>
       )}
-      {isCut && <p className="px-3.5 py-2 text-12 text-ink-3">The first; there are more.</p>}
+      {isCut && <p className="px-3.5 py-2 text-12 text-ink-3">Only the first changes are shown.</p>}
     </Card>
   );
 }

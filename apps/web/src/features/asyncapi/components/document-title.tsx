@@ -89,7 +89,7 @@ function VersionSelect({
 /** Where the document comes from. */
 function Origin({ document }: { readonly document: Document }) {
   const { kind, shown, project } = document;
-  if (kind === "import") return <>imported from outside</>;
+  if (kind === "import") return <>imported</>;
   if (kind === "system") {
     return (
       <>

@@ -7,7 +7,7 @@ import { CHANGE_LOOKS } from "./change-mark.tsx";
 const ORIGINS = {
   declared: "as declared",
   inferred: "inferred from recorded envelopes",
-  named: "the chart names the fields and not their types",
+  named: "the chart names the fields, not their types",
   any: "any object: no fields are declared",
 } as const satisfies Record<Message["data"]["origin"], string>;
 
@@ -44,7 +44,7 @@ export function FieldsTable(props: {
           )}
         />
       )}
-      {isCut && <p className="px-3.5 py-2 text-12 text-ink-3">The first fields; there are more.</p>}
+      {isCut && <p className="px-3.5 py-2 text-12 text-ink-3">Only the first fields are shown.</p>}
     </section>
   );
 }

@@ -57,7 +57,7 @@ function ForgetForm({ name, versions, onClose }: ForgetProps & { readonly onClos
             ? "Its only stored version is deleted"
             : `All ${versions} stored versions are deleted`}
           , and conversations and the choreography no longer call the service by this name.
-          Envelopes stay as they are. The document can be imported again; the audit log records the
+          Envelopes are unchanged. The document can be imported again; the audit log records the
           deletion.
         </p>
         {forget.isError && (

@@ -35,7 +35,7 @@ export function LiveCard({ message, document, traffic, hasFailed }: LiveProps) {
 function SpanWords({ traffic }: { readonly traffic: Traffic }) {
   return traffic.isCut ? (
     <>
-      since <Time at={traffic.since} />: more came in 24 h than are counted
+      since <Time at={traffic.since} />: only the newest are counted
     </>
   ) : (
     "24 h"
@@ -72,7 +72,7 @@ function Counts({
             height={34}
             fill
             className="mt-1.5 text-blue"
-            label={`${formatCount(seen.count)} envelopes, spread over the time that was counted`}
+            label={`${formatCount(seen.count)} envelopes over the counted period`}
           />
         )}
       </div>

@@ -83,7 +83,7 @@ function Meaning(props: { readonly message: Message; readonly isMachine: boolean
 function ChartWords({ message }: { readonly message: Message }) {
   const { direction, event, publishedAt, topic } = message;
   if (direction === "sends") return <>Published {publishedAt.map(publishedWords).join("; ")}. </>;
-  if (topic === null) return <>The chart understands it, but no route brings it. </>;
+  if (topic === null) return <>The chart accepts it, but no route delivers it. </>;
   return event === undefined ? null : (
     <>
       Becomes <span className="mono">{event}</span> in the chart.{" "}

@@ -33,7 +33,7 @@ export function serveLayouts({ post, listen }: Port<FromWorker, ToWorker>): void
         waiting.set(id, resolve);
         post({ kind: "elk", id, graph });
       });
-      if (placed === undefined) throw new Error("ELK gave up");
+      if (placed === undefined) throw new Error("The layout engine returned no result");
       return placed;
     };
   listen((message) => {

@@ -30,7 +30,7 @@ function layoutsBy(...workers: readonly LayoutWorker["layout"][]) {
 describe("limitedLayouts", () => {
   it("ends a worker that stays silent, says so, and has a new one when it is tried again", async () => {
     const { layout, done } = layoutsBy(silent, async () => laidOut);
-    const first = expect(layout(graph)).rejects.toThrow("Nothing came back within 1 s");
+    const first = expect(layout(graph)).rejects.toThrow("The layout did not finish within 1 s");
     await vi.advanceTimersByTimeAsync(LIMIT_MS);
     await first;
     expect(done).toEqual({ started: 1, stopped: 1 });

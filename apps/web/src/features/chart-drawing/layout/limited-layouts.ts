@@ -34,7 +34,7 @@ export function limitedLayouts(start: () => LayoutWorker, limitMs: number): Limi
         const limit = setTimeout(() => {
           worker.stop();
           if (running === worker) running = undefined;
-          reject(new Error(`Nothing came back within ${limitMs / 1_000} s`));
+          reject(new Error(`The layout did not finish within ${limitMs / 1_000} s`));
         }, limitMs);
         worker
           .layout(graph)
@@ -49,7 +49,7 @@ export function limitedElk(run: RunElk, limitMs: number): RunElk {
   return (graph) => {
     let limit: ReturnType<typeof setTimeout> | undefined;
     const silence = new Promise<never>((_resolve, reject) => {
-      limit = setTimeout(() => reject(new Error("ELK stays silent")), limitMs);
+      limit = setTimeout(() => reject(new Error("The layout engine did not respond")), limitMs);
     });
     return Promise.race([run(graph), silence]).finally(() => clearTimeout(limit));
   };

@@ -39,7 +39,7 @@ describe("ChartDrawing, whose layout worker stays silent", () => {
     expect(screen.queryByRole("alert")).toBeNull();
     await act(() => vi.advanceTimersByTimeAsync(1));
     expect(screen.getByRole("alert").textContent).toContain(
-      "Nothing came back within 45 s. The table shows the same facts.",
+      "The layout did not finish within 45 s. The table shows the same facts.",
     );
     expect(started.map(({ terminated }) => terminated)).toEqual([true]);
     await act(async () => {

@@ -33,7 +33,7 @@ export function FindingsCard({ data, onSelect }: FindingsProps) {
           at: cycle.machines[0],
           what: `${cycle.machines.join(" → ")} → ${cycle.machines[0]}`,
           detail: cycle.isEndless
-            ? "nothing in the charts ends it; guards may"
+            ? "unbounded, unless a guard ends it"
             : "bounded for each instance",
         }))}
         onSelect={onSelect}
@@ -58,7 +58,7 @@ export function FindingsCard({ data, onSelect }: FindingsProps) {
           key: `${machine} ${topic} ${type}`,
           at: machine,
           what: type,
-          detail: `${machine} waits for it on ${topic}; none seen recently`,
+          detail: `expected by ${machine} on ${topic}; none seen recently`,
         }))}
         onSelect={onSelect}
       />
@@ -70,7 +70,7 @@ export function FindingsCard({ data, onSelect }: FindingsProps) {
           key: `${machine} ${topic} ${type}`,
           at: machine,
           what: type,
-          detail: `${machine} on ${topic}, ${formatCount(times)} recently`,
+          detail: `published by ${machine} on ${topic}; ${times === 0 ? "none" : formatCount(times)} seen recently`,
         }))}
         onSelect={onSelect}
       />

@@ -3,6 +3,7 @@ import { cx } from "@/lib/cx.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import type { Box } from "@/lib/geometry.ts";
 import { Glyph } from "@/ui/glyph.tsx";
+import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { StateOutline } from "@/ui/state-outline.tsx";
 import { type MapNode, NODE_KINDS } from "../choreography.ts";
 
@@ -83,7 +84,7 @@ export function MapPlace({ data }: NodeProps<PlaceNode>) {
           title={orphanWords(orphans)}
           className="absolute right-1.5 bottom-1.5 inline-flex h-4.5 items-center gap-1 rounded-full border border-amber bg-surface px-[7px] text-11 leading-none font-strong text-amber"
         >
-          <Glyph name="gap" size="sm" />
+          <Glyph name={orphanGlyph(orphans)} size="sm" />
           {formatCount(orphans.unheard + orphans.unsaid)}
         </span>
       )}
@@ -100,6 +101,12 @@ export function MapPlace({ data }: NodeProps<PlaceNode>) {
 interface Orphans {
   readonly unheard: number;
   readonly unsaid: number;
+}
+
+/** The icon of the kind in the list of findings; a neutral one for both kinds together. */
+function orphanGlyph({ unheard, unsaid }: Orphans): GlyphName {
+  if (unheard > 0 && unsaid > 0) return "info";
+  return unsaid > 0 ? "gap" : "external";
 }
 
 function orphanWords({ unheard, unsaid }: Orphans): string {

@@ -72,7 +72,12 @@ export function VersionPair({ machineId, versions, more, sides, renderVersion }:
                   ))}
                 </Select>
               </CardHeader>
-              <QueryView query={query} what="the chart" consequence="It is registered." rows={8}>
+              <QueryView
+                query={query}
+                what="the chart"
+                consequence="The machine is unaffected."
+                rows={8}
+              >
                 {() =>
                   graph && differences
                     ? renderVersion({ graph, differences, label: `version ${version.version}` })

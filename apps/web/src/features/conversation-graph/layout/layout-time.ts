@@ -191,7 +191,9 @@ function callBars(
   const end = finishedAtMs ?? lastMs;
   const tries = attempts > 1 ? `, ${attempts} attempts` : "";
   const took =
-    finishedAtMs === null ? `${status}, not ended` : `${status} after ${lasted(createdAtMs, end)}`;
+    finishedAtMs === null
+      ? `${status}, not finished`
+      : `${status} after ${lasted(createdAtMs, end)}`;
   const failed = status === "dead";
   return [
     {
@@ -207,7 +209,7 @@ function callBars(
 function leadWords(deeds: Deeds | undefined): string {
   const by = deeds?.publishedBy;
   if (!by) return "";
-  if (by.kind === "timer") return `once the timer ${by.event} was over, `;
+  if (by.kind === "timer") return `after the timer ${by.event} fired, `;
   return by.kind === "effect" ? `once ${by.event}, ` : "";
 }
 

@@ -183,7 +183,10 @@ function Name(props: RowProps) {
         </span>
       </ItemButton>
       {isBeforeCause && (
-        <span title="Its clock is behind that of its cause" className="flex-none text-amber">
+        <span
+          title="Clock skew: its timestamp is earlier than its cause's"
+          className="flex-none text-amber"
+        >
           <Glyph name="st-overdue" size="sm" />
         </span>
       )}

@@ -34,7 +34,7 @@ export function EnvelopeDock(props: {
           It is referenced as a cause and may have expired.
         </EmptyState>
       ) : (
-        <QueryView query={query} what="the envelope" consequence="It is recorded." rows={5}>
+        <QueryView query={query} what="the envelope" consequence="It may still exist." rows={5}>
           {(envelope) => (
             <div className="grid min-h-0 flex-1 drawer:grid-cols-[minmax(0,1.1fr)_minmax(0,1fr)_minmax(0,1.1fr)] [&>*]:min-w-0 [&>*]:overflow-y-auto [&>*]:border-line [&>*]:px-3.5 [&>*]:py-3 drawer:[&>*:not(:first-child)]:border-l">
               <Identity envelope={envelope} />

@@ -97,7 +97,7 @@ const CALL_STATES: Readonly<Record<string, StateName>> = {
 function callWords({ status, attempts, createdAtMs, finishedAtMs }: Deeds["calls"][number]) {
   const tries = attempts > 1 ? `, ${attempts} attempts` : "";
   return finishedAtMs === null
-    ? `not ended${tries}`
+    ? `not finished${tries}`
     : `${status} after ${formatDuration(finishedAtMs - createdAtMs)}${tries}`;
 }
 

@@ -27,7 +27,7 @@ export function CauseCare({ cause }: { readonly cause: string }) {
       aria-label="Assignee and notes"
       className="max-h-72 flex-none overflow-y-auto border-t border-line px-3.5 py-2.5"
     >
-      <QueryView query={query} what="notes" consequence="They are still there." rows={2}>
+      <QueryView query={query} what="notes" consequence="They are unaffected." rows={2}>
         {(care) => <Care key={cause} cause={cause} care={care} />}
       </QueryView>
     </section>

@@ -56,13 +56,15 @@ function CauseButton(props: {
         </b>
         <b className="ml-auto flex-none font-semibold">{formatCount(cause.letters)}</b>
       </span>
-      <span className="mt-0.5 flex items-end gap-2">
+      <span className="mt-0.5 block text-12 wrap-anywhere text-ink-2">
+        {cause.consumers.join(", ")} <span className="mono text-ink-3">{name ?? cause.reason}</span>
+      </span>
+      <span className="flex items-end gap-2">
         <span className="min-w-0 flex-1 text-12">
-          <span className="block truncate text-ink-2">
-            {cause.consumers.join(", ")}{" "}
-            <span className="mono text-ink-3">{name ?? cause.reason}</span>
-          </span>
-          <span className="mono block truncate text-ink-3" title={cause.eventTypes.join(", ")}>
+          <span
+            className="mono line-clamp-2 wrap-anywhere text-ink-3"
+            title={cause.eventTypes.join(", ")}
+          >
             {cause.eventTypes.join(", ")}
           </span>
           <span className="flex flex-wrap items-center gap-x-2 whitespace-nowrap text-ink-3">

@@ -24,7 +24,8 @@ export function DeliveryView({ delivery }: { readonly delivery: NonNullable<Repo
       {message !== undefined && (
         <>
           <h3 className="mt-2 mb-0.5 text-12 font-strong text-ink-2">
-            Message to send <span className="font-normal text-ink-3">masked here, sent whole</span>
+            Message to send{" "}
+            <span className="font-normal text-ink-3">masked here, sent unmasked</span>
           </h3>
           <JsonView value={message} widthMax={44} />
         </>

@@ -26,7 +26,7 @@ export function HistoryCard({ letter }: { readonly letter: Letter }) {
           Audit
         </ButtonLink>
       </CardHeader>
-      <QueryView query={query} what="the history" consequence="There may be one." rows={3}>
+      <QueryView query={query} what="the history" consequence="There may be entries." rows={3}>
         {(history) => (
           <ScrollArea as="ol" className="min-h-0 overflow-y-auto py-1.5">
             {history.more && (

@@ -34,7 +34,7 @@ export function LetterPreview({ row }: { readonly row: LetterRow }) {
           Open dead letter
         </ButtonLink>
       </CardHeader>
-      <QueryView query={query} what="the dead letter" consequence="It is still there." rows={6}>
+      <QueryView query={query} what="the dead letter" consequence="It may still exist." rows={6}>
         {(letter) => <Preview letter={letter} />}
       </QueryView>
     </Card>

@@ -95,7 +95,7 @@ function DryRunSub({ answer }: { readonly answer: CommandAnswer | undefined }) {
   return (
     <>
       <Time at={new Date(report.at)} />
-      {on}; nothing was changed
+      {on}
     </>
   );
 }

@@ -155,9 +155,7 @@ function StateChange(
         {start}
       </StateBox>
       <span className="flex min-w-14 flex-1 flex-col items-center px-1 text-[10.5px] text-blue">
-        <span className="mono max-w-36 truncate" title={event}>
-          {event}
-        </span>
+        <span className="mono text-center wrap-anywhere">{event}</span>
         <span className="flex w-full items-center">
           <span
             className={cx("h-0 flex-1 border-t-[1.5px] border-blue", dryRun && "border-dotted")}
@@ -189,19 +187,19 @@ function StateBox(props: {
   return (
     <span
       className={cx(
-        "flex h-9 max-w-[40%] min-w-0 items-center gap-1.5 rounded-2 px-2.5",
+        "flex min-h-9 max-w-[40%] min-w-0 items-center gap-1.5 rounded-2 px-2.5 py-1",
         props.className,
       )}
     >
       <Glyph name={props.glyph} size="sm" className={props.hue} />
-      <span className="truncate text-12 font-semibold">{props.children}</span>
+      <span className="min-w-0 text-12 font-semibold wrap-anywhere">{props.children}</span>
     </span>
   );
 }
 
 function Publications({ publications }: Pick<Report, "publications">) {
   return publications.map(({ type, data }) => (
-    <span key={type} className="block truncate">
+    <span key={type} className="line-clamp-3 wrap-anywhere">
       <Mono>{type}</Mono> {data !== undefined && <JsonInline value={data} />}
     </span>
   ));

@@ -9,7 +9,7 @@ type Schema = RouterOutputs["deadLetters"]["schema"];
 const ORIGINS = {
   declared: "declared; invalid data is rejected",
   inferred: "inferred from recorded envelopes; not validated",
-  named: "the chart names the fields and not their types",
+  named: "the chart names the fields, not their types",
   any: "any object: no fields are declared",
 } as const;
 
@@ -44,7 +44,7 @@ export function SchemaHelp({ schema }: { readonly schema: Schema }) {
           />
         </div>
       )}
-      {data.isCut && <p className="mt-1 text-12 text-ink-3">The first fields; there are more.</p>}
+      {data.isCut && <p className="mt-1 text-12 text-ink-3">Only the first fields are shown.</p>}
     </section>
   );
 }

@@ -45,7 +45,7 @@ describe("ActButton", () => {
       "session.me": () => ({ role: "night watch", permissions: ["view"] }),
     });
     const words = (await screen.findByText(/Your role, night watch/)).textContent;
-    expect(words).toContain("a role that may operate");
+    expect(words).toContain("require the operate permission");
     expect(words).not.toMatch(/responder|admin\b/);
   });
 });

@@ -30,7 +30,7 @@ export function ActButton(props: {
   const open = () =>
     url.set({ [PARAM]: likelyAction({ ...moment, isLive: pastRevision === undefined }) });
   const close = () => url.set({ [PARAM]: undefined });
-  useKeys([{ keys: "a", label: "act on it…", group: "Instance", run: open }]);
+  useKeys([{ keys: "a", label: "act on the instance", group: "Instance", run: open }]);
   const mayOperate = me.data?.permissions.includes("operate");
   return (
     <>
@@ -75,7 +75,8 @@ function NotAllowed(props: { readonly roleName: string; readonly onClose: () => 
       <DialogHeader title="You may not act on instances" onClose={props.onClose} />
       <p className="px-5 py-4">
         Your role, {props.roleName}, is not allowed to. Sending events, resuming, skipping,
-        cancelling, rewinding and migrating need a role that may operate. Ask whoever manages users.
+        cancelling, rewinding and migrating require the operate permission. Ask someone who manages
+        users.
       </p>
     </Dialog>
   );

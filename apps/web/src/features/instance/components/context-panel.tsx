@@ -29,7 +29,7 @@ export function ContextPanel({ moment }: { readonly moment: Moment }) {
       {isLive ? (
         <Context shown={instance.context} words="Context now" />
       ) : (
-        <QueryView query={past} what="the context" consequence="The instance has one.">
+        <QueryView query={past} what="the context" consequence="The instance is unaffected.">
           {({ context, revision }) => (
             <Context shown={context} words={`Context after step ${revision}`} />
           )}

@@ -40,3 +40,8 @@ describe("a step with very many envelopes", () => {
     expect(screen.queryByText(/newest|not listed/)).toBeNull();
   });
 });
+
+it("says that the first step enters its state", () => {
+  const words = draw({ event: "sagascope.start", transitions: [], states: ["idle"] });
+  expect(words).toContain("start → idle");
+});

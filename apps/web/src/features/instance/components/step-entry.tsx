@@ -102,7 +102,7 @@ function wayOf(step: Step): string {
   const to = step.states.map((path) => relativePath(path, from)).join(" and ");
   if (step.withoutEffect === "deferred") return `deferred in ${to}`;
   if (step.withoutEffect === "ignored") return `had no effect in ${to}`;
-  if (step.transitions.length === 0) return `stays in ${to}`;
+  if (step.transitions.length === 0 && step.revision > 1) return `stays in ${to}`;
   return from ? `${from.split(".").at(-1)} → ${to}` : `→ ${to}`;
 }
 

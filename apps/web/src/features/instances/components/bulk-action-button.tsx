@@ -70,7 +70,7 @@ function Form({ filter, chosen }: BulkProps) {
       <div className="grid min-h-0 gap-3 overflow-y-auto px-5 py-4">
         <p className="wrap-anywhere">
           {target.subjects
-            ? `Applies to ${formatPlural(target.subjects.length, "ticked instance")} of ${target.machine}.`
+            ? `Applies to ${formatPlural(target.subjects.length, "selected instance")} of ${target.machine}.`
             : `Applies to all instances with ${filterWords(filter)}, on every page.`}
         </p>
         <BulkActionFields machineId={target.machine} form={form} onChange={change} />

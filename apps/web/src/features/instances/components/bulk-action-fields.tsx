@@ -15,7 +15,7 @@ const KINDS = [
 ] as const;
 
 const EFFECTS = {
-  resume: "Retries what each active or failed instance failed at.",
+  resume: "Retries the failed step of each active or failed instance.",
   send: "Sends one event to each active instance.",
   migrate: "Moves each active instance to another version of the chart.",
   cancel: "Ends each active instance without compensation.",
@@ -71,7 +71,7 @@ export function BulkActionFields(props: {
           </Select>
           <TextField
             label="State mapping"
-            hint="for states that the target lacks"
+            hint="for states missing from the target version"
             placeholder="old=new"
             {...bind("states")}
           />

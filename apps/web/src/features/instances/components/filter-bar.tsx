@@ -158,7 +158,7 @@ function Shown(props: {
     facets ? `${words} ${countOf(facets[of], value)}` : words;
   return (
     <Segmented<ShownChoice>
-      label="Which"
+      label="Quick filter"
       value={filter.attention ?? (filter.phase === "compensating" ? "compensating" : "all")}
       options={[
         { value: "all", label: "All" },

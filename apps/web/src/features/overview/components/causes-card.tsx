@@ -37,9 +37,9 @@ export function CausesCard({
             <li key={cause.fingerprint} className="border-line not-last:border-b">
               <Link
                 href={paths.deadLetters({ cause: cause.fingerprint })}
-                className="flex h-9 items-center gap-3 px-3.5 text-12 hover:bg-surface-2"
+                className="flex min-h-9 items-center gap-3 px-3.5 py-1 text-12 hover:bg-surface-2"
               >
-                <span className="min-w-0 flex-1 truncate" title={cause.title}>
+                <span className="line-clamp-3 min-w-0 flex-1 wrap-anywhere" title={cause.title}>
                   {cause.title} <span className="text-ink-3">{cause.consumer}</span>
                 </span>
                 <Bars

@@ -13,7 +13,7 @@ type Machine = Overview["machines"][number];
 
 const PARTS = [
   { key: "calling", label: "active", tone: "blue" },
-  { key: "waiting", label: "waiting", tone: "teal" },
+  { key: "waiting", label: "waiting or blocked", tone: "teal" },
   { key: "compensating", label: "compensating", tone: "violet" },
   { key: "attention", label: "stuck or overdue", tone: "amber" },
 ] as const satisfies readonly (Omit<Share, "count"> & { key: keyof Machine["where"] })[];
@@ -31,7 +31,7 @@ export function MachinesCard({
     <Card label="Machines" className="flex flex-col">
       <CardHeader
         title="Machines"
-        sub={`${formatPlural(machines.length, "running chart")}, finished in ${RANGE_WORDS[range]}`}
+        sub={`${formatPlural(machines.length, "machine")}; outcomes over ${RANGE_WORDS[range]}`}
       >
         <span className="max-narrow:hidden">
           <Legend entries={PARTS} />

@@ -32,7 +32,10 @@ function NeedRow({ need }: { readonly need: Need }) {
   return (
     <li className="flex min-h-11 items-center gap-3 border-line px-3.5 not-last:border-b">
       <StateGlyph state={need.state} size="md" />
-      <span className="min-w-0 flex-1 truncate" title={`${need.what} ${need.detail}`}>
+      <span
+        className="my-1.5 line-clamp-3 min-w-0 flex-1 wrap-anywhere"
+        title={`${need.what} ${need.detail}`}
+      >
         <b className="font-strong">{need.what}</b> <span className="text-ink-2">{need.detail}</span>
       </span>
       {need.since && (

@@ -21,7 +21,7 @@ export function PipesCard({ overview }: { readonly overview: Overview }) {
       <div className="grid flex-none grid-cols-2">
         <Fact
           href={`${paths.pipes()}#outbox`}
-          label="Oldest waiting envelope"
+          label="Oldest pending envelope"
           value={queue.oldestMs === null ? "none" : formatDuration(queue.oldestMs)}
           detail={
             queue.waiting === 0
@@ -78,7 +78,7 @@ function Fact(props: {
       <div className={`flex items-center gap-1.5 text-16 font-semibold ${props.tone ?? ""}`}>
         {props.value}
       </div>
-      <div className="truncate text-12 text-ink-3">{props.detail}</div>
+      <div className="text-12 text-ink-3">{props.detail}</div>
     </Link>
   );
 }

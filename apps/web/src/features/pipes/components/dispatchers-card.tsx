@@ -37,7 +37,7 @@ export function DispatchersCard(props: { readonly pipes: Pipes; readonly range: 
                 <Th end>Handled</Th>
                 <Th end>Retried</Th>
                 <Th end>Dead letters</Th>
-                <Th end>Handled share</Th>
+                <Th end>Success rate</Th>
               </tr>
             </thead>
             <tbody>

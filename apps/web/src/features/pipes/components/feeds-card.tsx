@@ -30,7 +30,7 @@ export function FeedsCard(props: {
               <tr>
                 <Th>Feed</Th>
                 <Th>Topic</Th>
-                <Th>Leader, fence</Th>
+                <Th>Leader, fencing token</Th>
                 <Th className="max-drawer:hidden">Lease left</Th>
                 <Th end>Position</Th>
                 <Th end>Lag</Th>

@@ -33,10 +33,10 @@ export function HandBackDialog(props: { readonly worker: Worker; readonly onClos
           "Would do nothing: the worker holds no leases."
         ) : (
           <>
-            Would hand back {formatPlural(held.shards, "shard")},{" "}
+            Would release {formatPlural(held.shards, "shard")},{" "}
             {formatPlural(held.deliveries, "delivery", "deliveries")} and{" "}
-            {formatPlural(held.calls, "service call")}. A call that is under way may be made once
-            more. If the worker is only slow, it commits nothing.
+            {formatPlural(held.calls, "service call")}. A call that is in flight may run again. If
+            the worker is only slow, it commits nothing.
           </>
         ))
       }

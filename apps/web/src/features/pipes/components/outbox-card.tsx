@@ -41,7 +41,7 @@ export function OutboxCard(props: { readonly pipes: Pipes; readonly range: Chart
                 <Th end>Oldest</Th>
                 <Th end>Dead letters</Th>
                 <Th className="w-24">Last {RANGE_WORDS[range]}</Th>
-                <Th>Holder, fence</Th>
+                <Th>Holder, fencing token</Th>
                 <Th className="max-drawer:hidden">Lease left</Th>
                 <Th>State</Th>
               </tr>

@@ -29,7 +29,7 @@ export function TrendCards(props: { readonly pipes: Pipes; readonly range: Chart
         />
       </TrendCard>
       <TrendCard
-        title="Oldest waiting"
+        title="Oldest pending"
         sub={`age, ${span}`}
         value={now.waiting === 0 ? "none now" : `${formatDuration(now.ageMs)} now`}
         gap={gap}

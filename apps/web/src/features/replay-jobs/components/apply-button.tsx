@@ -11,7 +11,7 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
-import { actionWords } from "../instance-job-words.ts";
+import { actionWords, isNothingToApply } from "../instance-job-words.ts";
 import type { Job } from "../job-words.ts";
 
 const PACE_FIELDS = [
@@ -25,6 +25,9 @@ export function ApplyButton({ job }: { readonly job: Job }) {
   const [open, setOpen] = useState(false);
   const title = `Apply to ${formatPlural(job.letters, "instance")}`;
   const close = () => setOpen(false);
+  if (isNothingToApply(job)) {
+    return <span className="text-12 text-ink-2">Nothing to apply: no instance would succeed.</span>;
+  }
   return (
     <>
       <Button kind="solid" onClick={() => setOpen(true)}>

@@ -111,7 +111,7 @@ function ItemTable(props: {
           </Th>
           <Th>{isOfInstances(job) ? "Subject" : "Dead letter"}</Th>
           {!isOfInstances(job) && <Th className="max-narrow:hidden">Type</Th>}
-          <Th className="max-narrow:hidden">Instance</Th>
+          <Th className="max-narrow:hidden">{isOfInstances(job) ? "Machine" : "Consumer"}</Th>
           <Th>Outcome</Th>
           <Th className="max-narrow:hidden">Details</Th>
         </tr>
@@ -169,8 +169,8 @@ function ItemCells({ item, job }: { readonly item: Item; readonly job: Job }) {
         {label}
         {why && <span className="block wrap-anywhere text-ink-2 narrow:hidden">{why}</span>}
       </Td>
-      <Td className="w-full max-w-0 truncate text-ink-2 max-narrow:hidden" title={why}>
-        {why}
+      <Td className="w-full max-w-0 text-ink-2 max-narrow:hidden" title={why}>
+        <span className="my-1 line-clamp-3 whitespace-normal wrap-anywhere">{why}</span>
       </Td>
     </>
   );

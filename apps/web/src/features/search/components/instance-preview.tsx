@@ -20,7 +20,7 @@ export function InstancePreview(key: { readonly machineId: string; readonly subj
   const instance = useQuery(trpc.instances.get.queryOptions(key));
   const history = useQuery(trpc.instances.history.queryOptions(key));
   return (
-    <QueryView query={instance} what="the instance" consequence="It is there." rows={4}>
+    <QueryView query={instance} what="the instance" consequence="It may still exist." rows={4}>
       {(found) => (
         <>
           <Head instance={found} />
@@ -77,7 +77,7 @@ function factsOf(instance: Instance) {
   const [timer] = instance.timers;
   const open = instance.letters.filter(({ resolvedAt }) => resolvedAt === null).length;
   return [
-    ["in the way", call ? `${call.src}, attempt ${call.attempts}` : "nothing"],
+    ["blocked by", call ? `${call.src}, attempt ${call.attempts}` : "nothing"],
     [
       "timer",
       timer ? (

@@ -28,7 +28,7 @@ export function Sessions() {
       <CardHeader title="Sessions" sub="where you are signed in">
         {others > 0 && (
           <Button size="sm" disabled={endOthers.isPending} onClick={() => endOthers.mutate()}>
-            End the others
+            End other sessions
           </Button>
         )}
       </CardHeader>
@@ -66,10 +66,10 @@ function SessionItem(props: {
       <div className="min-w-0 flex-1 text-12">
         <span className="flex items-center gap-2">
           <b className="truncate font-strong">{browserName(userAgent)}</b>
-          {isCurrent && <Chip tone="green">This one</Chip>}
+          {isCurrent && <Chip tone="green">This session</Chip>}
         </span>
         <span className="text-ink-3">
-          {address ?? "address not known"}, since <Time at={createdAt} show="age" />
+          {address ?? "unknown address"}, since <Time at={createdAt} show="age" />
         </span>
       </div>
       {!isCurrent && (

@@ -84,7 +84,7 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
         />
         {isLimited && names.size > 0 && (
           <Boxes
-            legend="Which machines"
+            legend="Allowed machines"
             name="machine"
             boxes={[...names].sort().map((name) => ({ value: name, words: name }))}
             checked={role?.machines ?? []}
@@ -99,7 +99,7 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
               of: known.count,
               what: "machines",
             })}{" "}
-            are listed, and those that the role has.
+            are listed, plus those already in this role.
           </p>
         )}
         {isLimited && names.size === 0 && (

@@ -15,12 +15,12 @@ import { SecretOnce } from "../components/secret-once.tsx";
 type Scopes = RouterInputs["tokens"]["create"]["scopes"];
 
 const SCOPE_WORDS = {
-  ingest: "ingest: send events, nothing else",
+  ingest: "ingest: send events only",
   client: "client: start instances, send them events and read their state",
-  read: "read: what a viewer sees",
-  operate: "operate: what a responder may do",
-  administer: "administer: everything",
-  metrics: "metrics: read metrics, nothing else",
+  read: "read: read-only access, like the viewer role",
+  operate: "operate: replay and act on instances, like the responder role",
+  administer: "administer: full access",
+  metrics: "metrics: read metrics only",
 } as const satisfies Record<Scopes[number], string>;
 
 const DAYS = [7, 30, 90, 365];

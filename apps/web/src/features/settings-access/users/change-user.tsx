@@ -49,8 +49,8 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
         title="Password"
         says={
           user.hasPassword
-            ? "A one-time link to set another one; then every session ends"
-            : "A one-time link to set a first one"
+            ? "A one-time link to set a new password; using it ends all sessions"
+            : "A one-time link to set the first password"
         }
       >
         <Button size="sm" disabled={isPending} onClick={() => reset({ id })}>
@@ -60,13 +60,13 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
       {user.hasSecondFactor && (
         <Row
           title="Second factor"
-          says="If it is lost: the password alone works until they set up a new one"
+          says="If it is lost: the password alone works until the user sets up a new one"
         >
           {button("removeSecondFactor", "Remove")}
         </Row>
       )}
       {user.sessions > 0 && (
-        <Row title="Sessions" says="Signed in somewhere; they can sign in again">
+        <Row title="Sessions" says="Signs the user out everywhere; they can sign in again">
           {button(
             "endSessions",
             user.sessions === 1 ? "End 1 session" : `End ${user.sessions} sessions`,

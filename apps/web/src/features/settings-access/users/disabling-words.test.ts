@@ -10,7 +10,7 @@ describe("what shutting somebody out does", () => {
     ],
     [
       { theirs: 2, ofServices: 1 },
-      "Ends every session and 2 API tokens of theirs, and blocks sign-in. Still valid for services until revoked under API tokens: 1 token they made",
+      "Ends every session and 2 API tokens of theirs, and blocks sign-in. Still valid for services until revoked under API tokens: 1 token they created",
     ],
   ])("is told of tokens too: %o", (tokens, words) => {
     expect(disablingWords({ tokens })).toBe(words);

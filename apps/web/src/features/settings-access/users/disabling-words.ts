@@ -12,6 +12,6 @@ export function disablingWords({
   const stays =
     ofServices === 0
       ? ""
-      : `. Still valid for services until revoked under API tokens: ${formatPlural(ofServices, "token")} they made`;
+      : `. Still valid for services until revoked under API tokens: ${formatPlural(ofServices, "token")} they created`;
   return `Ends ${ends}, and blocks sign-in${stays}`;
 }

@@ -55,7 +55,7 @@ function InviteForm({ onDone }: { readonly onDone: (token: string) => void }) {
       <TextField label="Name" name="name" required maxLength={100} autoFocus />
       <TextField
         label="E-mail"
-        hint="what they sign in with; nothing is sent to it"
+        hint="used to sign in; no email is sent"
         name="email"
         type="email"
         required

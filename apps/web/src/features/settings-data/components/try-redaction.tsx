@@ -47,7 +47,7 @@ export function TryRedaction() {
   return (
     <div className="grid gap-3.5 drawer:grid-cols-2">
       <Card label="Payload">
-        <CardHeader title="Try it" sub="nothing of it is stored" />
+        <CardHeader title="Try it" sub="the input is not stored" />
         <form onSubmit={submit} className="flex flex-col gap-3 p-3.5">
           <TextArea
             label="JSON"
@@ -129,7 +129,9 @@ function Shown({ preview: { text, masked } }: { readonly preview: Preview }) {
       <ul className="border-t border-line px-3.5 py-2 text-12">
         {masked.map(({ path, by }) => (
           <li key={path} className="flex gap-2 leading-[22px]">
-            <code className="mono min-w-0 flex-1 truncate">{path === "" ? "the whole" : path}</code>
+            <code className="mono min-w-0 flex-1 truncate">
+              {path === "" ? "entire value" : path}
+            </code>
             <span className="text-ink-2">{by === "key" ? "by its name" : "by its format"}</span>
           </li>
         ))}

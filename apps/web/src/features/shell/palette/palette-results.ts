@@ -10,7 +10,7 @@ export interface PaletteItem {
   readonly subtitle?: string;
   readonly glyph: GlyphName;
   readonly tone?: Tone;
-  /** A word at the end of the line: "exact", "yesterday". */
+  /** A word at the end of the line: "active", "yesterday". */
   readonly aside?: string;
   /** Keys that take it at once: "Alt D". */
   readonly keys?: string;

@@ -102,7 +102,7 @@ describe("Palette", () => {
       throw new Error("the database did not answer");
     });
     fireEvent.change(box, { target: { value: "x" } });
-    await screen.findByText("Nothing is called “x”.");
+    await screen.findByText("No results for “x”.");
     fireEvent.change(box, { target: { value: "y" } });
     await screen.findByText(/The search failed: the database did not answer. There may be matches/);
   });

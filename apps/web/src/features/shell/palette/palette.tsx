@@ -166,7 +166,7 @@ function PaletteBody(props: PaletteProps) {
       </div>
       {pins.failed && (
         <p role="alert" className="flex-none border-t border-line px-4.5 py-2 text-12 text-red">
-          What you keep at hand could not be read: {pins.failed}.
+          Pinned and recent items could not be loaded: {pins.failed}.
         </p>
       )}
       <PaletteFoot only={only} pinned={current && pins.isPinned(current)} />
@@ -188,7 +188,7 @@ function homeResults(pins: PalettePins, places: readonly NavEntry[]): PaletteRes
 function emptyWords(query: string, state: PaletteSearchState): string | undefined {
   if (state.failed) return `The search failed: ${state.failed}. There may be matches.`;
   if (query.trim() === "" || state.busy) return undefined;
-  return `Nothing is called “${query.trim()}”.`;
+  return `No results for “${query.trim()}”.`;
 }
 
 function SearchNote(props: { readonly query: string; readonly state: PaletteSearchState }) {
@@ -215,7 +215,7 @@ function PaletteFoot(props: {
       <Hint keys="Tab" words={only ? `only ${only.toLowerCase()}` : "narrow by kind"} />
       {pinned !== undefined && <Hint keys="Alt P" words={pinned ? "unpin" : "pin"} />}
       <span className="ml-auto truncate max-drawer:hidden">
-        <span className="mono">type: id: corr: letter: machine:</span> to be exact
+        <span className="mono">type: id: corr: letter: machine:</span> to search one kind
       </span>
     </div>
   );

@@ -105,7 +105,7 @@ async function findOfLetters(
   return rows.map(({ type, letters }) =>
     toHit(text, type, {
       id: `letters ${type}`,
-      subtitle: `${letters} open dead ${letters === 1 ? "letter" : "letters"} of it`,
+      subtitle: `${letters} open dead ${letters === 1 ? "letter" : "letters"} of this type`,
       href: paths.deadLetters({ type }),
     }),
   );

@@ -1,0 +1,36 @@
+/** The engine's own reworded errors: the current text, and the text that earlier releases stored. */
+const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
+  [/^no route matches type '/, "no route takes type '"],
+  [/' was already processed with different content$/, "' was handled before with other content"],
+  [
+    /^(event '.*') is reserved for the engine and cannot be sent$/,
+    "$1 is a name of the engine and cannot be sent",
+  ],
+  [
+    /^the causation chain has (\d+) envelopes, the limit is (\d+)$/,
+    "the chain of envelopes is $1 long, at most $2 are followed",
+  ],
+  [
+    /^(\d+) workers crashed while firing this timer in isolation$/,
+    "each of $1 workers that fired this timer by itself died",
+  ],
+  [/every attempt crashed the worker$/, "every try ended the worker"],
+  [
+    /' crashed its worker: (\d+) workers died while calling it, the last ones in isolation$/,
+    "' ended its worker: $1 died while they called it, the last ones doing nothing else",
+  ],
+  [
+    /^the worker crashed while processing this (\w+) in isolation$/,
+    "the worker died while it handled this $1 alone",
+  ],
+  [
+    /^feed: the event at position (\d+) crashes workers, even when delivered in isolation$/,
+    "feed: workers die of the event at position $1, also when it is handed on alone",
+  ],
+];
+
+/** A message as earlier releases worded it. Causes are computed from this, so that rewording an error does not split its group. */
+export function formerWording(message: string): string {
+  const reworded = REWORDED.find(([current]) => current.test(message));
+  return reworded ? message.replace(...reworded) : message;
+}
