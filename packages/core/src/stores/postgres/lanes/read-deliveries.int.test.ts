@@ -132,7 +132,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
       await publish(reader.sql, ["o-2"]);
       const before = await rowsRead();
       expect(await readIds()).toEqual([1, BACKLOG + 2]);
-      expect((await rowsRead()) - before).toBeLessThan(BACKLOG / 4);
+      expect((await rowsRead()) - before).toBeLessThan(BACKLOG / 20);
 
       const other = { kind: "except", names: [{ machineId: "order", subject: "o-1" }] } as const;
       const exceptIds = Array.from({ length: 10 }, (_, n) => String(n + 2));

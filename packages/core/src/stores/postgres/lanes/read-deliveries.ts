@@ -202,7 +202,9 @@ export async function readDeliveries(
 ): Promise<readonly DeliveryRecord[]> {
   const { limit, exceptIds, claimWith, lanes } = request;
   if (lanes?.kind === "only") return readBeyond(reader, request, readLanes);
-  const scannedMax = limit + exceptIds.length + PASSED_OVER_MAX;
+  // With floors per shard, the head is known to be a backlog that is left out.
+  const isHeadLeftOut = reader.floor.shardFloors.find(lanes?.names ?? []) !== undefined;
+  const scannedMax = limit + exceptIds.length + (isHeadLeftOut ? 0 : PASSED_OVER_MAX);
   const from = reader.floor.isAuditDue() ? "0" : reader.floor.id;
   const values = [...valuesOf(reader, request), scannedMax, from];
   const wantsAll = exceptIds.length + (lanes?.names.length ?? 0) === 0;
@@ -254,7 +256,7 @@ function readLanes(reader: Reader, request: DeliveryRequest): Promise<readonly T
 async function readShards(reader: Reader, request: DeliveryRequest): Promise<readonly TextRow[]> {
   const { id, settledId, shardFloors } = reader.floor;
   const leftOut = request.lanes?.names ?? [];
-  const floors = [id, shardFloors.find(leftOut), leftOut.length === 0 ? "0" : settledId];
+  const floors = [id, shardFloors.find(leftOut) ?? "{}", leftOut.length === 0 ? "0" : settledId];
   const rows = await send(reader.sql, READ_SHARDS, [...valuesOf(reader, request), ...floors]);
   const told = rows[0]?.[0];
   if (told && told !== SKIPPED) shardFloors.keep(leftOut, told);

@@ -5,27 +5,27 @@ import type { InstanceKey } from "../../../ports/engine-store.ts";
  * over once, and not by every read of other subjects.
  */
 export interface ShardFloors {
-  /** An array literal by shard. Empty if a lane that was left out is wanted again, because its deliveries may lie below the floors. */
-  find(leftOut: readonly InstanceKey[]): string;
+  /** An array literal by shard. None if a lane that was left out is wanted again, because its deliveries may lie below the floors. */
+  find(leftOut: readonly InstanceKey[]): string | undefined;
   /** Keep the floors found by a read that left out these lanes. */
   keep(leftOut: readonly InstanceKey[], floors: string): void;
   reset(): void;
 }
 
-const NONE = "{}";
-
 export function createShardFloors(): ShardFloors {
-  let known = { lanes: [] as readonly string[], floors: NONE };
+  let known: { readonly lanes: readonly string[]; readonly floors: string } | undefined;
   return {
     find(leftOut) {
+      if (known === undefined) return undefined;
       const lanes = new Set(leftOut.map(keyOf));
-      return known.lanes.every((lane) => lanes.has(lane)) ? known.floors : NONE;
+      if (!known.lanes.every((lane) => lanes.has(lane))) known = undefined;
+      return known?.floors;
     },
     keep(leftOut, floors) {
-      known = { lanes: leftOut.map(keyOf), floors };
+      known = leftOut.length === 0 ? undefined : { lanes: leftOut.map(keyOf), floors };
     },
     reset() {
-      known = { lanes: [], floors: NONE };
+      known = undefined;
     },
   };
 }
