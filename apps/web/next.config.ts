@@ -1,6 +1,7 @@
 import path from "node:path";
 import type { NextConfig } from "next";
 import { PHASE_DEVELOPMENT_SERVER } from "next/constants.js";
+import { NO_FRAMES, SAFE_HEADERS } from "./src/server/http/security-headers.ts";
 
 /** How the console is built: workspace packages are compiled with it, database drivers stay outside the bundle. */
 const config = (phase: string): NextConfig => ({
@@ -33,20 +34,13 @@ const config = (phase: string): NextConfig => ({
   // The types are checked by `npm run check`; a build at the first `npm start` should not pay for it again.
   typescript: { ignoreBuildErrors: true },
   headers: async () => [
-    { source: "/:path*", headers: SAFE_HEADERS },
-    { source: "/((?!asyncapi-viewer/).*)", headers: [NO_FRAMES] },
+    { source: "/:path*", headers: listOf(SAFE_HEADERS) },
+    { source: "/((?!asyncapi-viewer/).*)", headers: listOf(NO_FRAMES) },
   ],
 });
 
-/** Only the official AsyncAPI viewer may stand in a frame, which its own policy limits to ours. */
-const NO_FRAMES = { key: "x-frame-options", value: "DENY" };
-
-/** For every answer; the policy about scripts is made for each page by `proxy.ts`. */
-const SAFE_HEADERS = [
-  { key: "x-content-type-options", value: "nosniff" },
-  { key: "referrer-policy", value: "same-origin" },
-  { key: "cross-origin-opener-policy", value: "same-origin" },
-  { key: "permissions-policy", value: "camera=(), geolocation=(), microphone=(), payment=()" },
-];
+function listOf(headers: Readonly<Record<string, string>>): { key: string; value: string }[] {
+  return Object.entries(headers).map(([key, value]) => ({ key, value }));
+}
 
 export default config;

@@ -16,11 +16,13 @@ process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(built.config);
 const app = next({ dev: false, dir, hostname, port: Number(port) });
 await app.prepare();
 const handle = app.getRequestHandler();
+// src/instrumentation.ts sets `sagascopeServeDirectly`, which takes the event endpoint and the client API past the router.
 const server = createGuardedServer(
   (request, response) => {
     // /api/health also fails when no worker is alive, which is no reason to restart a console.
     if (request.url === "/livez") response.end("ok\n");
-    else void handle(request, response);
+    else if (!globalThis.sagascopeServeDirectly?.(request, response))
+      void handle(request, response);
   },
   { proxies },
 );

@@ -1,7 +1,11 @@
 /** Called once when the server starts. What it starts needs Node, and none of it is part of a build. */
 export async function register(): Promise<void> {
-  const { NEXT_RUNTIME, DATABASE_URL, DATABASE_URL_FILE } = process.env;
-  if (NEXT_RUNTIME !== "nodejs" || (!DATABASE_URL && !DATABASE_URL_FILE)) return;
+  // The build replaces this exact expression. Our server does not set the variable, so it must not be destructured.
+  if (process.env.NEXT_RUNTIME !== "nodejs") return;
+  if (!process.env.DATABASE_URL && !process.env.DATABASE_URL_FILE) return;
   const { watchAlerts } = await import("./server/alerts/watch-alerts.ts");
   watchAlerts();
+  // `serve/main.mjs` is not part of the build, and finds the handler here.
+  const { serveDirectly } = await import("./server/direct/serve-directly.ts");
+  Object.assign(globalThis, { sagascopeServeDirectly: serveDirectly });
 }

@@ -1,4 +1,5 @@
 import { checkApiToken, type Sql } from "@sagascope/core/postgres";
+import type { RequestHeaders } from "../http/api-exchange.ts";
 import { bearerOf } from "../http/bearer.ts";
 import { type Actor, mayDo } from "./actor.ts";
 import { HTTP_ROUTES, type HttpAccess } from "./http-routes.ts";
@@ -36,7 +37,7 @@ export function admitActor(
 export async function admitToken(
   path: string,
   sql: Sql,
-  headers: Headers,
+  headers: RequestHeaders,
 ): Promise<Admitted | Refusal> {
   const may = accessOf(path);
   if (may?.kind !== "token") return refused(403, "API tokens cannot access this");

@@ -3,6 +3,7 @@ import { SagascopeError, StoreUnavailableError } from "@sagascope/core/errors";
 import { z } from "zod";
 import { TooManyRequestsError } from "../access/errors.ts";
 import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";
+import type { JsonAnswer } from "../http/api-exchange.ts";
 import { logError } from "../http/log.ts";
 import { BodyTooLargeError, BodyTooSlowError } from "../http/read-body.ts";
 
@@ -13,13 +14,13 @@ export function refuse(
   status: number,
   code: string,
   message: string,
-  headers: HeadersInit = {},
-): Response {
-  return Response.json({ code, message }, { status, headers });
+  headers: JsonAnswer["headers"] = {},
+): JsonAnswer {
+  return { status, body: { code, message }, headers };
 }
 
 /** The answer to a request of the client API that threw. */
-export function refusalOf(error: unknown): Response {
+export function refusalOf(error: unknown): JsonAnswer {
   if (error instanceof z.ZodError) {
     const problems = error.issues.map(({ path, message }) =>
       [path.join("."), message].filter(Boolean).join(": "),

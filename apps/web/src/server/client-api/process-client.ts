@@ -1,5 +1,5 @@
 import type { Client } from "@sagascope/core";
-import { clientOn, fromPg } from "@sagascope/core/postgres";
+import { clientOn, fromPgPrepared } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { liveHub } from "../live/process-hub.ts";
 
@@ -9,7 +9,7 @@ const clients = new WeakMap<pg.Pool, Client>();
 export function processClient(pool: pg.Pool): Client {
   const client =
     clients.get(pool) ??
-    clientOn(fromPg(pool), async (onChange) => {
+    clientOn(fromPgPrepared(pool), async (onChange) => {
       const unsubscribe = liveHub().hub.subscribe(({ change }) =>
         onChange(change.everything || change.deadLetters ? undefined : change.instances),
       );

@@ -1,11 +1,12 @@
 import { type Client, NoResultError, type Redactor } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
 import { parseExact } from "@sagascope/core/json-text";
-import { fromPg } from "@sagascope/core/postgres";
+import { fromPgPrepared } from "@sagascope/core/postgres";
 import type { z } from "zod";
 import { admitToken } from "../access/admit.ts";
 import { database } from "../database/database.ts";
 import { env } from "../env.ts";
+import { type ApiRequest, type JsonAnswer, queryOf, responseOf } from "../http/api-exchange.ts";
 import { readBody } from "../http/read-body.ts";
 import { EVENT_BYTES_MAX } from "../ingest/check-envelopes.ts";
 import { takeIngest } from "../limits/limits.ts";
@@ -14,42 +15,51 @@ import { refusalOf, refuse } from "./client-refusal.ts";
 import { processClient } from "./process-client.ts";
 import { INSTANCE_PATH, resultQuery, sendBody, startBody } from "./schemas.ts";
 
-/** What Next passes to a route of the client API. */
-export interface InstanceParams {
-  readonly params: Promise<{ readonly machine: string; readonly subject: string }>;
+/** The decoded path parameters of the client API. */
+interface InstanceName {
+  readonly machine: string;
+  readonly subject: string;
 }
 
+/** What Next passes to a route of the client API. */
+export interface InstanceParams {
+  readonly params: Promise<InstanceName>;
+}
+
+type Answer = (request: ApiRequest, name: InstanceName) => Promise<JsonAnswer>;
 type Serve = (request: Request, params: InstanceParams["params"]) => Promise<Response>;
 
 interface Operation {
-  readonly request: Request;
+  readonly request: ApiRequest;
   readonly client: Client;
   readonly machine: string;
   readonly subject: string;
   readonly tokenId: string;
 }
 
+const ACCEPTED: JsonAnswer = { status: 202, body: { accepted: true } };
+
 /** `POST …/start` */
-export const serveStart: Serve = operation("/start", async (call) => {
+export const answerStart: Answer = operation("/start", async (call) => {
   const { input, correlationId } = await bodyOf(call, startBody);
   await call.client.start(call.machine, call.subject, input, { correlationId });
-  return Response.json({ accepted: true }, { status: 202 });
+  return ACCEPTED;
 });
 
 /** `POST …/events` */
-export const serveSend: Serve = operation("/events", async (call) => {
+export const answerSend: Answer = operation("/events", async (call) => {
   const { event, ...options } = await bodyOf(call, sendBody);
   await call.client.send(call.machine, call.subject, event, options);
-  return Response.json({ accepted: true }, { status: 202 });
+  return ACCEPTED;
 });
 
 /** `GET …` */
-export const serveGet: Serve = operation("", async ({ client, machine, subject }) => {
+export const answerGet: Answer = operation("", async ({ client, machine, subject }) => {
   const [state, redactor] = await Promise.all([client.get(machine, subject), redactorOf(machine)]);
   if (state === undefined)
     return refuse(404, "UNKNOWN_INSTANCE", `${machine} has no instance for this subject`);
   const { status, value, context, output } = state;
-  return Response.json({
+  return ok({
     status,
     value,
     context: masked(context, redactor),
@@ -58,28 +68,43 @@ export const serveGet: Serve = operation("", async ({ client, machine, subject }
 });
 
 /** `GET …/result`. An instance without a result is an answer like any other, not an HTTP error. */
-export const serveResult: Serve = operation(
+export const answerResult: Answer = operation(
   "/result",
   async ({ request, client, machine, subject }) => {
-    const { timeoutMs } = resultQuery.parse(Object.fromEntries(new URL(request.url).searchParams));
+    const { timeoutMs } = resultQuery.parse(Object.fromEntries(queryOf(request)));
     try {
       const output = await client.result(machine, subject, { timeoutMs, signal: request.signal });
-      return Response.json({ outcome: "done", output: masked(output, await redactorOf(machine)) });
+      return ok({ outcome: "done", output: masked(output, await redactorOf(machine)) });
     } catch (error) {
       if (request.signal.aborted) return refuse(499, "ABORTED", "the client closed the request");
       if (!(error instanceof NoResultError)) throw error;
       const { reason: outcome, states, deadLetterId } = error;
       const message = (await redactorOf(machine)).redactErrorText(error.message, undefined);
-      return Response.json({ outcome, message, states, deadLetterId });
+      return ok({ outcome, message, states, deadLetterId });
     }
   },
 );
 
-function operation(suffix: string, run: (call: Operation) => Promise<Response>): Serve {
-  return async (request, params) => {
+export const serveStart: Serve = forNext(answerStart);
+export const serveSend: Serve = forNext(answerSend);
+export const serveGet: Serve = forNext(answerGet);
+export const serveResult: Serve = forNext(answerResult);
+
+/** Next has decoded the parameters of a route already; doing it again would change a subject with a percent sign. */
+function forNext(answer: Answer): Serve {
+  return async (request, params) => responseOf(await answer(request, await params));
+}
+
+function ok(body: object): JsonAnswer {
+  return { status: 200, body };
+}
+
+function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>): Answer {
+  return async (request, { machine, subject }) => {
     try {
       const { pool } = database();
-      const entry = await admitToken(INSTANCE_PATH + suffix, fromPg(pool), request.headers);
+      const sql = fromPgPrepared(pool);
+      const entry = await admitToken(INSTANCE_PATH + suffix, sql, request.headers);
       if (entry.kind === "refused") {
         return entry.status === 401
           ? refuse(401, "UNAUTHORIZED", entry.message, {
@@ -87,8 +112,6 @@ function operation(suffix: string, run: (call: Operation) => Promise<Response>):
             })
           : refuse(403, "FORBIDDEN", entry.message);
       }
-      // Next has decoded the parameters of a route already; doing it again would change a subject with a percent sign.
-      const { machine, subject } = await params;
       return await run({
         request,
         client: processClient(pool),

@@ -1,3 +1,6 @@
+import type { IncomingMessage } from "node:http";
+import type { ApiRequest } from "./api-exchange.ts";
+
 /** A request's body went past its cap; nothing of it is kept. */
 export class BodyTooLargeError extends Error {
   constructor(bytesMax: number) {
@@ -22,12 +25,52 @@ const WAIT_MS = 30_000; // for the whole: a slow line sends 8 MiB in that time
  * @throws {BodyTooSlowError} if it is not whole by then
  */
 export async function readBody(
-  request: Request,
+  { body }: Pick<ApiRequest, "body">,
   bytesMax: number,
   waitMs = WAIT_MS,
 ): Promise<Uint8Array> {
-  const reader = request.body?.getReader();
-  if (!reader) return new Uint8Array();
+  if (body === null) return new Uint8Array();
+  return "getReader" in body
+    ? readWebStream(body, bytesMax, waitMs)
+    : readNodeStream(body, bytesMax, waitMs);
+}
+
+function readNodeStream(
+  body: IncomingMessage,
+  bytesMax: number,
+  waitMs: number,
+): Promise<Uint8Array> {
+  return new Promise((resolve, reject) => {
+    const chunks: Buffer[] = [];
+    let length = 0;
+    const fail = (error: Error): void => {
+      clearTimeout(timer);
+      body.off("data", onData); // the rest is discarded, so that the sender gets to read the response
+      chunks.length = 0;
+      reject(error);
+    };
+    const onData = (chunk: Buffer): void => {
+      length += chunk.byteLength;
+      if (length > bytesMax) fail(new BodyTooLargeError(bytesMax));
+      else chunks.push(chunk);
+    };
+    const onLost = (): void => fail(new BodyTooSlowError(waitMs));
+    const timer = setTimeout(onLost, waitMs);
+    if (body.destroyed) return onLost();
+    body.on("data", onData).on("error", onLost);
+    body.on("end", () => {
+      clearTimeout(timer);
+      resolve(Buffer.concat(chunks));
+    });
+  });
+}
+
+async function readWebStream(
+  body: ReadableStream<Uint8Array>,
+  bytesMax: number,
+  waitMs: number,
+): Promise<Uint8Array> {
+  const reader = body.getReader();
   let isLate = false;
   const timer = setTimeout(() => {
     isLate = true;

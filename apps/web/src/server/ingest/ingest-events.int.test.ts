@@ -9,6 +9,7 @@ import {
 } from "@sagascope/core/postgres";
 import { tillProject } from "@sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { responseOf } from "../http/api-exchange.ts";
 import { getEnvelope } from "../reads/envelopes/get-envelope.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { ingestEvents } from "./ingest-events.ts";
@@ -75,7 +76,7 @@ async function send(
     const taken = await ingestEvents(fromPg(database.pool), topic, request);
     return { status: 202, ids: taken.map(({ id }) => id) };
   } catch (error) {
-    const response = refusalOf(error);
+    const response = responseOf(refusalOf(error));
     return { status: response.status, ...((await response.json()) as object) };
   }
 }
@@ -249,7 +250,7 @@ describe("ingestEvents", () => {
 
   it("answers 503 while the database cannot be reached", () => {
     const refused = Object.assign(new Error("connect"), { code: "ECONNREFUSED" });
-    const response = refusalOf(refused);
+    const response = responseOf(refusalOf(refused));
     expect(response.status).toBe(503);
     expect(response.headers.get("retry-after")).not.toBeNull();
   });

@@ -5,6 +5,7 @@ import {
   type Sql,
   scheduleEvents,
 } from "@sagascope/core/postgres";
+import { type ApiRequest, queryOf, type RequestHeaders } from "../http/api-exchange.ts";
 import { BodyTooLargeError, BodyTooSlowError, readBody } from "../http/read-body.ts";
 import { checkEnvelopes, EVENT_BYTES_MAX } from "./check-envelopes.ts";
 import { IngestRefusedError } from "./errors.ts";
@@ -28,7 +29,7 @@ const BATCH_EVENTS_MAX = 1_000;
 export async function ingestEvents(
   sql: Sql,
   topic: string,
-  request: Request,
+  request: ApiRequest,
   takePermit: (tokenId: string) => Promise<void> = async () => {},
 ): Promise<readonly Envelope[]> {
   await takePermit((await requireToken(sql, request.headers)).id);
@@ -37,7 +38,7 @@ export async function ingestEvents(
   if (routing === undefined) {
     throw new IngestRefusedError(404, `topic '${topic}' is not declared`);
   }
-  const schedule = readSchedule(new URL(request.url).searchParams);
+  const schedule = readSchedule(queryOf(request));
   const maxBytes = isBatch(request.headers) ? BATCH_BYTES_MAX : EVENT_BYTES_MAX;
   const body = await readCapped(request, maxBytes);
   const envelopes = decodeHttpEvents({
@@ -59,11 +60,11 @@ export async function ingestEvents(
   return envelopes;
 }
 
-function isBatch(headers: Headers): boolean {
+function isBatch(headers: RequestHeaders): boolean {
   return headers.get("content-type")?.toLowerCase().startsWith(BATCH_TYPE) ?? false;
 }
 
-async function readCapped(request: Request, bytesMax: number): Promise<Uint8Array> {
+async function readCapped(request: ApiRequest, bytesMax: number): Promise<Uint8Array> {
   try {
     return await readBody(request, bytesMax);
   } catch (error) {
@@ -78,7 +79,7 @@ async function readCapped(request: Request, bytesMax: number): Promise<Uint8Arra
 }
 
 /** Compressed bodies are refused: a few kilobytes of them may be gigabytes, and the cap would hold for the wrong size. */
-function requirePlain(headers: Headers): void {
+function requirePlain(headers: RequestHeaders): void {
   const encoding = headers.get("content-encoding")?.trim().toLowerCase();
   if (!encoding || encoding === "identity") return;
   throw new IngestRefusedError(

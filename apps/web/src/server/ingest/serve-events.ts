@@ -1,10 +1,11 @@
 import { HttpEventRefusedError } from "@sagascope/core";
 import { StoreUnavailableError } from "@sagascope/core/errors";
-import { fromPg } from "@sagascope/core/postgres";
+import { fromPgPrepared } from "@sagascope/core/postgres";
 import { TooManyRequestsError } from "../access/errors.ts";
 import { database } from "../database/database.ts";
 import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";
 import { env } from "../env.ts";
+import { type ApiRequest, type JsonAnswer, responseOf } from "../http/api-exchange.ts";
 import { logError } from "../http/log.ts";
 import { takeIngest } from "../limits/limits.ts";
 import { IngestRefusedError } from "./errors.ts";
@@ -12,50 +13,52 @@ import { ingestEvents } from "./ingest-events.ts";
 
 const RETRY_AFTER_SECONDS = "2";
 
-/** `POST /api/events/{topic}`: 202 once the events are stored, or why none of them is. */
+/** {@link answerEvents} for the Next.js route. */
 export async function serveEvents(request: Request, topic: string): Promise<Response> {
+  return responseOf(await answerEvents(request, topic));
+}
+
+/** `POST /api/events/{topic}`: 202 once the events are stored, or why none of them is. */
+export async function answerEvents(request: ApiRequest, topic: string): Promise<JsonAnswer> {
   try {
     const { pool } = database();
     const perMinute = env().SAGASCOPE_INGEST_PER_MINUTE;
-    const envelopes = await ingestEvents(fromPg(pool), topic, request, (tokenId) =>
+    const sql = fromPgPrepared(pool);
+    const envelopes = await ingestEvents(sql, topic, request, (tokenId) =>
       takeIngest(pool, tokenId, perMinute),
     );
     const ids = envelopes.map(({ id }) => id);
-    return Response.json({ accepted: ids.length, ids }, { status: 202 });
+    return { status: 202, body: { accepted: ids.length, ids } };
   } catch (error) {
     return refusalOf(error);
   }
 }
 
-/** The answer to a request that was not taken. */
-export function refusalOf(error: unknown): Response {
+/** The answer to a request that was refused. */
+export function refusalOf(error: unknown): JsonAnswer {
   if (error instanceof IngestRefusedError || error instanceof HttpEventRefusedError) {
     const { status, message, field, index } = error;
-    return Response.json(
-      { error: message, field, index },
-      { status, headers: challengeOf(status) },
-    );
+    return { status, body: { error: message, field, index }, headers: challengeOf(status) };
   }
   if (error instanceof TooManyRequestsError) {
-    return Response.json(
-      { error: error.message },
-      { status: 429, headers: { "retry-after": String(error.retryAfterSeconds) } },
-    );
+    const headers = { "retry-after": String(error.retryAfterSeconds) };
+    return { status: 429, body: { error: error.message }, headers };
   }
   if (error instanceof StoreUnavailableError || isDatabaseUnavailable(error)) {
-    return Response.json(
-      { error: "the database cannot be reached; nothing was stored" },
-      { status: 503, headers: { "retry-after": RETRY_AFTER_SECONDS } },
-    );
+    return {
+      status: 503,
+      body: { error: "the database cannot be reached; nothing was stored" },
+      headers: { "retry-after": RETRY_AFTER_SECONDS },
+    };
   }
   const requestId = crypto.randomUUID().slice(0, 8);
   logError("events could not be ingested", {
     requestId,
     cause: error instanceof Error ? error.stack : String(error),
   });
-  return Response.json({ error: "something went wrong", requestId }, { status: 500 });
+  return { status: 500, body: { error: "something went wrong", requestId } };
 }
 
-function challengeOf(status: number): HeadersInit {
+function challengeOf(status: number): JsonAnswer["headers"] {
   return status === 401 ? { "www-authenticate": 'Bearer realm="sagascope"' } : {};
 }

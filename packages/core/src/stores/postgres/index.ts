@@ -219,6 +219,7 @@ export { indexFields } from "./search/index-fields.ts";
 export {
   fromPg,
   fromPgPool,
+  fromPgPrepared,
   fromPrisma,
   fromPrismaClient,
   type PrismaLikeClient,

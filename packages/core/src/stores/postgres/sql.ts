@@ -98,15 +98,29 @@ export function fromPgPool(pool: Pool, options: SqlOptions = {}): SqlPool {
     ...fromPg(pool, options),
     batch: (operation, statements) =>
       withClient(pool, operation, async (client) => {
-        if (options.prepared) {
-          await keepPlansFresh(client).catch((error: unknown) => {
-            throw translatePgError(operation, error);
-          });
-        }
+        if (options.prepared) await refreshPlans(client, operation);
         return batchOn(client, options, operation, statements);
       }),
     transaction: (operation, run) => inTransaction(pool, options, operation, run),
   };
+}
+
+/** Bind to a pool from `openPool`, for frequent statements: each is prepared, and planned again as the tables grow. */
+export function fromPgPrepared(pool: Pool): Sql {
+  return {
+    notifier: notifierOf(pool),
+    query: (operation, text, values) =>
+      withClient(pool, operation, async (client) => {
+        await refreshPlans(client, operation);
+        return fromPg(client, { prepared: true }).query(operation, text, values);
+      }),
+  };
+}
+
+function refreshPlans(client: PoolClient, operation: string): Promise<void> {
+  return keepPlansFresh(client).catch((error: unknown) => {
+    throw translatePgError(operation, error);
+  });
 }
 
 async function inTransaction<Result>(

@@ -1,5 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
 import { newId } from "../../../kernel/ids.ts";
+import { queryShared } from "../query-shared.ts";
 import type { Sql } from "../sql.ts";
 
 /** The scopes that a token can have. */
@@ -74,13 +75,13 @@ export async function findApiToken(
 ): Promise<
   { readonly id: string; readonly name: string; readonly scopes: readonly string[] } | undefined
 > {
-  const [row] = await sql.query<{
+  const [row] = await queryShared<{
     id: string;
     name: string;
     scopes: readonly string[];
     stale: boolean;
-  }>("check api token", FIND_TOKEN, [hashOf(token)]);
-  if (row?.stale) await sql.query("touch api token", TOUCH_TOKEN, [row.id]);
+  }>(sql, "check api token", FIND_TOKEN, hashOf(token));
+  if (row?.stale) await queryShared(sql, "touch api token", TOUCH_TOKEN, row.id);
   return row === undefined ? undefined : { id: row.id, name: row.name, scopes: row.scopes };
 }
 

@@ -1,4 +1,5 @@
 import type { TopicRouting } from "../../../projects/check-publishable.ts";
+import { queryShared } from "../query-shared.ts";
 import type { Sql } from "../sql.ts";
 
 const FIND_ROUTING = `
@@ -9,6 +10,6 @@ const FIND_ROUTING = `
 
 /** The key source and subscriptions of a topic; undefined if no project declares it. */
 export async function findTopicRouting(sql: Sql, name: string): Promise<TopicRouting | undefined> {
-  const [row] = await sql.query<TopicRouting>("find topic routing", FIND_ROUTING, [name]);
+  const [row] = await queryShared<TopicRouting>(sql, "find topic routing", FIND_ROUTING, name);
   return row;
 }

@@ -1,0 +1,44 @@
+import { answerGet, answerResult, answerSend, answerStart } from "../client-api/serve-client.ts";
+import type { ApiRequest, JsonAnswer } from "../http/api-exchange.ts";
+import { answerEvents } from "../ingest/serve-events.ts";
+
+/** Answers a request; it never rejects. */
+export type DirectHandler = (request: ApiRequest) => Promise<JsonAnswer>;
+
+const SEGMENT = String.raw`([^/\\?#]+)`;
+const EVENTS = new RegExp(String.raw`^/api/events/${SEGMENT}(?:\?|$)`);
+const INSTANCE = new RegExp(
+  String.raw`^/api/v1/machines/${SEGMENT}/instances/${SEGMENT}(/start|/events|/result)?(?:\?|$)`,
+);
+
+const INSTANCE_HANDLERS = new Map([
+  ["GET", answerGet],
+  ["POST/start", answerStart],
+  ["POST/events", answerSend],
+  ["GET/result", answerResult],
+]);
+
+/**
+ * The handler of a request to the event endpoint or the client API. Each also has a route in `app/api`, so anything unusual (another
+ * method, a trailing slash, a dot segment, a malformed escape) has no handler here and is left to Next.js.
+ */
+export function findDirectHandler(method: string, url: string): DirectHandler | undefined {
+  const [topic] = segmentsOf(EVENTS, url);
+  if (topic !== undefined) {
+    return method === "POST" ? (request) => answerEvents(request, topic) : undefined;
+  }
+  const [machine, subject, action] = segmentsOf(INSTANCE, url);
+  const answer = INSTANCE_HANDLERS.get(method + action);
+  if (machine === undefined || subject === undefined || answer === undefined) return undefined;
+  return (request) => answer(request, { machine, subject });
+}
+
+function segmentsOf(pattern: RegExp, url: string): readonly string[] {
+  try {
+    const [, ...encoded] = pattern.exec(url) ?? [];
+    const segments = encoded.map((segment) => decodeURIComponent(segment ?? ""));
+    return segments.some((segment) => segment === "." || segment === "..") ? [] : segments;
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,32 @@
+import type { IncomingMessage } from "node:http";
+
+/** Request headers by lower-case name. */
+export interface RequestHeaders extends Iterable<readonly [string, string]> {
+  get(name: string): string | null | undefined;
+}
+
+/** What an API handler reads of a request. A web `Request` is one; `serveDirectly` makes a cheaper one. */
+export interface ApiRequest {
+  /** Absolute, or the path and query. */
+  readonly url: string;
+  readonly headers: RequestHeaders;
+  readonly body: ReadableStream<Uint8Array> | IncomingMessage | null;
+  readonly signal: AbortSignal;
+}
+
+/** A response with a JSON body. */
+export interface JsonAnswer {
+  readonly status: number;
+  readonly body: object;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** The query parameters of a request. */
+export function queryOf({ url }: ApiRequest): URLSearchParams {
+  return url.includes("?") ? new URL(url, "http://localhost").searchParams : new URLSearchParams();
+}
+
+/** An answer as a Next.js route returns it. */
+export function responseOf({ status, body, headers }: JsonAnswer): Response {
+  return Response.json(body, { status, headers });
+}
