@@ -36,8 +36,8 @@ export interface ClientStore {
   requireMachine(machineId: string): Promise<void>;
   /** Store an envelope on the machine's direct topic. */
   publish(machineId: string, envelope: Envelope, transaction?: object): Promise<void>;
-  /** One reading for each key, in order. */
-  read(keys: readonly InstanceKey[]): Promise<readonly InstanceReading[]>;
+  /** One reading for each key, in order. With `settledOnly`, an instance that is not settled may be reported as missing. */
+  read(keys: readonly InstanceKey[], settledOnly?: boolean): Promise<readonly InstanceReading[]>;
   findPending(key: InstanceKey): Promise<PendingWork>;
 }
 

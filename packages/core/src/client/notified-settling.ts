@@ -43,7 +43,10 @@ export function notifiedSettling(store: Pick<ClientStore, "read">, subscribe: Su
     const last = new Set(batch.filter(({ isOverdue }) => isOverdue));
     due.clear();
     try {
-      const readings = await store.read(batch.map(({ key }) => key));
+      const readings = await store.read(
+        batch.map(({ key }) => key),
+        last.size === 0,
+      );
       for (const [at, waiter] of batch.entries()) {
         const reading = readings[at] as InstanceReading;
         if (isSettled(reading) || last.has(waiter)) waiter.end({ reading });

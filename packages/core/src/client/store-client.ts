@@ -43,7 +43,7 @@ export function createStoreClient(
     const correlationid =
       correlationId ?? [...`${machineId}/${subject}`].slice(0, CORRELATION_MAX).join("");
     const envelope = createEnvelope(
-      { ...event, id, subject, correlationid, source: CLIENT_SOURCE },
+      { type: event.type, data: event.data, id, subject, correlationid, source: CLIENT_SOURCE },
       sources,
     );
     await store.publish(machineId, envelope, transaction);

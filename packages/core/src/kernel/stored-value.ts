@@ -50,7 +50,7 @@ interface Walk extends StoreOptions {
  * @throws {NotDurableError} naming the path of a Map, Set, function, symbol, class instance or cycle
  */
 export function storeValue(value: unknown, options: StoreOptions): StoredValue {
-  const walk: Walk = { ...options, path: [], revive: [] };
+  const walk: Walk = { path: [], revive: [], ...options };
   return { json: storePart(value, walk) ?? null, revive: walk.revive };
 }
 

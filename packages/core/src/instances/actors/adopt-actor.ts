@@ -27,7 +27,13 @@ export function adoptActor(run: TreeRun, actor: LiveActor): void {
   const loaded =
     parent === undefined ? run.root : source?.kind === "machine" ? source.loaded : undefined;
   const node: TreeNode = {
-    ...{ actor, serial, parent, source, stored, loaded, children: [] },
+    actor,
+    serial,
+    parent,
+    source,
+    stored,
+    loaded,
+    children: [],
     ref: parent === undefined ? "" : childRef(parent.ref, actor.id),
     record: parent === undefined || loaded === undefined ? run.record : childRecord(run),
   };
@@ -105,7 +111,10 @@ function restoreSnapshot(stored: unknown): never {
 function machineLogic(machine: AnyStateMachine): AnyActorLogic {
   const { transition, getInitialSnapshot, getPersistedSnapshot, start } = machine;
   return {
-    ...{ transition, getInitialSnapshot, getPersistedSnapshot, start },
+    transition,
+    getInitialSnapshot,
+    getPersistedSnapshot,
+    start,
     restoreSnapshot(stored, scope) {
       const { status, value, children, historyValue } = stored as unknown as StoredActor;
       if (value === undefined) return restoreSnapshot(stored);

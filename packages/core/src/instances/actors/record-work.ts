@@ -109,7 +109,10 @@ export function plannedCall(run: TreeRun, node: TreeNode): PlannedEffect {
   };
   const { event, machine } = run.record;
   return {
-    ...{ kind: "invoke", ref, src: source?.name ?? "", input: (json as JsonObject).input ?? null },
+    kind: "invoke",
+    ref,
+    src: source?.name ?? "",
+    input: (json as JsonObject).input ?? null,
     event: { type: chartEventName(event.type, machine.internals.timers) },
     actor: call,
   };

@@ -45,21 +45,22 @@ export function stepTree(
   event: EngineEvent & { readonly input?: JsonValue },
 ): StepResult {
   const run: TreeRun = {
-    ...{
-      root: tree,
-      record: createStepRecord(machine, event, event),
-      nodes: new Map(),
-      actions: [],
-    },
+    root: tree,
+    record: createStepRecord(machine, event, event),
+    nodes: new Map(),
+    actions: [],
     delayed: new Map(Object.entries(stored?.delayed ?? {})),
     nextSerial: stored?.actors ?? 1,
     isRestoring: stored !== undefined,
   };
+  const onEvent = (inspected: InspectionEvent): void => inspect(run, inspected);
   const actor = createActor(tree.machine, {
     id: machine.id,
-    inspect: (inspected) => inspect(run, inspected),
+    inspect: onEvent,
     ...(stored === undefined ? { input: event.input } : { snapshot: stored as never }),
   });
+  // XState would copy each inspection event, which costs more than handling it.
+  (actor.system as unknown as { _sendInspectionEvent: unknown })._sendInspectionEvent = onEvent;
   actor.subscribe({ error: () => undefined }); // otherwise XState rethrows on a timer
   if (stored !== undefined) restoreValues(run);
   const root = run.nodes.get(actor) as TreeNode;
@@ -182,7 +183,9 @@ function resultOf(run: TreeRun, root: TreeNode, stopped: readonly TreeNode[]): S
     states: leafPaths(nodes as readonly StateNodeFacts[]),
     tags: [...tags].sort(),
     context: (snapshot.context ?? {}) as JsonObject,
-    ...{ transitions: record.transitions, entered: record.entered, exited: record.exited },
+    transitions: record.transitions,
+    entered: record.entered,
+    exited: record.exited,
     effects: effectsOf(run),
     stoppedEffects: stopped.map(({ ref }) => ref),
     timers: [...record.timers.values()],

@@ -10,11 +10,8 @@ import type { StoredActor, StoredChild, TreeSnapshot } from "./tree-snapshot.ts"
  * @throws {NotDurableError} naming the path of a value that cannot be stored, or an id that two running actors share
  */
 export function storeTree(run: TreeRun, root: TreeNode): TreeSnapshot {
-  return {
-    ...storeActor(run, root),
-    actors: run.nextSerial,
-    ...(run.delayed.size === 0 ? {} : { delayed: Object.fromEntries(run.delayed) }),
-  };
+  const delayed = run.delayed.size === 0 ? {} : { delayed: Object.fromEntries(run.delayed) };
+  return Object.assign(storeActor(run, root), { actors: run.nextSerial }, delayed);
 }
 
 function storeActor(run: TreeRun, node: TreeNode): StoredActor {

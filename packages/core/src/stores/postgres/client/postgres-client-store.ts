@@ -17,22 +17,23 @@ const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
 
 const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type, 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
 
-/** A dead letter of a start does not block while another start is pending. */
+/** A dead letter of a start does not block while another start is pending. `$3` leaves out instances that are not settled. */
 const READ = `
-  SELECT CASE WHEN i.status IS NOT NULL THEN
-           json_build_object('status', i.status, 'phase', i.phase, 'states', i.states, 'snapshot', i.snapshot) END AS instance,
-         (SELECT ${LETTER} FROM sagascope.dead_letter l
-          WHERE l.machine_id = k.machine_id AND l.subject = k.subject AND l.resolved_at IS NULL AND CASE
-            WHEN i.status IS NULL THEN l.event_type = '${START_EVENT}' AND NOT EXISTS (
-              SELECT 1 FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(k.subject) AND d.subject = k.subject AND d.sink = k.machine_id)
-            WHEN l.source = 'effect' THEN EXISTS (
-              SELECT 1 FROM sagascope.effect e WHERE e.id = l.effect_id AND e.kind = 'invoke' AND e.status = 'dead')
-            ELSE l.source = 'state' AND l.revision = i.revision END
-          ORDER BY l.last_seen_at DESC LIMIT 1) AS blocker
+  SELECT k.n::int, b.blocker, CASE WHEN i.status IS NOT NULL THEN
+           json_build_object('status', i.status, 'phase', i.phase, 'states', i.states, 'snapshot', i.snapshot) END AS instance
   FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS k (machine_id, subject, n)
   LEFT JOIN LATERAL (
     SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i ON true
-  ORDER BY k.n`;
+  LEFT JOIN LATERAL (
+    SELECT ${LETTER} AS blocker FROM sagascope.dead_letter l
+    WHERE l.machine_id = k.machine_id AND l.subject = k.subject AND l.resolved_at IS NULL AND CASE
+      WHEN i.status IS NULL THEN l.event_type = '${START_EVENT}' AND NOT EXISTS (
+        SELECT 1 FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(k.subject) AND d.subject = k.subject AND d.sink = k.machine_id)
+      WHEN l.source = 'effect' THEN EXISTS (
+        SELECT 1 FROM sagascope.effect e WHERE e.id = l.effect_id AND e.kind = 'invoke' AND e.status = 'dead')
+      ELSE l.source = 'state' AND l.revision = i.revision END
+    ORDER BY l.last_seen_at DESC LIMIT 1) b ON true
+  WHERE NOT $3::boolean OR i.status <> 'active' OR b.blocker IS NOT NULL`;
 
 const FIND_PENDING = `
   SELECT (SELECT count(*)::int FROM sagascope.delivery WHERE hashtext(subject) = hashtext($2) AND sink = $1 AND subject = $2) AS events,
@@ -45,6 +46,8 @@ const FIND_PENDING = `
          EXISTS (SELECT 1 FROM sagascope.machine m JOIN sagascope.lane_shard s ON s.project = m.project
                  WHERE m.machine_id = $1 AND s.owner IS NOT NULL AND s.leased_until > clock_timestamp()) AS "hasWorker",
          (SELECT ${heldBecause("i")} FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2) AS "heldBecause"`;
+
+const MISSING: InstanceReading = { instance: undefined, blocker: undefined };
 
 type Nullable<Fields> = { readonly [Key in keyof Fields]: NonNullable<Fields[Key]> | null };
 
@@ -75,13 +78,15 @@ export function postgresClientStore(sql: Sql): ClientStore {
       if (deliveries === 0) throw new UnknownMachineError(machineId);
     },
 
-    async read(keys) {
-      const values = [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)];
-      const rows = await sql.query<Nullable<InstanceReading>>("read instances", READ, values);
-      return rows.map(({ instance, blocker }) => ({
-        instance: instance ?? undefined,
-        blocker: blocker ?? undefined,
-      }));
+    async read(keys, settledOnly = false) {
+      const columns = [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)];
+      type Row = Nullable<InstanceReading> & { readonly n: number };
+      const rows = await sql.query<Row>("read instances", READ, [...columns, settledOnly]);
+      const readings = keys.map((): InstanceReading => MISSING);
+      for (const { n, instance, blocker } of rows) {
+        readings[n - 1] = { instance: instance ?? undefined, blocker: blocker ?? undefined };
+      }
+      return readings;
     },
 
     async findPending({ machineId, subject }) {

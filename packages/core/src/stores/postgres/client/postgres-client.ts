@@ -4,7 +4,7 @@ import { createStoreClient } from "../../../client/store-client.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { openPool } from "../connections/open-pool.ts";
 import { listenOn } from "../listen-on.ts";
-import { fromPg, type Sql } from "../sql.ts";
+import { fromPgPrepared, type Sql } from "../sql.ts";
 import { CHANGE_CHANNEL } from "../workers/channels.ts";
 import { postgresClientStore } from "./postgres-client-store.ts";
 
@@ -23,7 +23,7 @@ export function createPostgresClient({
   directDatabaseUrl,
 }: DatabaseClientOptions): Client {
   const pool = openPool(databaseUrl, { name: APPLICATION, max: 6 });
-  const client = clientOn(fromPg(pool), instanceChanges(directDatabaseUrl ?? databaseUrl));
+  const client = clientOn(fromPgPrepared(pool), instanceChanges(directDatabaseUrl ?? databaseUrl));
   let closing: Promise<void> | undefined;
   return { ...client, close: () => (closing ??= client.close().then(() => pool.end())) };
 }
