@@ -4,6 +4,7 @@
  */
 import { openDatabases } from "./comparison/databases.ts";
 import { formatSummary } from "./comparison/format-summary.ts";
+import { matchesOf } from "./comparison/matches.ts";
 import { parseOptions } from "./comparison/options.ts";
 import { COMPARED, read } from "./comparison/readings.ts";
 import { type Entrant, type Need, readRoster } from "./comparison/roster.ts";
@@ -11,11 +12,16 @@ import { runRounds } from "./comparison/run-rounds.ts";
 import { summarize, type Trial } from "./comparison/summary.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 
-const { DATABASE_URL, REDIS_URL, ABSURD_SQL, RESTATE_SERVER } = process.env;
+const { DATABASE_URL, REDIS_URL, ABSURD_SQL, RESTATE_SERVER, TEMPORAL_CLI } = process.env;
 if (DATABASE_URL === undefined)
   throw new Error("set DATABASE_URL to a server to make databases on");
 const options = parseOptions(process.argv.slice(2));
-const given: Readonly<Record<Need, string | undefined>> = { REDIS_URL, ABSURD_SQL, RESTATE_SERVER };
+const given: Readonly<Record<Need, string | undefined>> = {
+  REDIS_URL,
+  ABSURD_SQL,
+  RESTATE_SERVER,
+  TEMPORAL_CLI,
+};
 const entrants = readRoster().filter(isEntered);
 
 function isEntered({ name, need }: Entrant): boolean {
@@ -56,6 +62,7 @@ const course = {
   redisUrl: REDIS_URL,
   absurdSql: ABSURD_SQL,
   restateServer: RESTATE_SERVER,
+  temporalCli: TEMPORAL_CLI,
   signal: interrupt.signal,
 };
 
@@ -68,9 +75,12 @@ await databases.close();
 
 const summaries = options.tasks.flatMap((task) => {
   const ofTask = trials.filter((trial) => trial.task === task);
-  return ofTask.length === 0 ? [] : summarize(task, ofTask);
+  return matchesOf(ofTask, entrants).map((match) => ({
+    match: match.title,
+    ...summarize(task, match.trials),
+  }));
 });
-for (const summary of summaries) console.log(`\n${formatSummary(summary)}`);
+for (const summary of summaries) console.log(`\n[${summary.match}] ${formatSummary(summary)}`);
 const results = { startedAt, machine, summaries, trials: trials.map(toRecord) };
 console.log(`\nwritten to ${writeResults(startedAt, options.what, results)}`);
 if (trials.some(({ outcome }) => outcome.kind === "failed")) process.exitCode = 1;

@@ -22,7 +22,9 @@ export function openDatabases(serverUrl: string): Databases {
       return { name, url: url.href };
     },
     async drop(name) {
-      await pool.query(`DROP DATABASE IF EXISTS ${name} WITH (FORCE)`);
+      // Without FORCE first: it waits for connections that are closing, which would otherwise report an error.
+      const drop = `DROP DATABASE IF EXISTS ${name}`;
+      await pool.query(drop).catch(() => pool.query(`${drop} WITH (FORCE)`));
     },
     close: () => pool.end(),
   };

@@ -2,12 +2,16 @@ import { existsSync, readFileSync } from "node:fs";
 import { FIGURES, type Figure } from "../contenders/contender.ts";
 
 /** What a contender cannot do without, besides the PostgreSQL. */
-export type Need = "REDIS_URL" | "ABSURD_SQL" | "RESTATE_SERVER";
+export type Need = "REDIS_URL" | "ABSURD_SQL" | "RESTATE_SERVER" | "TEMPORAL_CLI";
+
+/** How an application reaches a contender, which decides whom it is compared with; see `matchesOf`. */
+export type Kind = "library" | "server" | "xstate";
 
 /** Who takes part, and in what. */
 export interface Entrant {
   readonly name: string;
   readonly isOurs: boolean;
+  readonly kind: Kind;
   readonly figures: readonly Figure[];
   readonly need?: Need;
   /** Exports `openContender`. */
@@ -17,17 +21,18 @@ export interface Entrant {
 const MESSAGES: readonly Figure[] = ["drain", "idle"];
 const WORKFLOWS: readonly Figure[] = ["workflows", "alone"];
 
-const OURS = {
-  package: "sagascope",
-  file: "contenders/sagascope.ts",
-  isOurs: true,
-  figures: FIGURES,
-};
+const OURS = [
+  { variant: "", file: "sagascope.ts", kind: "library", figures: FIGURES },
+  { variant: "over HTTP", file: "sagascope-http.ts", kind: "server", figures: WORKFLOWS },
+  { variant: "from XState", file: "sagascope-xstate.ts", kind: "xstate", figures: WORKFLOWS },
+] as const;
 const PEERS: readonly {
   readonly package: string;
   /** Where a package is run in more than one way. */
   readonly variant?: string;
   readonly file: string;
+  /** Default `library`. */
+  readonly kind?: Kind;
   readonly figures: readonly Figure[];
   readonly need?: Need;
 }[] = [
@@ -41,6 +46,14 @@ const PEERS: readonly {
     file: "restate.ts",
     figures: WORKFLOWS,
     need: "RESTATE_SERVER",
+    kind: "server",
+  },
+  {
+    package: "@temporalio/worker",
+    file: "temporal.ts",
+    figures: WORKFLOWS,
+    need: "TEMPORAL_CLI",
+    kind: "server",
   },
   { package: "absurd-sdk", file: "absurd.ts", figures: WORKFLOWS, need: "ABSURD_SQL" },
   { package: "openworkflow", file: "openworkflow.ts", figures: WORKFLOWS },
@@ -62,11 +75,17 @@ export function readRoster(): readonly Entrant[] {
   const ours = readJson<{ version: string }>("../package.json");
   const { dependencies } = readJson<{ dependencies: Record<string, string> }>("peers/package.json");
   return [
-    { ...OURS, name: `${OURS.package} ${ours.version}`, module: inBench(OURS.file).href },
+    ...OURS.map((one) => ({
+      ...one,
+      name: `sagascope ${ours.version} ${one.variant}`.trim(),
+      isOurs: true,
+      module: inBench(`contenders/${one.file}`).href,
+    })),
     ...PEERS.map((peer) => ({
       ...peer,
       name: `${peer.package} ${dependencies[peer.package]} ${peer.variant ?? ""}`.trim(),
       isOurs: false,
+      kind: peer.kind ?? "library",
       module: inBench(`peers/${peer.file}`).href,
     })),
   ];

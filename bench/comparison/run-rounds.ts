@@ -11,11 +11,8 @@ import type { Trial } from "./summary.ts";
 const WARM_UP_SHARE = 0.1;
 
 /** What all trials of a run share. */
-export interface Course {
+export interface Course extends Omit<Arena, "databaseUrl" | "name"> {
   readonly databases: Databases;
-  readonly redisUrl: string | undefined;
-  readonly absurdSql: string | undefined;
-  readonly restateServer: string | undefined;
   /** Ends the run; what was measured until then is kept. */
   readonly signal: AbortSignal;
 }
@@ -69,13 +66,13 @@ function warmUpOf(task: Task): Task {
 }
 
 async function withArena<Result>(
-  { databases, redisUrl, absurdSql, restateServer }: Course,
+  { databases, signal: _signal, ...peers }: Course,
   use: (arena: Arena) => Promise<Result>,
 ): Promise<Result> {
   const database = await databases.create();
   try {
     const name = `sagascope-bench-${randomUUID()}`;
-    return await use({ databaseUrl: database.url, name, redisUrl, absurdSql, restateServer });
+    return await use({ databaseUrl: database.url, name, ...peers });
   } finally {
     await databases.drop(database.name);
   }

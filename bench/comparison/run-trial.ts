@@ -5,7 +5,7 @@ import type { TrialAnswer, TrialOrder } from "./trial.ts";
 
 const TRIAL = fileURLToPath(new URL("trial.ts", import.meta.url));
 /** Loads our sources as the worker does, and all others as tsx does. */
-const AS_WORKER = new URL("../../apps/worker/bin/typescript.mjs", import.meta.url).href;
+export const AS_WORKER = new URL("../../apps/worker/bin/typescript.mjs", import.meta.url).href;
 /** Ten times what the slowest contender needs for the largest usual task. */
 const TRIAL_MAX_MS = 600_000;
 

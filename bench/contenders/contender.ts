@@ -13,6 +13,8 @@ export interface Arena {
   readonly absurdSql: string | undefined;
   /** The program `restate-server`, which has a licence of its own. */
   readonly restateServer: string | undefined;
+  /** The program `temporal`, which contains the development server. */
+  readonly temporalCli?: string | undefined;
 }
 
 /**

@@ -6,22 +6,15 @@
  * lease of the subject's shard. A relay writes no inbox receipt.
  *
  * Workflows are sagas of the builder: a step is receipt, snapshot, history and the next call in one transaction, and each call's
- * result is a step of its own. Their time begins before START is published.
+ * result is a step of its own. Their time runs from `client.start` until `client.result` returns.
  *
  * A transition is an envelope taken by a machine: inbox receipt, snapshot, history and one published envelope, in one
  * transaction.
  */
 import type pg from "pg";
 import { type BenchEngine, openBenchEngine } from "./bench-engine.ts";
-import {
-  benchProject,
-  COMMANDS,
-  COUNT_AND_PUBLISH,
-  MESSAGE,
-  MESSAGES,
-  START_SAGA,
-} from "./bench-project.ts";
-import { runInLoops } from "./closed-loops.ts";
+import { benchProject, COMMANDS, COUNT_AND_PUBLISH, MESSAGE, MESSAGES } from "./bench-project.ts";
+import { clientWorkflows } from "./client-workflows.ts";
 import type { Contender, OpenContender } from "./contender.ts";
 import { contenderOfQueue, type Message, type MessageQueue } from "./message-queue.ts";
 
@@ -36,7 +29,11 @@ export const openContender: OpenContender = async ({ databaseUrl }) => {
   const queue = queueOf(engine, (handler) => {
     relay.take = handler;
   });
-  return { ...contenderOfQueue(queue), ...workflowsOf(engine), ...transitionsOf(engine) };
+  return {
+    ...contenderOfQueue(queue),
+    ...clientWorkflows(engine, databaseUrl),
+    ...transitionsOf(engine),
+  };
 };
 
 function queueOf(
@@ -65,28 +62,6 @@ function queueOf(
       return rowCount === 0;
     },
     close: () => engine.close(),
-  };
-}
-
-function workflowsOf(engine: BenchEngine): Pick<Contender, "workflows" | "alone"> {
-  const run = async (subject: string) => {
-    const ended = engine.ended(subject);
-    await engine.publish(COMMANDS, [{ type: START_SAGA, subject, data: { order: subject } }]);
-    await ended;
-  };
-  let alone = 0;
-  return {
-    async workflows(count, atOnce) {
-      await engine.start();
-      return () => runInLoops(count, atOnce, (index) => run(`order-${index}`));
-    },
-    async alone() {
-      await engine.start();
-      return () => {
-        alone += 1;
-        return run(`order-${alone}`);
-      };
-    },
   };
 }
 

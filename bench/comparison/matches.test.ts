@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import { matchesOf } from "./matches.ts";
+import type { Trial } from "./summary.ts";
+
+const entrants = [
+  { name: "ours", kind: "library" },
+  { name: "dbos", kind: "library" },
+  { name: "ours over HTTP", kind: "server" },
+  { name: "restate", kind: "server" },
+  { name: "ours from XState", kind: "xstate" },
+] as const;
+
+function sidesOf(...names: string[]) {
+  const trials = names.map(
+    (contender) => ({ contender, isOurs: contender.startsWith("ours") }) as Trial,
+  );
+  return matchesOf(trials, entrants).map((match) =>
+    match.trials.map(({ contender, isOurs }) => (isOurs ? `[${contender}]` : contender)),
+  );
+}
+
+it("compares libraries with libraries, servers with servers, and XState with the builder", () => {
+  expect(sidesOf(...entrants.map(({ name }) => name))).toEqual([
+    ["[ours]", "dbos"],
+    ["[ours over HTTP]", "restate"],
+    ["[ours from XState]", "ours"],
+  ]);
+});
+
+it("leaves out a match that has no trials", () => {
+  expect(sidesOf("ours", "dbos")).toEqual([["[ours]", "dbos"]]);
+});

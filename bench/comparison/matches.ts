@@ -1,0 +1,31 @@
+import type { Entrant, Kind } from "./roster.ts";
+import type { Trial } from "./summary.ts";
+
+/** Trials that are compared with each other, with `isOurs` on the numerator of the ratio. */
+export interface Match {
+  readonly title: string;
+  readonly trials: readonly Trial[];
+}
+
+/** Split the trials of one task so that like is compared with like. A match without trials is left out. */
+export function matchesOf(
+  trials: readonly Trial[],
+  entrants: readonly Pick<Entrant, "name" | "kind">[],
+): readonly Match[] {
+  const ofKind = (kind: Kind): readonly Trial[] =>
+    trials.filter(({ contender }) =>
+      entrants.some((one) => one.name === contender && one.kind === kind),
+    );
+  const builder = ofKind("library").flatMap((trial) =>
+    trial.isOurs ? { ...trial, isOurs: false } : [],
+  );
+  const xstate = ofKind("xstate");
+  return [
+    { title: "libraries that call their store directly", trials: ofKind("library") },
+    { title: "through a server's API", trials: ofKind("server") },
+    {
+      title: "fromXState against sagaBuilder",
+      trials: xstate.length === 0 ? [] : [...xstate, ...builder],
+    },
+  ].filter((match) => match.trials.length > 0);
+}

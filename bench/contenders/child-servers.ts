@@ -1,0 +1,22 @@
+import type { ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+
+/** Kills a child process, at the latest when this process exits. */
+export function stopperOf(child: ChildProcess): () => Promise<void> {
+  const ended = once(child, "exit");
+  process.once("exit", () => child.kill("SIGKILL"));
+  return async () => {
+    child.kill("SIGKILL");
+    await ended;
+  };
+}
+
+/** A loopback port that nothing listens on. */
+export async function findFreePort(): Promise<number> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
+}
