@@ -2,10 +2,15 @@ import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 
+const children = new Set<ChildProcess>();
+process.once("exit", () => {
+  for (const child of children) child.kill("SIGKILL");
+});
+
 /** Kills a child process, at the latest when this process exits. */
 export function stopperOf(child: ChildProcess): () => Promise<void> {
   const ended = once(child, "exit");
-  process.once("exit", () => child.kill("SIGKILL"));
+  children.add(child);
   return async () => {
     child.kill("SIGKILL");
     await ended;

@@ -5,7 +5,7 @@ import { moveIntoThePast } from "../../../testing/fixtures/move-into-the-past.ts
 import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPgPool } from "../sql.ts";
-import { DEFAULT_SESSION_GRACE_MS } from "./free-gone-workers.ts";
+import { DEFAULT_SESSION_GRACE_MS, freeGoneWorkers } from "./free-gone-workers.ts";
 import { postgresWorkerStore } from "./postgres-worker-store.ts";
 
 const LEASE_MS = 600_000;
@@ -92,5 +92,16 @@ describe("a worker whose database session broke", () => {
     await look();
     expect(await isGone("well")).toBe(false);
     await client.end();
+  });
+});
+
+it("does not lock a healthy worker's row, so a stalled worker cannot block its heartbeat", async () => {
+  await join("healthy");
+  await fromPgPool(database.pool).transaction("stalled", async (sql) => {
+    await freeGoneWorkers(sql, { project: "shop", workerId: "stalled", leaseMs: LEASE_MS });
+    const { rows } = await database.pool.query(
+      "SELECT id FROM sagascope.worker FOR UPDATE SKIP LOCKED",
+    );
+    expect(rows).toEqual([{ id: "healthy" }]);
   });
 });

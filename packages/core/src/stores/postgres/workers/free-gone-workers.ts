@@ -5,6 +5,11 @@ import { withDeath } from "../worker-died.ts";
 /** A worker whose session broke and that lives on has registered its next one long before. */
 export const DEFAULT_SESSION_GRACE_MS = 2_000;
 
+const IS_SILENT =
+  "(g.heartbeat_at < clock_timestamp() - $3::double precision * interval '1 millisecond')";
+const IS_LOST = `(g.backend_start IS NOT NULL AND NOT EXISTS (
+  SELECT 1 FROM pg_stat_activity a WHERE a.pid = g.backend_pid AND coalesce(a.backend_start = g.backend_start, true)))`;
+
 /**
  * A worker is gone when it has not beaten for the length of a lease, or when its listening session is gone from the server and it
  * was not heard of in all the grace since somebody first saw that. Counting from its last beat would take workers for gone whose
@@ -12,21 +17,18 @@ export const DEFAULT_SESSION_GRACE_MS = 2_000;
  *
  * The start of another role's session is hidden, for example during a rotation of credentials; then its process id must do.
  *
- * Locked one at a time: several workers may see it at once.
+ * Several workers may notice it at once, so its row is locked. A healthy worker's is not: that would block its heartbeat.
  */
 const MARK_GONE = `
   WITH seen AS (
-    SELECT g.id, g.heartbeat_at, g.session_lost_at,
-           g.backend_start IS NOT NULL AND NOT EXISTS (
-             SELECT 1 FROM pg_stat_activity a
-             WHERE a.pid = g.backend_pid AND coalesce(a.backend_start = g.backend_start, true)) AS lost
+    SELECT g.id, g.session_lost_at, ${IS_SILENT} AS silent, ${IS_LOST} AS lost
     FROM sagascope.worker g
     WHERE g.project = $1 AND g.id <> $2 AND g.stopped_at IS NULL
+      AND (g.session_lost_at IS NOT NULL OR ${IS_SILENT} OR ${IS_LOST})
     FOR UPDATE SKIP LOCKED
   ), judged AS (
     SELECT id, lost, session_lost_at,
-           heartbeat_at < clock_timestamp() - $3::double precision * interval '1 millisecond'
-             OR coalesce(lost AND session_lost_at < clock_timestamp() - $4::double precision * interval '1 millisecond', false)
+           silent OR coalesce(lost AND session_lost_at < clock_timestamp() - $4::double precision * interval '1 millisecond', false)
              AS gone
     FROM seen
   ), marked AS (
