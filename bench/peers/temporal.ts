@@ -40,6 +40,7 @@ export const openContender: OpenContender = async ({ temporalCli }) => {
   ];
   const server = spawn(temporalCli, ["server", "start-dev", ...flags, ...file], {
     stdio: ["ignore", "ignore", "inherit"],
+    env: { HOME: folder, TEMPORAL_VERSION_CHECK_DISABLED: "1" },
   });
   const stopServer = stopperOf(server);
   const address = `127.0.0.1:${port}`;
