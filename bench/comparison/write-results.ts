@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, release, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import pg from "pg";
@@ -43,18 +43,15 @@ export async function describeMachine(databaseUrl: string): Promise<Machine> {
   }
 }
 
-/** Write results as `<date>-<what>.json`, beside those of the same day, never over them; the file's path. */
+/** Write results as `<date>-<what>.json`, in place of that benchmark's earlier results; the file's path. */
 export function writeResults(startedAt: Date, what: string, results: object): string {
   mkdirSync(RESULTS, { recursive: true });
-  const stem = `${startedAt.toISOString().slice(0, 10)}-${what}`;
-  const file = firstFree(stem);
+  const day = startedAt.toISOString().slice(0, 10);
+  const suffix = `-${what}.json`;
+  for (const name of readdirSync(RESULTS)) {
+    if (name.slice(day.length) === suffix) rmSync(new URL(name, RESULTS));
+  }
+  const file = new URL(day + suffix, RESULTS);
   writeFileSync(file, `${JSON.stringify(results, null, 2)}\n`);
   return fileURLToPath(file);
-}
-
-function firstFree(stem: string): URL {
-  for (let number = 1; ; number += 1) {
-    const file = new URL(`${stem}${number === 1 ? "" : `-${number}`}.json`, RESULTS);
-    if (!existsSync(file)) return file;
-  }
 }

@@ -9,14 +9,17 @@ function heldPool() {
     query: (_operation: string, _text: string, [key]: unknown[]) =>
       new Promise((answer, fail) => sent.push({ key, answer, fail })),
   } as unknown as Sql;
-  return { sent, ask: (key: string, text = "SELECT") => queryShared(sql, "test", text, key) };
+  return {
+    sent,
+    ask: (key: string, operation = "read") => queryShared(sql, operation, "SQL", key),
+  };
 }
 
 const turn = () => new Promise(setImmediate);
 
 it("runs concurrent equal calls once, and different ones separately", async () => {
   const { sent, ask } = heldPool();
-  const answers = Promise.all([ask("a"), ask("b"), ask("a"), ask("a", "UPDATE")]);
+  const answers = Promise.all([ask("a"), ask("b"), ask("a"), ask("a", "touch")]);
   await turn();
   expect(sent.map(({ key }) => key)).toEqual(["a", "b", "a"]);
   for (const [at, { answer }] of sent.entries()) answer([{ at }]);
@@ -30,6 +33,7 @@ it("never answers a call with a statement that began before it", async () => {
   const late = ask("token");
   await turn();
   sent[0]?.answer([{ valid: true }]);
+  await turn();
   sent[1]?.answer([]);
   expect([await early, await late]).toEqual([[{ valid: true }], []]);
 });
@@ -45,4 +49,15 @@ it("fails only the calls that shared the failed statement", async () => {
     "rejected",
     "fulfilled",
   ]);
+});
+
+it("runs the next execution after a failed one", async () => {
+  const { sent, ask } = heldPool();
+  const early = ask("a").catch(() => "failed");
+  await turn();
+  const late = Promise.all([ask("a"), ask("a")]);
+  sent[0]?.fail(new Error("down"));
+  await turn();
+  sent[1]?.answer([]);
+  expect([await early, await late, sent.length]).toEqual(["failed", [[], []], 2]);
 });
