@@ -16,6 +16,10 @@ const WAITING = 5_000;
 
 const LATER = `clock_timestamp() + interval '1 day' + n * interval '1 second'`;
 const EACH = `FROM generate_series(1, ${WAITING}) n`;
+const WRITE_CALLS = `INSERT INTO sagascope.effect
+     (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth,
+      status, due_at)
+   SELECT 'shop', n % 64, 'order', 'order-' || n, 1, 'pay', 'invoke', 'pay', '{}', 'k', 'e', 0, 'pending', ${LATER} ${EACH}`;
 const WRITE = [
   `WITH version AS (
      INSERT INTO sagascope.machine_version (project, machine_id, version, structure_hash, content_hash, chart)
@@ -24,10 +28,7 @@ const WRITE = [
   `INSERT INTO sagascope.timer
      (machine_id, subject, ref, project, shard, revision, event, label, state, cause_event_id, cause_depth, due_at)
    SELECT 'order', 'order-' || n, 'after', 'shop', n % 64, 1, 'after', 'after', 'placed', 'e', 0, ${LATER} ${EACH}`,
-  `INSERT INTO sagascope.effect
-     (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth,
-      status, due_at)
-   SELECT 'shop', n % 64, 'order', 'order-' || n, 1, 'pay', 'invoke', 'pay', '{}', 'k', 'e', 0, 'pending', ${LATER} ${EACH}`,
+  WRITE_CALLS,
   `INSERT INTO sagascope.inbox (scope, key, fingerprint, receipt, expires_at)
    SELECT 'order-' || n, 'e', 'f', '{}', ${LATER} ${EACH}`,
   `INSERT INTO sagascope.delivery (project, shard, sink, kind, subject, topic, event_seq, event_at)
@@ -102,6 +103,42 @@ describe("what is due", () => {
     const before = await readOf(table);
     await read();
     expect((await readOf(table)) - before).toBeLessThan(WAITING / 10);
+  });
+
+  it("claims, renews and releases calls of a backlog without reading all of it, whatever the statistics say", async () => {
+    await database.pool.query("ALTER TABLE sagascope.effect SET (autovacuum_enabled = off)");
+    for (const text of [
+      "TRUNCATE sagascope.effect",
+      "VACUUM ANALYZE sagascope.effect",
+      WRITE_CALLS,
+    ]) {
+      await database.pool.query(text);
+    }
+    await sql.query(
+      "make all calls due",
+      "UPDATE sagascope.effect SET due_at = due_at - interval '2 days'",
+    );
+    const store = postgresEffectStore(sql, OWNER);
+    const before = await readOf("effect");
+    const claimed = await store.claimEffects(SHARDS, 100);
+    expect(claimed).toHaveLength(100);
+    const ids = claimed.map(({ id }) => id);
+    expect(await store.renewEffects(ids)).toHaveLength(100);
+    await store.releaseEffects(ids);
+    expect((await readOf("effect")) - before).toBeLessThan(WAITING / 2);
+  });
+
+  it("renews leases without waiting for a commit that ends one of the calls", async () => {
+    const store = postgresEffectStore(sql, OWNER);
+    const ids = (await store.claimEffects(SHARDS, 2)).map(({ id }) => id).sort();
+    const client = await database.pool.connect();
+    try {
+      await client.query("BEGIN");
+      await client.query("UPDATE sagascope.effect SET alone = false WHERE id = $1", [ids[0]]);
+      expect([...(await store.renewEffects(ids))].sort()).toEqual(ids);
+    } finally {
+      client.release(true);
+    }
   });
 
   it("reads on among many due timers without a look at those before", async () => {

@@ -16,6 +16,7 @@ const LEASE = `
       errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")} ELSE e.errors END, alone = false,
       leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'`;
 
+/** Claims order by `due_at` alone, as the index does: with a tie-breaker, a plan made for an empty table sorts the whole backlog. */
 const CLAIMABLE = `
   project = $3 AND status = 'pending' AND due_at <= ${NOW} AND (leased_until IS NULL OR leased_until <= clock_timestamp())`;
 
@@ -23,7 +24,7 @@ const CLAIM_EFFECTS = `${LEASE}
   WHERE e.id IN (
     SELECT id FROM sagascope.effect
     WHERE ${CLAIMABLE} AND shard = ANY ($4::smallint[]) AND machine_id || ' ' || src <> ALL ($6::text[])
-    ORDER BY due_at, id LIMIT $5 FOR UPDATE SKIP LOCKED)
+    ORDER BY due_at LIMIT $5 FOR UPDATE SKIP LOCKED)
   RETURNING ${EFFECT_COLUMNS}`;
 
 /** A statement of its own, so that the claim behind it sees what the previous holder of the lock committed. */
@@ -38,7 +39,7 @@ const CLAIM_LIMITED = `
     WHERE id = ANY ($6::bigint[]) AND finished_at IS NULL AND leased_until > clock_timestamp()
   ), chosen AS MATERIALIZED (
     SELECT id FROM sagascope.effect WHERE ${CLAIMABLE} AND machine_id = $4 AND src = $5
-    ORDER BY due_at, id LIMIT greatest(0, least($7::int - (SELECT count(*) FROM running), $8::int)) FOR UPDATE SKIP LOCKED
+    ORDER BY due_at LIMIT greatest(0, least($7::int - (SELECT count(*) FROM running), $8::int)) FOR UPDATE SKIP LOCKED
   ), admitted AS (
     UPDATE sagascope.service_limit SET effect_ids = ARRAY (SELECT id FROM running UNION SELECT id FROM chosen)
     WHERE machine_id = $4 AND src = $5
@@ -62,11 +63,17 @@ const MARK_ALONE = `
   WHERE id = $2 AND leased_by = $3 AND status = 'pending'
   RETURNING id`;
 
+/** `finished_at` stands for the status here and in a release: the planner would scan the index of all pending calls. */
+const HELD = `
+  SELECT id FROM sagascope.effect WHERE id = ANY ($2::bigint[]) AND leased_by = $3 AND finished_at IS NULL`;
+
+/** A locked call is being ended, and waiting for it could deadlock with that commit. It counts as held until the next renewal. */
 const RENEW_EFFECTS = `
-  UPDATE sagascope.effect
-  SET leased_until = clock_timestamp() + $1::double precision * interval '1 millisecond'
-  WHERE id = ANY ($2::bigint[]) AND leased_by = $3 AND status = 'pending'
-  RETURNING id`;
+  WITH renewed AS (
+    UPDATE sagascope.effect
+    SET leased_until = clock_timestamp() + $1::double precision * interval '1 millisecond'
+    WHERE id = ANY (ARRAY (${HELD} FOR NO KEY UPDATE SKIP LOCKED))
+  ) ${HELD}`;
 
 /** The failed try is counted with it. */
 const RESCHEDULE_EFFECT = `
@@ -94,7 +101,7 @@ const RELEASE_EFFECTS = `
   UPDATE sagascope.effect
   SET leased_by = NULL, leased_until = NULL, alone = false, attempts = greatest(0, attempts - 1),
       due_at = clock_timestamp() + $3::double precision * interval '1 millisecond'
-  WHERE id = ANY ($1::bigint[]) AND leased_by = $2 AND status = 'pending'`;
+  WHERE id = ANY ($1::bigint[]) AND leased_by = $2 AND finished_at IS NULL`;
 
 /** {@link EffectStore} of one worker over Postgres. */
 export function postgresEffectStore(
