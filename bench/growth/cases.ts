@@ -34,7 +34,7 @@ const SAGAS = 1_000;
 const SAGAS_AT_ONCE = 50;
 /** A START and three results. */
 const SAGA_STEPS = 4;
-const HOT_PER_NEIGHBOUR = 10;
+const HOT_PER_NEIGHBOUR = 40;
 
 function publish(
   engine: BenchEngine,

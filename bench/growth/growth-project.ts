@@ -19,9 +19,12 @@ const logic = {
   actions: {
     count: assign({ total: ({ context }) => context.total + 1 }),
     append: assign({ lines: ({ context }) => [...context.lines, lineOf(context.lines.length)] }),
-    setSteps: assign({ steps: ({ event }) => event.steps }),
+    setSteps: assign({ steps: ({ event }) => event.payload.steps }),
   },
-  guards: { isDone: ({ context }: { context: JsonObject }) => context.total === context.steps },
+  guards: {
+    isDone: ({ context }: { context: JsonObject }) =>
+      !(Number(context.total) < Number(context.steps)),
+  },
   services: { answer: async () => "ok" },
 };
 
@@ -70,11 +73,11 @@ export function growthProject(): Project {
   ];
   return defineProject({
     name: "growth",
-    topics: [COMMANDS, "events"],
+    topics: [COMMANDS, { name: "events", onUnknown: "ignore" }],
     routes: machines.map(({ chart: { id } }) => ({
       topic: COMMANDS,
-      type: id,
-      machine: id,
+      type: String(id),
+      machine: String(id),
       event: "GO",
     })),
     machines,

@@ -28,7 +28,9 @@ const STORED_BYTES = "SELECT sum(pg_total_relation_size(relid)) AS value FROM pg
 const OTHER_SESSIONS = `
   SELECT count(*) AS value FROM pg_stat_activity
   WHERE datname = current_database() AND pid <> pg_backend_pid() AND backend_type = 'client backend'`;
-const FAILURES = "SELECT count(*) AS value FROM sagascope.dead_letter";
+const UNFINISHED = `
+  SELECT (SELECT count(*) FROM sagascope.dead_letter) + (SELECT count(*) FROM sagascope.delivery)
+       + (SELECT count(*) FROM sagascope.effect WHERE status <> 'done') AS value`;
 
 /** Measure each run of a case at one size, in an empty database. */
 export async function measureCase(
@@ -53,7 +55,7 @@ export async function measureCase(
     const rowsBefore = await readRows();
     const worker = await runWorker(databaseUrl, measured, run, size, signal);
     const rowsRead = (await readRows()) - rowsBefore;
-    if ((await read(FAILURES)) > 0) throw new Error(`${measured.name} left dead letters`);
+    if ((await read(UNFINISHED)) > 0) throw new Error(`${measured.name} left work unfinished`);
     // Seeded rows are most of their database, and rewriting them would take most of the time.
     if (measured.seed === undefined) await query(databaseUrl, "VACUUM (FULL)");
     const bytes = await read(STORED_BYTES);
