@@ -142,6 +142,9 @@ describe("a client on the database", () => {
       await client.start(booking, subject, { nights: 1 }, { transaction });
       await transaction.query(end);
     }
+    await expect(client.start(booking, "b-undone", { nights: 1 }, { transaction })).rejects.toThrow(
+      "is not open",
+    );
     transaction.release();
     await found("booking", "b-kept");
     await expect(client.result(booking, "b-undone", { timeoutMs: 0 })).rejects.toThrow(

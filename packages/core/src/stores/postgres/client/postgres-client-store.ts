@@ -110,5 +110,10 @@ function sqlOf(transaction: object): Sql {
       "must be a pg client with an open transaction (not a pool), or a Prisma transaction",
     );
   }
-  return "notifier" in transaction ? (transaction as Sql) : fromPg(transaction as PoolClient);
+  if ("notifier" in transaction) return transaction as Sql;
+  // Older versions of pg do not report the status.
+  if ((transaction as Partial<PoolClient>).getTransactionStatus?.() === "I") {
+    throw new InvalidConfigError("transaction", "is not open; await BEGIN on this pg client first");
+  }
+  return fromPg(transaction as PoolClient);
 }
