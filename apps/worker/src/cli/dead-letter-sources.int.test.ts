@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
@@ -5,8 +6,10 @@ import { defineProject } from "@sagascope/core";
 import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { startRabbitService } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";
+import { addNatsStream } from "../../../../packages/core/src/testing/fixtures/nats-stream.ts";
 import {
   isServerMissing,
+  TEST_NATS_URL,
   TEST_RABBITMQ_URL as url,
 } from "../../../../packages/core/src/testing/fixtures/test-servers.ts";
 import { checkBrokers } from "../services/doctor/check-brokers.ts";
@@ -26,14 +29,35 @@ async function serviceWithTwoFailures() {
   return { ...service, waiting };
 }
 
+/** What doctor finds about a project with one broker, after the broker itself. */
+async function doctor(project: string): Promise<readonly string[]> {
+  const folder = mkdtempSync(path.join(os.tmpdir(), "sagascope-sources-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = path.join(folder, "project.mjs");
+  writeFileSync(file, project);
+  const findings = await checkBrokers(file, { loadMs: 60_000, answerMs: 30_000 });
+  return findings.slice(1).map(({ state, found }) => `${state}: ${found}`);
+}
+
+it.skipIf(await isServerMissing(TEST_NATS_URL))(
+  "doctor reports a NATS topic whose subjects overlap an existing stream",
+  async () => {
+    const name = `test-${randomUUID()}`;
+    onTestFinished(await addNatsStream(name, `${name}.>`));
+    expect(
+      await doctor(`import { defineProject, natsBroker } from ${JSON.stringify(CORE)};
+      const broker = natsBroker(${JSON.stringify({ url: TEST_NATS_URL, prefix: name })});
+      export default defineProject({ name: "ops", topics: ["in"], intakes: [{ broker, from: "orders", topic: "in" }] });`),
+    ).toEqual([
+      `problem: topic 'orders' needs the subjects '${name}.orders.*', which overlap those of stream '${name}': change the topic or the broker's prefix`,
+    ]);
+  },
+);
+
 describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue", () => {
   it("doctor says that importing removes messages, finds missing queues and namesakes, and takes nothing", async () => {
     const { dlq, origin, waiting } = await serviceWithTwoFailures();
-    const folder = mkdtempSync(path.join(os.tmpdir(), "sagascope-sources-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const file = path.join(folder, "project.mjs");
-    writeFileSync(
-      file,
+    const findings = await doctor(
       `import { defineProject, rabbitMqBroker } from ${JSON.stringify(CORE)};
       const url = ${JSON.stringify(url)}, broker = rabbitMqBroker({ url });
       export default defineProject({
@@ -44,8 +68,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
         intakes: [{ broker, from: "${origin}", topic: "in" }, { broker, from: { queue: "${origin}x" }, topic: "in" }],
       });`,
     );
-    const findings = await checkBrokers(file, { loadMs: 60_000, answerMs: 30_000 });
-    expect(findings.slice(1).map(({ state, found }) => `${state}: ${found}`)).toEqual([
+    expect(findings).toEqual([
       `ok: rabbitmq '${dlq}' exists with 2 message(s); importing removes messages from the queue`,
       `problem: rabbitmq: queue '${dlq}x' does not exist`,
       `problem: replayTo '${origin}' is the dead-letter queue of source 'loop', so a replay would be imported again`,
