@@ -1,12 +1,14 @@
 /** Bulk replay against the engine's transitions per second; see bench/README.md. `DATABASE_URL=… npx tsx bench/replay.ts` */
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
+import pg from "pg";
 import { openDatabases } from "./comparison/databases.ts";
 import { spreadOf } from "./comparison/statistics.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 import { openContender } from "./contenders/sagascope.ts";
 import { measureReplay, type ReplayTimings } from "./replaying/measure-replay.ts";
 import { type Timing, timed } from "./replaying/timed.ts";
+import { openServerCpu } from "./server-cpu.ts";
 
 /** A pool's `end` resolves before its connections have closed, and dropping their database would fail them. */
 const CLOSE_MS = 250;
@@ -14,13 +16,15 @@ const CLOSE_MS = 250;
 const { values } = parseArgs({
   options: {
     rounds: { type: "string", default: "3" },
-    replayed: { type: "string", default: "20000" },
+    transitions: { type: "string", default: "20000" },
+    replayed: { type: "string", default: "10000" },
     letters: { type: "string" },
-    subjects: { type: "string", default: "4000" },
+    subjects: { type: "string", default: "2000" },
     parallel: { type: "string", default: "default,500" },
   },
 });
 const roundCount = countOf("rounds", values.rounds);
+const transitionCount = countOf("transitions", values.transitions);
 const replayed = countOf("replayed", values.replayed);
 const letters = Math.max(replayed, countOf("letters", values.letters ?? values.replayed));
 const subjects = countOf("subjects", values.subjects);
@@ -44,6 +48,8 @@ const serverUrl = process.env.DATABASE_URL;
 if (serverUrl === undefined) throw new Error("set DATABASE_URL to a role that has CREATEDB");
 const startedAt = new Date();
 const machine = await describeMachine(serverUrl);
+const probe = new pg.Pool({ connectionString: serverUrl });
+const serverCpu = await openServerCpu(probe).finally(() => probe.end());
 const databases = openDatabases(serverUrl);
 
 async function inNewDatabase<Result>(run: (url: string) => Promise<Result>): Promise<Result> {
@@ -60,32 +66,34 @@ async function measureTransitions(databaseUrl: string): Promise<Timing> {
   const others = { redisUrl: undefined, absurdSql: undefined, restateServer: undefined };
   const contender = await openContender({ databaseUrl, name: "replay", ...others });
   try {
-    const work = await contender.transitions?.(replayed);
+    const work = await contender.transitions?.(transitionCount);
     if (work === undefined) throw new Error("the contender does not measure transitions");
-    return (await timed(work))[0];
+    return (await timed(serverCpu, work))[0];
   } finally {
     await contender.close();
   }
 }
 
-const perSecond = ({ seconds }: Timing) => Math.round(replayed / seconds);
+const perSecond = (count: number, { seconds }: Timing) => Math.round(count / seconds);
 
-function print(what: string, timing: Timing, more = ""): void {
-  const cpuMs = ((timing.cpuSeconds * 1_000) / replayed).toFixed(3);
-  const rate = String(perSecond(timing)).padStart(6);
-  console.log(`${what.padEnd(30)} ${rate}/s, ${cpuMs} ms of worker CPU each${more}`);
+function print(what: string, count: number, timing: Timing, more = ""): void {
+  const each = (seconds: number) => `${((seconds * 1_000) / count).toFixed(3)} ms`;
+  const { cpuSeconds, serverCpuSeconds: server } = timing;
+  const cpu = `worker ${each(cpuSeconds)}${server === undefined ? "" : `, server ${each(server)}`}`;
+  const rate = String(perSecond(count, timing)).padStart(6);
+  console.log(`${what.padEnd(30)} ${rate}/s, CPU each: ${cpu}${more}`);
 }
 
 async function runRound(): Promise<Round> {
   const transitions = await inNewDatabase(measureTransitions);
-  print("transitions", transitions);
+  print("transitions", transitionCount, transitions);
   const replays: Record<string, ReplayTimings> = {};
   for (const { name, parallel } of concurrencies) {
     const task = { letters, replayed, subjects, parallel };
-    const timings = await inNewDatabase((url) => measureReplay(url, task));
+    const timings = await inNewDatabase((url) => measureReplay(url, task, serverCpu));
     const { freeze, start, replay } = timings;
     const before = `; freeze ${freeze.seconds.toFixed(2)} s, start ${start.seconds.toFixed(2)} s`;
-    print(`replays, --parallel ${name}`, replay, before);
+    print(`replays, --parallel ${name}`, replayed, replay, before);
     replays[name] = timings;
   }
   return { transitions, replays };
@@ -100,13 +108,20 @@ try {
 
 const summary = concurrencies.map(({ name }) => {
   const pairs = rounds.flatMap(({ transitions, replays }) =>
-    replays[name] === undefined ? [] : [{ transitions, replay: replays[name].replay }],
+    replays[name] === undefined
+      ? []
+      : [
+          {
+            engine: perSecond(transitionCount, transitions),
+            replay: perSecond(replayed, replays[name].replay),
+          },
+        ],
   );
   return {
     parallel: name,
-    transitionsPerSecond: spreadOf(pairs.map(({ transitions }) => perSecond(transitions))),
-    replaysPerSecond: spreadOf(pairs.map(({ replay }) => perSecond(replay))),
-    ratio: spreadOf(pairs.map(({ transitions, replay }) => transitions.seconds / replay.seconds)),
+    transitionsPerSecond: spreadOf(pairs.map(({ engine }) => engine)),
+    replaysPerSecond: spreadOf(pairs.map(({ replay }) => replay)),
+    ratio: spreadOf(pairs.map(({ engine, replay }) => replay / engine)),
   };
 });
 console.log("\nreplays per transition, median of the rounds:");
@@ -114,5 +129,11 @@ for (const { parallel, ratio } of summary) {
   const range = `${ratio.min.toFixed(2)} to ${ratio.max.toFixed(2)}`;
   console.log(`--parallel ${parallel.padEnd(8)} ${ratio.median.toFixed(2)} (${range})`);
 }
-const results = { startedAt, machine, task: { letters, replayed, subjects }, summary, rounds };
+const results = {
+  startedAt,
+  machine,
+  task: { transitions: transitionCount, letters, replayed, subjects },
+  summary,
+  rounds,
+};
 console.log(`\nwritten to ${writeResults(startedAt, "replay", results)}`);

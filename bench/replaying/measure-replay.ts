@@ -7,6 +7,7 @@ import {
 } from "@sagascope/core/postgres";
 import { openBenchEngine } from "../contenders/bench-engine.ts";
 import { benchProject, COMMANDS, COUNT_AND_PUBLISH } from "../contenders/bench-project.ts";
+import type { ServerCpu } from "../server-cpu.ts";
 import { type Timing, timed } from "./timed.ts";
 
 const POLL_MS = 50;
@@ -51,7 +52,11 @@ export interface ReplayTimings {
  *
  * @throws {Error} unless every dead letter was resolved, audited and published its event
  */
-export async function measureReplay(databaseUrl: string, task: ReplayTask): Promise<ReplayTimings> {
+export async function measureReplay(
+  databaseUrl: string,
+  task: ReplayTask,
+  serverCpu: ServerCpu,
+): Promise<ReplayTimings> {
   const { letters, subjects, replayed, parallel } = task;
   const project = benchProject(async () => {});
   const engine = await openBenchEngine(databaseUrl, project);
@@ -61,16 +66,16 @@ export async function measureReplay(databaseUrl: string, task: ReplayTask): Prom
     await engine.pool.query(WRITE_LETTERS, [letters, subjects, replayed, ...names]);
     await engine.pool.query("ANALYZE sagascope.dead_letter");
     const actor = "bench";
-    const [freeze, { id: selectionId, hash }] = await timed(() =>
+    const [freeze, { id: selectionId, hash }] = await timed(serverCpu, () =>
       freezeSelection(sql, { project: project.name, filter: { cause: "fixed" }, actor }),
     );
-    const [start, jobId] = await timed(() =>
+    const [start, jobId] = await timed(serverCpu, () =>
       startReplayJob(sql, {
         ...{ selectionId, hash, actor, reason: "a benchmark", dryRun: false },
         ...(parallel === undefined ? {} : { parallel }),
       }),
     );
-    const [replay] = await timed(async () => {
+    const [replay] = await timed(serverCpu, async () => {
       await engine.start();
       await jobEnd(sql, jobId);
     });

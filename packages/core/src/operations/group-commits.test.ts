@@ -82,12 +82,12 @@ describe("groupCommits", () => {
 
   it("starts a full transaction beside the one in flight", async () => {
     const { store, groups, answer } = slowStore();
-    const subjects = Array.from({ length: 103 }, (_subject, at) => `s${at}`);
+    const subjects = Array.from({ length: 203 }, (_subject, at) => `s${at}`);
     const { ends } = await commitAll(store, subjects);
     await new Promise(setImmediate);
-    expect(groups.map(({ length }) => length)).toEqual([1, 100]);
+    expect(groups.map(({ length }) => length)).toEqual([1, 200]);
     for (let turn = 0; turn < 3; turn += 1) await answer();
-    expect(groups.map(({ length }) => length)).toEqual([1, 100, 2]);
+    expect(groups.map(({ length }) => length)).toEqual([1, 200, 2]);
     await ends;
   });
 

@@ -4,7 +4,9 @@ import type { CommittedSteps, LaneStore } from "../ports/engine-store.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
 
 /** Requests in one transaction: what they hold up is the audit chain, which has one end. */
-const TOGETHER_MAX = 100;
+const TOGETHER_MAX = 200;
+/** Requests that are worth a transaction beside one in flight. */
+const BESIDE_MIN = 100;
 
 type Request = readonly StepCommit[];
 
@@ -20,7 +22,7 @@ export function groupCommits(store: LaneStore): LaneStore {
       run: (requests) => commitTogether(store, requests),
       choose: lanesApart,
       groupsMax: 2,
-      besideMin: TOGETHER_MAX,
+      besideMin: BESIDE_MIN,
       isShared: (error) => error instanceof StoreUnavailableError,
     }),
   };

@@ -2,7 +2,7 @@ import { StoreUnavailableError } from "../kernel/errors.ts";
 import { groupCalls, upToWeight } from "../kernel/group-calls.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
 
-const LOADS_MAX = 100;
+const LOADS_MAX = 200;
 
 type Request = Parameters<LaneStore["load"]>;
 

@@ -95,7 +95,11 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
     { machineId: target.machine },
     describeStep(env, target.machine, replay.instance, plan),
   );
-  return { report, commit: command.dryRun ? undefined : realCommit(replay, plan, report) };
+  if (command.dryRun) return { report, commit: undefined };
+  // Passed checks are half of a report, and a job would store the same ones for every dead letter.
+  const isRoutine = command.parameters.jobId !== undefined && plan.outcome === "processed";
+  if (isRoutine) Object.assign(report, { checks: report.checks.filter(({ ok }) => !ok) });
+  return { report, commit: realCommit(replay, plan, report) };
 }
 
 /** As much of a letter as names it. */

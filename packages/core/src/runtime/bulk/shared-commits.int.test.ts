@@ -96,6 +96,8 @@ it("replays in flight share their reads and their commit, and each has its own a
   expect(shared.map(sent)).toEqual([2, 2, 2, 2]);
   expect(sent("append audit")).toBe(3); // the third records the end of the job
   await expectAudited(job.id, { processed: 100 });
+  const checks = "SELECT DISTINCT result ->> 'checks' FROM sagascope.operator_command";
+  expect(await column(`${checks} WHERE parameters ->> 'jobId' = $1`, job.id)).toEqual(["[]"]);
 });
 
 it("a bulk dry run shares its reads", async () => {

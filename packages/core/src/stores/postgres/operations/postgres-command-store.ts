@@ -9,7 +9,7 @@ import { findRevision } from "./find-revision.ts";
 import { findCalls, findWork } from "./find-work.ts";
 
 /** Dead letters that are requested at the same time are read by one statement. */
-const LETTERS_PER_READ_MAX = 100;
+const LETTERS_PER_READ_MAX = 200;
 
 const FIND_EFFECT = `SELECT ${EFFECT_COLUMNS} FROM sagascope.effect e WHERE id = $1`;
 
