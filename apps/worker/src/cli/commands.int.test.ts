@@ -209,7 +209,7 @@ describe("sagascope dlq", () => {
     });
     expect(letter).toMatchObject({ subject: "purse-2", reason: "max_attempts", attempts: 1 });
     const table = (await cli("dlq", "list")).stdout;
-    expect(table).toMatch(/ID +REASON +MACHINE +SUBJECT +EVENT +TRIES +CAPTURED +RESOLVED/);
+    expect(table).toMatch(/ID +REASON +MACHINE +SUBJECT +EVENT +ATTEMPTS +CAPTURED +RESOLVED/);
     expect(table).toContain(letter.id);
     const shown = (await cli("dlq", "show", letter.id, "--json")).stdout;
     expect(shown).not.toContain("4111");

@@ -51,7 +51,7 @@ describe("sagascope feeds", () => {
     expect(listed).toMatchObject([{ project: "shop", name: "far", behind: "0", declared: true }]);
     const { out } = await sagascope("feeds", "list", "--project", "shop");
     expect(out).toMatch(/^FEED +PARTITION +TOPIC/);
-    expect(out).toMatch(/shop\/far +- +events +function +1 +0 +- +test:\w+ +runs/);
+    expect(out).toMatch(/shop\/far +- +events +function +1 +0 +- +test:\w+ +running/);
     expect((await sagascope("feeds", "list", "--project", "none")).out).toBe("no feeds");
   });
 

@@ -6,7 +6,7 @@ export function selectionText(selection: LetterSelection): string {
   const left = countsText(selection.leftOut);
   return fieldsText([
     ["selection", selection.id],
-    ["dead letters", `${selection.letters} of ${selection.subjects} subject(s)`],
+    ["dead letters", `${selection.letters}, across ${selection.subjects} subject(s)`],
     ["as of", timeText(new Date(selection.cutOffAt))],
     ["hash", selection.hash],
     ...(left === ""
@@ -23,9 +23,9 @@ export function jobText(job: ReplayJobView): string {
     ...(job.machineId
       ? ([
           ["action", JSON.stringify(job.action)],
-          ["instances", `${job.letters} of ${job.machineId}`],
+          ["instances", `${job.letters} (machine ${job.machineId})`],
         ] as const)
-      : ([["dead letters", `${job.letters} of ${job.subjects} subject(s)`]] as const)),
+      : ([["dead letters", `${job.letters}, across ${job.subjects} subject(s)`]] as const)),
     ["succeeded", String(job.succeeded)],
     ["failed", String(job.failed)],
     ["held back", String(job.held)],
@@ -40,7 +40,7 @@ export function jobText(job: ReplayJobView): string {
 
 export function jobsText(jobs: readonly ReplayJobView[]): string {
   return tableText(
-    ["JOB", "STATE", "KIND", "LETTERS", "SUCCEEDED", "FAILED", "WAITING", "BY", "CREATED"],
+    ["JOB", "STATE", "KIND", "TOTAL", "SUCCEEDED", "FAILED", "WAITING", "BY", "CREATED"],
     jobs.map((job) => [
       job.id,
       job.state,
@@ -71,7 +71,7 @@ export function itemsText(items: readonly ReplayItemView[]): string {
     return tableText(["SUBJECT", "STATE", "OUTCOME", "REASON"], rows, "");
   }
   return tableText(
-    ["LETTER", "SUBJECT", "STATE", "OUTCOME", "CAUSE"],
+    ["DEAD LETTER", "SUBJECT", "STATE", "OUTCOME", "CAUSE"],
     items.map((item) => [
       item.letterId,
       item.subject ?? "-",

@@ -41,7 +41,6 @@ export function instanceReportText(report: InstanceReport): string {
     ...kept.timers.map(({ label }) => ["keeps timer", label] as const),
     ...contextChanges.map((change) => ["context", changeText(change)] as const),
     ...resolves.map((id) => ["resolves", `dead letter ${id}`] as const),
-    ...(report.error === undefined ? [] : [["error", report.error.message] as const]),
   ]);
 }
 
@@ -60,7 +59,7 @@ function fieldsOf(kind: string, report: ReplayReport | InstanceReport): readonly
   const { before, after, outcome } = report;
   const states = (list: readonly string[] | undefined) => list?.join(", ") ?? "-";
   return [
-    [report.dryRun ? `dry run of a ${kind}` : kind, outcome],
+    [report.dryRun ? `${kind} (dry run)` : kind, outcome],
     ["subject", report.subject],
     ...(report.machineId === undefined ? [] : [["machine", report.machineId] as const]),
     ...(after === undefined
@@ -68,8 +67,15 @@ function fieldsOf(kind: string, report: ReplayReport | InstanceReport): readonly
       : [["states", `${states(before?.states)} → ${states(after.states)}`] as const]),
     ...report.effects.map(({ src }) => ["calls", src] as const),
     ...report.publications.map(({ type }) => ["publishes", type] as const),
-    ...report.branches.map((branch) => [`if it ${branch.when}`, states(branch.states)] as const),
+    ...report.branches.map(
+      (branch) =>
+        [
+          branch.when === "answers" ? "if it succeeds" : "if it fails",
+          states(branch.states),
+        ] as const,
+    ),
     ...report.warnings.map((warning) => ["warning", warning] as const),
     ...report.refusals.map((refusal) => ["refused", refusal] as const),
+    ...(report.error === undefined ? [] : [["error", report.error.message] as const]),
   ];
 }

@@ -99,6 +99,40 @@ describe("sagascope dlq unseal", () => {
 });
 
 describe("sagascope seal-keys", () => {
+  it.each([
+    ["the right key", OLD, "ok", "can be decrypted", "current"],
+    [
+      "another secret under its id",
+      `k1:${generateSealKey()}`,
+      "problem",
+      "'k1' has the wrong secret",
+      "wrong secret",
+    ],
+    ["no key of its id", NEW, "problem", "'k1' is missing", "no: its payloads"],
+  ])("and doctor test a stored original against %s", async (_what, keys, state, found, listed) => {
+    const { stdout } = await cli(keys, "doctor", "--json");
+    expect(json(stdout).findings).toContainEqual(
+      expect.objectContaining({
+        what: "sealed originals",
+        state,
+        found: expect.stringContaining(found),
+      }),
+    );
+    expect((await cli(keys, "seal-keys", "list")).stdout).toMatch(new RegExp(`k1 +1 +${listed}`));
+  });
+
+  it("gives keys of one day different ids", async () => {
+    const idOfNew = async () =>
+      parseSealKeys((await cli(undefined, "seal-keys", "new")).stdout).currentKeyId;
+    expect(await idOfNew()).not.toBe(await idOfNew());
+  });
+
+  it("a dry run of a replay that would fail again prints the error", async () => {
+    const { stdout } = await withKeys(OLD, () => cli(OLD, "dlq", "replay", letterId));
+    expect(stdout).toMatch(/^replay \(dry run\) +dead_lettered$/m);
+    expect(stdout).toMatch(/^error +\S/m);
+  });
+
   it("rotates: the new key opens everything once it is sealed again, and the old one may go", async () => {
     const made = await cli(undefined, "seal-keys", "new", "--id", "k9");
     expect(() => parseSealKeys(made.stdout)).not.toThrow();

@@ -20,5 +20,8 @@ export function createClient(options: ClientOptions): Client {
   >;
   if (databaseUrl && !url) return createPostgresClient(options as DatabaseClientOptions);
   if (url && !databaseUrl) return createHttpClient(options as HttpClientOptions);
-  throw new InvalidConfigError("createClient", "needs either { databaseUrl } or { url, token }");
+  throw new InvalidConfigError(
+    "createClient",
+    "needs either { databaseUrl } or { url, token }, with a URL that is not empty",
+  );
 }

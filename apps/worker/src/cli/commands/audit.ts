@@ -166,7 +166,7 @@ async function walkChain(
 
 function rowsText(rows: readonly AuditView[]): string {
   return tableText(
-    ["ROW", "AT", "WHO", "WHAT", "TARGET", "OUTCOME", "REASON"],
+    ["ROW", "AT", "ACTOR", "ACTION", "TARGET", "OUTCOME", "REASON"],
     rows.map((row) => [
       row.seq,
       row.at,

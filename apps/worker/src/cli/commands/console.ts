@@ -41,7 +41,7 @@ export const consoleCommand: Command = {
       stop: signal,
       note: (text) => output.note(`sagascope: ${text}`),
       onReady: ({ url, welcomeUrl }) => {
-        const welcome = welcomeUrl ? `\nFirst sign-in, once: ${welcomeUrl}` : "";
+        const welcome = welcomeUrl ? `\nOne-time sign-in link: ${welcomeUrl}` : "";
         output.result({ url, welcomeUrl }, `The console is ready: ${url}${welcome}`);
       },
     });

@@ -101,7 +101,7 @@ function wouldLines(would: {
 
 function groupsText(groups: readonly LetterGroup[]): string {
   return tableText(
-    ["FINGERPRINT", "OPEN", "LETTERS", "FAILED AGAIN", "CAUSE", "LAST SEEN", "ASSIGNEE"],
+    ["FINGERPRINT", "OPEN", "TOTAL", "FAILED AGAIN", "CAUSE", "LAST SEEN", "ASSIGNEE"],
     groups.map((group) => [
       group.fingerprint,
       String(group.open),

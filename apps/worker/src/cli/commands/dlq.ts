@@ -123,7 +123,7 @@ function editOf(options: Invocation["options"]): Pick<LetterAct, "edit"> {
 
 function lettersText(letters: readonly LetterSummary[]): string {
   return tableText(
-    ["ID", "REASON", "MACHINE", "SUBJECT", "EVENT", "TRIES", "CAPTURED", "RESOLVED"],
+    ["ID", "REASON", "MACHINE", "SUBJECT", "EVENT", "ATTEMPTS", "CAPTURED", "RESOLVED"],
     letters.map((letter) => [
       letter.id,
       letter.reason,
@@ -149,7 +149,7 @@ function letterText(letter: LetterView): string {
     ["subject", letter.subject],
     ["event", letter.eventType],
     ["states", letter.states.join(", ") || "-"],
-    ["tries", String(letter.attempts)],
+    ["attempts", String(letter.attempts)],
     ["seen", `${letter.occurrences} time(s), last ${timeText(letter.lastSeenAt)}`],
     ["captured", timeText(letter.capturedAt)],
     ["resolved", timeText(letter.resolvedAt)],

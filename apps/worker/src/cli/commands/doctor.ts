@@ -8,8 +8,9 @@ import { argumentsOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
 import { findDatabaseUrl } from "../database-url.ts";
 import { CommandFailedError } from "../errors.ts";
+import { findRing } from "./seal-keys.ts";
 
-const MARKS = { ok: "ok     ", warning: "look at", problem: "PROBLEM" } as const;
+const MARKS = { ok: "ok     ", warning: "warning", problem: "PROBLEM" } as const;
 
 /** `sagascope doctor`: exit code 0 if nothing is wrong, warnings included; 1 if something does not work. */
 export const doctor: Command = {
@@ -58,6 +59,7 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
   const { problem } = await import("../../services/doctor/finding.ts");
   const { env, variables } = invocation;
   const databaseUrl = findDatabaseUrl(invocation);
+  const ring = await findRing(invocation).catch(() => undefined); // malformed keys are a finding of their own
   const address = env.askedConsole ?? env.consoleUrl;
   const database =
     databaseUrl === undefined
@@ -68,7 +70,7 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
             "set DATABASE_URL, or start 'sagascope up'",
           ),
         ]
-      : await checkDatabaseState(databaseUrl, env.directDatabaseUrl);
+      : await checkDatabaseState(databaseUrl, env.directDatabaseUrl, ring);
   const issuer = variables.SAGASCOPE_OIDC_ISSUER || undefined;
   const services = await Promise.all([
     ...(address === undefined ? [] : [checkConsole(address)]),

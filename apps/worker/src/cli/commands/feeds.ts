@@ -151,7 +151,7 @@ function stateText(feed: FeedView): string {
   if (!feed.declared) return "no longer declared";
   if (feed.streamState !== "open") return "its topic is being sequenced";
   if (feed.lastError !== null) return `fails: ${feed.lastError.message}`;
-  return feed.leader === null ? "no worker runs it" : "runs";
+  return feed.leader === null ? "no worker runs it" : "running";
 }
 
 function holderText({ topic, pid, application, openSince, now }: FeedHolder): string {

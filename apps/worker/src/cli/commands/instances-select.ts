@@ -117,7 +117,7 @@ function selectionText({
     ["action", JSON.stringify(action)],
     [
       "instances",
-      `${instances} of ${machineId}${instances === 0 ? "" : `: ${sample.join(", ")}${more}`}`,
+      `${instances} (machine ${machineId})${instances === 0 ? "" : `: ${sample.join(", ")}${more}`}`,
     ],
     ["as of", timeText(new Date(cutOffAt))],
     ["hash", hash],

@@ -52,7 +52,7 @@ export const outboxLetters: Command = {
 
 function rowsText(letters: readonly OutboxLetterView[]): string {
   return tableText(
-    ["ID", "TOPIC", "KEY", "TRIES", "REASON", "WRITTEN AT", "ERROR"],
+    ["ID", "TOPIC", "KEY", "ATTEMPTS", "REASON", "WRITTEN AT", "ERROR"],
     letters.map(({ id, topic, key, attempts, reason, createdAt, error }) => [
       ...[id, topic, key ?? "", String(attempts), reason ?? "", createdAt.toISOString()],
       error ?? "",

@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { SealKeyRing } from "@sagascope/core";
@@ -15,11 +16,14 @@ export const sealKeysList: Command = {
   usage: "",
   options: {},
   run: async (invocation) => {
-    const { listSealKeyUse } = await import("@sagascope/core/postgres");
+    const { listSealKeyUse, listUnusableSealKeys } = await import("@sagascope/core/postgres");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const ring = await findRing(invocation);
-    const used = await withDatabase(invocation, (sql) => listSealKeyUse(sql));
+    const { used, unusable } = await withDatabase(invocation, async (sql) => ({
+      used: await listSealKeyUse(sql),
+      unusable: ring === undefined ? [] : await listUnusableSealKeys(sql, ring),
+    }));
     const known = ring?.keyIds ?? [];
     const ids = [...new Set([...known, ...used.map(({ keyId }) => keyId)])];
     const keys = ids.map((keyId) => ({
@@ -27,13 +31,20 @@ export const sealKeysList: Command = {
       letters: used.find((use) => use.keyId === keyId)?.letters ?? 0,
       inRing: known.includes(keyId),
       current: keyId === ring?.currentKeyId,
+      ...(known.includes(keyId) && unusable.includes(keyId) ? { wrongSecret: true } : {}),
     }));
-    const lines = keys.map(({ keyId, letters, inRing, current }) => [
+    const lines = keys.map(({ keyId, letters, inRing, current, wrongSecret }) => [
       keyId,
       String(letters),
-      current ? "current" : inRing ? "yes" : "no: its payloads cannot be decrypted",
+      wrongSecret
+        ? "wrong secret: its payloads cannot be decrypted"
+        : current
+          ? "current"
+          : inRing
+            ? "yes"
+            : "no: its payloads cannot be decrypted",
     ]);
-    const text = tableText(["KEY", "LETTERS", "IN KEY RING"], lines, "no keys");
+    const text = tableText(["KEY", "DEAD LETTERS", "IN KEY RING"], lines, "no keys");
     invocation.output.result({ count: keys.length, keys }, text);
   },
 };
@@ -43,12 +54,12 @@ export const sealKeysNew: Command = {
   summary: "Generate a key for SAGASCOPE_SEAL_KEYS; list it before the existing keys.",
   usage: "[--id k2]",
   options: { id: { type: "string" } },
-  help: { id: "key id (default: based on today's date)" },
+  help: { id: "key id (default: today's date and a random suffix)" },
   run: async ({ options, positionals, output }) => {
     const { generateSealKey, parseSealKeys } = await import("@sagascope/core");
     argumentsOf(positionals, []);
-    const id =
-      textOf(options, "id") ?? `k${new Date().toISOString().slice(0, 10).replaceAll("-", "")}`;
+    const day = new Date().toISOString().slice(0, 10).replaceAll("-", "");
+    const id = textOf(options, "id") ?? `k${day}${randomBytes(3).toString("hex")}`;
     const entry = `${id}:${generateSealKey()}`;
     parseSealKeys(entry);
     output.result({ key: entry }, entry);

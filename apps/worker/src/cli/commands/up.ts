@@ -121,7 +121,7 @@ function readyText({ url, welcomeUrl, demo }: ReadyHouse, project: string): stri
   return [
     "",
     `  Sagascope is ready:  ${url}`,
-    ...(welcomeUrl ? [`  First sign-in, once: ${welcomeUrl}`] : []),
+    ...(welcomeUrl ? [`  One-time sign-in link: ${welcomeUrl}`] : []),
     "",
     `  ${demo === "none" ? `Running ${project}.` : DEMO_TEXT[demo]}`,
     "  Ctrl-C stops everything.",

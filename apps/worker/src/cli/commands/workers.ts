@@ -58,7 +58,7 @@ function workersText(workers: readonly WorkerView[]): string {
       `${worker.shards}/${worker.shardsInAll}`,
       ageText(worker.now.getTime() - worker.heartbeatAt.getTime()),
       worker.version,
-      worker.stoppedAt === null ? "runs" : "stopped",
+      worker.stoppedAt === null ? "running" : "stopped",
     ]),
     "no workers",
   );

@@ -1,4 +1,11 @@
-import { CONSOLE_POOL, fromPg, listStalledWork, openPool } from "@sagascope/core/postgres";
+import type { SealKeyRing } from "@sagascope/core";
+import {
+  CONSOLE_POOL,
+  fromPg,
+  listStalledWork,
+  listUnusableSealKeys,
+  openPool,
+} from "@sagascope/core/postgres";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
 import { checkDatabase } from "../up/check-database.ts";
@@ -13,6 +20,7 @@ const DIFFERENCES_SHOWN = 3;
 export async function checkDatabaseState(
   databaseUrl: string,
   directUrl?: string,
+  ring?: SealKeyRing,
 ): Promise<readonly Finding[]> {
   try {
     await checkDatabase(databaseUrl);
@@ -21,19 +29,38 @@ export async function checkDatabaseState(
     return [problem("database", (error as Error).message, mend)];
   }
   const pool = openPool(databaseUrl, CONSOLE_POOL);
-  const found = [ok("database", "answers")];
+  const found = [ok("database", "reachable")];
   try {
     found.push(...(await checkConnections(databaseUrl, directUrl)));
     const schema = await checkTables(pool);
     found.push(await checkClock(pool), schema);
     if (schema.state === "problem") return found;
-    return [...found, ...(await checkPeople(pool)), ...(await checkProgress(pool))];
+    return [
+      ...found,
+      ...(await checkPeople(pool)),
+      ...(await checkProgress(pool)),
+      ...(ring === undefined ? [] : [await checkOriginals(pool, ring)]),
+    ];
   } catch (error) {
     const fix = "check the role's privileges, and the logs of the server and the pooler";
     return [...found, problem("database queries", (error as Error).message, fix)];
   } finally {
     await pool.end();
   }
+}
+
+async function checkOriginals(pool: pg.Pool, ring: SealKeyRing): Promise<Finding> {
+  const what = "sealed originals";
+  const unusable = await listUnusableSealKeys(fromPg(pool), ring);
+  if (unusable.length === 0) return ok(what, "a sample for each key in use can be decrypted");
+  const named = unusable.map(
+    (id) => `'${id}' ${ring.keyIds.includes(id) ? "has the wrong secret" : "is missing"}`,
+  );
+  return problem(
+    what,
+    `cannot be decrypted: key ${named.join(", key ")}`,
+    "add the original keys to SAGASCOPE_SEAL_KEYS",
+  );
 }
 
 async function checkProgress(pool: pg.Pool): Promise<readonly Finding[]> {

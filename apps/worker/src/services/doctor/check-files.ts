@@ -8,7 +8,7 @@ const OTHERS = 0o077;
 /** Whether the files of a data folder are their owner's alone. There is nothing to say where there is no folder. */
 export function checkFiles(dir: string): readonly Finding[] {
   const folder = dataFolderAt(dir);
-  if (modeOf(dir) === undefined) return [ok("data folder", `none at '${dir}'`)];
+  if (modeOf(dir) === undefined) return [ok("data folder", `not present at '${dir}'`)];
   if (path.sep !== "/")
     return [
       warning(

@@ -15,7 +15,7 @@ export function checkSealKeys(text: string | undefined): Finding {
   }
   try {
     const { keyIds, currentKeyId } = parseSealKeys(text);
-    return ok(what, `${keyIds.length}, of which '${currentKeyId}' seals`);
+    return ok(what, `${keyIds.length}; the current key is '${currentKeyId}'`);
   } catch (error) {
     return problem(what, (error as Error).message, "generate one with 'sagascope seal-keys new'");
   }
@@ -52,6 +52,6 @@ export function checkPublicUrl(url: string | undefined, host: string): Finding {
   }
   if (url.startsWith("https:")) return ok(what, "https; cookies are sent only over TLS");
   const { hostname } = new URL(url);
-  if (hostname === "localhost" || hostname === "127.0.0.1") return ok(what, "this machine");
+  if (hostname === "localhost" || hostname === "127.0.0.1") return ok(what, "loopback only");
   return warning(what, "http: passwords and cookies can be read in transit", "use https");
 }

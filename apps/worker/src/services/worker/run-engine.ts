@@ -27,6 +27,7 @@ import { migrate } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type { Env } from "../../env.ts";
 import { enginePace } from "./engine-pace.ts";
+import { logDeadLetters } from "./log-dead-letters.ts";
 import { readProcessFacts } from "./process-facts.ts";
 import { aborted, atMost, unlessAborted } from "./waits.ts";
 
@@ -142,6 +143,7 @@ function assemble(
     ...{ project, charts, stores, feeds, keys, logger, retention },
     ...enginePace(env.pace),
     ...facts,
+    onResult: logDeadLetters(logger),
   });
   return { engine, workerId };
 }

@@ -89,7 +89,7 @@ function decodeBatch(request: HttpEventRequest, maxBytes: number): Envelope[] {
 function decodeBinary(request: HttpEventRequest, headers: ReadonlyMap<string, string>): Envelope {
   const attributes = attributeHeadersOf(headers);
   if (attributes.length === 0) {
-    const problem = `the request is no CloudEvent: send ${STRUCTURED_TYPE}, ${BATCH_TYPE}, or ce- headers`;
+    const problem = `the request is not a CloudEvent: send ${STRUCTURED_TYPE}, ${BATCH_TYPE}, or ce- headers`;
     throw new HttpEventRefusedError(415, problem, { field: "content-type" });
   }
   return decodeBinaryEvent(attributes, headers.get("content-type"), request.body, request);

@@ -54,7 +54,9 @@ export function unseal(ring: SealKeyRing, sealed: Uint8Array, aad: string | Uint
   try {
     return Buffer.concat([decipher.update(ciphertext), decipher.final()]);
   } catch {
-    throw new SealBrokenError("they were changed, or sealed for something else");
+    throw new SealBrokenError(
+      "the key is wrong, or the data is corrupted or belongs to another record",
+    );
   }
 }
 

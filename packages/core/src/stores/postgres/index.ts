@@ -86,6 +86,7 @@ export {
   type LetterView,
   listLetters,
 } from "./dead-letters/list-letters.ts";
+export { listUnusableSealKeys } from "./dead-letters/list-unusable-seal-keys.ts";
 export {
   type LetterBucket,
   type LetterSpans,
