@@ -1,7 +1,7 @@
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { NextConfig } from "next";
 import { PHASE_DEVELOPMENT_SERVER } from "next/constants.js";
-import { NO_FRAMES, SAFE_HEADERS } from "./src/server/http/security-headers.ts";
 
 /** How the console is built: workspace packages are compiled with it, database drivers stay outside the bundle. */
 const config = (phase: string): NextConfig => ({
@@ -34,13 +34,19 @@ const config = (phase: string): NextConfig => ({
   // The types are checked by `npm run check`; a build at the first `npm start` should not pay for it again.
   typescript: { ignoreBuildErrors: true },
   headers: async () => [
-    { source: "/:path*", headers: listOf(SAFE_HEADERS) },
-    { source: "/((?!asyncapi-viewer/).*)", headers: listOf(NO_FRAMES) },
+    { source: "/:path*", headers: HEADERS.filter(({ key }) => key !== FRAMES) },
+    { source: "/((?!asyncapi-viewer/).*)", headers: HEADERS.filter(({ key }) => key === FRAMES) },
   ],
 });
 
-function listOf(headers: Readonly<Record<string, string>>): { key: string; value: string }[] {
-  return Object.entries(headers).map(([key, value]) => ({ key, value }));
-}
+/** For every response; `proxy.ts` adds each page's content security policy. Next would resolve an import against the working directory. */
+const HEADERS = Object.entries<string>(
+  JSON.parse(
+    readFileSync(path.join(import.meta.dirname, "src/server/http/security-headers.json"), "utf8"),
+  ),
+).map(([key, value]) => ({ key, value }));
+
+/** Not sent with the AsyncAPI viewer, whose own policy allows only the console to frame it. */
+const FRAMES = "x-frame-options";
 
 export default config;

@@ -7,7 +7,7 @@ import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { createMachine } from "xstate";
 import { readBody } from "../http/read-body.ts";
-import { NO_FRAMES, SAFE_HEADERS } from "../http/security-headers.ts";
+import SECURITY_HEADERS from "../http/security-headers.json" with { type: "json" };
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 
 const LEFT_TO_NEXT = 418;
@@ -95,7 +95,7 @@ it("answers 202 once the event is stored, with the console's security headers", 
   const response = await send("één");
   expect(await stored("één")).toBe(1);
   expect([response.status, await response.json()]).toEqual([202, { accepted: 1, ids: ["één"] }]);
-  expect(Object.fromEntries(response.headers)).toMatchObject({ ...SAFE_HEADERS, ...NO_FRAMES });
+  expect(Object.fromEntries(response.headers)).toMatchObject({ ...SECURITY_HEADERS });
 });
 
 it("takes binary mode, and reads the query", async () => {

@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { ApiRequest, JsonAnswer } from "../http/api-exchange.ts";
 import { logError } from "../http/log.ts";
-import { NO_FRAMES, SAFE_HEADERS } from "../http/security-headers.ts";
+import SECURITY_HEADERS from "../http/security-headers.json" with { type: "json" };
 import { findDirectHandler } from "./direct-routes.ts";
 
-const HEADERS = { ...SAFE_HEADERS, ...NO_FRAMES, "content-type": "application/json" };
+const HEADERS = { ...SECURITY_HEADERS, "content-type": "application/json" };
 
 /**
  * Serve the event endpoint and the client API without the Next.js router, which costs several times as much CPU as storing an event.

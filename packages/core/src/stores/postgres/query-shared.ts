@@ -28,7 +28,8 @@ export function queryShared<Row extends object>(
 
   const run = async (): Promise<readonly Row[]> => {
     // Requests arrive in bursts, so wait for the rest of this turn even if nothing is in flight.
-    await (latest?.rows.catch(() => undefined) ?? new Promise((resolve) => setImmediate(resolve)));
+    await (latest?.rows.catch(() => undefined) ??
+      new Promise<void>((resolve) => setImmediate(resolve)));
     execution.hasStarted = true;
     try {
       return await sql.query<Row>(operation, text, [key]);
