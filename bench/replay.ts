@@ -17,7 +17,7 @@ const { values } = parseArgs({
   options: {
     rounds: { type: "string", default: "3" },
     transitions: { type: "string", default: "20000" },
-    replayed: { type: "string", default: "10000" },
+    replayed: { type: "string", default: "20000" },
     letters: { type: "string" },
     subjects: { type: "string", default: "2000" },
     parallel: { type: "string", default: "default,500" },
@@ -101,6 +101,7 @@ async function runRound(): Promise<Round> {
 
 const rounds: Round[] = [];
 try {
+  await inNewDatabase(measureTransitions); // a cold baseline would flatter the first round
   while (rounds.length < roundCount) rounds.push(await runRound());
 } finally {
   await databases.close();

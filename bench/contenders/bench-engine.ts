@@ -6,6 +6,7 @@ import {
   type Envelope,
   type JsonObject,
   type Project,
+  type SealKeyRing,
 } from "@sagascope/core";
 import {
   fromPg,
@@ -46,7 +47,11 @@ export interface BenchEngine {
 }
 
 /** Migrate the database and register the project; nothing works before `start`. */
-export async function openBenchEngine(databaseUrl: string, project: Project): Promise<BenchEngine> {
+export async function openBenchEngine(
+  databaseUrl: string,
+  project: Project,
+  keys?: SealKeyRing,
+): Promise<BenchEngine> {
   await migrate(databaseUrl);
   const pool = new pg.Pool({ connectionString: databaseUrl, max: PUBLISHER_CONNECTIONS_MAX });
   const pools = openEnginePools(databaseUrl, console.error);
@@ -64,7 +69,7 @@ export async function openBenchEngine(databaseUrl: string, project: Project): Pr
       effectLeaseMs: EFFECT_LEASE_MS,
       logger,
     }),
-    keys: undefined,
+    keys,
     logger,
     host: "bench",
     pid: process.pid,

@@ -1,10 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { generateSealKey, parseSealKeys, type SealKeyRing } from "@sagascope/core";
 import {
   freezeSelection,
   fromPgPool,
   type SqlPool,
   startReplayJob,
 } from "@sagascope/core/postgres";
+import { seal } from "../../packages/core/src/kernel/seal/seal.ts";
 import { openBenchEngine } from "../contenders/bench-engine.ts";
 import { benchProject, COMMANDS, COUNT_AND_PUBLISH } from "../contenders/bench-project.ts";
 import type { ServerCpu } from "../server-cpu.ts";
@@ -13,17 +15,17 @@ import { type Timing, timed } from "./timed.ts";
 const POLL_MS = 50;
 const IS_RUNNING = "SELECT FROM sagascope.replay_job WHERE id = $1 AND state = 'running'";
 
-/** Dead letters of the event that the transition benchmark sends. The first `$3` share a cause. */
+const WRITE_AT_ONCE = 10_000;
+
+/** Dead letters of the event that the transition benchmark sends, with sealed originals. The first `$6` share a cause. */
 const WRITE_LETTERS = `
   INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, machine_id, subject, topic,
-    event_type, envelope_id, attempts, errors, fingerprint, cause_title, envelope, captured_at)
+    event_type, envelope_id, attempts, errors, fingerprint, cause_title, envelope, sealed, seal_key_id, captured_at)
   SELECT 'l-' || n, $4, 'ledger', 'envelope:e-' || n, 'envelope', 'max_attempts', 'ledger',
-    's-' || n % $2::int, $5, $6::text, 'e-' || n, 5, '[]',
-    CASE WHEN n <= $3::int THEN 'fixed' ELSE 'open' END, 'the bank is unavailable',
-    json_build_object('specversion', '1.0', 'id', 'e-' || n, 'type', $6::text, 'source', '/bench', 'subject',
-      's-' || n % $2::int, 'data', json_build_object('n', n)),
+    envelope::json ->> 'subject', '${COMMANDS}', '${COUNT_AND_PUBLISH}', 'e-' || n, 5, '[]',
+    CASE WHEN n <= $6::int THEN 'fixed' ELSE 'open' END, 'the bank is unavailable', envelope::json, sealed, $5,
     clock_timestamp() - interval '1 day' + n * interval '1 millisecond'
-  FROM generate_series(1, $1::int) n`;
+  FROM unnest($1::int[], $2::text[], $3::bytea[]) AS l (n, envelope, sealed)`;
 
 const COUNT_WORK = `
   SELECT (SELECT count(*) FROM sagascope.dead_letter WHERE resolution = 'replayed')::int AS resolved,
@@ -57,13 +59,13 @@ export async function measureReplay(
   task: ReplayTask,
   serverCpu: ServerCpu,
 ): Promise<ReplayTimings> {
-  const { letters, subjects, replayed, parallel } = task;
+  const { replayed, parallel } = task;
   const project = benchProject(async () => {});
-  const engine = await openBenchEngine(databaseUrl, project);
+  const keys = parseSealKeys(`bench:${generateSealKey()}`);
+  const engine = await openBenchEngine(databaseUrl, project, keys);
   try {
     const sql = fromPgPool(engine.pool);
-    const names = [project.name, COMMANDS, COUNT_AND_PUBLISH];
-    await engine.pool.query(WRITE_LETTERS, [letters, subjects, replayed, ...names]);
+    await writeLetters(sql, project.name, keys, task);
     await engine.pool.query("ANALYZE sagascope.dead_letter");
     const actor = "bench";
     const [freeze, { id: selectionId, hash }] = await timed(serverCpu, () =>
@@ -86,6 +88,37 @@ export async function measureReplay(
     return { freeze, start, replay };
   } finally {
     await engine.close();
+  }
+}
+
+async function writeLetters(
+  sql: SqlPool,
+  project: string,
+  keys: SealKeyRing,
+  task: ReplayTask,
+): Promise<void> {
+  for (let from = 1; from <= task.letters; from += WRITE_AT_ONCE) {
+    const length = Math.min(WRITE_AT_ONCE, task.letters - from + 1);
+    const numbers = Array.from({ length }, (_one, at) => from + at);
+    const envelopes = numbers.map((n) =>
+      JSON.stringify({
+        specversion: "1.0",
+        id: `e-${n}`,
+        type: COUNT_AND_PUBLISH,
+        source: "/bench",
+        subject: `s-${n % task.subjects}`,
+        data: { n },
+      }),
+    );
+    const sealed = envelopes.map((text, at) => seal(keys, Buffer.from(text), `l-${from + at}`));
+    await sql.query("write dead letters", WRITE_LETTERS, [
+      numbers,
+      envelopes,
+      sealed,
+      project,
+      keys.currentKeyId,
+      task.replayed,
+    ]);
   }
 }
 

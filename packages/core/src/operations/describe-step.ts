@@ -32,11 +32,6 @@ export function describeStep(
       ? env.machines.current(machineId)
       : env.machines.version(machineId, instance.chartId);
   return {
-    ...(lookup.kind === "found" ? { machineVersion: lookup.runtime.version } : {}),
-    ...(instance === undefined
-      ? {}
-      : { before: { revision: instance.revision, states: instance.states } }),
-    ...(step === undefined ? {} : { after: { states: step.states, status: step.status } }),
     transitions: step?.transitions ?? [],
     effects: (step?.effects ?? []).map(({ kind, src, ref }) => ({ kind, src, ref })),
     publications: (step?.publications ?? []).map(({ type, data }) =>
@@ -45,6 +40,11 @@ export function describeStep(
     timers: (step?.timers ?? []).map(({ label, delayMs }) => ({ label, delayMs })),
     contextChanges:
       step === undefined ? [] : changesOf(show(contextOf(instance?.snapshot)), show(step.context)),
+    ...(lookup.kind === "found" ? { machineVersion: lookup.runtime.version } : {}),
+    ...(instance === undefined
+      ? {}
+      : { before: { revision: instance.revision, states: instance.states } }),
+    ...(step === undefined ? {} : { after: { states: step.states, status: step.status } }),
     ...(plan.error === undefined
       ? {}
       : { error: { name: plan.error.name, message: plan.error.message } }),

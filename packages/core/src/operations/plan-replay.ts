@@ -83,6 +83,9 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
     },
     { done: [], retry: () => [] },
   );
+  // A job's successful replay reports only its outcome: the step is in the instance's history, and describing it again is expensive.
+  const isRoutine =
+    !command.dryRun && command.parameters.jobId !== undefined && plan.outcome === "processed";
   // Node 20 copies fields that override a spread slowly, and a bulk replay does this for every dead letter.
   const report: ReplayReport = Object.assign(
     base,
@@ -93,12 +96,11 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
       ? {}
       : { edit: { envelopeId: replay.edit.envelope.id, changes: replay.edit.changes } },
     { machineId: target.machine },
-    describeStep(env, target.machine, replay.instance, plan),
+    isRoutine
+      ? { checks: checks.checks.filter(({ ok }) => !ok) }
+      : describeStep(env, target.machine, replay.instance, plan),
   );
   if (command.dryRun) return { report, commit: undefined };
-  // Passed checks are half of a report, and a job would store the same ones for every dead letter.
-  const isRoutine = command.parameters.jobId !== undefined && plan.outcome === "processed";
-  if (isRoutine) Object.assign(report, { checks: report.checks.filter(({ ok }) => !ok) });
   return { report, commit: realCommit(replay, plan, report) };
 }
 

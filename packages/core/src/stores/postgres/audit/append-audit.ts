@@ -5,7 +5,7 @@ import {
 } from "../../../operations/audit-chain.ts";
 import type { AuditEntry } from "../../../ports/step-commit.ts";
 import type { Sql, SqlSession } from "../sql.ts";
-import type { Statement, TextRow } from "../statement.ts";
+import { type Statement, type TextRow, toArrayLiteral } from "../statement.ts";
 
 /** One writer at a time: a chain has one end. Taken in a statement of its own, so that the next one sees the last row. */
 const LOCK_CHAIN = "SELECT pg_advisory_xact_lock(727073, 2)::text"; // as text: Prisma cannot read void
@@ -61,7 +61,7 @@ export async function batchWithAudit(
 
 async function insertAfter(sql: Sql, last: LastRow, entries: readonly AuditEntry[]): Promise<void> {
   const rows = linked(entries, last);
-  const column = <Value>(pick: (row: ChainRow) => Value) => rows.map(pick);
+  const column = (pick: (row: ChainRow) => string | null) => toArrayLiteral(rows.map(pick));
   await sql.query("append audit", INSERT_ROWS, [
     column(({ seq }) => seq),
     column(({ at }) => at),
