@@ -74,6 +74,11 @@ describe("causeOf", () => {
       "feed: workers die of the event at position 7, also when it is handed on alone",
       "feed: the event at position 7 crashes workers, even when delivered in isolation",
     ],
+    [
+      "message: handed out 4 times, of which 3 are allowed",
+      "message: delivered 4 times, the limit is 3",
+    ],
+    ["message: handed back by its handler", "message: released by its handler"],
   ])(
     "keeps the group of %j after its rewording, also under a project's rule",
     (former, current) => {

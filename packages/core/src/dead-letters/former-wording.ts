@@ -27,6 +27,11 @@ const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
     /^feed: the event at position (\d+) crashes workers, even when delivered in isolation$/,
     "feed: workers die of the event at position $1, also when it is handed on alone",
   ],
+  [
+    /message: delivered (\d+) times, the limit is (\d+)$/,
+    "message: handed out $1 times, of which $2 are allowed",
+  ],
+  [/message: released by its handler$/, "message: handed back by its handler"],
 ];
 
 /** A message as earlier releases worded it. Causes are computed from this, so that rewording an error does not split its group. */

@@ -6,7 +6,7 @@ export class DeliveriesSpentError extends SagascopeError {
   readonly fault = "message";
 
   constructor(deliveries: number, deliveriesMax: number) {
-    super(`message: handed out ${deliveries} times, of which ${deliveriesMax} are allowed`);
+    super(`message: delivered ${deliveries} times, the limit is ${deliveriesMax}`);
   }
 }
 
@@ -26,7 +26,7 @@ export class MessageHandedBackError extends SagascopeError {
   readonly fault = "message";
 
   constructor() {
-    super("message: handed back by its handler");
+    super("message: released by its handler");
   }
 }
 

@@ -240,7 +240,7 @@ describe("a bulk action on instances", () => {
       "--wait",
       "1m",
     );
-    expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("2 of order") });
+    expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("2 (machine order)") });
     const { rows } = await api().instances.list({ filter: { machine: "order", version: "2" } });
     expect(rows.map(({ subject }) => subject).sort()).toEqual(subjects);
   });

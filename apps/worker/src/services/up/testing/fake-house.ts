@@ -15,7 +15,9 @@ const SERVE_HEALTH = `require("node:http").createServer((request, response) => r
 
 /** A program that writes its process id where the tests look for it. */
 function program(name: string, script: string) {
-  const notePid = `require("node:fs").writeFileSync("${dir}/${name}.pid", String(process.pid))`;
+  const file = `${dir}/${name}.pid`;
+  // Renamed into place, so that a test never reads an empty file.
+  const notePid = `const fs = require("node:fs"); fs.writeFileSync("${file}.new", String(process.pid)); fs.renameSync("${file}.new", "${file}")`;
   return { args: ["-e", `${notePid};${script}`], cwd: dir };
 }
 
