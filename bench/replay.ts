@@ -1,5 +1,4 @@
 /** Bulk replay against the engine's transitions per second; see bench/README.md. `DATABASE_URL=… npx tsx bench/replay.ts` */
-import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import pg from "pg";
 import { openDatabases } from "./comparison/databases.ts";
@@ -9,9 +8,6 @@ import { openContender } from "./contenders/sagascope.ts";
 import { measureReplay, type ReplayTimings } from "./replaying/measure-replay.ts";
 import { type Timing, timed } from "./replaying/timed.ts";
 import { openServerCpu } from "./server-cpu.ts";
-
-/** A pool's `end` resolves before its connections have closed, and dropping their database would fail them. */
-const CLOSE_MS = 250;
 
 const { values } = parseArgs({
   options: {
@@ -57,7 +53,6 @@ async function inNewDatabase<Result>(run: (url: string) => Promise<Result>): Pro
   try {
     return await run(url);
   } finally {
-    await sleep(CLOSE_MS);
     await databases.drop(name);
   }
 }

@@ -3,12 +3,13 @@ import { randomBytes } from "node:crypto";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { ROOT } from "../../apps/worker/src/installation.ts";
+import { findFreePort } from "../../apps/worker/src/services/processes/free-port.ts";
 import { buildConsole } from "../../apps/worker/src/services/up/build-console.ts";
 import { NEXT_ENV } from "../../apps/worker/src/services/up/house-settings.ts";
 import { consoleProgram, findBuildProgram } from "../../apps/worker/src/services/up/programs.ts";
 import { waitForHealth } from "../../apps/worker/src/services/up/wait-for-health.ts";
 import { secondsOf } from "../server-cpu.ts";
-import { findFreePort, stopperOf } from "./child-servers.ts";
+import { stopperOf } from "./child-servers.ts";
 
 const START_MS = 60_000;
 /** The largest value allowed. The default, 1,000 requests per second and token, would be all that a benchmark measures. */

@@ -1,6 +1,5 @@
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
 
 const children = new Set<ChildProcess>();
 process.once("exit", () => {
@@ -15,13 +14,4 @@ export function stopperOf(child: ChildProcess): () => Promise<void> {
     child.kill("SIGKILL");
     await ended;
   };
-}
-
-/** A loopback port that nothing listens on. */
-export async function findFreePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
 }

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
 import pg from "pg";
+import { findFreePort } from "../../apps/worker/src/services/processes/free-port.ts";
 import { NEXT_ENV } from "../../apps/worker/src/services/up/house-settings.ts";
 import { consoleProgram } from "../../apps/worker/src/services/up/programs.ts";
 import { migrate } from "../../prisma/src/migrate.ts";
@@ -10,14 +10,6 @@ import { ROOT } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
 
 const NAME = "console_alone";
-
-async function findFreePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
-}
 
 test("a built console without a worker evaluates alerts, and takes events without the Next.js router", async ({
   house,

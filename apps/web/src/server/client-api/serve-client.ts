@@ -85,6 +85,7 @@ export const answerResult: Answer = operation(
   },
 );
 
+// The same handlers, for the routes in `app/api/v1`.
 export const serveStart: Serve = forNext(answerStart);
 export const serveSend: Serve = forNext(answerSend);
 export const serveGet: Serve = forNext(answerGet);
