@@ -6,7 +6,7 @@ export const WAITING_MAX = 2_000;
 
 /**
  * Keeps a backlog of service calls in the store. Once too many wait in memory, new calls are released and claimed in order as slots
- * become free, until a claim finds no more.
+ * become free, until a claim finds no more. Pausing deliveries instead would let one slow service delay every machine.
  */
 export interface CallBacklog {
   /** Whether to release this call instead of holding it behind `waiting` others. */

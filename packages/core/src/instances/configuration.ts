@@ -6,7 +6,7 @@ import type { Configuration, ConfigurationParts, StepPlan } from "./step-plan-ty
 /** Configurations a machine is remembered in; beyond that all are forgotten, and learnt anew. */
 const CONFIGURATIONS_MAX = 1_000;
 
-/** What was learnt of the steps of one machine. */
+/** The cached steps of one machine. Not a `WeakMap` keyed by snapshot, which costs too much garbage collection. */
 export interface StepMemory {
   /** Of a snapshot of any origin; undefined where no step has led to it. */
   find(snapshot: JsonValue): Configuration | undefined;

@@ -10,7 +10,8 @@ import { parsedDocument } from "../reads/asyncapi/parsed-document.ts";
 /**
  * A document in the official viewer of AsyncAPI, as a page for a frame. The viewer compiles schemas to code when it is loaded,
  * which the console's own policy forbids, and shows what anybody may have written: so it runs in a sandbox without an origin,
- * where there is no cookie, no storage and no way to ask the console for anything.
+ * where there is no cookie, no storage and no way to ask the console for anything. A per-route policy would not work,
+ * because client-side navigation keeps the previous page's policy.
  */
 export async function serveViewer(
   doors: { readonly prisma: PrismaClient; readonly pool: pg.Pool },

@@ -10,7 +10,10 @@ import type { ChartMarks } from "../marks/chart-marks.ts";
 import { type ArrowGroup, type ArrowLook, arrowGroups } from "./arrow-groups.ts";
 import { ArrowLabels } from "./arrow-labels.tsx";
 
-/** All arrows of a chart in one drawing, taken ones over untaken ones, labels over all. */
+/**
+ * All arrows of a chart in one drawing, taken ones over untaken ones, labels over all. React Flow only pans and zooms it: a chart can
+ * have hundreds of nested states, too many for React Flow's nodes and edges. `bench/chart-layout.ts` times a 200-state chart.
+ */
 export const ArrowLayer = memo(function ArrowLayer(props: {
   readonly layout: ChartLayout;
   readonly marks: ChartMarks;
