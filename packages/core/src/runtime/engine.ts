@@ -29,7 +29,7 @@ import { requireConnections } from "./require-connections.ts";
 import { type EngineRetention, retentionOf } from "./retention-of.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
 import { watchStore } from "./store-watch.ts";
-import { doUpkeep } from "./upkeep.ts";
+import { upkeepTasks } from "./upkeep.ts";
 import { createRegistration } from "./worker-registration.ts";
 
 /** How often the engine looks after itself. */
@@ -56,14 +56,6 @@ const RELEASE_MS = 3_000;
 export const DEFAULT_EFFECT_CONCURRENCY = 256;
 /** Polling interval of a running job, for its rate limit and for retried service calls that end. */
 const JOB_LOOK_MS = 50;
-/** Between adding up what was counted; whoever reads counts meanwhile sees what is not added up yet, too. */
-const FOLD_MS = 5_000;
-/** A third of a minute, of each of which one record is kept: so that a worker that is late still meets it. */
-const RECORD_MS = 20_000;
-/** Reads add up what changed since: some thousand rows at the very most. */
-const TALLY_MS = 15_000;
-/** How soon a changed searchable field is found. */
-const FIELDS_MS = 1_000;
 /** Time for the server to end what it was told by a session that broke, before its calls are looked for. */
 const DOUBT_WAIT_MS = 500;
 
@@ -234,30 +226,12 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     logger,
     "bulk replays could not be polled",
   );
-  const upkeep = () => doUpkeep(stores.upkeep, options.project.letterRetention, logger);
-  const fields: Repeated = every(
-    options.project.machines.some(({ searchable }) => searchable?.length) ? FIELDS_MS : TALLY_MS,
-    async () => {
-      if (await stores.upkeep.indexFields?.()) fields.runIn(0);
-    },
-    logger,
-    "searchable fields could not be indexed",
-  );
   const repeated: readonly Repeated[] = [
-    fields,
+    ...upkeepTasks(stores.upkeep, options.project, timings.upkeepMs, logger),
     balances,
     promotions,
     every(timings.claimMs, () => commands.poll(), logger, "commands could not be read"),
     jobs,
-    every(TALLY_MS, () => stores.upkeep.foldTallies(), logger, "tallies could not be aggregated"),
-    every(timings.upkeepMs, () => upkeep(), logger, "upkeep failed"),
-    every(FOLD_MS, () => stores.upkeep.foldCounts(), logger, "counts could not be aggregated"),
-    every(
-      RECORD_MS,
-      () => stores.upkeep.recordPipes(),
-      logger,
-      "queue statistics could not be recorded",
-    ),
     retentionOf(options.retention, timings.upkeepMs, logger, stopped.signal),
     claims,
   ];

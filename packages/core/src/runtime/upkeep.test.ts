@@ -28,5 +28,5 @@ it("upkeep that fails in one thing is told, and done in all others", async () =>
   await doUpkeep(store, { resolvedMs: 1 }, { ...silentLogger, warn });
 
   expect(done).toEqual(["counts", "tallies", "receipts", "letters"]);
-  expect(warnings).toMatchObject([{ task: "make partitions" }]);
+  expect(warnings).toMatchObject([{ task: "create partitions" }]);
 });

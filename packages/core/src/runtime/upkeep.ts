@@ -1,6 +1,41 @@
+import { every, type Repeated } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { UpkeepStore } from "../ports/engine-stores.ts";
+import type { Project } from "../projects/define-project.ts";
 import type { LetterRetention } from "../projects/project.ts";
+
+/** Interval for aggregating counts. Reads include the counts that are not aggregated yet. */
+const FOLD_MS = 5_000;
+/** One sample is kept per minute; three attempts let a delayed worker still record it. */
+const RECORD_MS = 20_000;
+/** Interval for aggregating tallies. Reads add the changes since then, a few thousand rows at most. */
+const TALLY_MS = 15_000;
+/** How soon a changed searchable field is found. */
+const FIELDS_MS = 1_000;
+
+/** A worker's periodic maintenance of the store; the caller starts and stops the tasks. */
+export function upkeepTasks(
+  store: UpkeepStore,
+  { machines, letterRetention }: Project,
+  upkeepMs: number,
+  logger: Logger,
+): readonly Repeated[] {
+  const fields: Repeated = every(
+    machines.some(({ searchable }) => searchable?.length) ? FIELDS_MS : TALLY_MS,
+    async () => {
+      if (await store.indexFields?.()) fields.runIn(0);
+    },
+    logger,
+    "searchable fields could not be indexed",
+  );
+  return [
+    fields,
+    every(TALLY_MS, () => store.foldTallies(), logger, "tallies could not be aggregated"),
+    every(upkeepMs, () => doUpkeep(store, letterRetention, logger), logger, "upkeep failed"),
+    every(FOLD_MS, () => store.foldCounts(), logger, "counts could not be aggregated"),
+    every(RECORD_MS, () => store.recordPipes(), logger, "queue statistics could not be recorded"),
+  ];
+}
 
 /**
  * Do the housekeeping, one task after another. One that fails is logged and keeps none of the others from being done: who may make
@@ -12,10 +47,10 @@ export async function doUpkeep(
   logger: Logger,
 ): Promise<void> {
   const tasks: Readonly<Record<string, () => Promise<unknown>>> = {
-    "make partitions": () => store.ensurePartitions(),
-    "forget old counts": () => store.forgetOldCounts(),
-    "roll tallies up": () => store.rollUpTallies(),
-    "forget receipts": () => store.forgetExpiredReceipts(),
+    "create partitions": () => store.ensurePartitions(),
+    "delete old counts": () => store.forgetOldCounts(),
+    "roll up tallies": () => store.rollUpTallies(),
+    "delete expired receipts": () => store.forgetExpiredReceipts(),
     ...(letterRetention === undefined
       ? {}
       : { "purge dead letters": () => store.purgeLetters(letterRetention) }),

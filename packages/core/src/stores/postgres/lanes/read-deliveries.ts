@@ -5,185 +5,19 @@ import type { SqlSession } from "../sql.ts";
 import { type StatementValue, type TextRow, toArrayLiteral } from "../statement.ts";
 import { tokensByShard } from "../tokens-by-shard.ts";
 import type { DeliveryFloor, QueueView } from "./delivery-floor.ts";
-import {
-  DELIVERY_COLUMNS,
-  INSTANCE_COLUMNS,
-  isDeliveryRow,
-  toDeliveryRecord,
-} from "./delivery-row.ts";
+import { isDeliveryRow, toDeliveryRecord } from "./delivery-row.ts";
 import { holdDeliveries } from "./hold-deliveries.ts";
+import {
+  READ_AND_CLAIM,
+  READ_AND_CLAIM_ANY,
+  READ_HEAD,
+  READ_LANES,
+  READ_SHARDS,
+  SKIPPED,
+} from "./read-deliveries-sql.ts";
 
 /** Rows of others and of lanes left out that are looked at for nothing before shards are read one by one. */
 const PASSED_OVER_MAX = 1_000;
-
-/** $5 and $6: lanes left out. */
-const IS_LANE_WANTED =
-  "(w.sink, w.subject) NOT IN (SELECT sink, subject FROM unnest($5::text[], $6::text[]) n (sink, subject))";
-/** $3: ids held. */
-const IS_WANTED = `w.id NOT IN (SELECT unnest($3::bigint[])) AND ${IS_LANE_WANTED}`;
-
-/**
- * Tokens are arrays by shard (null: not held). Compared once with those of the store, so that a row costs no more than a look into
- * an array.
- */
-const HELD = `
-  held AS MATERIALIZED (
-    SELECT array_agg(CASE WHEN f.token = ($2::bigint[])[f.shard + 1] THEN f.token END ORDER BY f.shard) AS tokens
-    FROM sagascope.lane_shard f WHERE f.project = $1
-  )`;
-
-/** $8: the floor; $7: how many rows to look at. */
-const HEAD = "(SELECT * FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY id LIMIT $7)";
-
-/**
- * The first transaction number that is not given out yet, or the statement's own: `age` counts up to it, and uses none up. A
- * snapshot's `xmax` alone follows the newest transaction that has ended, and may lie below some that are under way.
- */
-const NEXT_XID = `
-  pg_snapshot_xmax(pg_current_snapshot())::text::bigint + age(pg_snapshot_xmax(pg_current_snapshot())::xid)`;
-
-/** Replaces the view of a read whose floor was wrong. */
-const SKIPPED = "skipped";
-
-/**
- * {@link SKIPPED} if a subject in `rows` has a delivery below the floor, in the snapshot of the read itself; otherwise NULL. One
- * probe of `delivery_subject_idx` per subject.
- */
-const skipped = (rows: string, floor: string) => `
-  (SELECT '${SKIPPED}' FROM (SELECT DISTINCT hashtext(subject) AS hash FROM ${rows}) s
-   CROSS JOIN LATERAL (
-     SELECT FROM sagascope.delivery b WHERE hashtext(b.subject) = s.hash AND -b.id > -(${floor}::bigint) ORDER BY -b.id LIMIT 1) b
-   LIMIT 1)`;
-
-/**
- * A {@link QueueView} as one text; the sequence is looked at after the statement has its view. Before it: whether rows lie behind the
- * head, which is asked only where the head had too few.
- */
-const VIEW = `
-  SELECT format('%s,%s,%s,%s,%s',
-    CASE WHEN count(*) < $4 THEN
-      (SELECT true FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY id OFFSET $7 LIMIT 1) END,
-    (SELECT id FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY id LIMIT 1),
-    pg_snapshot_xmin(pg_current_snapshot()), ${NEXT_XID},
-    (SELECT last_value FROM sagascope.delivery_id_seq)) AS view, min(id) AS first_id
-  FROM mine`;
-
-/** The view stands in the first row, which is there even if no delivery is. */
-const answerOf = (columns: string, joined = "") => `
-  SELECT CASE WHEN found.id IS NOT DISTINCT FROM n.first_id THEN coalesce(${skipped("mine", "$8")}, n.view) END, found.*
-  FROM (${VIEW}) n
-  LEFT JOIN (
-    SELECT ${columns} FROM mine d
-    JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at ${joined}
-    OFFSET 0
-  ) found ON true
-  ORDER BY found.id`;
-
-/**
- * The first rows of all, whoever they are for: one walk along the primary key. Enough as long as the worker's own are among
- * them; the view tells. Read from the start, since a row may commit after one with a higher id; see the port.
- */
-const READ_HEAD = `
-  WITH ${HELD}, mine AS MATERIALIZED (
-    SELECT w.* FROM ${HEAD} w
-    WHERE w.project = $1 AND (SELECT tokens FROM held)[w.shard + 1] IS NOT NULL AND ${IS_WANTED}
-    ORDER BY w.id LIMIT $4
-  ) ${answerOf(DELIVERY_COLUMNS)}`;
-
-/**
- * The same for few, who are claimed with it ($9: the worker, $10: what it handles already) and come with their instances. Nothing
- * is written when nothing is found, and only the tokens of their shards are compared.
- */
-const readAndClaim = (isWanted: string) => `
-  WITH mine AS MATERIALIZED (
-    SELECT w.* FROM ${HEAD} w
-    WHERE w.project = $1 AND CASE WHEN ($2::bigint[])[w.shard + 1] IS NOT NULL AND (${isWanted}) THEN
-      ($2::bigint[])[w.shard + 1] = (SELECT f.token FROM sagascope.lane_shard f WHERE f.project = $1 AND f.shard = w.shard) END
-    ORDER BY w.id LIMIT $4
-  ), claimed AS (
-    INSERT INTO sagascope.delivery_claim (worker_id, project, delivery_ids, alone)
-    SELECT $9, $1, $10::bigint[] || ARRAY (SELECT id FROM mine), false WHERE EXISTS (SELECT FROM mine)
-    ON CONFLICT (worker_id) DO UPDATE
-      SET delivery_ids = excluded.delivery_ids, alone = excluded.alone, claimed_at = clock_timestamp()
-  ) ${answerOf(`${DELIVERY_COLUMNS}, ${INSTANCE_COLUMNS}`, "LEFT JOIN sagascope.instance i ON i.machine_id = d.sink AND i.subject = d.subject AND d.kind <> 'relay'")}`;
-
-const READ_AND_CLAIM = readAndClaim(IS_WANTED);
-/** An idle worker leaves nothing out. The planner drops the condition, which is there to give its parameters their types. */
-const READ_AND_CLAIM_ANY = readAndClaim(`true OR ${IS_WANTED}`);
-
-/** From a table of ids to deliveries. */
-const FOUND = `
-  FROM first f
-  CROSS JOIN LATERAL (SELECT w.* FROM sagascope.delivery w WHERE w.id = f.id) d
-  JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at`;
-
-/**
- * A range of one shard, to be ordered by shard and id. With an equality the planner would walk the primary key instead whenever one
- * subject dominates the statistics.
- */
-const inShard = (shard: string) => `w.project = $1 AND w.shard BETWEEN ${shard} AND ${shard}`;
-
-/** Each shard's floor ($8), raised past the lanes left out, up to the settled id ($9). */
-const SHARD_FLOORS = `
-  floors AS MATERIALIZED (
-    SELECT s.place, s.token, CASE WHEN s.token IS NULL OR known.id >= $9::bigint THEN known.id ELSE least((
-      SELECT w.id FROM sagascope.delivery w
-      WHERE ${inShard("s.place - 1")} AND w.id >= known.id AND ${IS_LANE_WANTED}
-      ORDER BY w.shard, w.id LIMIT 1), $9::bigint) END AS id
-    FROM held h
-    CROSS JOIN LATERAL unnest(h.tokens) WITH ORDINALITY AS s (token, place)
-    CROSS JOIN LATERAL greatest($7::bigint, ($8::bigint[])[s.place]) AS known (id)
-  )`;
-
-/** As {@link skipped}, for the floors of shards. */
-const SKIPPED_IN_SHARD = `
-  (SELECT '${SKIPPED}' FROM (SELECT DISTINCT sink, subject, floor FROM first WHERE floor > $7::bigint) s
-   CROSS JOIN LATERAL (
-     SELECT FROM sagascope.delivery b
-     WHERE hashtext(b.subject) = hashtext(s.subject) AND -b.id > -s.floor
-       AND (b.project = $1 AND b.sink = s.sink AND b.subject = s.subject) IS TRUE
-     ORDER BY -b.id LIMIT 1) b
-   LIMIT 1)`;
-
-/**
- * Each shard's index from its floor, past what is held: the cost grows neither with what others have waiting nor with the lanes left
- * out. The first column of the first row holds the new floors.
- */
-const READ_SHARDS = `
-  WITH ${HELD}, ${SHARD_FLOORS}, first AS (
-    SELECT w.id, w.sink, w.subject, s.id AS floor
-    FROM floors s
-    CROSS JOIN LATERAL (
-      SELECT w.id, w.sink, w.subject FROM sagascope.delivery w
-      WHERE ${inShard("s.place - 1")} AND w.id >= s.id AND ${IS_WANTED}
-      ORDER BY w.shard, w.id LIMIT $4
-    ) w
-    WHERE s.token IS NOT NULL
-    ORDER BY w.id LIMIT $4
-  )
-  SELECT CASE WHEN row_number() OVER (ORDER BY found.id) = 1 THEN
-           coalesce(${skipped("first", "$7")}, ${SKIPPED_IN_SHARD}, ARRAY(SELECT id FROM floors ORDER BY place)::text) END,
-         found.*
-  FROM (SELECT) one
-  LEFT JOIN (SELECT ${DELIVERY_COLUMNS} ${FOUND} OFFSET 0) found ON true
-  ORDER BY found.id`;
-
-/** Only some lanes ($5 and $6), each from its start in its shard's index. */
-const READ_LANES = `
-  WITH ${HELD}, first AS (
-    SELECT w.id, n.subject
-    FROM held h
-    CROSS JOIN unnest($5::text[], $6::text[]) AS n (sink, subject)
-    CROSS JOIN LATERAL (
-      SELECT w.id, h.tokens[w.shard + 1] AS token FROM sagascope.delivery w
-      WHERE ${inShard("sagascope.shard_of(n.subject)")} AND w.id >= $7::bigint
-        AND w.sink = n.sink AND w.subject = n.subject AND w.id NOT IN (SELECT unnest($3::bigint[]))
-      ORDER BY w.shard, w.id LIMIT $4
-    ) w
-    WHERE w.token IS NOT NULL
-    ORDER BY w.id LIMIT $4
-  )
-  SELECT ${skipped("first", "$7")}, ${DELIVERY_COLUMNS} ${FOUND} ORDER BY d.id`;
 
 /** The worker that reads, and where. */
 export interface Reader {
