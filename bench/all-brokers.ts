@@ -1,9 +1,9 @@
 import { execFile } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { cpus, loadavg } from "node:os";
+import { loadavg } from "node:os";
 import path from "node:path";
 import { parseArgs, promisify } from "node:util";
 import { BROKER_SERVERS, type BrokerServer } from "./brokering/broker-servers.ts";
+import { describeProcessors, writeResults } from "./comparison/write-results.ts";
 
 /**
  * `brokers.ts` over every broker that the integration tests use, each once as it is and once as a soak in which consumers end all the
@@ -32,12 +32,8 @@ for (const server of BROKER_SERVERS) {
     measured.push({ server: server.name, standIn: server.standIn, run: kind, ...figures });
   }
 }
-const file = `results/${new Date().toISOString().slice(0, 10)}-brokers.json`;
-const machine = { processors: cpus().length, node: process.version, loadBefore };
-writeFileSync(
-  path.join(import.meta.dirname, file),
-  `${JSON.stringify({ machine, measured }, undefined, 2)}\n`,
-);
+const machine = { processors: describeProcessors(), node: process.version, loadBefore };
+writeResults(new Date(), "brokers", { machine, measured });
 
 /** The figures of a run, in a server of its own where it is a stand-in. A run that failed has its complaint in their place. */
 async function measure(server: BrokerServer, options: readonly string[]): Promise<object> {

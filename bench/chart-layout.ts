@@ -1,20 +1,21 @@
 /**
  * How long the console takes to lay out charts of many shapes and sizes, and to draw one of 200 states in a Chromium (CHROMIUM_PATH):
- * `npx tsx bench/chart-layout.ts`. Brings up a house of its own with an empty database, which holds one instance.
+ * `npx tsx bench/chart-layout.ts`. Starts its own local stack with an empty database, which holds one instance.
  */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { cpus, loadavg } from "node:os";
+import { readFileSync } from "node:fs";
+import { loadavg } from "node:os";
 import path from "node:path";
 import { chromium, type Page } from "@playwright/test";
 import pg from "pg";
 import { layoutChart } from "../apps/web/src/features/chart-drawing/layout/layout-chart.ts";
 import { largeCharts } from "../apps/web/src/features/chart-drawing/layout/testing/large-charts.ts";
-import { currentHouse, ROOT } from "../e2e/fixtures/house.ts";
+import { currentHouse } from "../e2e/fixtures/house.ts";
 import { ADMIN } from "../e2e/fixtures/people.ts";
 import setUp from "../e2e/global-setup.ts";
 import { accountPages } from "../e2e/pages/account-pages.ts";
 import { chartGraph } from "../packages/core/src/charts/graph.ts";
 import { parseChart } from "../packages/core/src/charts/parse-chart.ts";
+import { describeProcessors, writeResults } from "./comparison/write-results.ts";
 
 const SIZES = [20, 50, 100, 200, 500];
 const ROUNDS = 5;
@@ -144,7 +145,7 @@ try {
   }
   const result = {
     what: `charts laid out in Node, and ${DRAWN} states drawn in a browser`,
-    machine: `${cpus().length} × ${cpus()[0]?.model ?? "unknown"}`,
+    machine: describeProcessors(),
     /** Of the last minute: above the number of processors others were working too. */
     load: loadavg()[0],
     browser: browser.version(),
@@ -152,13 +153,7 @@ try {
     drawings,
   };
   await browser.close();
-  const folder = path.join(ROOT, "bench/results");
-  mkdirSync(folder, { recursive: true });
-  const day = new Date().toISOString().slice(0, 10);
-  writeFileSync(
-    path.join(folder, `${day}-chart-layout.json`),
-    `${JSON.stringify(result, null, 2)}\n`,
-  );
+  writeResults(new Date(), "chart-layout", result);
 } finally {
   await tearDown();
 }

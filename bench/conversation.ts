@@ -1,16 +1,17 @@
 /**
  * How long a conversation of ten thousand envelopes takes to a useful picture, and how smoothly it pans: `npx tsx bench/conversation.ts [envelopes]`.
- * Brings up a house of its own with an empty database, fills it, and looks at it with a Chromium (CHROMIUM_PATH).
+ * Starts its own local stack with an empty database, fills it, and looks at it with a Chromium (CHROMIUM_PATH).
  */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { cpus, loadavg } from "node:os";
+import { readFileSync } from "node:fs";
+import { loadavg } from "node:os";
 import path from "node:path";
 import { chromium, type Page, type Response } from "@playwright/test";
 import pg from "pg";
-import { currentHouse, ROOT } from "../e2e/fixtures/house.ts";
+import { currentHouse } from "../e2e/fixtures/house.ts";
 import { ADMIN } from "../e2e/fixtures/people.ts";
 import setUp from "../e2e/global-setup.ts";
 import { accountPages } from "../e2e/pages/account-pages.ts";
+import { describeProcessors, writeResults } from "./comparison/write-results.ts";
 
 const ENVELOPES = Number(process.argv[2] ?? 10_000);
 const OPENINGS = 7;
@@ -139,20 +140,14 @@ try {
   }
   const result = {
     what: `a conversation of ${ENVELOPES} envelopes, from its address to the first frame with boxes, and panned for ${PAN_MS} ms`,
-    machine: `${cpus().length} × ${cpus()[0]?.model ?? "unknown"}`,
+    machine: describeProcessors(),
     /** Of the last minute: above the number of processors others were working too. */
     load: loadavg()[0],
     browser: browser.version(),
     views,
   };
   await browser.close();
-  const folder = path.join(ROOT, "bench/results");
-  mkdirSync(folder, { recursive: true });
-  const day = new Date().toISOString().slice(0, 10);
-  writeFileSync(
-    path.join(folder, `${day}-conversation.json`),
-    `${JSON.stringify(result, null, 2)}\n`,
-  );
+  writeResults(new Date(), "conversation", result);
 } finally {
   await tearDown();
 }

@@ -3,11 +3,11 @@
  * nothing does; see bench/README.md. `DATABASE_URL=… npx tsx bench/live.ts [--browsers 200] [--seconds 20] [--moves 20] [--apart]`
  */
 import { createHmac, randomUUID } from "node:crypto";
-import { mkdirSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { migrate } from "@sagascope/database/migrate";
 import pg from "pg";
+import { describeMachine, writeResults } from "./comparison/write-results.ts";
 import { type BenchBrowser, openBrowser, type PageRead } from "./live/bench-browser.ts";
 
 const { values } = parseArgs({
@@ -176,12 +176,8 @@ for (const moving of [true, false]) {
   );
   figures.push(one, many, { moving, times });
 }
-const stamp = new Date().toISOString().slice(0, 10);
-const folder = new URL("results/", import.meta.url);
-mkdirSync(folder, { recursive: true });
-const result = { at: new Date(), seconds: SECONDS, movesASecond: MOVES, figures };
-writeFileSync(
-  new URL(`${stamp}-live${values.apart ? "-apart" : ""}.json`, folder),
-  `${JSON.stringify(result, null, 2)}\n`,
-);
+const at = new Date();
+const machine = await describeMachine(databaseUrl);
+const result = { at, machine, seconds: SECONDS, movesASecond: MOVES, figures };
+writeResults(at, values.apart ? "live-apart" : "live", result);
 process.exit(0); // the hub of the process would listen on

@@ -2,7 +2,6 @@
  * What a claim over a table of messages costs, by how many messages wait: `DATABASE_URL=… npx tsx bench/outbox-claim.ts [rows …]`.
  * Buffers do not depend on what else the machine does; times do. Needs a database of its own. Default 10,000 to 1,000,000 rows; 10,000,000 take some minutes and 4 GB.
  */
-import { mkdirSync, writeFileSync } from "node:fs";
 import pg from "pg";
 import type { ClaimRequest } from "../packages/core/src/outbox/outbox-storage.ts";
 import { defineOutboxTable } from "../packages/core/src/stores/postgres/outbox/table/outbox-table.ts";
@@ -10,6 +9,7 @@ import { outboxTableSql } from "../packages/core/src/stores/postgres/outbox/tabl
 import { postgresOutbox } from "../packages/core/src/stores/postgres/outbox/table/postgres-outbox.ts";
 import { fromPgPool } from "../packages/core/src/stores/postgres/sql.ts";
 import { explainingSql, pagesOf } from "../packages/core/src/testing/fixtures/explaining-sql.ts";
+import { describeMachine, writePlans, writeResults } from "./comparison/write-results.ts";
 
 const SIZES = process.argv.slice(2).map(Number);
 const KEYS = 2_000;
@@ -90,11 +90,7 @@ for (const rows of SIZES.length > 0 ? SIZES : [10_000, 100_000, 1_000_000]) {
 await pool.query("DROP TABLE bench_outbox");
 await pool.end();
 
-const stamp = new Date().toISOString().slice(0, 10);
-const folder = new URL("results/", import.meta.url);
-mkdirSync(folder, { recursive: true });
-writeFileSync(
-  new URL(`${stamp}-outbox-claim.json`, folder),
-  `${JSON.stringify(figures, null, 2)}\n`,
-);
-writeFileSync(new URL(`${stamp}-outbox-claim-plans.txt`, folder), `${report.join("\n")}\n`);
+const at = new Date();
+const machine = await describeMachine(process.env.DATABASE_URL);
+writeResults(at, "outbox-claim", { at, machine, figures });
+writePlans(at, "outbox-claim", report);

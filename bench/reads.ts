@@ -2,11 +2,11 @@
  * What the console's reads cost over a database that `bench/seed.ts` filled; see bench/README.md.
  * `DATABASE_URL=… npx tsx bench/reads.ts [--runs 20] [--only search,list]`
  */
-import { mkdirSync, writeFileSync } from "node:fs";
-import { cpus, loadavg } from "node:os";
+import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { makePrisma } from "@sagascope/database";
 import pg from "pg";
+import { describeMachine, writePlans, writeResults } from "./comparison/write-results.ts";
 import { watchBackends } from "./reading/backend-cpu.ts";
 import { captureStatements } from "./reading/captured-statements.ts";
 import { type MeasuredRead, measuredReads } from "./reading/measured-reads.ts";
@@ -101,16 +101,8 @@ const explained = reads.filter(({ kind, what }) => kind !== "facets" || what.end
 for (const read of explained) await explain(read);
 await pool.end();
 
-const stamp = new Date().toISOString().slice(0, 10);
-const folder = new URL("results/", import.meta.url);
-mkdirSync(folder, { recursive: true });
-const result = {
-  at: new Date(),
-  cores: cpus().length,
-  load: [loadBefore, loadavg()],
-  seeded,
-  runs: RUNS,
-  figures,
-};
-writeFileSync(new URL(`${stamp}-reads.json`, folder), `${JSON.stringify(result, null, 2)}\n`);
-writeFileSync(new URL(`${stamp}-reads-plans.txt`, folder), `${plans.join("\n")}\n`);
+const at = new Date();
+const machine = await describeMachine(process.env.DATABASE_URL);
+const load = [loadBefore, loadavg()];
+writeResults(at, "reads", { at, machine, load, seeded, runs: RUNS, figures });
+writePlans(at, "reads", plans);

@@ -23,7 +23,12 @@ const SETTINGS = [
   "max_wal_size",
 ];
 
-export async function describeMachine(databaseUrl: string): Promise<Machine> {
+/** The number and model of the processors. */
+export function describeProcessors(): string {
+  return `${cpus().length} × ${cpus()[0]?.model ?? "unknown"}`;
+}
+
+export async function describeMachine(databaseUrl: string | undefined): Promise<Machine> {
   const client = new pg.Client({ connectionString: databaseUrl });
   await client.connect();
   try {
@@ -32,7 +37,7 @@ export async function describeMachine(databaseUrl: string): Promise<Machine> {
       [SETTINGS],
     );
     return {
-      processors: `${cpus().length} × ${cpus()[0]?.model ?? "unknown"}`,
+      processors: describeProcessors(),
       memoryBytes: totalmem(),
       system: `${process.platform} ${release()}`,
       node: process.version,
@@ -45,13 +50,21 @@ export async function describeMachine(databaseUrl: string): Promise<Machine> {
 
 /** Write results as `<date>-<what>.json`, in place of that benchmark's earlier results; the file's path. */
 export function writeResults(startedAt: Date, what: string, results: object): string {
+  return replaceFile(startedAt, `-${what}.json`, JSON.stringify(results, null, 2));
+}
+
+/** Write query plans as `<date>-<what>-plans.txt`, in place of that benchmark's earlier plans. */
+export function writePlans(startedAt: Date, what: string, lines: readonly string[]): void {
+  replaceFile(startedAt, `-${what}-plans.txt`, lines.join("\n"));
+}
+
+function replaceFile(startedAt: Date, suffix: string, text: string): string {
   mkdirSync(RESULTS, { recursive: true });
   const day = startedAt.toISOString().slice(0, 10);
-  const suffix = `-${what}.json`;
   for (const name of readdirSync(RESULTS)) {
     if (name.slice(day.length) === suffix) rmSync(new URL(name, RESULTS));
   }
   const file = new URL(day + suffix, RESULTS);
-  writeFileSync(file, `${JSON.stringify(results, null, 2)}\n`);
+  writeFileSync(file, `${text}\n`);
   return fileURLToPath(file);
 }
