@@ -37,7 +37,7 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
     path: "/api/auth/[...all]",
     methods: ["GET", "POST"],
     may: { kind: "inside" },
-    note: "anybody, from a page of ours: signing in and out; what changes an account needs its session",
+    note: "public from the console's origin, for signing in and out; account changes require a session",
   },
   { path: "/api/events/[topic]", methods: ["POST"], may: { kind: "token", scope: "ingest" } },
   {
@@ -57,7 +57,7 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
     path: "/api/trpc/[trpc]",
     methods: ["GET", "POST"],
     may: { kind: "inside" },
-    note: "as the procedure says, above",
+    note: "as listed for each procedure above",
   },
   { path: INSTANCE_PATH, methods: ["GET"], may: CLIENT_READ },
   { path: `${INSTANCE_PATH}/events`, methods: ["POST"], may: CLIENT_WRITE },
@@ -73,7 +73,7 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
     path: "/asyncapi-viewer/files/[file]",
     methods: ["GET"],
     may: { kind: "anybody" },
-    note: "a script of a published package",
+    note: "static files of the AsyncAPI viewer",
   },
   {
     path: "/public/asyncapi/[...path]",
@@ -92,12 +92,12 @@ export function whoMay({ may, note }: HttpRoute): string {
 function wordsOf(may: Exclude<HttpAccess, { readonly kind: "inside" }>): string {
   switch (may.kind) {
     case "anybody":
-      return "anybody";
+      return "public";
     case "anybody once opened":
-      return "anybody, once an admin has opened the pages; before, 404 for everybody";
+      return "public if an admin has published the documents; otherwise 404";
     case "token":
       return `tokens with the scope ${[may.scope, ...(may.orScopes ?? [])].map((scope) => `\`${scope}\``).join(" or ")}`;
     case "permission":
-      return `\`${may.permission}\`, of one's own machines${may.byToken ? ", by a token too" : ""}`;
+      return `${may.byToken ? "users and tokens" : "users"} with \`${may.permission}\`, within their machines`;
   }
 }

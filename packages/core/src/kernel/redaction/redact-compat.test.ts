@@ -24,22 +24,25 @@ interface ScrubCase {
 describe("redactCompat", () => {
   const golden = readGolden<RedactionGolden>("redaction");
 
-  it("knows the same names and the same mask as system X [RED-02]", () => {
+  it("knows the same names and the same mask as xstate-statemachine [RED-02]", () => {
     expect(COMPAT_SECRET_KEYS).toEqual(golden.default_keys);
     expect(MASK).toBe(golden.marker);
   });
 
-  it.each(golden.cases)("redacts as system X does: $name [RED-01, RED-04, RED-05]", (row) => {
-    const before = structuredClone(row.in);
+  it.each(golden.cases)(
+    "redacts as xstate-statemachine does: $name [RED-01, RED-04, RED-05]",
+    (row) => {
+      const before = structuredClone(row.in);
 
-    expect(redactCompat(row.in, row.keys ?? undefined)).toEqual(row.out);
-    expect(row.in).toEqual(before);
-  });
+      expect(redactCompat(row.in, row.keys ?? undefined)).toEqual(row.out);
+      expect(row.in).toEqual(before);
+    },
+  );
 });
 
 describe("scrubErrorTextCompat", () => {
   it.each(readGolden<ScrubCase[]>("error_message_scrub"))(
-    "scrubs as system X does: $message [RED-03]",
+    "scrubs as xstate-statemachine does: $message [RED-03]",
     ({ message, context, out }) => {
       expect(scrubErrorTextCompat(message, context)).toBe(out);
     },

@@ -3,7 +3,7 @@ import { collectSecrets, maskKnownSecrets } from "./known-secrets.ts";
 import { type PartRules, redactParts } from "./redact-parts.ts";
 import type { Redactor } from "./redactor.ts";
 
-/** The substrings that system X masks by default; golden/redaction.json holds the same list. */
+/** The substrings that xstate-statemachine masks by default; golden/redaction.json holds the same list. */
 export const COMPAT_SECRET_KEYS: readonly string[] = (
   "password passwd pwd secret token api_key apikey authorization auth bearer credential private_key cookie session " +
   "signature otp pin card cvv cvc pan iban account_number account_no routing swift mnemonic seed_phrase seed ssn dob " +
@@ -11,7 +11,7 @@ export const COMPAT_SECRET_KEYS: readonly string[] = (
 ).split(" ");
 
 /**
- * Redact as system X does: by key alone, and by substring, so that `shipping` is masked (for `pin`) and `api-key` is
+ * Redact as xstate-statemachine does: by key alone, and by substring, so that `shipping` is masked (for `pin`) and `api-key` is
  * not. For reading records that were compared with its own; everything else uses `createRedactor`.
  *
  * @param keys replaces the default list; an empty list masks nothing
@@ -47,7 +47,7 @@ function rulesOf(keys: readonly string[]): PartRules {
 }
 
 /**
- * Scrub an error's text as system X does: only texts of at least four characters that stand at the top level of
+ * Scrub an error's text as xstate-statemachine does: only texts of at least four characters that stand at the top level of
  * `context` under a secret key are masked.
  */
 export function scrubErrorTextCompat(
