@@ -250,6 +250,30 @@ describe("sagascope instances cancel, rewind and migrate", () => {
   });
 });
 
+describe("the chart version of an instance", () => {
+  it("is the one that it runs on in show and list, whichever is current", async () => {
+    const { rows } = await database.pool.query<{ version: string; chartId: number }>(
+      `SELECT version, id AS "chartId" FROM sagascope.machine_version WHERE machine_id = 'parcel' ORDER BY id`,
+    );
+    const [first, second] = rows;
+    expect(rows.map(({ version }) => version)).toEqual(["1.0", "2.0"]);
+    expect(json((await run("show", "parcel/r-1", "--json")).stdout)).toMatchObject({ ...first });
+    expect((await run("show", "parcel/m-1")).stdout).toMatch(
+      new RegExp(`^version +2\\.0 \\(chart ${second?.chartId}\\)$`, "m"),
+    );
+    expect(json((await run("list", "--json")).stdout).instances).toEqual(
+      expect.arrayContaining([
+        expect.objectContaining({ subject: "r-1", ...first }),
+        expect.objectContaining({ subject: "m-1", ...second }),
+      ]),
+    );
+    const { stdout } = await run("list", "--machine", "parcel");
+    expect(stdout).toMatch(/^MACHINE +VERSION +SUBJECT /);
+    expect(stdout).toMatch(/^parcel +1\.0 +r-1 /m);
+    expect(stdout).toMatch(/^parcel +2\.0 +m-1 /m);
+  });
+});
+
 describe("the key of an instance", () => {
   it("may be the subject alone, where only one machine knows it", async () => {
     await parcelIn("k-1", "packed");

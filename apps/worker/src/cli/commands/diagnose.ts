@@ -31,9 +31,10 @@ export function diagnosisText({ status, summary, causes }: Diagnosis): string {
 
 function positionsText({ instances }: SubjectDiagnosis): string {
   return tableText(
-    ["MACHINE", "STATE", "STATUS", "LAST ACTIVITY"],
-    instances.map(({ machineId, states, diagnosis, updatedAt }) => [
+    ["MACHINE", "VERSION", "STATE", "STATUS", "LAST ACTIVITY"],
+    instances.map(({ machineId, version, states, diagnosis, updatedAt }) => [
       machineId,
+      version,
       states.join(", "),
       diagnosis.status,
       timeText(updatedAt),

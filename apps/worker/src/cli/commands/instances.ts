@@ -93,7 +93,18 @@ export function stateOf(states: readonly string[]): string | readonly string[] {
 function toSummary(instance: InstanceSummary) {
   const { machineId, subject, status, phase, revision, startedAt, updatedAt } = instance;
   const state = stateOf(instance.states);
-  return { machine: machineId, subject, state, status, phase, revision, startedAt, updatedAt };
+  return {
+    machine: machineId,
+    subject,
+    state,
+    status,
+    phase,
+    revision,
+    startedAt,
+    updatedAt,
+    version: instance.version,
+    chartId: instance.chartId,
+  };
 }
 
 function toShown(instance: ShownInstance) {
@@ -109,12 +120,15 @@ function toShown(instance: ShownInstance) {
     startedAt: instance.startedAt,
     updatedAt: instance.updatedAt,
     finishedAt: instance.finishedAt,
+    version: instance.version,
+    chartId: instance.chartId,
   };
 }
 
 function instanceText(shown: ReturnType<typeof toShown>): string {
   const fields = fieldsText([
     ["machine", shown.machine],
+    ["version", `${versionText(shown.version)} (chart ${shown.chartId})`],
     ["subject", shown.subject],
     ["state", [shown.state].flat().join(", ")],
     ["status", shown.status],
@@ -128,11 +142,17 @@ function instanceText(shown: ReturnType<typeof toShown>): string {
   return `${fields}\ncontext ${JSON.stringify(shown.context, undefined, 2)}`;
 }
 
+/** The console of an earlier release does not send the version. */
+function versionText(version: string | undefined): string {
+  return version ?? "-";
+}
+
 function listText(instances: readonly InstanceSummary[]): string {
   return tableText(
-    ["MACHINE", "SUBJECT", "STATE", "STATUS", "PHASE", "REVISION", "STARTED"],
+    ["MACHINE", "VERSION", "SUBJECT", "STATE", "STATUS", "PHASE", "REVISION", "STARTED"],
     instances.map((instance) => [
       instance.machineId,
+      versionText(instance.version),
       instance.subject,
       instance.states.join(", "),
       instance.status,

@@ -5,12 +5,14 @@ import type { Sql } from "../sql.ts";
 const FIND_INSTANCE = `
   SELECT machine_id AS "machineId", subject, project, chart_id AS "chartId", revision, status, phase, states, snapshot,
          correlation_id AS "correlationId", started_at AS "startedAt", updated_at AS "updatedAt",
-         finished_at AS "finishedAt"
+         finished_at AS "finishedAt", (SELECT v.version FROM sagascope.machine_version v WHERE v.id = chart_id) AS version
   FROM sagascope.instance WHERE machine_id = $1 AND subject = $2`;
 
 /** An instance with its times. `context` is as stored: redact it before it is shown. */
 export interface InstanceView extends InstanceRecord {
   readonly project: string;
+  /** The name of the chart version that it runs on. */
+  readonly version: string;
   readonly context: JsonObject;
   readonly startedAt: Date;
   readonly updatedAt: Date;

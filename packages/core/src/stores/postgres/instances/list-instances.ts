@@ -1,23 +1,28 @@
 import type { InstancePhase } from "../../../ports/step-commit.ts";
 import type { Sql } from "../sql.ts";
 
+const COLUMNS = `
+  machine_id AS "machineId", subject, project, status, phase, states, revision, started_at AS "startedAt",
+  updated_at AS "updatedAt", finished_at AS "finishedAt", chart_id AS "chartId",
+  (SELECT v.version FROM sagascope.machine_version v WHERE v.id = chart_id) AS version`;
+
 const LIST_INSTANCES = `
-  SELECT machine_id AS "machineId", subject, project, status, phase, states, revision, started_at AS "startedAt",
-         updated_at AS "updatedAt", finished_at AS "finishedAt"
+  SELECT ${COLUMNS}
   FROM sagascope.instance
   WHERE ($1::text IS NULL OR machine_id = $1) AND ($2::text IS NULL OR phase = $2)
   ORDER BY started_at DESC, machine_id, subject LIMIT $3`;
 
-const LIST_OF_SUBJECT = `
-  SELECT machine_id AS "machineId", subject, project, status, phase, states, revision, started_at AS "startedAt",
-         updated_at AS "updatedAt", finished_at AS "finishedAt"
-  FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
+const LIST_OF_SUBJECT = `SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
 
 /** One row of a list of instances. */
 export interface InstanceSummary {
   readonly machineId: string;
   readonly subject: string;
   readonly project: string;
+  /** The name of the chart version that it runs on. */
+  readonly version: string;
+  /** Distinguishes charts that share a version name. */
+  readonly chartId: number;
   readonly status: "active" | "done" | "cancelled";
   readonly phase: InstancePhase;
   readonly states: readonly string[];
