@@ -60,7 +60,7 @@ describe("sagascope asyncapi on what is registered", () => {
     });
     expect(await run("--machine", "till", "--version", "9")).toMatchObject({
       code: 1,
-      stderr: "sagascope: machine 'till' has no version '9', there are 2, 1",
+      stderr: "sagascope: machine 'till' has no version '9'; known versions: 2, 1",
     });
   });
 

@@ -272,6 +272,28 @@ describe("the chart version of an instance", () => {
     expect(stdout).toMatch(/^parcel +1\.0 +r-1 /m);
     expect(stdout).toMatch(/^parcel +2\.0 +m-1 /m);
   });
+
+  it.each([
+    [["migrate", "parcel/r-1", "--to", "3.0", ...REAL]],
+    [["select", "migrate", "--machine", "parcel", "--to", "3.0"]],
+    [["select", "cancel", "--machine", "parcel", "--chart-version", "3.0"]],
+  ])("must be registered, or nothing is queued or frozen: %j", async (argv) => {
+    const written = `SELECT (SELECT count(*) FROM sagascope.operator_command) AS commands,
+                            (SELECT count(*) FROM sagascope.letter_selection) AS selections`;
+    const before = await database.pool.query(written);
+    expect(await run(...argv)).toEqual({
+      code: 2,
+      stdout: "",
+      stderr: "sagascope: machine 'parcel' has no version '3.0'; known versions: 2.0, 1.0",
+    });
+    expect((await database.pool.query(written)).rows).toEqual(before.rows);
+  });
+
+  it("is accepted as a filter and as a target once it is registered", async () => {
+    const versions = ["--chart-version", "2.0", "--to", "1.0"];
+    const { stdout } = await run("select", "migrate", "--machine", "parcel", ...versions, "--json");
+    expect(json(stdout)).toMatchObject({ sample: ["m-1"], action: { version: "1.0" } });
+  });
 });
 
 describe("the key of an instance", () => {

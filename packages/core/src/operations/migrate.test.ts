@@ -171,7 +171,7 @@ describe("migrating an instance", () => {
       "the instance already runs on version 2",
     ]);
     expect((await operate(next, { kind: "migrate", version: "3" })).refusals).toEqual([
-      "machine 'order' has no version '3': the target version must be registered",
+      "machine 'order' has no version '3'; known versions: 2, 1",
     ]);
     await operate(next, { kind: "migrate", version: "1" });
     expect(await next.findInstance("order", "o-1")).toMatchObject({ chartId: 1, revision: 4 });

@@ -22,6 +22,7 @@ import { planSend } from "./plan-send.ts";
 import { planSkip } from "./plan-skip.ts";
 import { resumeTarget } from "./resume-target.ts";
 import { type InstancePlan, refusedPlan, type Situation } from "./situation.ts";
+import { unknownVersion } from "./unknown-version.ts";
 
 /**
  * Read what a request about an instance needs, and plan it. Nothing is written.
@@ -145,13 +146,13 @@ async function loadMigration(
 }
 
 async function lookUp(
-  { env, prepareCharts }: OperationDependencies,
+  { env, charts, prepareCharts }: OperationDependencies,
   machineId: string,
   version: string,
   record: ChartRecord | undefined,
 ): Promise<MachineLookup> {
   if (record === undefined) {
-    const why = `machine '${machineId}' has no version '${version}': the target version must be registered`;
+    const why = unknownVersion(machineId, version, await charts.listVersions(machineId));
     return { kind: "missing", why };
   }
   await prepareCharts([record.id]);

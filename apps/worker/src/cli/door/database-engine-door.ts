@@ -8,6 +8,7 @@ import {
   listInstancesOfSubject,
   moveFeedCursor,
   readDisplayRedaction,
+  requireVersion,
   type SqlPool,
 } from "@sagascope/core/postgres";
 import { askWorker } from "../ask-worker.ts";
@@ -27,7 +28,12 @@ export function databaseEngineDoor(sql: SqlPool, actor: string): EngineDoor {
       return { ...instance, context: context as typeof found.context };
     },
     diagnoseSubject: (subject) => diagnoseSubject(sql, subject),
-    actOnInstance({ machineId, subject, timeoutMs, ...request }) {
+    async actOnInstance({ machineId, subject, timeoutMs, ...request }) {
+      const { action } = request;
+      // A worker would refuse it too, but none may be running.
+      if (action.kind === "migrate" && action.version !== undefined) {
+        await requireVersion(sql, machineId, action.version);
+      }
       const asked = {
         ...request,
         kind: "instance" as const,

@@ -33,7 +33,7 @@ export async function findKept(
   throw new NotFoundError(
     version === PREVIOUS
       ? `${what} '${name}' has only one version`
-      : `${what} '${name}' has no version '${version}', there are ${known}`,
+      : `${what} '${name}' has no version '${version}'; known versions: ${known}`,
   );
 }
 

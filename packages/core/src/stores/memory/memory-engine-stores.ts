@@ -29,6 +29,11 @@ export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): En
           .rows()
           .filter((row) => row.machineId === machineId && row.version === version)
           .sort((first, second) => second.id - first.id)[0],
+      async listVersions(machineId) {
+        const charts = db.charts.rows().filter((row) => row.machineId === machineId);
+        const newestFirst = charts.sort((first, second) => second.id - first.id);
+        return [...new Set(newestFirst.map(({ version }) => version))];
+      },
     },
     schedule: memoryScheduleStore(db),
     intake: memoryIntakeStore(db),

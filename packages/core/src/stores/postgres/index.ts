@@ -173,6 +173,7 @@ export { readPipeTrend, type SampledBucket } from "./pipes/read-pipe-trend.ts";
 export { recordPipes } from "./pipes/record-pipes.ts";
 export { type PipeKind, type PipeSample, samplesOf } from "./pipes/samples-of.ts";
 export { type PostgresEngineSettings, postgresEngineStores } from "./postgres-engine-stores.ts";
+export { requireVersion } from "./projects/find-chart.ts";
 export { findTopic } from "./projects/find-topic.ts";
 export { findTopicRouting } from "./projects/find-topic-routing.ts";
 export {

@@ -7,7 +7,7 @@ import { postgresLaneStore } from "./lanes/postgres-lane-store.ts";
 import { postgresCommandStore } from "./operations/postgres-command-store.ts";
 import { postgresIntakeStore } from "./outbox/postgres-intake-store.ts";
 import { postgresScheduleStore } from "./outbox/promote-scheduled.ts";
-import { findChart, findVersion } from "./projects/find-chart.ts";
+import { findChart, findVersion, listVersions } from "./projects/find-chart.ts";
 import { listSubscriptions } from "./projects/list-subscriptions.ts";
 import { advanceJob } from "./replay-jobs/advance-job.ts";
 import { fromPgPool } from "./sql.ts";
@@ -67,6 +67,7 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
     charts: {
       findChart: (chartId) => findChart(sql, chartId),
       findVersion: (machineId, version) => findVersion(sql, machineId, version),
+      listVersions: (machineId) => listVersions(sql, machineId),
       listSubscriptions: () => listSubscriptions(sql, project),
     },
     schedule: postgresScheduleStore(sql),

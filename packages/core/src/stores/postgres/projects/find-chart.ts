@@ -1,3 +1,5 @@
+import { OperationRefusedError } from "../../../operations/errors.ts";
+import { unknownVersion } from "../../../operations/unknown-version.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
@@ -7,6 +9,9 @@ const FIND_CHART = `SELECT ${COLUMNS} FROM sagascope.machine_version WHERE id = 
 
 const FIND_VERSION = `
   SELECT ${COLUMNS} FROM sagascope.machine_version WHERE machine_id = $1 AND version = $2 ORDER BY id DESC LIMIT 1`;
+
+const LIST_VERSIONS = `
+  SELECT version FROM sagascope.machine_version WHERE machine_id = $1 GROUP BY version ORDER BY max(id) DESC`;
 
 /** A registered chart version. */
 export async function findChart(sql: Sql, chartId: number): Promise<ChartRecord | undefined> {
@@ -25,4 +30,23 @@ export async function findVersion(
     version,
   ]);
   return row;
+}
+
+/** The names of a machine's versions, newest first. */
+export async function listVersions(sql: Sql, machineId: string): Promise<readonly string[]> {
+  const rows = await sql.query<{ version: string }>("list versions", LIST_VERSIONS, [machineId]);
+  return rows.map(({ version }) => version);
+}
+
+/**
+ * Check that a machine has a chart version of this name.
+ *
+ * @throws {OperationRefusedError} if the machine or the version is not registered; the message lists the known versions
+ */
+export async function requireVersion(sql: Sql, machineId: string, version: string): Promise<void> {
+  const known = await listVersions(sql, machineId);
+  if (known.includes(version)) return;
+  throw new OperationRefusedError(
+    known.length === 0 ? `no machine '${machineId}'` : unknownVersion(machineId, version, known),
+  );
 }

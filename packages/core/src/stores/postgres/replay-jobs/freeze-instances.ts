@@ -9,6 +9,7 @@ import {
   SELECTED_INSTANCES_MAX,
 } from "../../../operations/jobs/bulk-action.ts";
 import type { BulkActionKind } from "../../../ports/replay-jobs.ts";
+import { requireVersion } from "../projects/find-chart.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
@@ -55,7 +56,8 @@ const FIND = `
  * Freeze instances and an action for a job. Only the selection is written. The job skips an instance that has taken a step since.
  *
  * @param request.filter - what the targets were found by, kept for people to read
- * @throws {OperationRefusedError} if the action is malformed, the machine is unknown, or there are too many targets
+ * @throws {OperationRefusedError} if the action is malformed, the machine is unknown, the action or the filter names an unknown
+ *   `version`, or there are too many targets
  */
 export async function freezeInstances(
   sql: SqlPool,
@@ -69,6 +71,11 @@ export async function freezeInstances(
 ): Promise<InstanceSelection> {
   const { machineId, targets, actor } = request;
   const { kind, ...parameters } = parseBulkAction(request.action);
+  for (const named of [parameters, request.filter]) {
+    if ("version" in named && typeof named.version === "string") {
+      await requireVersion(sql, machineId, named.version);
+    }
+  }
   if (targets.length > SELECTED_INSTANCES_MAX) {
     throw new OperationRefusedError(
       `${kind}: more than ${SELECTED_INSTANCES_MAX} instances match: narrow the filter`,
