@@ -26,10 +26,15 @@ export class InvalidChartError extends SagascopeError {
 }
 
 function describe(chartId: string | undefined, problems: readonly ChartProblem[]): string {
+  return `chart${chartId === undefined ? "" : ` '${chartId}'`} is invalid: ${problemsText(problems)}`;
+}
+
+/** The first problems on one line, each with its place in the chart. */
+export function problemsText(problems: readonly ChartProblem[]): string {
   const shown = problems
     .slice(0, PROBLEMS_SHOWN_MAX)
     .map(({ path, problem }) => (path === "" ? problem : `${path}: ${problem}`));
   const hidden = problems.length - shown.length;
   const rest = hidden > 0 ? `; and ${hidden} more` : "";
-  return `chart${chartId === undefined ? "" : ` '${chartId}'`} is invalid: ${shown.join("; ")}${rest}`;
+  return `${shown.join("; ")}${rest}`;
 }

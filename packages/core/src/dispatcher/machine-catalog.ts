@@ -1,3 +1,5 @@
+import { InvalidChartError, problemsText } from "../charts/errors.ts";
+import { parseChart } from "../charts/parse-chart.ts";
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { ChartStore } from "../ports/engine-store.ts";
@@ -69,11 +71,28 @@ export function compileVersion(
     try {
       return { kind: "found", runtime: buildMachineRuntime(record, code, redact) };
     } catch (error) {
-      problem ||= error instanceof Error ? error.message : String(error);
+      problem ||= problemOf(error);
     }
   }
-  const why = `${name} does not run with the code of this worker (${problem}): ${REMEDY}`;
+  const why = isReadable(record)
+    ? `${name} needs logic that is missing or has changed in this deployment (${problem}): ${REMEDY}`
+    : `${name} has a stored chart that this release of Sagascope cannot read (${problem}): start a worker of the release that registered it`;
   return { kind: "missing", why };
+}
+
+/** Leaves out "chart is invalid": the chart was valid when it was registered. */
+function problemOf(error: unknown): string {
+  if (error instanceof InvalidChartError) return problemsText(error.problems);
+  return error instanceof Error ? error.message : String(error);
+}
+
+function isReadable({ chart }: ChartRecord): boolean {
+  try {
+    parseChart(chart);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** The previous version with this very chart comes first, then the current code, then the other previous versions of XState machines. */

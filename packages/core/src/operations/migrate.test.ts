@@ -209,7 +209,7 @@ describe("a worker without the code of an instance's version", () => {
     return next;
   }
   const why =
-    /^machine 'order' version 1 does not run with the code of this worker \(.*keepTotal.*\): start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'$/;
+    /^machine 'order' version 1 needs logic that is missing or has changed in this deployment \(states\.\S+: 'keepTotal' is not in logic\.actions\): start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'$/;
 
   it("says which machine and version, and what to do", async () => {
     const next = await deployedWithout();

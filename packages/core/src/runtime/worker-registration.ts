@@ -35,7 +35,7 @@ export function createRegistration(
     register: () => workers.register(current),
     reportSession: (backendPid) => update({ backendPid }),
     reportMissing(chartId, why) {
-      logger.warn("instances are held because their code is missing", { why });
+      logger.warn("instances are held because the logic of their version is missing or has changed", { why });
       update({ missingVersions: { ...current.missingVersions, [chartId]: why } });
     },
   };
