@@ -21,12 +21,13 @@ export const diagnose: Command = {
   },
 };
 
-/** A diagnosis, and the command that shows each dead letter that it names. */
+/** A diagnosis, after its status unless it states that itself, and the command that shows each dead letter that it names. */
 export function diagnosisText({ status, summary, causes }: Diagnosis): string {
   const commands = causes.flatMap(({ letterId }) =>
     letterId === undefined ? [] : `dead letter: sagascope dlq show ${letterId}`,
   );
-  return [`${status}: ${summary}`, ...commands].join("\n");
+  const namesStatus = status === "finished" || summary.includes(` is ${status}`);
+  return [namesStatus ? summary : `${status}: ${summary}`, ...commands].join("\n");
 }
 
 function positionsText({ instances }: SubjectDiagnosis): string {

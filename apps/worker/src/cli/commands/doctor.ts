@@ -15,7 +15,7 @@ const MARKS = { ok: "ok     ", warning: "warning", problem: "PROBLEM" } as const
 /** `sagascope doctor`: exit code 0 if nothing is wrong, warnings included; 1 if something does not work. */
 export const doctor: Command = {
   summary:
-    "Check permissions, keys, database, clock, schema, console, sign-in, trace collector and brokers, and suggest fixes.",
+    "Check permissions, keys, database, clock, schema, held instances, console, sign-in, trace collector and brokers, and suggest fixes.",
   usage: "",
   options: {},
   run: async (invocation) => {

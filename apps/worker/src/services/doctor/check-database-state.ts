@@ -10,6 +10,7 @@ import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
 import { checkDatabase } from "../up/check-database.ts";
 import { checkConnections } from "./check-connections.ts";
+import { checkHeldInstances } from "./check-held-instances.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
 const CLOCK_WARN_MS = 2_000; // less is the network's; leases and timers go by the database's clock in any case
@@ -39,6 +40,7 @@ export async function checkDatabaseState(
       ...found,
       ...(await checkPeople(pool)),
       ...(await checkProgress(pool)),
+      ...(await checkHeldInstances(pool)),
       ...(ring === undefined ? [] : [await checkOriginals(pool, ring)]),
     ];
   } catch (error) {

@@ -159,6 +159,22 @@ describe("diagnose", () => {
     });
   });
 
+  it("states once what the chains of several causes have in common", () => {
+    const calls = [DEAD, { ...DEAD, id: "2", src: "checkFraud" }];
+    const both = at("payment", "capturing", { calls });
+    expect(diagnosed([PAYING, both], { letters: [LETTER] }).instances[0]?.diagnosis.summary).toBe(
+      `${WAITS} There are 2 possible causes. (1) ${CANNOT} (2) payment cannot publish it: checkFraud failed 4 times (503) and is not being retried.`,
+    );
+  });
+
+  it("names the event and the machine of a failed step once", () => {
+    const error = "step 'pay' of machine 'payment' failed: no card";
+    const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined, error };
+    expect(diagnosed([at("payment", "idle")], { letters: [letter] }).diagnosis?.summary).toBe(
+      "payment is blocked in idle: processing pay failed 4 times (no card).",
+    );
+  });
+
   it.each([
     ["retrying", { ...DEAD, isDead: false }, "capturePayment failed (503) and is being retried."],
     [

@@ -1,6 +1,6 @@
 import { type DiagnosedCause, type Diagnosis, toDiagnosis } from "./diagnosis.ts";
 import { type FollowedCause, followCauses } from "./follow-causes.ts";
-import { letterCause } from "./own-causes.ts";
+import { letterCause, withoutStep } from "./own-causes.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** One machine's position for a subject. */
@@ -89,7 +89,7 @@ function looseLetter(letter: LetterFacts): DiagnosedCause {
 function queued({ deliveries, subject }: SubjectFacts): DiagnosedCause[] {
   return deliveries.slice(0, 1).map(({ machineId, type = "an event", error }) => ({
     status: error === undefined ? "running" : "retrying",
-    text: `${machineId} has not started: ${error === undefined ? `${type} is queued for it` : `processing ${type} failed (${error}) and is being retried`}.`,
+    text: `${machineId} has not started: ${error === undefined ? `${type} is queued for it` : `processing ${type} failed (${withoutStep(error)}) and is being retried`}.`,
     subject,
     root: `delivery ${machineId}`,
   }));

@@ -48,7 +48,23 @@ export function toDiagnosis(found: readonly [DiagnosedCause, ...DiagnosedCause[]
     .filter((cause, at, all) => all.findIndex(({ root }) => root === cause.root) === at);
   const isAmbiguous = distinct.length > 1 && (status === "blocked" || status === "retrying");
   const causes = isAmbiguous ? distinct : distinct.slice(0, 1);
-  const texts = causes.map(({ text }, at) => (isAmbiguous ? `(${at + 1}) ${text}` : text));
-  const lead = isAmbiguous ? [`There are ${causes.length} possible causes.`] : [];
-  return { status, summary: [...lead, ...texts].join(" "), isAmbiguous, causes };
+  const texts = causes.map(({ text }) => text);
+  return { status, summary: isAmbiguous ? listed(texts) : texts.join(" "), isAmbiguous, causes };
+}
+
+/** The space after each link of a chain: `order is waiting for payment.captured.` */
+const AFTER_LINK = /(?<= waiting for \S+\.) /;
+
+/** Several causes, numbered. The links that all their chains begin with are stated once. */
+function listed(texts: readonly string[]): string {
+  const chains = texts.map((text) => text.split(AFTER_LINK));
+  const [first = []] = chains;
+  const shared = first.findIndex((link, at) =>
+    chains.some((chain) => chain[at] !== link || at === chain.length - 1),
+  );
+  return [
+    ...first.slice(0, shared),
+    `There are ${texts.length} possible causes.`,
+    ...chains.map((chain, at) => `(${at + 1}) ${chain.slice(shared).join(" ")}`),
+  ].join(" ");
 }

@@ -55,7 +55,7 @@ export function letterCause(letter: LetterFacts): OwnCause {
   const clause =
     source === "state"
       ? `it entered a dead-letter state (${error})`
-      : `${source === "effect" ? what : `processing ${what || "a message"}`} ${failed(attempts, error)}`;
+      : `${source === "effect" ? what : `processing ${what || "a message"}`} ${failed(attempts, withoutStep(error))}`;
   return { status: "blocked", clause, root: `letter ${id}`, letterId: id };
 }
 
@@ -95,7 +95,7 @@ function deliveryCause({ machineId, subject, type, error }: DeliveryFacts): OwnC
     ? { status: "running", clause: `${what} is queued for it`, root }
     : {
         status: "retrying",
-        clause: `processing ${what} failed (${error}) and is being retried`,
+        clause: `processing ${what} failed (${withoutStep(error)}) and is being retried`,
         root,
       };
 }
@@ -112,4 +112,9 @@ function withoutWorker(cause: OwnCause): OwnCause {
 function failed(attempts: number, error: string | undefined): string {
   const times = attempts > 1 ? ` ${attempts} times` : "";
   return `failed${times}${error ? ` (${error})` : ""}`;
+}
+
+/** The error of a failed step without its event and machine, which the diagnosis has just named. */
+export function withoutStep(error: string): string {
+  return error.replace(/^step '[^']*' of machine '[^']*' failed: /, "");
 }

@@ -1,0 +1,69 @@
+import { defineProject, type Project } from "@sagascope/core";
+import { createTestDatabase, eventually, publish, startTestEngine } from "@sagascope/core/testing";
+import { expect, it, onTestFinished } from "vitest";
+import type { Finding } from "../services/doctor/finding.ts";
+import { runHere } from "./testing/run-here.ts";
+
+/** Each version has an action that the others lack. */
+function deployment(version: string): Project {
+  const action = `note${version}`;
+  return defineProject({
+    name: "rollout",
+    topics: ["in", { name: "events", onUnknown: "ignore" }],
+    routes: [{ topic: "in", type: "go", machine: "walker", event: "GO" }],
+    machines: [
+      {
+        chart: { id: "walker", version, initial: "a", states: { a: { on: { GO: { actions: action } } } } },
+        logic: { actions: { [action]: () => undefined } },
+      },
+    ],
+  });
+}
+
+it("doctor and diagnose report held instances and their cause, until they are migrated", async () => {
+  const database = await createTestDatabase();
+  let engine = await startTestEngine(database, deployment("1"));
+  onTestFinished(async () => {
+    await engine.stop();
+    await database.drop();
+  });
+  const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
+  const held = async (): Promise<readonly Finding[]> => {
+    const { findings } = JSON.parse((await cli("doctor", "--json")).stdout) as {
+      findings: readonly Finding[];
+    };
+    return findings.filter(({ what }) => what === "held instances");
+  };
+  const started = (count: number) =>
+    eventually(`${count} instances`, async () => {
+      const { rows } = await database.pool.query("SELECT FROM sagascope.instance");
+      return rows.length === count;
+    });
+  for (const subject of ["old-1", "old-2"]) await publish(database.pool, "in", "go", subject);
+  await started(2);
+  expect(await held()).toMatchObject([{ state: "ok" }]);
+
+  await engine.stop();
+  engine = await startTestEngine(database, deployment("2"));
+  for (const subject of ["old-1", "new-1"]) await publish(database.pool, "in", "go", subject);
+  await started(3);
+  await eventually("the report", async () => (await held())[0]?.found.startsWith("2 ") === true);
+
+  const why = "because machine 'walker' version 1 needs logic that is missing or has changed";
+  expect(await held()).toMatchObject([
+    {
+      state: "problem",
+      found: expect.stringContaining(`2 in project 'rollout', including 'old-1', ${why}`),
+    },
+  ]);
+  expect((await cli("doctor")).code).toBe(1);
+  const { stdout } = await cli("diagnose", "old-1");
+  expect(stdout.split(" in this deployment")[0]).toBe(`walker is blocked in a: it is held ${why}`);
+  expect(stdout).toMatch(/^walker +1 +a +blocked /m);
+
+  for (const subject of ["old-1", "old-2"]) {
+    const consent = ["--no-dry-run", "--yes", "--reason", "deploy"];
+    expect(await cli("instances", "migrate", subject, ...consent)).toMatchObject({ code: 0 });
+  }
+  expect(await held()).toMatchObject([{ state: "ok" }]);
+});
