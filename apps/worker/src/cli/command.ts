@@ -29,6 +29,8 @@ export interface Output {
 export interface Command {
   /** One line for the overview. */
   readonly summary: string;
+  /** Earlier names, which keep working but are left out of the overview. */
+  readonly aliases?: readonly string[];
   /** What follows the command's name, for `--help`. */
   readonly usage: string;
   /** Besides `--json` and `--help`, which every command has. */

@@ -1,7 +1,7 @@
 import type { Command } from "./command.ts";
 import { asyncapi } from "./commands/asyncapi.ts";
 import { asyncapiDiff } from "./commands/asyncapi-diff.ts";
-import { asyncapiForget, asyncapiImport, asyncapiList } from "./commands/asyncapi-services.ts";
+import { asyncapiDelete, asyncapiImport, asyncapiList } from "./commands/asyncapi-services.ts";
 import { auditExport, auditList, auditVerify } from "./commands/audit.ts";
 import { chartCheck } from "./commands/chart.ts";
 import { consoleCommand } from "./commands/console.ts";
@@ -14,7 +14,7 @@ import { dlqPutBack } from "./commands/dlq-put-back.ts";
 import { dlqUnseal } from "./commands/dlq-unseal.ts";
 import { docs } from "./commands/docs.ts";
 import { doctor } from "./commands/doctor.ts";
-import { feedsForget, feedsList, feedsMove } from "./commands/feeds.ts";
+import { feedsDelete, feedsList, feedsMove } from "./commands/feeds.ts";
 import { init } from "./commands/init.ts";
 import {
   instancesCancel,
@@ -45,7 +45,7 @@ import { sealKeysList, sealKeysNew, sealKeysReseal } from "./commands/seal-keys.
 import { tokenCreate, tokenList, tokenRevoke } from "./commands/token.ts";
 import { dev, up } from "./commands/up.ts";
 import { worker } from "./commands/worker.ts";
-import { workersHandBack, workersList } from "./commands/workers.ts";
+import { workersRelease, workersList } from "./commands/workers.ts";
 
 /** Every command by its name, which may be several words: `token create`. */
 export const COMMANDS: Readonly<Record<string, Command>> = {
@@ -87,9 +87,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "replay-job list": replayJobList,
   "feeds list": feedsList,
   "feeds move": feedsMove,
-  "feeds forget": feedsForget,
+  "feeds delete": feedsDelete,
   "outbox stats": outboxStats,
-  "outbox letters": outboxLetters,
+  "outbox dead-letters": outboxLetters,
   "outbox purge": outboxPurge,
   "scheduled list": scheduledList,
   "scheduled cancel": scheduledCancel,
@@ -98,7 +98,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "asyncapi list": asyncapiList,
   "asyncapi diff": asyncapiDiff,
   "asyncapi import": asyncapiImport,
-  "asyncapi forget": asyncapiForget,
+  "asyncapi delete": asyncapiDelete,
   asyncapi,
   docs,
   "audit list": auditList,
@@ -111,5 +111,5 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "token list": tokenList,
   "token revoke": tokenRevoke,
   "workers list": workersList,
-  "workers hand-back": workersHandBack,
+  "workers release": workersRelease,
 };

@@ -16,8 +16,13 @@ const read = (page: string) => readFileSync(path.join(ROOT, page), "utf8");
 /** The commands that a text tells readers to run: as far as their words are the names of commands. */
 function commandsIn(text: string): readonly string[] {
   return [...text.matchAll(/npx sagascope ([a-z][a-z-]*(?: [a-z][a-z-]*)?)/g)].map(
-    ([, words = ""]) => words,
+    ([, words = ""]) => nameOf(words),
   );
+}
+
+/** The current name of a command, where the words are an alias. */
+function nameOf(words: string): string {
+  return Object.keys(COMMANDS).find((name) => COMMANDS[name]?.aliases?.includes(words)) ?? words;
 }
 
 /** A command may be one word or two; what follows a command of one word is an argument of it. */
@@ -40,7 +45,7 @@ describe("commands that the documentation tells readers to run", () => {
     expect(new Set(commands)).toEqual(
       new Set([
         ...["outbox stats", "migrate", "instances migrate", "feeds list", "dlq groups"],
-        "outbox letters",
+        "outbox dead-letters",
       ]),
     );
   });

@@ -9,7 +9,7 @@ export interface FoundCommand {
 }
 
 /**
- * The command whose name the arguments begin with.
+ * The command whose name or alias the arguments begin with.
  *
  * @throws {UsageError} if there is none
  */
@@ -18,10 +18,10 @@ export function findCommand(
   argv: readonly string[],
 ): FoundCommand {
   for (const [name, command] of Object.entries(commands)) {
-    const words = name.split(" ");
-    if (words.every((word, at) => argv[at] === word)) {
-      return { name, command, rest: argv.slice(words.length) };
-    }
+    const words = [name, ...(command.aliases ?? [])]
+      .map((each) => each.split(" "))
+      .find((each) => each.every((word, at) => argv[at] === word));
+    if (words !== undefined) return { name, command, rest: argv.slice(words.length) };
   }
   const given = argv.filter((word) => !word.startsWith("-")).join(" ");
   throw new UsageError(`command '${given}' does not exist: see sagascope --help`);

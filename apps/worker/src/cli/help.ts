@@ -24,6 +24,7 @@ export function commandText(name: string, command: Command): string {
     `usage: sagascope ${name} ${command.usage}`.trim(),
     "",
     command.summary,
+    ...(command.aliases ?? []).map((alias) => `Alias: sagascope ${alias}`),
     "",
     ...columns(rows),
   ]

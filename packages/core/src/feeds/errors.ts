@@ -55,7 +55,7 @@ export class ForeignCursorError extends SagascopeError {
 
   constructor(feed: string, problem: string) {
     super(
-      `feed '${feed}': its cursor ${problem}; run 'sagascope feeds forget', or rename the feed`,
+      `feed '${feed}': its cursor ${problem}; run 'sagascope feeds delete', or rename the feed`,
     );
   }
 }

@@ -69,8 +69,9 @@ export const asyncapiImport: Command = {
   },
 };
 
-/** `sagascope asyncapi forget` */
-export const asyncapiForget: Command = {
+/** `sagascope asyncapi delete` */
+export const asyncapiDelete: Command = {
+  aliases: ["asyncapi forget"],
   summary: "Delete the imported document of a service.",
   usage: "NAME --yes",
   options: { yes: { type: "boolean" } },

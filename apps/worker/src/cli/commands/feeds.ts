@@ -66,8 +66,9 @@ export const feedsMove: Command = {
   },
 };
 
-/** `sagascope feeds forget` */
-export const feedsForget: Command = {
+/** `sagascope feeds delete` */
+export const feedsDelete: Command = {
+  aliases: ["feeds forget"],
   summary: "Delete the cursors of a feed that is no longer declared.",
   usage: "FEED --reason TEXT --yes [--project NAME]",
   options: {

@@ -6,8 +6,9 @@ import { tableText } from "../table-text.ts";
 
 const LIST_LIMIT = 100;
 
-/** `sagascope outbox letters` */
+/** `sagascope outbox dead-letters` */
 export const outboxLetters: Command = {
+  aliases: ["outbox letters"],
   summary: "List the dead letters of table relays and queues, newest first.",
   usage: "[--table NAME [--dead-letter-table NAME]] [--resolved] [--limit N]",
   options: {

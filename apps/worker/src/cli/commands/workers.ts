@@ -20,8 +20,9 @@ export const workersList: Command = {
   },
 };
 
-/** `sagascope workers hand-back` */
-export const workersHandBack: Command = {
+/** `sagascope workers release` */
+export const workersRelease: Command = {
+  aliases: ["workers hand-back"],
   summary: "Release a dead worker's leases so other workers take over immediately.",
   usage: "WORKER [--reason TEXT --yes]",
   options: { reason: { type: "string" }, yes: { type: "boolean" } },

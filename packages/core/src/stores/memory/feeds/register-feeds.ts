@@ -30,7 +30,7 @@ function registerFeed(
   if (known !== undefined && known.topic !== topic) {
     throw new InvalidProjectError(
       `${field}.topic`,
-      `differs from what feed '${name}' was registered with: run 'sagascope feeds forget', or rename the feed`,
+      `differs from what feed '${name}' was registered with: run 'sagascope feeds delete', or rename the feed`,
     );
   }
   if (db.feedStreams.get(topic) === undefined) {

@@ -87,7 +87,7 @@ async function registerFeed(
   if (row === undefined || stream === undefined) {
     throw new InvalidProjectError(
       `${field}.topic`,
-      `differs from what feed '${feed.name}' was registered with: run 'sagascope feeds forget', or rename the feed`,
+      `differs from what feed '${feed.name}' was registered with: run 'sagascope feeds delete', or rename the feed`,
     );
   }
   await registerCursors(sql, row.id, stream, settings);
