@@ -10,7 +10,7 @@ const LIST_HELD = `
   FROM (
     SELECT i.project, i.subject, ${heldBecause("i")} AS why FROM sagascope.instance i
     WHERE i.status = 'active' AND i.chart_id = ANY (ARRAY(
-      SELECT json_object_keys(missing_versions::json)::int FROM sagascope.worker WHERE stopped_at IS NULL))) candidate
+      SELECT json_object_keys(missing_versions)::int FROM sagascope.worker WHERE stopped_at IS NULL))) candidate
   WHERE why IS NOT NULL GROUP BY project, why ORDER BY project, why`;
 
 interface HeldGroup {
