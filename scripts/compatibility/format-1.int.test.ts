@@ -6,6 +6,8 @@ import {
   startWorker,
   type WorkerProcess,
 } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
+import { compareDocuments } from "../../packages/core/src/asyncapi/compare-documents.ts";
+import { machineDocumentOf, systemDocumentOf } from "../../packages/core/src/projects/project-documents.ts";
 import {
   createTestDatabase,
   type TestDatabase,
@@ -13,6 +15,7 @@ import {
 import { eventually, publish } from "../../packages/core/src/testing/fixtures/test-engine.ts";
 import { migrate } from "../../prisma/src/migrate.ts";
 import { checkSchema } from "../../prisma/src/schema/check-schema.ts";
+import project from "./format-1/project.ts";
 
 const SETTINGS = { SAGASCOPE_SEAL_KEYS: `k1:${Buffer.alloc(32).toString("base64")}` };
 const SOON = { timeout: 50_000 };
@@ -71,6 +74,19 @@ describe("a database in format 1", () => {
         context: { results: { score: "scored by the release", pay: "loan/loan-1/pay/2" } },
       });
     expect(await rows("SELECT 1 FROM sagascope.machine_version")).toHaveLength(3);
+  });
+
+  it("stores no new AsyncAPI revision, and finds no difference to the documents that it generates now", async () => {
+    const stored = await rows("SELECT name, document FROM sagascope.asyncapi_document ORDER BY id");
+    expect(stored.map(({ name }) => name)).toEqual(["loan", "ledger", "reminder", "loans"]);
+    const generated = [
+      ...project.machines.map((machine) => machineDocumentOf(project, machine)),
+      systemDocumentOf(project),
+    ];
+    expect(JSON.stringify(generated)).toContain("Producers: none in this project.");
+    for (const [at, document] of generated.entries()) {
+      expect(compareDocuments(stored[at].document, document)).toEqual([]);
+    }
   });
 
   it("fires the timer that is due and keeps the one that is not", async () => {

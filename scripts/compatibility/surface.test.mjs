@@ -13,10 +13,14 @@ const RELEASED = readFileSync(new URL("surface.txt", import.meta.url), "utf8")
 const released = (kind) =>
   RELEASED.filter((line) => line.startsWith(`${kind} `)).map((line) => line.slice(kind.length + 1));
 
+const NAMED = Object.entries(COMMANDS).flatMap(([name, command]) =>
+  [name, ...(command.aliases ?? [])].map((each) => [each, command]),
+);
+
 const CURRENT = {
-  command: () => Object.keys(COMMANDS),
+  command: () => NAMED.map(([name]) => name),
   flag: () =>
-    Object.entries(COMMANDS).flatMap(([name, { options }]) =>
+    NAMED.flatMap(([name, { options }]) =>
       ["json", ...Object.keys(options)].map((option) => `${name} --${option}`),
     ),
   procedure: () => Object.keys(appRouter._def.procedures),

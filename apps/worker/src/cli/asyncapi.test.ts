@@ -181,7 +181,7 @@ describe("sagascope asyncapi diff", () => {
   it("exits with 0 where nobody breaks, and says what changed", async () => {
     expect(await run("diff", "one.yaml", "two.yaml")).toEqual({
       code: 0,
-      stdout: "compatible  xsm.m.WAIT new message it receives",
+      stdout: "compatible  xsm.m.WAIT is now received",
       stderr: "",
     });
     expect((await run("diff", "one.yaml", "one.yaml")).stdout).toBe("no difference");

@@ -78,7 +78,7 @@ describe("asyncapiSystemDocument", () => {
       "payment_receive_events",
     ]);
     expect(at(document, "channels/parcels/description")).toBe(
-      "Published by carrier; taken by nobody of the project.",
+      "Producers: carrier. Consumers: none in this project.",
     );
     expect(document.info).toMatchObject({ title: "shop system", version: "1.0.0" });
   });

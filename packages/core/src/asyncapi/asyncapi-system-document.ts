@@ -8,6 +8,7 @@ import {
   documentHead,
   operationObject,
 } from "./document-objects.ts";
+import { NONE_IN_PROJECT } from "./former-descriptions.ts";
 import { type Direction, machineDirections } from "./machine-directions.ts";
 import type { Message } from "./message.ts";
 import { assignMessageKeys } from "./message-keys.ts";
@@ -173,7 +174,7 @@ function topicWords(
   const others = observers.filter((each) => each.topic === topic).map(({ name }) => name);
   const senders = [...new Set([...of("send"), ...others])].join(", ");
   const takers = [...new Set(of("receive"))].join(", ");
-  return `Published by ${senders || "nobody of the project"}; taken by ${takers || "nobody of the project"}.`;
+  return `Producers: ${senders || NONE_IN_PROJECT}. Consumers: ${takers || NONE_IN_PROJECT}.`;
 }
 
 function zip<A, B>(left: readonly A[], right: readonly B[]): [A, B][] {

@@ -62,8 +62,8 @@ describe("compareDocuments", () => {
   it.each<[string, Change, string]>([
     ["a message that is no longer received", { takes: ["pay"] }, "cancel is no longer received"],
     ["a message that is no longer sent", { sends: [] }, "paid is no longer sent"],
-    ["a message on another topic", { outboundTopic: "money" }, "paid is on another topic"],
-    ["a server that is gone", { servers: {} }, "server main is gone"],
+    ["a message on another topic", { outboundTopic: "money" }, "paid moved to another topic"],
+    ["a server that is gone", { servers: {} }, "server main was removed"],
     [
       "a server with another protocol",
       { servers: { main: { ...server, protocol: "amqp" } } },
@@ -82,7 +82,7 @@ describe("compareDocuments", () => {
     [
       "a field that became required of senders",
       pay({ ...MONEY, required: ["total", "currency", "note"] }),
-      "pay data.note is required now",
+      "pay data.note is now required",
     ],
     [
       "a narrower type for senders",
@@ -92,22 +92,22 @@ describe("compareDocuments", () => {
     [
       "a value that is no longer taken",
       pay(money({ currency: { type: "string", enum: ["EUR"] } })),
-      'pay data.currency lost the value "USD"',
+      'pay data.currency no longer allows "USD"',
     ],
     [
       "a tighter bound for senders",
       pay(money({ total: { type: "integer", minimum: 1 } })),
-      "pay data.total has the minimum 1",
+      "pay data.total now has 'minimum' 1",
     ],
     [
       "further fields that are no longer taken",
       pay({ ...MONEY, additionalProperties: false }),
-      "pay data allows no further fields now",
+      "pay data no longer allows additional properties",
     ],
     [
       "a field that readers always had and is gone",
       paid({ ...MONEY, required: ["total"], properties: withoutCurrency }),
-      "paid data.currency is gone; it was required",
+      "paid data.currency was removed; it was required",
     ],
     [
       "a field that readers can no longer count on",
@@ -117,17 +117,17 @@ describe("compareDocuments", () => {
     [
       "a value that readers do not know",
       paid(money({ currency: { type: "string", enum: ["EUR", "USD", "GBP"] } })),
-      'paid data.currency has the new value "GBP"',
+      'paid data.currency now allows "GBP"',
     ],
     [
       "a wider type for readers",
       paid(money({ total: { type: "number", minimum: 0 } })),
-      "paid data.total may be number now",
+      "paid data.total now allows type number",
     ],
     [
       "a looser bound for readers",
       paid(money({ note: { type: "string" } })),
-      "paid data.note has no maxLength any more",
+      "paid data.note no longer has 'maxLength'",
     ],
   ])("finds %s breaking", (_name, change, line) => {
     expect(lines(change)).toContain(`breaking: ${line}`);
@@ -137,9 +137,9 @@ describe("compareDocuments", () => {
     [
       "a new message it receives",
       { takes: ["pay", "cancel", "refund"] },
-      "refund new message it receives",
+      "refund is now received",
     ],
-    ["a new message it sends", { sends: ["paid", "refunded"] }, "refunded new message it sends"],
+    ["a new message it sends", { sends: ["paid", "refunded"] }, "refunded is now sent"],
     ["a new server", { servers: { main: server, other: server } }, "server other is new"],
     [
       "a new optional field for senders",
@@ -154,7 +154,7 @@ describe("compareDocuments", () => {
     [
       "a new value that is taken",
       pay(money({ currency: { type: "string", enum: ["EUR", "USD", "GBP"] } })),
-      'pay data.currency has the new value "GBP"',
+      'pay data.currency now allows "GBP"',
     ],
     [
       "a field that senders may leave out now",
@@ -164,14 +164,14 @@ describe("compareDocuments", () => {
     [
       "a wider type for senders",
       pay(money({ total: { type: "number", minimum: 0 } })),
-      "pay data.total may be number now",
+      "pay data.total now allows type number",
     ],
     [
       "other words",
       pay(money({ note: { type: "string", maxLength: 80, description: "for the clerk" } })),
-      "pay data.note its description changed",
+      "pay data.note changed its 'description'",
     ],
-    ["another title", { title: "Money" }, "its title changed"],
+    ["another title", { title: "Money" }, "changed its title"],
   ])("finds %s compatible", (_name, change, line) => {
     expect(lines(change)).toEqual([`compatible: ${line}`]);
   });
@@ -180,7 +180,7 @@ describe("compareDocuments", () => {
     [
       "a pattern that became another",
       pay(money({ note: { type: "string", maxLength: 80, pattern: "^b" } })),
-      "pay data.note has another pattern",
+      "pay data.note has a different 'pattern'",
     ],
     [
       "an optional field that readers may miss",
@@ -191,7 +191,7 @@ describe("compareDocuments", () => {
           currency: { type: "string", enum: ["EUR", "USD"] },
         },
       }),
-      "paid data.note is gone",
+      "paid data.note was removed",
     ],
     [
       "a topic that stands otherwise on its broker",
@@ -226,7 +226,7 @@ describe("compareDocuments", () => {
       about: "pay",
       direction: "receives",
       path: "data.lines[].price",
-      what: "may no longer be number",
+      what: "no longer allows type number",
       before: "number",
       after: "integer",
     });
@@ -245,7 +245,7 @@ describe("compareDocuments", () => {
     const taller = { ...tree, required: ["left"] };
     const found = compareDocuments(payment(pay(tree)), payment(pay(taller)));
     expect(found).toContainEqual(
-      expect.objectContaining({ path: "data.left", what: "is required now" }),
+      expect.objectContaining({ path: "data.left", what: "is now required" }),
     );
     expect(found.length).toBeLessThan(10);
   });

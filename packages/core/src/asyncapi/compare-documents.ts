@@ -48,7 +48,7 @@ const MEANING: Readonly<
 };
 
 /** Words of a schema that look changed both ways need a reader: these cannot be judged. */
-const UNJUDGED = /^has another /;
+const UNJUDGED = /^has a different /;
 
 /**
  * Every difference between two AsyncAPI 3 documents of one machine, system or service, the breaking ones first. Pure and
@@ -87,7 +87,7 @@ function* compareInfo(one: Outline, other: Outline): Generator<DocumentChange> {
     yield change(
       "compatible",
       "",
-      `its ${word === "asyncapi" ? "AsyncAPI version" : word} changed`,
+      `changed its ${word === "asyncapi" ? "AsyncAPI version" : word}`,
       one[word],
       other[word],
     );
@@ -98,7 +98,7 @@ function* compareServers(one: Outline, other: Outline): Generator<DocumentChange
   for (const server of one.servers) {
     const now = other.servers.find(({ name }) => name === server.name);
     const about = `server ${server.name}`;
-    if (now === undefined) yield change("breaking", about, "is gone", server.host, undefined);
+    if (now === undefined) yield change("breaking", about, "was removed", server.host, undefined);
     else {
       if (now.protocol !== server.protocol)
         yield change("breaking", about, "uses a different protocol", server.protocol, now.protocol);
@@ -108,7 +108,7 @@ function* compareServers(one: Outline, other: Outline): Generator<DocumentChange
   }
   for (const { name, host } of other.servers) {
     if (!one.servers.some((server) => server.name === name)) {
-      yield change("compatible", `server ${name}`, "is new", undefined, host);
+      yield change("compatible", `server ${name}`, "was added", undefined, host);
     }
   }
 }
@@ -141,9 +141,9 @@ function* compareMessages(one: Rooted, other: Rooted): Generator<DocumentChange>
   }
   for (const message of other.messages) {
     if (counterpart(message, one.messages) !== undefined) continue;
-    const verb = message.direction === "sends" ? "sends" : "receives";
+    const verb = message.direction === "sends" ? "sent" : "received";
     yield {
-      ...change("compatible", message.type, `new message it ${verb}`, undefined, message.topic),
+      ...change("compatible", message.type, `is now ${verb}`, undefined, message.topic),
       direction: message.direction,
     };
   }
@@ -167,7 +167,7 @@ function gone({ type, direction, topic }: OutlineMessage): DocumentChange {
 function moved(before: OutlineMessage, after: OutlineMessage): DocumentChange {
   const { type, direction } = before;
   const found = before.topic === null ? "compatible" : "breaking";
-  const what = before.topic === null ? "has a topic now" : "is on another topic";
+  const what = before.topic === null ? "now has a topic" : "moved to another topic";
   return { ...change(found, type, what, before.topic, after.topic), direction };
 }
 
@@ -183,7 +183,7 @@ function* compareMessage(
       ...change(
         "breaking",
         type,
-        "has another content type",
+        "has a different content type",
         before.contentType,
         after.contentType,
       ),

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { withFormerDescriptions } from "./former-descriptions.ts";
 import { outlineOf } from "./outline.ts";
 
 /** What a document is about. */
@@ -32,7 +33,8 @@ export function documentRecord(
   chartId?: number,
 ): DocumentRecord {
   const { version, messages } = outlineOf(document);
-  const text = canonicalJson({ chartId: chartId ?? null, document });
+  const hashed = kind === "import" ? document : withFormerDescriptions(document);
+  const text = canonicalJson({ chartId: chartId ?? null, document: hashed });
   return {
     kind,
     name,

@@ -80,7 +80,7 @@ function routedInbound(
     ),
     {
       ...unrouted,
-      description: `Events that ${chart.id} understands, but that no route brings to it.`,
+      description: `Events that ${chart.id} handles but that no route delivers to it.`,
     },
   ];
 }

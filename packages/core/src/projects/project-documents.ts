@@ -13,7 +13,7 @@ import type { MachineDefinition } from "./project.ts";
 const OWN_QUEUE: AsyncapiServer = {
   host: "database",
   protocol: "postgresql",
-  description: "The outbox of Sagascope in PostgreSQL, which is its own queue.",
+  description: "Sagascope's PostgreSQL outbox, which serves as the message queue.",
 };
 
 /**

@@ -69,7 +69,7 @@ function* compare(
   limits.budget.places -= 1;
   if (limits.budget.places < 0) {
     if (limits.budget.places === -1) {
-      yield change(path, "unclear", "has another shape, too large to be compared", null, null);
+      yield change(path, "unclear", "has a different shape that is too large to compare", null, null);
     }
     return;
   }
@@ -91,7 +91,7 @@ function* compare(
     yield change(
       path,
       other.items === undefined ? "wider" : "narrower",
-      "what its items are",
+      other.items === undefined ? "no longer has an item schema" : "now has an item schema",
       one.items,
       other.items,
     );
@@ -126,15 +126,15 @@ function* compareTypes(one: JsonObject, other: JsonObject, path: string): Genera
   if (before === undefined && after === undefined) return;
   const of = (effect: SchemaEffect, what: string) =>
     change(path, effect, what, one.type, other.type);
-  if (before === undefined) yield of("narrower", "has a type now");
-  else if (after === undefined) yield of("wider", "may be of any type now");
+  if (before === undefined) yield of("narrower", "now has a type");
+  else if (after === undefined) yield of("wider", "now allows any type");
   else {
     const lost = before.filter((type) => !isAmong(type, after));
     const won = after.filter((type) => !isAmong(type, before));
     if (lost.length > 0 && won.length > 0)
-      yield of("unclear", `is ${after.join(" or ")} instead of ${before.join(" or ")}`);
-    else if (lost.length > 0) yield of("narrower", `may no longer be ${lost.join(" or ")}`);
-    else if (won.length > 0) yield of("wider", `may be ${won.join(" or ")} now`);
+      yield of("unclear", `changed type from ${before.join(" or ")} to ${after.join(" or ")}`);
+    else if (lost.length > 0) yield of("narrower", `no longer allows type ${lost.join(" or ")}`);
+    else if (won.length > 0) yield of("wider", `now allows type ${won.join(" or ")}`);
   }
 }
 
@@ -144,13 +144,13 @@ function* compareValues(one: JsonObject, other: JsonObject, path: string): Gener
   if (before === undefined && after === undefined) return;
   const of = (effect: SchemaEffect, what: string) =>
     change(path, effect, what, one.enum ?? one.const, other.enum ?? other.const);
-  if (before === undefined) yield of("narrower", "has a list of values now");
-  else if (after === undefined) yield of("wider", "may have any value now");
+  if (before === undefined) yield of("narrower", "is now restricted to an enum");
+  else if (after === undefined) yield of("wider", "is no longer restricted to an enum");
   else {
     const lost = before.filter((value) => !after.includes(value));
     const won = after.filter((value) => !before.includes(value));
-    if (lost.length > 0) yield of("narrower", `lost the value ${lost.join(", ")}`);
-    if (won.length > 0) yield of("wider", `has the new value ${won.join(", ")}`);
+    if (lost.length > 0) yield of("narrower", `no longer allows ${lost.join(", ")}`);
+    if (won.length > 0) yield of("wider", `now allows ${won.join(", ")}`);
   }
 }
 
@@ -163,7 +163,7 @@ function* compareBounds(one: JsonObject, other: JsonObject, path: string): Gener
     const isTighter =
       after !== undefined && (before === undefined || sign * (Number(after) - Number(before)) > 0);
     const what =
-      after === undefined ? `has no ${word} any more` : `has the ${word} ${String(after)}`;
+      after === undefined ? `no longer has '${word}'` : `now has '${word}' ${String(after)}`;
     yield change(path, isTighter ? "narrower" : "wider", what, before, after);
   }
 }
@@ -172,14 +172,14 @@ function* compareOpaque(one: JsonObject, other: JsonObject, path: string): Gener
   for (const word of OPAQUE) {
     if (isSame(one[word], other[word])) continue;
     const [before, after] = [one[word], other[word]];
-    if (after === undefined) yield change(path, "wider", `has no ${word} any more`, before, after);
+    if (after === undefined) yield change(path, "wider", `no longer has '${word}'`, before, after);
     else if (before === undefined)
-      yield change(path, "narrower", `has a ${word} now`, before, after);
-    else yield change(path, "unclear", `has another ${word}`, before, after);
+      yield change(path, "narrower", `now has '${word}'`, before, after);
+    else yield change(path, "unclear", `has a different '${word}'`, before, after);
   }
   for (const word of WORDS) {
     if (!isSame(one[word], other[word])) {
-      yield change(path, "same", `its ${word} changed`, one[word], other[word]);
+      yield change(path, "same", `changed its '${word}'`, one[word], other[word]);
     }
   }
 }
@@ -215,7 +215,7 @@ function* compareFields(
     yield change(
       path,
       closes ? "narrower" : "wider",
-      closes ? "allows no further fields now" : "allows further fields now",
+      closes ? "no longer allows additional properties" : "now allows additional properties",
       before.schema.additionalProperties,
       after.schema.additionalProperties,
     );
@@ -229,8 +229,8 @@ function fieldAdded(
   wasClosed: boolean,
 ): SchemaChange {
   if (isNeeded)
-    return change(path, wasClosed ? "unclear" : "narrower", "is new and required", undefined, is);
-  return change(path, "added", "is new", undefined, is);
+    return change(path, wasClosed ? "unclear" : "narrower", "was added and is required", undefined, is);
+  return change(path, "added", "was added", undefined, is);
 }
 
 function fieldRemoved(
@@ -240,11 +240,11 @@ function fieldRemoved(
   was: JsonValue,
 ): SchemaChange {
   if (isClosed(after.schema))
-    return change(path, "unclear", "is gone and no longer allowed", was, undefined);
+    return change(path, "unclear", "was removed and is no longer allowed", was, undefined);
   return change(
     path,
     wasNeeded ? "wider" : "removed",
-    wasNeeded ? "is gone; it was required" : "is gone",
+    wasNeeded ? "was removed; it was required" : "was removed",
     was,
     undefined,
   );
@@ -252,7 +252,7 @@ function fieldRemoved(
 
 function* compareNeed(path: string, was: boolean, is: boolean): Generator<SchemaChange> {
   if (was === is) return;
-  const what = is ? "is required now" : "is no longer required";
+  const what = is ? "is now required" : "is no longer required";
   yield change(path, is ? "narrower" : "wider", what, undefined, undefined);
 }
 

@@ -155,7 +155,7 @@ describe("asyncapi.changes", () => {
     expect(since).toMatchObject({ version: "1" });
     expect(counts).toMatchObject({ breaking: 0 });
     expect(changes).toContainEqual(
-      expect.objectContaining({ about: "payment.captured", what: "new message it sends" }),
+      expect.objectContaining({ about: "payment.captured", what: "is now sent" }),
     );
     const { versions } = await asyncapi().get(payment);
     const [now, older] = versions.map(({ documentId }) => documentId);
