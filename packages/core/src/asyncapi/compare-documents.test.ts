@@ -77,7 +77,7 @@ describe("compareDocuments", () => {
     [
       "a new field that is required of senders",
       pay({ ...money({ who: { type: "string" } }), required: ["total", "currency", "who"] }),
-      "pay data.who is new and required",
+      "pay data.who was added and is required",
     ],
     [
       "a field that became required of senders",
@@ -87,7 +87,7 @@ describe("compareDocuments", () => {
     [
       "a narrower type for senders",
       pay(money({ note: { type: "integer", maxLength: 80 } })),
-      "pay data.note is integer instead of string",
+      "pay data.note changed type from string to integer",
     ],
     [
       "a value that is no longer taken",
@@ -134,22 +134,18 @@ describe("compareDocuments", () => {
   });
 
   it.each<[string, Change, string]>([
-    [
-      "a new message it receives",
-      { takes: ["pay", "cancel", "refund"] },
-      "refund is now received",
-    ],
+    ["a new message it receives", { takes: ["pay", "cancel", "refund"] }, "refund is now received"],
     ["a new message it sends", { sends: ["paid", "refunded"] }, "refunded is now sent"],
-    ["a new server", { servers: { main: server, other: server } }, "server other is new"],
+    ["a new server", { servers: { main: server, other: server } }, "server other was added"],
     [
       "a new optional field for senders",
       pay(money({ who: { type: "string" } })),
-      "pay data.who is new",
+      "pay data.who was added",
     ],
     [
       "a new field for readers",
       paid({ ...money({ who: { type: "string" } }), required: ["total", "currency", "who"] }),
-      "paid data.who is new and required",
+      "paid data.who was added and is required",
     ],
     [
       "a new value that is taken",

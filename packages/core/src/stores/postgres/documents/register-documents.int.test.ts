@@ -63,7 +63,7 @@ describe("documents of a project", () => {
       found.map(({ id }) => findDocument(sql, "machine", "till", id)),
     );
     expect(compareDocuments(before?.document ?? {}, now?.document ?? {})).toMatchObject([
-      { class: "breaking", about: "pay", path: "data.total", what: "is required now" },
+      { class: "breaking", about: "pay", path: "data.total", what: "is now required" },
       { class: "breaking", path: "data" },
     ]);
   });
