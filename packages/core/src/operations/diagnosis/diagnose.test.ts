@@ -167,6 +167,23 @@ describe("diagnose", () => {
     );
   });
 
+  it.each([
+    ["dead_letter_state", "dead_letter_state after.5", "it entered a dead-letter state on after.5"],
+    ["dead_letter_state", "503", "it entered a dead-letter state (503)"],
+    [
+      "max_attempts",
+      "step 'after.5' of machine 'payment' failed: no card",
+      "its timer after.5 failed 4 times (no card)",
+    ],
+  ])("describes a chart's dead letter with reason %s and error %j", (reason, error, clause) => {
+    const instance = at("payment", "idle");
+    const { revision } = instance;
+    const letter = { ...LETTER, source: "state", eventType: "after.5", reason, error, revision };
+    expect(diagnosed([instance], { letters: [letter] }).diagnosis?.summary).toBe(
+      `payment is blocked in idle: ${clause}.`,
+    );
+  });
+
   it("names the event and the machine of a failed step once", () => {
     const error = "step 'pay' of machine 'payment' failed: no card";
     const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined, error };

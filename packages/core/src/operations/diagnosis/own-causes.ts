@@ -54,9 +54,18 @@ export function letterCause(letter: LetterFacts): OwnCause {
   const what = source === "effect" ? eventType.replace(/^(invoke|action)\./, "") : eventType;
   const clause =
     source === "state"
-      ? `it entered a dead-letter state (${error})`
+      ? stateClause(letter)
       : `${source === "effect" ? what : `processing ${what || "a message"}`} ${failed(attempts, withoutStep(error))}`;
   return { status: "blocked", clause, root: `letter ${id}`, letterId: id };
+}
+
+/** A dead letter of a chart: a timer that ran out of attempts, or a state tagged `dead-letter`. */
+function stateClause({ reason, eventType, attempts, error }: LetterFacts): string {
+  if (reason === "max_attempts")
+    return `its timer ${eventType} ${failed(attempts, withoutStep(error))}`;
+  // Without an error of its own, a dead letter's title only repeats its reason and event.
+  const detail = error.startsWith("dead_letter_state") ? `on ${eventType}` : `(${error})`;
+  return `it entered a dead-letter state ${detail}`;
 }
 
 /** Dead letters of calls are reported with their call. */

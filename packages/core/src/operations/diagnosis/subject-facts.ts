@@ -43,6 +43,8 @@ export interface LetterFacts {
   readonly subject: string;
   readonly consumer: string;
   readonly source: string;
+  /** Such as `max_attempts`. */
+  readonly reason?: string;
   readonly eventType: string;
   readonly effectId: string | undefined;
   readonly revision: number | undefined;
