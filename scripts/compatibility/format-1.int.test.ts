@@ -7,7 +7,10 @@ import {
   type WorkerProcess,
 } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
 import { compareDocuments } from "../../packages/core/src/asyncapi/compare-documents.ts";
-import { machineDocumentOf, systemDocumentOf } from "../../packages/core/src/projects/project-documents.ts";
+import {
+  machineDocumentOf,
+  systemDocumentOf,
+} from "../../packages/core/src/projects/project-documents.ts";
 import {
   createTestDatabase,
   type TestDatabase,

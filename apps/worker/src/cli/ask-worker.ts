@@ -6,6 +6,9 @@ import { CommandFailedError, UsageError } from "./errors.ts";
 
 const DEFAULT_WAIT = "30s";
 
+/** The refusal of every command that needs `--yes`. */
+export const NEEDS_YES = "cannot proceed without --yes: add it to confirm";
+
 /** Options of every command that may change something. */
 export const ACT_OPTIONS = {
   reason: { type: "string" },
@@ -35,7 +38,7 @@ export function readConsent(options: Invocation["options"]): {
     if (options.yes === true) throw new UsageError("--yes needs --no-dry-run");
     return { dryRun: true, ...(reason === undefined ? {} : { reason }) };
   }
-  if (options.yes !== true) throw new UsageError("--no-dry-run without --yes does nothing");
+  if (options.yes !== true) throw new UsageError(NEEDS_YES);
   if ((reason ?? "").trim() === "") throw new UsageError("--reason is required for the audit log");
   return { dryRun: false, reason };
 }

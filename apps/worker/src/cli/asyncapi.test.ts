@@ -207,7 +207,7 @@ describe("sagascope asyncapi diff", () => {
     [["one.yaml"], "AFTER is missing"],
     [["one.yaml", "missing.yaml"], "file 'missing.yaml' cannot be read: ENOENT"],
     [["one.yaml", "list.json"], "list.json: the document must be an object"],
-    [["--machine", "m", "--system", "s"], "name one: --machine, --system or --service"],
+    [["--machine", "m", "--system", "s"], "specify only one of --machine, --system or --service"],
     [
       ["one.yaml", "two.yaml", "--fail-on", "all"],
       "--fail-on must be one of breaking, unclear, never, got 'all'",

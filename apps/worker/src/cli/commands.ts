@@ -45,7 +45,7 @@ import { sealKeysList, sealKeysNew, sealKeysReseal } from "./commands/seal-keys.
 import { tokenCreate, tokenList, tokenRevoke } from "./commands/token.ts";
 import { dev, up } from "./commands/up.ts";
 import { worker } from "./commands/worker.ts";
-import { workersRelease, workersList } from "./commands/workers.ts";
+import { workersList, workersRelease } from "./commands/workers.ts";
 
 /** Every command by its name, which may be several words: `token create`. */
 export const COMMANDS: Readonly<Record<string, Command>> = {

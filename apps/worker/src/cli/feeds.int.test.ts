@@ -84,7 +84,7 @@ describe("sagascope feeds", () => {
       },
     );
     expect(await sagascope(...forget, "--project", "shop")).toMatchObject({
-      ...{ code: 1, remarks: /runs it: stop that first/ },
+      ...{ code: 1, remarks: /is running it: stop that worker first/ },
     });
     expect(await sagascope(...forget, "--project", "store")).toMatchObject({
       ...{ code: 0, out: "feed store/far was deleted" },

@@ -13,7 +13,12 @@ function deployment(version: string): Project {
     routes: [{ topic: "in", type: "go", machine: "walker", event: "GO" }],
     machines: [
       {
-        chart: { id: "walker", version, initial: "a", states: { a: { on: { GO: { actions: action } } } } },
+        chart: {
+          id: "walker",
+          version,
+          initial: "a",
+          states: { a: { on: { GO: { actions: action } } } },
+        },
         logic: { actions: { [action]: () => undefined } },
       },
     ],

@@ -38,6 +38,31 @@ export function jobText(job: ReplayJobView): string {
   ]);
 }
 
+/** Why a job that was waited for counts as a failure, and where to read the details. */
+export function shortfallText(job: ReplayJobView): string {
+  const { id, state, why, letters, succeeded, failed, held, skipped, open, waiting } = job;
+  const ended =
+    state === "done"
+      ? "finished with failures"
+      : `${STOPPED[state]}${why === null ? "" : ` (${why})`}`;
+  const counts = {
+    succeeded,
+    failed,
+    "held back": held,
+    skipped,
+    "in flight": open,
+    "not attempted": waiting,
+  };
+  const nonZero = Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
+  return `${job.dryRun ? "dry run" : "job"} ${id} ${ended}: ${countsText(nonZero)} (${letters} in total); see 'sagascope replay-job show ${id}'`;
+}
+
+const STOPPED = {
+  running: "is still running",
+  paused: "is paused",
+  cancelled: "was cancelled",
+} as const;
+
 export function jobsText(jobs: readonly ReplayJobView[]): string {
   return tableText(
     ["JOB", "STATE", "KIND", "TOTAL", "SUCCEEDED", "FAILED", "WAITING", "BY", "CREATED"],

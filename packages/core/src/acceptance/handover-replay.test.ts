@@ -154,6 +154,6 @@ describe.each([
     const id = next.request({ kind: "replay", letterId, dryRun: true });
     await next.runUntilQuiet();
     const report = (await next.inspect.findCommand(id))?.result;
-    expect(report).toMatchObject({ outcome: "refused", refusals: [/is not declared any more/] });
+    expect(report).toMatchObject({ outcome: "refused", refusals: [/is no longer declared/] });
   });
 });

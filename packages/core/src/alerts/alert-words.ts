@@ -11,7 +11,7 @@ const WORDS: Readonly<Record<AlertSignal, (subject: string, value: number) => st
     `${subject}: ${plural(value, "instance")} stuck while compensating`,
   overdue: (subject, value) => `${subject}: ${plural(value, "instance")} overdue`,
   "oldest-waiting": (subject, value) =>
-    `${subject}: the oldest envelope waits for ${Math.round(value)} s`,
+    `${subject}: the oldest pending envelope has waited ${Math.round(value)} s`,
   "no-worker": (subject) => `${subject}: no worker is alive`,
   "compensation-ratio": (subject, value) =>
     `${subject}: ${Math.round(value * 100)} % of the last hour's instances were compensated`,

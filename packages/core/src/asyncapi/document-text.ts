@@ -106,8 +106,7 @@ export function requireShape(root: object): void {
         if (parts > PARTS_MAX)
           throw new InvalidDocumentError("", `has more than ${PARTS_MAX} parts`);
         const at = path === "" ? key : `${path}.${key}`;
-        if (key === "__proto__")
-          throw new InvalidDocumentError(at, "is a name that cannot be used");
+        if (key === "__proto__") throw new InvalidDocumentError(at, "is a reserved name");
         if (typeof inner === "object" && inner !== null) next.push([at, inner]);
       }
     }

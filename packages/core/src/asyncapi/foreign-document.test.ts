@@ -44,10 +44,7 @@ describe("readForeignDocument", () => {
     ["is larger than 2097152 bytes", `x: ${"é".repeat(1_048_577)}`],
     ["is more than 100 levels deep", `{"a":${"[".repeat(50_000)}${"]".repeat(50_000)}}`],
     ["has more than 200000 parts", JSON.stringify({ a: Array.from({ length: 200_001 }, () => 0) })],
-    [
-      "info.__proto__ is a name that cannot be used",
-      '{"asyncapi":"3.0.0","info":{"__proto__":{"a":1}}}',
-    ],
+    ["info.__proto__ is a reserved name", '{"asyncapi":"3.0.0","info":{"__proto__":{"a":1}}}'],
   ])("refuses what is hostile or foreign: %s", async (problem, text) => {
     await expect(readForeignDocument(text)).rejects.toThrow(problem);
   });

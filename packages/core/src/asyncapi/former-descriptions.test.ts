@@ -38,17 +38,20 @@ it.each([
       ],
     ],
   },
-])("keeps the hash that a $kind document had in its former wording", ({ kind, document, reworded }) => {
-  let text = JSON.stringify(document);
-  for (const [current, former] of reworded) {
-    expect(text).toContain(current);
-    text = text.replace(current, former);
-  }
-  const former = JSON.parse(text);
-  const record = documentRecord(kind, "x", document);
-  expect(record.contentHash).toBe(documentRecord(kind, "x", former).contentHash);
-  expect(record.document).toBe(document);
-  expect(documentRecord("import", "x", document).contentHash).not.toBe(
-    documentRecord("import", "x", former).contentHash,
-  );
-});
+])(
+  "keeps the hash that a $kind document had in its former wording",
+  ({ kind, document, reworded }) => {
+    let text = JSON.stringify(document);
+    for (const [current, former] of reworded) {
+      expect(text).toContain(current);
+      text = text.replace(current, former);
+    }
+    const former = JSON.parse(text);
+    const record = documentRecord(kind, "x", document);
+    expect(record.contentHash).toBe(documentRecord(kind, "x", former).contentHash);
+    expect(record.document).toBe(document);
+    expect(documentRecord("import", "x", document).contentHash).not.toBe(
+      documentRecord("import", "x", former).contentHash,
+    );
+  },
+);

@@ -16,7 +16,7 @@ export class BrokerDeniedError extends SagascopeError {
   readonly fault = "infrastructure";
 
   constructor(broker: string, problem: string, options?: ErrorOptions) {
-    super(`${broker}: does not allow it: ${problem}`, options);
+    super(`${broker}: the broker denied the operation: ${problem}`, options);
   }
 }
 

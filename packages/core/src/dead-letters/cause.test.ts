@@ -79,6 +79,23 @@ describe("causeOf", () => {
       "message: delivered 4 times, the limit is 3",
     ],
     ["message: handed back by its handler", "message: released by its handler"],
+    [
+      "envelope is not JSON: the text is not JSON: unexpected character or end at position 5",
+      "envelope is not JSON: unexpected character or end at position 5",
+    ],
+    [
+      "'data_base64' must not stand beside 'data'",
+      "'data_base64' must not be set together with 'data'",
+    ],
+    [
+      'type maps to "done", a name kept for the engine',
+      'type maps to "done", an event name reserved for the engine',
+    ],
+    [
+      "'A' must be named in 1 to 20 of a-z and 0-9",
+      "'A' must have a name of 1 to 20 characters from a-z and 0-9",
+    ],
+    ["kafka: does not allow it: no access", "kafka: the broker denied the operation: no access"],
   ])(
     "keeps the group of %j after its rewording, also under a project's rule",
     (former, current) => {

@@ -32,6 +32,17 @@ const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
     "message: handed out $1 times, of which $2 are allowed",
   ],
   [/message: released by its handler$/, "message: handed back by its handler"],
+  [
+    /(?<!the text) is not JSON: unexpected character or end/,
+    " is not JSON: the text is not JSON: unexpected character or end",
+  ],
+  [/ must not be set together with 'data'$/, " must not stand beside 'data'"],
+  [/, an event name reserved for the engine$/, ", a name kept for the engine"],
+  [
+    / must have a name of 1 to 20 characters from a-z and 0-9$/,
+    " must be named in 1 to 20 of a-z and 0-9",
+  ],
+  [/: the broker denied the operation: /, ": does not allow it: "],
 ];
 
 /** A message as earlier releases worded it. Causes are computed from this, so that rewording an error does not split its group. */

@@ -77,7 +77,7 @@ function checkName(name: string, isReceived: boolean): void {
     throw new EnvelopeCorruptError(name, "must have a name of 1 to 200 ASCII letters and digits");
   }
   if (!isReceived && !NAME.test(name)) {
-    throw new EnvelopeCorruptError(name, "must be named in 1 to 20 of a-z and 0-9");
+    throw new EnvelopeCorruptError(name, "must have a name of 1 to 20 characters from a-z and 0-9");
   }
   if (isCredentialBearing(name)) {
     throw new EnvelopeCorruptError(

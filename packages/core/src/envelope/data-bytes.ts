@@ -1,7 +1,7 @@
 import { InvalidJsonError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isJsonObject } from "../kernel/json.ts";
-import { decodeUtf8, parseJson } from "../kernel/parse-json.ts";
+import { decodeUtf8, notJsonProblem, parseJson } from "../kernel/parse-json.ts";
 import { charsetOf, isJsonType, isTextType } from "./content-type.ts";
 import { dataTextOf } from "./data-text.ts";
 import type { Envelope } from "./envelope.ts";
@@ -83,6 +83,6 @@ function parseData(bytes: Uint8Array): JsonValue {
     return parseJson(bytes, { maxBytes: bytes.byteLength });
   } catch (error) {
     if (!(error instanceof InvalidJsonError)) throw error;
-    throw new EnvelopeCorruptError("data", `is not JSON: ${error.message}`, { cause: error });
+    throw new EnvelopeCorruptError("data", notJsonProblem(error), { cause: error });
   }
 }

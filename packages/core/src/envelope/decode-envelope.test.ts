@@ -75,6 +75,12 @@ function attributeIn(message: string | null): string | undefined {
 }
 
 describe("decodeEnvelope", () => {
+  it("says once that a text is not JSON", () => {
+    expect(() => decodeEnvelope('{"a" 1}')).toThrow(
+      /^envelope is not JSON: unexpected character or end at position 5$/,
+    );
+  });
+
   const fromJson = readGolden<InvalidCase[]>("envelopes_invalid").filter(
     ({ op }) => op === "from_json",
   );

@@ -1,6 +1,6 @@
 import { InvalidJsonError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { checkByteLimit, parseJson, utf8Bytes } from "../kernel/parse-json.ts";
+import { checkByteLimit, notJsonProblem, parseJson, utf8Bytes } from "../kernel/parse-json.ts";
 import type { EnvelopeChecks } from "./build-envelope.ts";
 import type { Envelope } from "./envelope.ts";
 import { DEFAULT_MAX_BYTES } from "./envelope.ts";
@@ -44,6 +44,6 @@ export function decodeJson(
     return parseJson(input, { maxBytes });
   } catch (error) {
     if (!(error instanceof InvalidJsonError)) throw error;
-    throw new EnvelopeCorruptError(undefined, `is not JSON: ${error.message}`, { cause: error });
+    throw new EnvelopeCorruptError(undefined, notJsonProblem(error), { cause: error });
   }
 }

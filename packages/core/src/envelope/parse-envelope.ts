@@ -30,7 +30,7 @@ export function parseEnvelope(value: unknown, checks: EnvelopeChecks = {}): Enve
 
 function bytesOf(base64: unknown, parts: Readonly<Record<string, unknown>>): unknown {
   if (parts.data !== undefined && parts.data !== null) {
-    throw new EnvelopeCorruptError(DATA_BASE64, "must not stand beside 'data'");
+    throw new EnvelopeCorruptError(DATA_BASE64, "must not be set together with 'data'");
   }
   const { datacontenttype = DEFAULT_CONTENT_TYPE } = parts;
   return dataFromBase64(base64, String(datacontenttype ?? DEFAULT_CONTENT_TYPE));

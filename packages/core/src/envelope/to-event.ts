@@ -24,7 +24,7 @@ export function toEvent(envelope: Envelope, eventName?: string): EnvelopeEvent {
   if (isReservedEventName(name)) {
     throw new EnvelopeCorruptError(
       "type",
-      `maps to ${JSON.stringify(name)}, a name kept for the engine`,
+      `maps to ${JSON.stringify(name)}, an event name reserved for the engine`,
     );
   }
   if (!isJsonObject(data)) {

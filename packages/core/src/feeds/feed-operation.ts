@@ -20,7 +20,11 @@ export interface FeedOperation {
  */
 export function requireReason({ feed, reason }: FeedOperation, what: "move" | "forget"): string {
   const text = reason.trim();
-  if (text === "") throw new FeedOperationRefusedError(feed, `a reason to ${what} it is required`);
+  if (text === "")
+    throw new FeedOperationRefusedError(
+      feed,
+      `a reason to ${what === "forget" ? "delete" : what} it is required`,
+    );
   if (text.length <= REASON_CHARACTERS_MAX) return text;
   throw new FeedOperationRefusedError(
     feed,

@@ -88,8 +88,12 @@ function syntaxError(text: string, error: unknown): InvalidJsonError {
   if (text.trim() === "") return new InvalidJsonError("syntax", "the text is empty");
   const position = POSITION_AT_END.exec(error instanceof Error ? error.message : "")?.[1];
   const where = position === undefined ? "" : ` at position ${position}`;
-  return new InvalidJsonError(
-    "syntax",
-    `the text is not JSON: unexpected character or end${where}`,
-  );
+  return new InvalidJsonError("syntax", `the text ${NOT_JSON}unexpected character or end${where}`);
+}
+
+const NOT_JSON = "is not JSON: ";
+
+/** What to say after the name of something that {@link parseJson} refused: `is not JSON: the text is empty`. */
+export function notJsonProblem({ message }: InvalidJsonError): string {
+  return NOT_JSON + message.replace(`the text ${NOT_JSON}`, "");
 }

@@ -95,13 +95,17 @@ function checksOf({ command, effect, instance }: EffectReplay): readonly ReplayC
       "Service call",
       waits,
       `'${effect?.src}' has stopped retrying and is still open`,
-      effect === undefined ? "the service call is gone" : `the service call is ${effect.status}`,
+      effect === undefined
+        ? "the service call no longer exists"
+        : `the service call is ${effect.status}`,
     ),
     check(
       "Instance",
       effect?.kind === "action" || instance?.status === "active",
       "the instance still waits for it",
-      instance === undefined ? "the instance is gone" : `the instance is ${instance.status}`,
+      instance === undefined
+        ? "the instance no longer exists"
+        : `the instance is ${instance.status}`,
     ),
   ];
 }

@@ -71,7 +71,7 @@ export function checkScheduleTime({
 }): void {
   if ((delayMs === undefined) === (deliverAt === undefined)) {
     const found = delayMs === undefined ? "neither" : "both";
-    throw new InvalidConfigError("delayMs", `or deliverAt is needed, and only one, got ${found}`);
+    throw new InvalidConfigError("delayMs", `or deliverAt is required, but not both; got ${found}`);
   }
   if (deliverAt !== undefined && !(deliverAt instanceof Date && !Number.isNaN(+deliverAt))) {
     throw new InvalidConfigError("deliverAt", "must be a valid Date");

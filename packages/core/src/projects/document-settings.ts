@@ -30,7 +30,7 @@ export function requireDocumentSettings({ documents, machines }: ProjectDefiniti
 
 function requireText(field: string, value: unknown): void {
   if (typeof value === "string" && value.trim() !== "") return;
-  throw new InvalidProjectError(field, "must be a text that is not empty");
+  throw new InvalidProjectError(field, "must be a non-empty string");
 }
 
 /** Documents are shown to everybody, so an address with a password in it is a leak. */

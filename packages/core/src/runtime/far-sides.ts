@@ -28,7 +28,7 @@ export function createFarSides(parts: FarSideParts): FarSides {
 
 async function findRelay(parts: FarSideParts, letter: LetterRecord): Promise<FarSide> {
   const relay = parts.project.relays?.find(({ name }) => name === letter.consumer);
-  if (relay === undefined) return none(`relay '${letter.consumer}' is not declared any more`);
+  if (relay === undefined) return none(`relay '${letter.consumer}' is no longer declared`);
   const text = await originalOf(parts, letter);
   if (text === undefined) return none("the original was not kept, neither sealed nor as an event");
   const { topic = relay.topic, subject } = letter;
@@ -45,7 +45,7 @@ async function findFeed(parts: FarSideParts, letter: LetterRecord): Promise<FarS
   const { project, feeds, timers } = parts;
   const index = project.feeds?.findIndex(({ name }) => name === letter.consumer) ?? -1;
   const feed = project.feeds?.[index];
-  if (feed === undefined) return none(`feed '${letter.consumer}' is not declared any more`);
+  if (feed === undefined) return none(`feed '${letter.consumer}' is no longer declared`);
   const found = await feeds?.source?.findRecord(feed.topic, {
     id: letter.envelopeId ?? "",
     source: sourceOf(letter),

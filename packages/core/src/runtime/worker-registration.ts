@@ -35,7 +35,10 @@ export function createRegistration(
     register: () => workers.register(current),
     reportSession: (backendPid) => update({ backendPid }),
     reportMissing(chartId, why) {
-      logger.warn("instances are held because the logic of their version is missing or has changed", { why });
+      logger.warn(
+        "instances are held because the logic of their version is missing or has changed",
+        { why },
+      );
       update({ missingVersions: { ...current.missingVersions, [chartId]: why } });
     },
   };

@@ -69,7 +69,13 @@ function* compare(
   limits.budget.places -= 1;
   if (limits.budget.places < 0) {
     if (limits.budget.places === -1) {
-      yield change(path, "unclear", "has a different shape that is too large to compare", null, null);
+      yield change(
+        path,
+        "unclear",
+        "has a different shape that is too large to compare",
+        null,
+        null,
+      );
     }
     return;
   }
@@ -229,7 +235,13 @@ function fieldAdded(
   wasClosed: boolean,
 ): SchemaChange {
   if (isNeeded)
-    return change(path, wasClosed ? "unclear" : "narrower", "was added and is required", undefined, is);
+    return change(
+      path,
+      wasClosed ? "unclear" : "narrower",
+      "was added and is required",
+      undefined,
+      is,
+    );
   return change(path, "added", "was added", undefined, is);
 }
 

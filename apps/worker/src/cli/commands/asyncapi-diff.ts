@@ -44,7 +44,8 @@ export const asyncapiDiff: Command = {
 async function documentsOf(invocation: Invocation): Promise<readonly [JsonObject, JsonObject]> {
   const { options, positionals } = invocation;
   const [named, another] = NAMED.filter((name) => textOf(options, name) !== undefined);
-  if (another !== undefined) throw new UsageError("name one: --machine, --system or --service");
+  if (another !== undefined)
+    throw new UsageError("specify only one of --machine, --system or --service");
   if (named !== undefined) {
     argumentsOf(positionals, []);
     return ofRegistered(invocation, named);

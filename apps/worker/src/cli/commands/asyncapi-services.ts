@@ -1,5 +1,6 @@
 import { currentActor } from "../actor.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
+import { NEEDS_YES } from "../ask-worker.ts";
 import type { Command } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
 import { tableText, timeText } from "../table-text.ts";
@@ -80,7 +81,7 @@ export const asyncapiDelete: Command = {
     const { forgetImport } = await import("@sagascope/core/postgres");
     const { withDatabase } = await import("../open-database.ts");
     const { NAME: name } = argumentsOf(invocation.positionals, ["NAME"]);
-    if (invocation.options.yes !== true) throw new UsageError("nothing is done without --yes");
+    if (invocation.options.yes !== true) throw new UsageError(NEEDS_YES);
     const versions = await withDatabase(invocation, (sql) =>
       forgetImport(sql, name, currentActor()),
     );

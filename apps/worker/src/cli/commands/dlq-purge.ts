@@ -1,4 +1,5 @@
 import { argumentsOf, durationMsOf, textOf } from "../arguments.ts";
+import { NEEDS_YES } from "../ask-worker.ts";
 import type { Command, Invocation } from "../command.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
@@ -57,7 +58,7 @@ function selectorOf(options: Options): { readonly id?: string; readonly olderTha
 function consentOf(options: Options): { readonly dryRun: boolean; readonly reason?: string } {
   if (options["dry-run"] === true) return { dryRun: true };
   if (options.yes !== true) {
-    throw new UsageError("purge does nothing without --yes; --dry-run prints the count");
+    throw new UsageError(`${NEEDS_YES}, or use --dry-run to print the count`);
   }
   const reason = textOf(options, "reason");
   if ((reason ?? "").trim() === "") throw new UsageError("--reason is required for the audit log");

@@ -1,6 +1,7 @@
 import { stringifyTagged } from "@sagascope/core/json-text";
 import type { UnsealedField } from "@sagascope/core/postgres";
 import { argumentsOf, textOf } from "../arguments.ts";
+import { NEEDS_YES } from "../ask-worker.ts";
 import type { Command } from "../command.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
@@ -26,7 +27,7 @@ export const dlqUnseal: Command = {
     const { options, positionals, output } = invocation;
     const { ID: id } = argumentsOf(positionals, ["ID"]);
     const reason = textOf(options, "reason");
-    if (options.yes !== true) throw new UsageError("unseal does nothing without --yes");
+    if (options.yes !== true) throw new UsageError(NEEDS_YES);
     if ((reason ?? "").trim() === "")
       throw new UsageError("--reason is required for the audit log");
     const paths = textOf(options, "fields")?.split(",");

@@ -21,6 +21,8 @@ describe("moving or forgetting a feed", () => {
   it("needs a reason and a yes", () => {
     expect(readReason({ reason: "index lost", yes: true })).toBe("index lost");
     expect(() => readReason({ reason: " ", yes: true })).toThrow("--reason is required");
-    expect(() => readReason({ reason: "index lost" })).toThrow("nothing is done without --yes");
+    expect(() => readReason({ reason: "index lost" })).toThrow(
+      "cannot proceed without --yes: add it to confirm",
+    );
   });
 });

@@ -2,6 +2,7 @@ import type { FeedStart } from "@sagascope/core";
 import type { FeedHolder, FeedView } from "@sagascope/core/postgres";
 import { ageText } from "../age-text.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
+import { NEEDS_YES } from "../ask-worker.ts";
 import type { Command, Invocation } from "../command.ts";
 import type { EngineDoor } from "../door/engine-door.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
@@ -111,7 +112,7 @@ export function readStart(options: Invocation["options"]): FeedStart {
 export function readReason(options: Invocation["options"]): string {
   const reason = textOf(options, "reason") ?? "";
   if (reason.trim() === "") throw new UsageError("--reason is required for the audit log");
-  if (options.yes !== true) throw new UsageError("nothing is done without --yes");
+  if (options.yes !== true) throw new UsageError(NEEDS_YES);
   return reason;
 }
 

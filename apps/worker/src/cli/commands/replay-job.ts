@@ -13,7 +13,7 @@ import type { Command, Invocation } from "../command.ts";
 import type { OperatorDoor } from "../door/operator-door.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
-import { itemsText, jobsText, jobText, selectionText } from "../replay-job-text.ts";
+import { itemsText, jobsText, jobText, selectionText, shortfallText } from "../replay-job-text.ts";
 
 const LIST_LIMIT = 50;
 const ITEMS_LIMIT = 100;
@@ -214,10 +214,7 @@ function isMoving({ state, open }: ReplayJobView): boolean {
 
 /** @throws {CommandFailedError} unless every letter of it came through */
 function throwUnlessThrough(job: ReplayJobView): void {
-  const { state, why, letters, succeeded, skipped } = job;
+  const { state, letters, succeeded, skipped } = job;
   if (state === "done" && succeeded + skipped === letters) return;
-  const reason = why === null || state === "done" ? "" : ` (${why})`;
-  throw new CommandFailedError(
-    `replay job ${job.id} is ${state}${reason}: ${succeeded} of ${letters} succeeded`,
-  );
+  throw new CommandFailedError(shortfallText(job));
 }

@@ -41,7 +41,7 @@ export const tokenCreate: Command = {
         return token;
       }),
     );
-    output.note(`token ${created.id} '${name}', shown this once:`);
+    output.note(`token ${created.id} '${name}', shown only once:`);
     output.result(created, created.token);
   },
 };

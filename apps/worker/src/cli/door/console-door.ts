@@ -87,7 +87,7 @@ async function performAct(
   { kind, letterId: id, dryRun, force, reason, edit, timeoutMs }: LetterAct,
 ): Promise<ReplayReport> {
   if (kind === "resolve" && dryRun) {
-    throw new UsageError("resolve has no dry run at a console: add --no-dry-run --yes --reason");
+    throw new UsageError("resolve has no dry run with --console: add --no-dry-run --yes --reason");
   }
   const own = kind === "resolve" ? "resolve" : dryRun ? "dryRun" : "replay";
   const path = kind === "put-back" ? "putBack" : edit === undefined ? own : "editAndReplay";

@@ -25,7 +25,7 @@ describe("what Kafka's client says", () => {
   ])("%s (%i) is %s", (_, code, expected) => {
     expect(blame(kafkaError(code))).toMatchObject({
       code: expected,
-      message: expect.stringMatching(/^kafka: (does not allow it: )?what it says$/),
+      message: expect.stringMatching(/^kafka: (the broker denied the operation: )?what it says$/),
       cause: { code },
     });
   });

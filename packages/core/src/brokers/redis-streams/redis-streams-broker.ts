@@ -118,7 +118,7 @@ async function makeTopic(send: SendRedis, settings: RedisSettings, topic: string
 
 function checkOptions({ url, client, shards = SHARDS, leaseMs = LEASE_MS }: RedisStreamsOptions) {
   if ((url === undefined) === (client === undefined)) {
-    throw new InvalidConfigError("url", "or client is needed, and only one of them");
+    throw new InvalidConfigError("url", "or client is required, but not both");
   }
   if (url !== undefined) checkUrl("url", url, ["redis", "rediss"]);
   checkWhole("shards", shards, 1, 1_024);

@@ -24,8 +24,7 @@ function bindStructure(chart: Chart, current: LoadedMachine): LoadedMachine {
   const facts = derivedFactsOf(chart);
   if (facts === undefined)
     throw refusal(chart, "it is a JSON chart, and this code is an XState machine");
-  if (facts.hasInlineCode)
-    throw refusal(chart, "its inline code belongs to that version only");
+  if (facts.hasInlineCode) throw refusal(chart, "its inline code belongs to that version only");
   const machine = createMachine(chart as never, current.original.implementations as never);
   const rebuilt = loadMachine(machine, { id: chart.id });
   const children = derivedFactsOf(rebuilt.chart)?.children ?? {};

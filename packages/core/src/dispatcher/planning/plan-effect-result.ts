@@ -32,7 +32,7 @@ export interface EffectResultWork {
 export function planEffectResult(env: PlanEnvironment, work: EffectResultWork): Plan {
   const { effect, outcome, instance } = work;
   if (effect.kind === "action") return actionPlan(env, work);
-  if (instance === undefined) return { outcome: "held", why: "the instance is gone" };
+  if (instance === undefined) return { outcome: "held", why: "the instance no longer exists" };
   const lookup = env.machines.version(effect.machineId, instance.chartId);
   if (lookup.kind === "missing") return { outcome: "held", why: lookup.why };
   return outcome.kind === "answered"

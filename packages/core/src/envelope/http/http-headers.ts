@@ -14,7 +14,7 @@ const ATTRIBUTE_PREFIX = "ce-";
 /**
  * Keep the headers that concern an event, lower-cased: `content-type` and `ce-*`.
  *
- * @throws {HttpEventRefusedError} (400) if one of them comes more than once
+ * @throws {HttpEventRefusedError} (400) if one of them appears more than once
  */
 export function eventHeadersOf(headers: HttpHeaders): ReadonlyMap<string, string> {
   const kept = new Map<string, string>();
@@ -22,7 +22,7 @@ export function eventHeadersOf(headers: HttpHeaders): ReadonlyMap<string, string
     const name = given.toLowerCase();
     if (name !== CONTENT_TYPE && !name.startsWith(ATTRIBUTE_PREFIX)) continue;
     if (kept.has(name)) {
-      throw new HttpEventRefusedError(400, `header '${name}' comes more than once`, {
+      throw new HttpEventRefusedError(400, `header '${name}' appears more than once`, {
         field: name,
       });
     }

@@ -84,7 +84,7 @@ function checkKey(keyId: string, key: Uint8Array, taken: ReadonlyMap<string, unk
   if (!KEY_ID.test(keyId)) {
     throw new InvalidConfigError(
       SETTING,
-      `must have ids of 1 to 32 of A-Z a-z 0-9 . _ -, entry ${place} has not`,
+      `must have ids of 1 to 32 characters from A-Z a-z 0-9 . _ -, entry ${place} does not`,
     );
   }
   if (taken.has(keyId))

@@ -69,7 +69,7 @@ export class DrainLimitError extends SagascopeError {
   readonly fault = "caller";
 
   constructor(limit: number) {
-    super(`more than ${limit} envelopes were to be drained`);
+    super(`more than ${limit} envelopes were drained without emptying the broker`);
   }
 }
 
@@ -152,7 +152,7 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
     ack: (delivery) => (ours.has(delivery) ? settle(delivery, undefined) : broker.ack(delivery)),
     nack: (delivery, how = {}) =>
       ours.has(delivery) ? settle(delivery, how) : broker.nack(delivery, how),
-    failNextPublish(error = new BrokerUnavailableError("fake", "told to fail"), times = 1) {
+    failNextPublish(error = new BrokerUnavailableError("fake", "simulated failure"), times = 1) {
       if (!(error instanceof Error)) throw new InvalidConfigError("error", "must be an Error");
       requireCount("times", times);
       failures.push(...Array.from({ length: times }, () => error));

@@ -60,7 +60,10 @@ export async function replayInstance(
     const event = eventOf(engine, machine, recorded, effects);
     if (event === undefined) {
       const place = { machineId, subject, revision: recorded.revision };
-      throw new ReplayDiffersError(place, `'${recorded.event}' was led to by no event`);
+      throw new ReplayDiffersError(
+        place,
+        `'${recorded.event}' has no recorded event that caused it`,
+      );
     }
     const step = takeStep(machine, snapshot === undefined ? undefined : { snapshot }, event);
     snapshot = step.snapshot;
@@ -89,7 +92,7 @@ export async function assertReplayConsistent(
   const [, machineId, subject] = replay;
   const paths = different.changes.map(({ path }) => path).join(", ");
   const place = { machineId, subject, revision: different.revision };
-  throw new ReplayDiffersError(place, `'${different.event}' comes to something else: ${paths}`);
+  throw new ReplayDiffersError(place, `'${different.event}' gives a different result: ${paths}`);
 }
 
 /** What led to a recorded step, as the engine gave it to the chart; undefined where it gave it nothing. */

@@ -144,7 +144,7 @@ function targetOf(options: RedisStreamOptions, context: FeedSinkContext): Stream
 
 function checkOptions({ url, client, keyPrefix, stream, maxLength }: RedisStreamOptions): void {
   if ((url === undefined) === (client === undefined)) {
-    throw new InvalidConfigError("url", "or client is needed, and only one of them");
+    throw new InvalidConfigError("url", "or client is required, but not both");
   }
   if (url !== undefined && !/^rediss?:\/\//.test(url)) {
     throw new InvalidConfigError("url", "must be a redis:// or rediss:// URL");

@@ -90,10 +90,10 @@ function memoryFeedCursors(db: MemoryDatabase, project: string): FeedCursorStore
       const row = cursorOf(db, project, partition);
       if (known === undefined || row === undefined) throw new UnknownFeedError(project, feed);
       if (known.topic !== topic) {
-        throw new ForeignCursorError(feed, `counts topic '${known.topic}', not '${topic}'`);
+        throw new ForeignCursorError(feed, `belongs to topic '${known.topic}', not '${topic}'`);
       }
       if (row.lineage !== db.feedStreams.get(topic)?.lineage) {
-        throw new ForeignCursorError(feed, `is of another lineage of '${topic}'`);
+        throw new ForeignCursorError(feed, `belongs to a different history of topic '${topic}'`);
       }
       return isFenced(row, fence) ? "fenced" : row.position;
     },

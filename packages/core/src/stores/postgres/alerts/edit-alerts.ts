@@ -108,7 +108,7 @@ export function testChannel(pool: SqlPool, id: string, actor: string): Promise<s
     const message = {
       kind: "test",
       rule: "test",
-      summary: `A test by ${actor}. Nothing is wrong.`,
+      summary: `Test notification from ${actor}. No action is needed.`,
       raisedAt: new Date().toISOString(),
     };
     const [notice] = await sql.query<{ id: string }>("test channel", TEST, [

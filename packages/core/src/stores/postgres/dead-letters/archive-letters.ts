@@ -96,7 +96,7 @@ async function idsOf(
   const [found] = await sql.query<Selection>("find selection", FIND_SELECTION, [selectionId]);
   if (found?.purpose !== kind || found.hash !== hash) {
     throw new OperationRefusedError(
-      `${kind}: there is no selection '${selectionId}' for that with this hash: preview it again`,
+      `${kind}: there is no selection '${selectionId}' for this action with this hash: preview it again`,
     );
   }
   if (found.letters > IDS_MAX) {

@@ -105,7 +105,7 @@ export async function assignSelection(
     ).map(({ fingerprint }) => fingerprint);
     if (causes.length === 0) {
       throw new OperationRefusedError(
-        `assign: there is no selection '${selectionId}' with this hash and letters: preview it again`,
+        `assign: there is no selection '${selectionId}' of dead letters with this hash: preview it again`,
       );
     }
     if (causes.length > CAUSES_MAX) {

@@ -45,7 +45,7 @@ export async function forgetFeed(pool: SqlPool, operation: FeedOperation): Promi
     if (known.leader !== null) {
       throw new FeedOperationRefusedError(
         feed,
-        `worker '${known.leader}' runs it: stop that first`,
+        `worker '${known.leader}' is running it: stop that worker first`,
       );
     }
     await sql.query("delete feed", DELETE_FEED, [known.id]);

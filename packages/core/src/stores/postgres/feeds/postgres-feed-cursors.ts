@@ -55,10 +55,10 @@ export function postgresFeedCursors(pool: SqlPool, project: string): FeedCursorS
       }>("read feed cursor", READ, keyOf(partition));
       if (row === undefined) throw new UnknownFeedError(project, feed);
       if (row.topic !== topic) {
-        throw new ForeignCursorError(feed, `counts topic '${row.topic}', not '${topic}'`);
+        throw new ForeignCursorError(feed, `belongs to topic '${row.topic}', not '${topic}'`);
       }
       if (!row.isOfStream)
-        throw new ForeignCursorError(feed, `is of another lineage of '${topic}'`);
+        throw new ForeignCursorError(feed, `belongs to a different history of topic '${topic}'`);
       if (fence !== undefined && row.token !== fence.token) return "fenced";
       return row.position === null ? undefined : BigInt(row.position);
     },

@@ -62,7 +62,8 @@ export function handBackLeases(pool: SqlPool, request: HandBack): Promise<HeldLe
       [workerId],
     );
     if (worker === undefined) throw refuse("there is no such worker");
-    if (!worker.stopped && worker.silentMs < SILENT_MIN_MS) throw refuse("it is alive");
+    if (!worker.stopped && worker.silentMs < SILENT_MIN_MS)
+      throw refuse("it is alive: stop it first");
     const held = await countHeld(sql, worker.project, workerId);
     if (dryRun) return held;
     await sql.query("mark stopped", MARK_STOPPED, [workerId]);

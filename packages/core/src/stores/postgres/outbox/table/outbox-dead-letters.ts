@@ -48,7 +48,7 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
         destination: `topic '${topic}' of table ${outbox.name}`,
         warnings: (await exists(id))
           ? []
-          : ["its row is gone from the table, so it may have been requeued already"],
+          : ["its row is no longer in the table, so it may have been requeued already"],
         message,
         send: () =>
           sql.transaction("replay outbox dead letter", async (tx) => {

@@ -48,7 +48,10 @@ async function requireColumns(
   if (missing.length === 0) return;
   const those =
     missing.length === 1 ? `the column ${missing[0]}` : `the columns ${missing.join(", ")}`;
-  throw new InvalidConfigError(setting, `${table} lacks ${those}: ${remedy}, or what it adds`);
+  throw new InvalidConfigError(
+    setting,
+    `${table} lacks ${those}: ${remedy}, or add the missing columns`,
+  );
 }
 
 /** A table's names stand quoted in statements. */

@@ -1,0 +1,24 @@
+import type { ReplayJobView } from "@sagascope/core/postgres";
+import { expect, it } from "vitest";
+import { shortfallText } from "./replay-job-text.ts";
+
+const NONE = { succeeded: 0, failed: 0, held: 0, skipped: 0, open: 0, waiting: 0 };
+const JOB = { ...NONE, id: "j1", state: "done", why: null, dryRun: false, letters: 3 };
+
+it.each<[Partial<ReplayJobView>, string]>([
+  [{ failed: 3 }, "job j1 finished with failures: 3 failed"],
+  [
+    { dryRun: true, succeeded: 1, failed: 1, held: 1 },
+    "dry run j1 finished with failures: 1 succeeded, 1 failed, 1 held back",
+  ],
+  [
+    { state: "paused", why: "1 of the first 1 failed", failed: 1, waiting: 2 },
+    "job j1 is paused (1 of the first 1 failed): 1 failed, 2 not attempted",
+  ],
+  [{ state: "running", skipped: 1, open: 2 }, "job j1 is still running: 1 skipped, 2 in flight"],
+  [{ state: "cancelled", waiting: 3 }, "job j1 was cancelled: 3 not attempted"],
+])("says how a job fell short: %j", (job, text) => {
+  expect(shortfallText({ ...JOB, ...job } as ReplayJobView)).toBe(
+    `${text} (3 in total); see 'sagascope replay-job show j1'`,
+  );
+});
