@@ -44,7 +44,7 @@ export interface LetterFacts {
   readonly consumer: string;
   readonly source: string;
   /** Such as `max_attempts`. */
-  readonly reason?: string;
+  readonly reason?: string | undefined;
   readonly eventType: string;
   readonly effectId: string | undefined;
   readonly revision: number | undefined;

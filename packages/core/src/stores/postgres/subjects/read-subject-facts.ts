@@ -93,6 +93,7 @@ export async function readSubjectFacts(
       machineId: letter.machineId ?? undefined,
       effectId: letter.effectId ?? undefined,
       revision: letter.revision ?? undefined,
+      reason: letter.reason ?? undefined,
       lastSeenAt: new Date(letter.lastSeenAt),
       error: lastError(errors, redaction.of(letter.machineId ?? undefined)) ?? title,
     })),
