@@ -26,7 +26,7 @@ test.describe("documents of systems and services", () => {
     await expect(asyncapi.title).toHaveText("shop system");
     await expect(asyncapi.valid).toBeVisible();
     await asyncapi.part("Channels", "events").click();
-    await expect(asyncapi.channel).toContainText("Published by");
+    await expect(asyncapi.channel).toContainText("Producers:");
     await asyncapi.part("Servers", "queue").click();
     await expect(asyncapi.server).toContainText("postgresql");
     await asyncapi.search.fill("captured");

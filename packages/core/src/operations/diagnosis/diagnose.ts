@@ -1,4 +1,4 @@
-import { type DiagnosedCause, type Diagnosis, toDiagnosis } from "./diagnosis.ts";
+import { type DiagnosedCause, type Diagnosis, statesText, toDiagnosis } from "./diagnosis.ts";
 import { type FollowedCause, followCauses } from "./follow-causes.ts";
 import { letterCause, withoutStep } from "./own-causes.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
@@ -68,7 +68,7 @@ function withoutCause({
   phase,
   states,
 }: InstanceFacts): DiagnosedCause {
-  const where = states.join(" and ");
+  const where = statesText(states);
   const at = { machineId, subject, root: `instance ${machineId}` };
   if (status === "active") {
     const text = `${machineId} is in ${where}, and the cause is unknown: it has no call or timer, and its chart names no event that can still arrive.`;

@@ -68,3 +68,8 @@ function listed(texts: readonly string[]): string {
     ...chains.map((chain, at) => `(${at + 1}) ${chain.slice(shared).join(" ")}`),
   ].join(" ");
 }
+
+/** Active states, after "in". A chart without states has only its root, whose path is empty. */
+export function statesText(states: readonly string[]): string {
+  return states.join(" and ") || "its root state";
+}

@@ -1,6 +1,6 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
 import { awaitedEvents, canPublish, declaresType, initialStatesOf } from "./awaited-events.ts";
-import type { DiagnosedCause, DiagnosisStatus } from "./diagnosis.ts";
+import { type DiagnosedCause, type DiagnosisStatus, statesText } from "./diagnosis.ts";
 import { type OwnCause, ownCauses } from "./own-causes.ts";
 import type { InstanceFacts, Position, RouteFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -141,7 +141,7 @@ function wasMissed(facts: SubjectFacts, { instance, subject }: Visit, route: Rou
 function fromOwn(facts: SubjectFacts, visit: Visit, own: OwnCause): FollowedCause {
   const { status, clause, ...rest } = own;
   const name = nameOf(facts, visit);
-  const where = visit.instance?.states.join(" and ");
+  const where = statesText(visit.instance?.states ?? []);
   const lead =
     visit.wanted !== undefined
       ? `${name} ${status === "blocked" ? "cannot publish it" : "has not published it yet"}`
@@ -153,7 +153,7 @@ function deadEnd(facts: SubjectFacts, visit: Visit, states: readonly string[]): 
   const { status = "active", phase = "" } = visit.instance ?? {};
   const aborted = { cancelled: "was cancelled", failed: "failed" }[phase];
   const how = aborted ?? (status === "active" ? "is" : "finished");
-  const text = `${nameOf(facts, visit)} can no longer publish it: it ${how} in ${states.join(" and ")}.`;
+  const text = `${nameOf(facts, visit)} can no longer publish it: it ${how} in ${statesText(states)}.`;
   const cause = {
     ...causeOf(visit, "blocked", text),
     root: `end ${visit.machineId} ${visit.subject}`,

@@ -240,7 +240,7 @@ describe("forgetting a feed", () => {
     await expect(forgetFeed(sql(), { ...operation("all"), reason: "" })).rejects.toThrow("reason");
     await expect(forgetFeed(sql(), operation("nobody"))).rejects.toThrow("not registered");
     await parts().leases.acquire(all, LEASE_MS);
-    await expect(forgetFeed(sql(), operation("all"))).rejects.toThrow("'worker-1' runs it");
+    await expect(forgetFeed(sql(), operation("all"))).rejects.toThrow("'worker-1' is running it");
   });
 });
 
@@ -256,7 +256,7 @@ describe("a feed that is registered otherwise", () => {
   it("is refused where its cursor is of another lineage: a database put together from two", async () => {
     await register({ name: "all" });
     await database.pool.query("UPDATE sagascope.feed_stream SET lineage = 'another'");
-    await expect(parts().cursors.read(all)).rejects.toThrow("another lineage");
+    await expect(parts().cursors.read(all)).rejects.toThrow("a different history of topic");
   });
 
   it("cannot be moved before its topic is numbered", async () => {
