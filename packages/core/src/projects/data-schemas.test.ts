@@ -45,7 +45,7 @@ describe("schemas of a project", () => {
       { documents: { version: "2.6.0" as "3.0.0" } },
     ],
     [
-      "documents.servers.main.protocol must be a text",
+      "documents.servers.main.protocol must be a non-empty string",
       {
         documents: {
           servers: { main: { host: "a" } as unknown as { host: string; protocol: string } },
@@ -57,7 +57,7 @@ describe("schemas of a project", () => {
       { documents: { servers: { main: { host: "ada:pw@broker", protocol: "amqp" } } } },
     ],
     [
-      "machines[0].document.title must be a text",
+      "machines[0].document.title must be a non-empty string",
       { machines: [{ chart, logic: {}, document: { title: " " } }] },
     ],
   ])("are refused: %s", (problem, change) => {
