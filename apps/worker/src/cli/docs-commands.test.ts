@@ -16,13 +16,8 @@ const read = (page: string) => readFileSync(path.join(ROOT, page), "utf8");
 /** The commands that a text tells readers to run: as far as their words are the names of commands. */
 function commandsIn(text: string): readonly string[] {
   return [...text.matchAll(/npx sagascope ([a-z][a-z-]*(?: [a-z][a-z-]*)?)/g)].map(
-    ([, words = ""]) => nameOf(words),
+    ([, words = ""]) => words,
   );
-}
-
-/** The current name of a command, where the words are an alias. */
-function nameOf(words: string): string {
-  return Object.keys(COMMANDS).find((name) => COMMANDS[name]?.aliases?.includes(words)) ?? words;
 }
 
 /** A command may be one word or two; what follows a command of one word is an argument of it. */

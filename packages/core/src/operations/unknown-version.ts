@@ -8,9 +8,11 @@ const VERSIONS_SHOWN_MAX = 20;
 export function unknownVersion(
   machineId: string,
   version: string,
-  known: readonly string[],
+  known: readonly string[] = [],
 ): string {
+  const refusal = `machine '${machineId}' has no version '${version}'`;
+  if (known.length === 0) return refusal;
   const shown = known.slice(0, VERSIONS_SHOWN_MAX);
   const rest = known.length > shown.length ? ` and ${known.length - shown.length} older` : "";
-  return `machine '${machineId}' has no version '${version}'; known versions: ${shown.join(", ")}${rest}`;
+  return `${refusal}; known versions: ${shown.join(", ")}${rest}`;
 }

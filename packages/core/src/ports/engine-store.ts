@@ -234,7 +234,7 @@ export interface ChartStore {
   /** The version of a machine that was registered last under this name. */
   findVersion(machineId: string, version: string): Promise<ChartRecord | undefined>;
   /** The distinct names of a machine's versions, newest first; empty for an unknown machine. */
-  listVersions(machineId: string): Promise<readonly string[]>;
+  listVersions?(machineId: string): Promise<readonly string[]>;
   /** The registered routes and relays. Needed only where workers of different revisions share the store. */
   listSubscriptions?(): Promise<readonly Subscription[]>;
 }

@@ -149,16 +149,16 @@ function versionText(version: string | undefined): string {
 
 function listText(instances: readonly InstanceSummary[]): string {
   return tableText(
-    ["MACHINE", "VERSION", "SUBJECT", "STATE", "STATUS", "PHASE", "REVISION", "STARTED"],
+    ["MACHINE", "SUBJECT", "STATE", "STATUS", "PHASE", "REVISION", "STARTED", "VERSION"],
     instances.map((instance) => [
       instance.machineId,
-      versionText(instance.version),
       instance.subject,
       instance.states.join(", "),
       instance.status,
       instance.phase,
       String(instance.revision),
       timeText(instance.startedAt),
+      versionText(instance.version),
     ]),
     "no instances",
   );
