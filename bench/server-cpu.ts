@@ -9,7 +9,9 @@ export type ServerCpu = () => number | undefined;
 
 export async function openServerCpu(pool: pg.Pool): Promise<ServerCpu> {
   const { rows } = await pool.query<{ pid: number }>("SELECT pg_backend_pid() AS pid");
-  const postmaster = readStat(rows[0]?.pid ?? 0)?.parent;
+  const backend = readStat(rows[0]?.pid ?? 0);
+  // A remote backend's pid may belong to another program here.
+  const postmaster = backend?.isPostgres ? backend.parent : undefined;
   return () => (postmaster === undefined ? undefined : secondsOf(postmaster));
 }
 
@@ -29,7 +31,8 @@ function readStat(pid: number) {
     const text = readFileSync(`/proc/${pid}/stat`, "utf8");
     const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
     const at = (index: number) => Number(fields[index]);
-    return { pid, parent: at(1), own: at(11) + at(12), ended: at(13) + at(14) };
+    const isPostgres = /^\d+ \(post(gres|master)/.test(text);
+    return { pid, isPostgres, parent: at(1), own: at(11) + at(12), ended: at(13) + at(14) };
   } catch {
     return undefined;
   }

@@ -104,7 +104,7 @@ async function drain(pool: pg.Pool, size: number) {
       );
       await publishEvents(sql, { topic: COMMANDS, envelopes, direction: "received" });
     }
-    return { facts: await readFacts(), cpu: databaseCpu() ?? 0, ms: performance.now() };
+    return { facts: await readFacts(), cpu: databaseCpu(), ms: performance.now() };
   });
   const { msByActivity, connectionsMax } = await sampleSessions(pool, async () => {
     const { rowCount } = await pool.query(
@@ -113,7 +113,7 @@ async function drain(pool: pg.Pool, size: number) {
     return rowCount === 0;
   });
   const seconds = (performance.now() - before.ms) / 1_000;
-  const cpuSeconds = (databaseCpu() ?? 0) - before.cpu;
+  const cpuSeconds = before.cpu === undefined ? undefined : (databaseCpu() ?? 0) - before.cpu;
   const after = await readFacts();
   const grown = (name: string): number => Number(after[name]) - Number(before.facts[name]);
   if (grown("steps") !== size) throw new Error(`${size} events caused ${grown("steps")} steps`);
@@ -123,7 +123,7 @@ async function drain(pool: pg.Pool, size: number) {
     us(activities.reduce((sum, [name, ms]) => sum + (pattern.test(name) ? ms : 0), 0));
   return {
     perSecond: Math.round(size / seconds),
-    databaseCpuUs: us(cpuSeconds * 1_000),
+    databaseCpuUs: cpuSeconds === undefined ? undefined : us(cpuSeconds * 1_000),
     sessionUs: usOf(/./),
     lockWaitUs: usOf(/^Lock:/),
     latchWaitUs: usOf(/^LWLock:(?!WALWrite)/i),
