@@ -24,6 +24,8 @@ import type {
 export interface SagaOptions {
   /** The event that starts it; its payload becomes `context.input`. Without one the first step starts at once. */
   readonly startEvent?: string;
+  /** The chart's version, which migrations and filters refer to. Raise it with every change of the steps. Default: `0.0.0`. */
+  readonly version?: string;
 }
 
 type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
@@ -119,14 +121,16 @@ type AnyStepOptions = TypedStepOptions<unknown, unknown, string, unknown>;
  * @typeParam Input - the data that starts it
  * @typeParam Event - the events that it waits for, with their fields beside `type`
  * @param name machine id, and first part of the event types it publishes
- * @throws {InvalidSagaError} if the name is not an identifier, or the start event is not a valid external event name
+ * @throws {InvalidSagaError} if the name is not an identifier, the start event is not a valid external event name, or the
+ *   version is not a non-empty string
  */
 export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>(
   name: string,
-  { startEvent }: SagaOptions = {},
+  { startEvent, version }: SagaOptions = {},
 ): SagaBuilder<Input, Event> {
   checkIdentifier("saga", name);
   if (startEvent !== undefined) checkEventName("startEvent", startEvent);
+  if (version !== undefined) checkText("version", version);
   const stages: SagaStage[] = [];
   const onFailure: string[] = [];
   const functions: Record<string, Service> = {};
@@ -185,7 +189,7 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
     },
     build(): JsonObject {
       if (stages.length === 0) throw new InvalidSagaError("a saga needs at least one step");
-      return buildSagaChart({ name, startEvent, stages, onFailure });
+      return buildSagaChart({ name, version, startEvent, stages, onFailure });
     },
     logic,
     machine(named: Pick<MachineLogic, "services" | "actions"> = {}) {

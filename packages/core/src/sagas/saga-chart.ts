@@ -5,6 +5,7 @@ import { attemptField, retryingState, retryPrefix, type SagaStep } from "./saga-
 /** All that a saga declares. */
 export interface SagaDeclaration {
   readonly name: string;
+  readonly version: string | undefined;
   readonly startEvent: string | undefined;
   readonly stages: readonly SagaStage[];
   readonly onFailure: readonly string[];
@@ -21,6 +22,7 @@ export function buildSagaChart(saga: SagaDeclaration): JsonObject {
   );
   return {
     id: saga.name,
+    ...(saga.version === undefined ? {} : { version: saga.version }),
     initial: saga.startEvent === undefined ? "steps" : "idle",
     context: initialContext(saga),
     ...(awaited.length === 0 ? {} : { meta: { defer: [...new Set(awaited)] } }),
