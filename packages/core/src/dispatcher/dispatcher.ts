@@ -22,6 +22,7 @@ import { type DispatcherLimits, nextBatchSize, RELAY_RESULTS_MAX } from "./dispa
 import { createOutage } from "./failures/outage.ts";
 import { createSuspectTurns } from "./failures/suspect-turns.ts";
 import { tryAlone } from "./failures/try-alone.ts";
+import { createHeldWorkLog } from "./held-work-log.ts";
 import { createDeliveryClaim } from "./lanes/delivery-claim.ts";
 import { createLaneReader } from "./lanes/lane-reader.ts";
 import { createLanes } from "./lanes/lanes.ts";
@@ -92,6 +93,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const conditions = createConditions();
 
   const nowMs = () => performance.now();
+  const logHeld = createHeldWorkLog(logger, nowMs);
   const isQuiet = () => batches + asides + offers.underWay() + ready.length === 0;
 
   const pumpNow = (): void => {
@@ -167,9 +169,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const settle = (settling: ResultSettling, result: BatchResult): void => {
     const { work } = result;
     tellHook(deps.onResult, logger, result);
-    if (result.kind === "held" && !isRelayOutage(result)) {
-      logger.warn("work is held", { lane: laneOf(work), why: result.why });
-    }
+    if (result.kind === "held" && !isRelayOutage(result)) logHeld(work, result.why);
     settleResult(settling, result);
     // What follows in its lane is read again, in order.
     if (isForgotten(result)) reader.discard();

@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
+import { laneOf, type Work } from "../dispatcher/batches/work.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { silentLogger } from "../kernel/logger.ts";
@@ -45,7 +47,13 @@ function deployment(version: string, relayed?: string[]): Project {
   });
 }
 
-function start(db: MemoryDatabase, project: Project, workerId: string, logger = silentLogger) {
+function start(
+  db: MemoryDatabase,
+  project: Project,
+  workerId: string,
+  logger = silentLogger,
+  onResult?: (result: BatchResult) => void,
+) {
   const worker = { project: project.name, workerId, leaseMs: 10_000, effectLeaseMs: 15_000 };
   const engine = createEngine({
     project,
@@ -53,6 +61,7 @@ function start(db: MemoryDatabase, project: Project, workerId: string, logger = 
     stores: memoryEngineStores(db, worker),
     keys: undefined,
     logger,
+    onResult,
     host: "h",
     pid: 1,
     version: "1",
@@ -76,21 +85,27 @@ const untilStepped = (db: MemoryDatabase, subject: string, revision: number) =>
     db.instances.rows().some((row) => row.subject === subject && row.revision === revision),
   );
 
-it("holds the events of a relay that only a newer project has, says so, and does not fill up with them", async () => {
+it("holds the events of a relay that only a newer project has, says so once, and does not fill up with them", async () => {
   const db = createMemoryDatabase();
   const relayed: string[] = [];
   const warnings: unknown[] = [];
   const logger: Logger = { ...silentLogger, warn: (_message, facts) => warnings.push(facts) };
-  const older = await start(db, deployment("1"), "older", logger);
+  const held: Work[] = [];
+  const older = await start(db, deployment("1"), "older", logger, ({ kind, work }) => {
+    if (kind === "held") held.push(work);
+  });
   registerProject(db, deployment("1", relayed));
   send(db, "news", "told", HELD);
-  await eventually("the events to be held", async () => warnings.length >= HELD.length);
+  await eventually("the events to be held", async () => held.length >= HELD.length);
   send(db, "in", "go", ["other"]);
   await untilStepped(db, "other", 1);
 
   const why =
     "relay 'courier' is not in this worker: start a worker of the project that defines it";
-  expect(warnings).toContainEqual({ lane: { machineId: "courier", subject: "held-0" }, why });
+  expect(warnings).toEqual([
+    { lane: { machineId: "courier", subject: expect.stringMatching(/^held-/) }, why },
+  ]);
+  expect(held.map(laneOf)).toContainEqual({ machineId: "courier", subject: "held-0" });
   const waiting = db.deliveries.rows().map(({ subject, attempts }) => [subject, attempts]);
   expect(waiting).toEqual(HELD.map((subject) => [subject, 0]));
   await older.stop();

@@ -1,0 +1,36 @@
+import { expect, it } from "vitest";
+import { silentLogger } from "../kernel/logger.ts";
+import type { Work } from "./batches/work.ts";
+import { createHeldWorkLog, REASONS_MAX } from "./held-work-log.ts";
+
+function setUp() {
+  const reasons: unknown[] = [];
+  const time = { ms: 0 };
+  const log = createHeldWorkLog(
+    { ...silentLogger, warn: (_message, fields) => void reasons.push(fields?.why) },
+    () => time.ms,
+  );
+  const hold = (why: string, subject = "a") =>
+    log({ kind: "timer", timer: { machineId: "m", subject } } as Work, why);
+  return { reasons, time, hold };
+}
+
+it("logs each reason at once and then once per minute, however many subjects are held", () => {
+  const { reasons, time, hold } = setUp();
+  for (; time.ms < 60_000; time.ms += 5_000) {
+    for (const subject of ["a", "b", "c", "d"]) hold("old version", subject);
+  }
+  hold("no relay");
+  expect(reasons).toEqual(["old version", "no relay"]);
+
+  for (const why of ["old version", "no relay", "old version"]) hold(why);
+  expect(reasons).toEqual(["old version", "no relay", "old version"]);
+});
+
+it("keeps a bounded number of reasons, and drops the oldest", () => {
+  const { reasons, hold } = setUp();
+  for (let n = 0; n <= REASONS_MAX; n += 1) hold(`reason ${n}`);
+  hold("reason 1");
+  hold("reason 0");
+  expect(reasons.slice(REASONS_MAX + 1)).toEqual(["reason 0"]);
+});
