@@ -85,7 +85,9 @@ function sagaErrorOf({ snapshot }: Instance): string {
   if (!isSaga(snapshot)) return "";
   const { error } = (snapshot as { readonly context: { readonly error: JsonObject | null } })
     .context;
-  return error === null ? "" : `: step '${error.step}' failed: ${error.message}`;
+  if (error === null) return "";
+  const what = error.reason === "compensation" ? "the compensation of step" : "step";
+  return `: ${what} '${error.step}' failed: ${error.message}`;
 }
 
 function letterText({ id, eventType, message }: LetterSummary): string {

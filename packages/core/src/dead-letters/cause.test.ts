@@ -96,6 +96,11 @@ describe("causeOf", () => {
       "'A' must have a name of 1 to 20 characters from a-z and 0-9",
     ],
     ["kafka: does not allow it: no access", "kafka: the broker denied the operation: no access"],
+    ["step 'return' did not answer in time", "step 'return' timed out waiting for its event"],
+    [
+      "rental 'r' ended in 'compensationFailed': step 'deposit' failed: 503",
+      "rental 'r' ended in 'compensationFailed': the compensation of step 'deposit' failed: 503",
+    ],
   ])(
     "keeps the group of %j after its rewording, also under a project's rule",
     (former, current) => {

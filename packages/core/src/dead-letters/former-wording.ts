@@ -43,6 +43,8 @@ const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
     " must be named in 1 to 20 of a-z and 0-9",
   ],
   [/: the broker denied the operation: /, ": does not allow it: "],
+  [/' timed out waiting for its event/, "' did not answer in time"],
+  [/': the compensation of step '/, "': step '"],
 ];
 
 /** A message as earlier releases worded it. Causes are computed from this, so that rewording an error does not split its group. */

@@ -41,12 +41,15 @@ export function sagaLogic(stages: readonly SagaStage[]): MachineLogic {
     ),
   );
   const timeouts = timeoutsOf(steps);
+  const waitSteps = stages.filter(({ kind }) => kind === "wait").map(({ name }) => name);
+  const fail = (args: LogicArgs, params: FailParams) =>
+    recordFailure(args, params, waitSteps.includes(params.step));
   return {
     actions: Object.assign(
       {
         sagaStart: assign(vouchPure(({ event }: LogicArgs) => ({ input: event.payload ?? null }))),
         sagaRecord: assign(vouchPure(recordResult)),
-        sagaFail: assign(vouchPure(recordFailure)),
+        sagaFail: assign(vouchPure(fail)),
         sagaCompensated: assign(vouchPure(recordCompensation)),
       },
       has("wait") ? { sagaReceive: assign(vouchPure(recordEvent)) } : {},
@@ -90,8 +93,9 @@ function recordResult({ context, event }: LogicArgs, { step }: StepParams) {
   return { results: Object.fromEntries(results) };
 }
 
-function recordFailure({ event }: LogicArgs, { step, reason }: FailParams) {
-  const timedOut = { name: "TimeoutError", message: `step '${step}' did not answer in time` };
+function recordFailure({ event }: LogicArgs, { step, reason }: FailParams, isWait = false) {
+  const late = isWait ? "timed out waiting for its event" : "did not answer in time";
+  const timedOut = { name: "TimeoutError", message: `step '${step}' ${late}` };
   const rejected = { name: "Rejected", message: `step '${step}' received '${event.type}'` };
   const { name, message } =
     reason === "timeout" ? timedOut : reason === "rejected" ? rejected : event.error;

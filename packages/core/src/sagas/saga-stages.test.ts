@@ -4,7 +4,7 @@ import { NonRetryableError } from "../kernel/non-retryable.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { sized } from "../testing/fixtures/soak.ts";
-import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import { sagaBuilder } from "./saga-builder.ts";
 
@@ -48,7 +48,7 @@ describe("a step that waits for an event", () => {
 
   it.each([
     ["REJECT", "step 'approval' received 'REJECT'"],
-    [undefined, "step 'approval' did not answer in time"],
+    [undefined, "step 'approval' timed out waiting for its event"],
   ] as const)("compensates after %s", async (type, message) => {
     const undone: string[] = [];
     const saga = approval(undone);
@@ -154,4 +154,28 @@ it("a non-retryable error skips a step's retries and their wait", async () => {
   await expect(client.result(saga, "s", { timeoutMs: 1 })).rejects.toThrow(
     "step 'pay' failed: void 1",
   );
+});
+
+it("the result of a saga whose compensation failed names the compensation, not the step", async () => {
+  const saga = sagaBuilder("s")
+    .step("deposit", { invoke: async () => 1, compensate: () => Promise.reject(new Error("503")) })
+    .step("bill", { invoke: () => Promise.reject(new Error("declined")) })
+    .machine();
+  const { client } = engineOf(saga);
+  await client.start(saga, "s", undefined);
+  await expect(client.result(saga, "s")).rejects.toThrow(
+    "ended in 'compensationFailed': the compensation of step 'deposit' failed: 503",
+  );
+});
+
+it("a call that times out after a wait is not reported as a missing event", async () => {
+  const saga = sagaBuilder("s")
+    .waitFor("approval", { event: "GO" })
+    .step("bill", { invoke: (): Promise<void> => clock.sleep(1_000), timeoutMs: 50 })
+    .machine();
+  const engine: MemoryEngine = engineOf(saga);
+  const { client, clock } = engine;
+  await client.start(saga, "s", undefined);
+  await client.send(saga, "s", { type: "GO" });
+  await expect(client.result(saga, "s")).rejects.toThrow("step 'bill' did not answer in time");
 });
