@@ -193,7 +193,7 @@ describe("sagascope asyncapi diff", () => {
       code: 1,
       stdout: "BREAKING    xsm.m.STOP is no longer received",
     });
-    expect(found.stderr).toBe("sagascope: 1 change(s) may break other services");
+    expect(found.stderr).toBe("sagascope: 1 change may break other services");
     expect((await run("diff", "one.yaml", "three.yaml", "--fail-on", "never")).code).toBe(0);
     const { stdout } = await run("diff", "one.yaml", "three.yaml", "--json");
     expect(JSON.parse(stdout)).toMatchObject({

@@ -176,7 +176,7 @@ describe("sagascope publish and instances", () => {
     expect(run.stderr.split("\n")).toEqual([
       "event 1, field 'subject': envelope attribute 'subject' is required as the instance key, unless the topic or route sets 'keyFrom'",
       expect.stringMatching(/^event 2, field 'id': /),
-      "sagascope: 2 of 3 event(s) refused, nothing was published",
+      "sagascope: 2 of 3 events refused, nothing was published",
     ]);
     expect(await count("event")).toBe(before);
   });

@@ -69,7 +69,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
       });`,
     );
     expect(findings).toEqual([
-      `ok: rabbitmq '${dlq}' exists with 2 message(s); importing removes messages from the queue`,
+      `ok: rabbitmq '${dlq}' exists with 2 messages; importing removes messages from the queue`,
       `problem: rabbitmq: queue '${dlq}x' does not exist`,
       `problem: replayTo '${origin}' is the dead-letter queue of source 'loop', so a replay would be imported again`,
       `warning: uses its own 'sagascope.${origin}.0', not the existing queue '${origin}'`,
@@ -116,10 +116,10 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     await importing.stop();
 
     await start(true);
-    expect((await dlq(...putBack)).stdout).toBe("would put back 2 dead letter(s)");
+    expect((await dlq(...putBack)).stdout).toBe("would put back 2 dead letters");
     expect(await waiting()).toBe(0);
     expect((await dlq(...putBack, "--no-dry-run", "--yes", "--reason", "undo")).stdout).toBe(
-      "put back 2 dead letter(s)",
+      "put back 2 dead letters",
     );
     expect(await waiting()).toBe(2);
     expect(await dlq(...putBack)).toMatchObject({

@@ -33,12 +33,13 @@ it("doctor and diagnose report held instances and their cause, until they are mi
     await database.drop();
   });
   const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
-  const held = async (): Promise<readonly Finding[]> => {
+  const findingsOn = async (topic: string): Promise<readonly Finding[]> => {
     const { findings } = JSON.parse((await cli("doctor", "--json")).stdout) as {
       findings: readonly Finding[];
     };
-    return findings.filter(({ what }) => what === "held instances");
+    return findings.filter(({ what }) => what === topic);
   };
+  const held = () => findingsOn("held instances");
   const started = (count: number) =>
     eventually(`${count} instances`, async () => {
       const { rows } = await database.pool.query("SELECT FROM sagascope.instance");
@@ -65,6 +66,25 @@ it("doctor and diagnose report held instances and their cause, until they are mi
   const { stdout } = await cli("diagnose", "old-1");
   expect(stdout.split(" in this deployment")[0]).toBe(`walker is blocked in a: it is held ${why}`);
   expect(stdout).toMatch(/^walker +1 +a +blocked /m);
+
+  let stalls: readonly Finding[] = [];
+  await eventually("the stall", async () => {
+    await database.pool.query(`
+      UPDATE sagascope.delivery SET due_at = now() - interval '5 minutes';
+      UPDATE sagascope.worker SET progressed_at = now() - interval '5 minutes'`);
+    stalls = await findingsOn("progress");
+    return stalls[0]?.state === "problem";
+  });
+  expect(stalls).toMatchObject([
+    {
+      found: expect.stringContaining("work for 1 subject has been due"),
+      mend: expect.stringContaining("fix the project's held instances"),
+    },
+  ]);
+  const listed = await cli("instances", "list", "--machine", "walker", "--phase", "running");
+  expect(listed.stdout.match(/^.*\bold-\d.*$/gm)).toEqual(
+    Array(2).fill(expect.stringMatching(/ 1$/)),
+  );
 
   for (const subject of ["old-1", "old-2"]) {
     const consent = ["--no-dry-run", "--yes", "--reason", "deploy"];

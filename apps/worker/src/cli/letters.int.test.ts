@@ -113,7 +113,7 @@ describe("sagascope dlq", () => {
     expect(await cli("dlq", "replay", id, ...REAL)).toMatchObject({ code: 0 });
     expect(await cli("dlq", "purge", "--id", id, "--yes", "--reason", "done with")).toMatchObject({
       code: 0,
-      stdout: "1 dead letter(s) purged",
+      stdout: "1 dead letter purged",
     });
     expect(await cli("dlq", "show", id)).toMatchObject({ code: 2 });
     expect(await auditOf(`dead letter ${id}`)).toMatchObject([

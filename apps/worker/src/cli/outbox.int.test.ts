@@ -53,6 +53,7 @@ describe("sagascope outbox stats", () => {
       scheduled: { waiting: 0, due: 0, isCut: false, nextDueAt: null },
     });
     const text = (await sagascope("outbox", "stats")).out;
+    expect(text).toMatch(/^TOPIC +CONSUMER +PENDING +RETRYING +OLDEST$/m);
     expect(text).toContain("relay shop/copy");
     expect(text).toContain("open dead letters: 0");
     expect(text).toMatch(/stored: events .* in \d+ partitions/);

@@ -1,4 +1,5 @@
 import type { LetterSelection, ReplayItemView, ReplayJobView } from "@sagascope/core/postgres";
+import { plural } from "../services/plural.ts";
 import { fieldsText, tableText, timeText } from "./table-text.ts";
 
 /** A frozen selection, for a person at a terminal. */
@@ -6,7 +7,7 @@ export function selectionText(selection: LetterSelection): string {
   const left = countsText(selection.leftOut);
   return fieldsText([
     ["selection", selection.id],
-    ["dead letters", `${selection.letters}, across ${selection.subjects} subject(s)`],
+    ["dead letters", `${selection.letters}, across ${plural(selection.subjects, "subject")}`],
     ["as of", timeText(new Date(selection.cutOffAt))],
     ["hash", selection.hash],
     ...(left === ""
@@ -25,7 +26,7 @@ export function jobText(job: ReplayJobView): string {
           ["action", JSON.stringify(job.action)],
           ["instances", `${job.letters} (machine ${job.machineId})`],
         ] as const)
-      : ([["dead letters", `${job.letters}, across ${job.subjects} subject(s)`]] as const)),
+      : ([["dead letters", `${job.letters}, across ${plural(job.subjects, "subject")}`]] as const)),
     ["succeeded", String(job.succeeded)],
     ["failed", String(job.failed)],
     ["held back", String(job.held)],

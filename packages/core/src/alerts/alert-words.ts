@@ -1,3 +1,4 @@
+import { plural } from "../kernel/plural.ts";
 import type { AlertSignal } from "./alert-rule.ts";
 
 /** What an alert says in one line. It names machines and numbers, and nothing of what envelopes hold. */
@@ -16,7 +17,3 @@ const WORDS: Readonly<Record<AlertSignal, (subject: string, value: number) => st
   "compensation-ratio": (subject, value) =>
     `${subject}: ${Math.round(value * 100)} % of the last hour's instances were compensated`,
 };
-
-function plural(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}

@@ -1,6 +1,7 @@
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
 import { type Finding, type Findings, finding, sumUp } from "./findings.ts";
+import { statusText } from "./status-text.ts";
 
 /** What is left of a letter's envelope. */
 export type ReplayOriginal =
@@ -100,12 +101,8 @@ function checkInstance({ instance, letter }: Question): Finding {
   if (instance === undefined)
     return finding("Instance", "fine", `'${letter.subject}' would be started`);
   return instance.status === "active"
-    ? finding("Instance", "fine", "the instance is not done")
-    : finding(
-        "Instance",
-        "warning",
-        `the instance is ${instance.status}: it accepts no more events`,
-      );
+    ? finding("Instance", "fine", "the instance has not finished")
+    : finding("Instance", "warning", `${statusText(instance.status)}: it accepts no more events`);
 }
 
 function checkResolved({ letter }: Question): Finding | undefined {

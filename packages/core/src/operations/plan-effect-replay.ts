@@ -14,6 +14,7 @@ import {
   type ReplayCheck,
   type ReplayReport,
 } from "./replay-report.ts";
+import { statusText } from "./status-text.ts";
 
 /** The letter of a service call that gave up, with all that had to be read for it. */
 export interface EffectReplay {
@@ -103,9 +104,7 @@ function checksOf({ command, effect, instance }: EffectReplay): readonly ReplayC
       "Instance",
       effect?.kind === "action" || instance?.status === "active",
       "the instance still waits for it",
-      instance === undefined
-        ? "the instance no longer exists"
-        : `the instance is ${instance.status}`,
+      instance === undefined ? "the instance no longer exists" : statusText(instance.status),
     ),
   ];
 }

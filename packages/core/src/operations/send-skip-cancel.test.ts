@@ -114,7 +114,7 @@ describe("sending an event to an instance", () => {
     ]);
     await engine.handle(orderEvent("SHIPPED"));
     const send = { kind: "send", event: "SHIPPED" } as const;
-    expect((await operate(engine, send)).refusals).toEqual(["the instance is done"]);
+    expect((await operate(engine, send)).refusals).toEqual(["the instance has finished"]);
     expect((await operate(engine, send, { subject: "o-9" })).refusals).toEqual([
       "machine 'order' has no instance 'o-9'",
     ]);

@@ -8,6 +8,7 @@ import { instanceTarget } from "./command-request.ts";
 import { type Finding, finding, sumUp } from "./findings.ts";
 import type { InstanceAction } from "./instance-action.ts";
 import { emptyInstanceReport, type InstanceReport, type WaitedFor } from "./instance-report.ts";
+import { statusText } from "./status-text.ts";
 
 /** An operator's request about an instance, with what had to be read for it. */
 export interface Situation<Action extends InstanceAction = InstanceAction> {
@@ -54,7 +55,7 @@ export function activeFinding({ instance }: Situation): Finding {
   const { status, states } = instance;
   return status === "active"
     ? finding("Instance", "fine", `the instance is in '${states.join("', '")}'`)
-    : finding("Instance", "refusal", `the instance is ${status}`);
+    : finding("Instance", "refusal", statusText(status));
 }
 
 /** Whether this worker has the chart version. */

@@ -1,6 +1,7 @@
 import type { Broker } from "../brokers/broker.ts";
 import { addressName } from "../brokers/broker-address.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import { plural } from "../kernel/plural.ts";
 import { openDeadLetterQueue, problemOfLoop } from "./dead-letter-source.ts";
 import { inputOf, isBrokerPublish } from "./intake.ts";
 import type { ProjectDefinition } from "./project.ts";
@@ -37,7 +38,7 @@ function sourceChecks({ name, deadLetterSources = [] }: Checked): ConnectionChec
           ? queue.inspect()
           : Promise.reject(new InvalidConfigError("replayTo", loop));
       const { messages } = await inspected.finally(() => queue.close());
-      const count = messages === undefined ? "" : ` with ${messages} message(s)`;
+      const count = messages === undefined ? "" : ` with ${plural(messages, "message")}`;
       const paused = source.paused ? " (paused)" : "";
       const effect = `importing ${queue.importEffect}${paused}`;
       return { found: `${queue.kind} '${queue.name}' exists${count}; ${effect}` };

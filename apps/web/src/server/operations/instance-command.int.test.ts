@@ -100,7 +100,7 @@ describe("actions on an instance", () => {
     const order = { ...keyOf("o-4"), dryRun: false, reason: REASON };
     expect(await caller().send({ ...order, event: "PAY" })).toMatchObject({
       status: "refused",
-      report: { refusals: ["the instance is done"] },
+      report: { refusals: ["the instance has finished"] },
     });
     shop.cardIsDown = true;
     expect(await caller().rewind({ ...order, revision: 1 })).toMatchObject({

@@ -1,4 +1,5 @@
 import type { ChangeClass, DocumentChange, JsonObject } from "@sagascope/core";
+import { plural } from "../../services/plural.ts";
 import { argumentsOf, oneOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
@@ -37,7 +38,7 @@ export const asyncapiDiff: Command = {
     output.result({ ...counts, changes }, changesText(changes));
     const bad =
       failOn === "never" ? 0 : counts.breaking + (failOn === "unclear" ? counts.unclear : 0);
-    if (bad > 0) throw new CommandFailedError(`${bad} change(s) may break other services`);
+    if (bad > 0) throw new CommandFailedError(`${plural(bad, "change")} may break other services`);
   },
 };
 

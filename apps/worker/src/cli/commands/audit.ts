@@ -2,6 +2,7 @@ import { createWriteStream } from "node:fs";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { AuditFilter, AuditRow, AuditView } from "@sagascope/core/postgres";
+import { plural } from "../../services/plural.ts";
 import { argumentsOf, instantOf, limitOf, oneOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
 import type { OperatorDoor } from "../door/operator-door.ts";
@@ -75,7 +76,7 @@ export const auditExport: Command = {
     const rows = await withDoor(invocation, (door) =>
       write(path.resolve(cwd, name), format, pagesOf(door, filter, limit)),
     );
-    output.result({ file: name, format, rows }, `${rows} row(s) written to ${name}`);
+    output.result({ file: name, format, rows }, `${plural(rows, "row")} written to ${name}`);
   },
 };
 
@@ -91,7 +92,10 @@ export const auditVerify: Command = {
     if (broken !== undefined) {
       throw new CommandFailedError(`audit row ${broken} breaks the hash chain`);
     }
-    invocation.output.result({ rows, intact: true }, `${rows} row(s), the hash chain is intact`);
+    invocation.output.result(
+      { rows, intact: true },
+      `${plural(rows, "row")}, the hash chain is intact`,
+    );
   },
 };
 

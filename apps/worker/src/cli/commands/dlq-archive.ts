@@ -1,3 +1,4 @@
+import { plural } from "../../services/plural.ts";
 import { argumentsOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent } from "../ask-worker.ts";
 import type { Command, Invocation } from "../command.ts";
@@ -35,6 +36,6 @@ async function move(invocation: Invocation, kind: "archive" | "restore"): Promis
   const says = consent.dryRun ? `would be ${word}` : word;
   output.result(
     { dry_run: consent.dryRun, [word]: moved },
-    `${moved.length} of ${ids.length} dead letter(s) ${says}`,
+    `${moved.length} of ${plural(ids.length, "dead letter")} ${says}`,
   );
 }

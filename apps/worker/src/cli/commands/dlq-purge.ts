@@ -1,3 +1,4 @@
+import { plural } from "../../services/plural.ts";
 import { argumentsOf, durationMsOf, textOf } from "../arguments.ts";
 import { NEEDS_YES } from "../ask-worker.ts";
 import type { Command, Invocation } from "../command.ts";
@@ -37,7 +38,7 @@ export const dlqPurge: Command = {
     const verb = consent.dryRun ? "would be purged" : "purged";
     output.result(
       { dry_run: consent.dryRun, deleted: letters },
-      `${letters} dead letter(s) ${verb}`,
+      `${plural(letters, "dead letter")} ${verb}`,
     );
   },
 };

@@ -1,3 +1,4 @@
+import { plural } from "../../services/plural.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
 import type { Command } from "../command.ts";
@@ -44,8 +45,8 @@ export const dlqPutBack: Command = {
     argumentsOf(positionals, []);
     const count = await withDoor(invocation, (door) => putBackAll(door, source, act));
     const text = act.dryRun
-      ? `would put back ${count === PAGE ? "at least " : ""}${count} dead letter(s)`
-      : `put back ${count} dead letter(s)`;
+      ? `would put back ${count === PAGE ? "at least " : ""}${plural(count, "dead letter")}`
+      : `put back ${plural(count, "dead letter")}`;
     const none = `no open dead letters have the source '${source}'`;
     output.result({ source, dryRun: act.dryRun, count }, count === 0 ? none : text);
   },

@@ -1,5 +1,6 @@
 import { parseTagged, stringifyTagged } from "@sagascope/core/json-text";
 import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
+import { plural } from "../../services/plural.ts";
 import { argumentsOf, limitOf, textOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
 import type { Command, Invocation } from "../command.ts";
@@ -150,7 +151,7 @@ function letterText(letter: LetterView): string {
     ["event", letter.eventType],
     ["states", letter.states.join(", ") || "-"],
     ["attempts", String(letter.attempts)],
-    ["seen", `${letter.occurrences} time(s), last ${timeText(letter.lastSeenAt)}`],
+    ["seen", `${plural(letter.occurrences, "time")}, last ${timeText(letter.lastSeenAt)}`],
     ["captured", timeText(letter.capturedAt)],
     ["resolved", timeText(letter.resolvedAt)],
     ["original", letter.originalKept ? "kept, sealed" : "not kept"],

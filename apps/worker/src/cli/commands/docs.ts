@@ -1,4 +1,5 @@
 import type { SiteDocument } from "@sagascope/core";
+import { plural } from "../../services/plural.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
@@ -36,7 +37,7 @@ export const docs: Command = {
       config === undefined ? await ofDatabase(invocation) : await ofConfig(config, cwd);
     const site = docsSite(documents, textOf(options, "title"));
     await writeFiles(out, cwd, site);
-    const text = `${documents.length} document(s), ${site.size} files in ${out}`;
+    const text = `${plural(documents.length, "document")}, ${site.size} files in ${out}`;
     output.result({ out, documents: documents.length, files: site.size }, text);
   },
 };

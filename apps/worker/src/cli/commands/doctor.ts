@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { CONSOLE_SECRET_SETTINGS, SECRET_SETTINGS } from "../../env.ts";
 import type { Finding } from "../../services/doctor/finding.ts";
+import { plural } from "../../services/plural.ts";
 import { dataFolderAt } from "../../services/up/data-folder.ts";
 import { findConfig } from "../../services/up/locate-project.ts";
 import { argumentsOf } from "../arguments.ts";
@@ -26,7 +27,7 @@ export const doctor: Command = {
     const problems = count("problem");
     const result = { problems, warnings: count("warning"), findings };
     invocation.output.result(result, findings.map(lineOf).join("\n"));
-    if (problems > 0) throw new CommandFailedError(`${problems} problem(s) found`);
+    if (problems > 0) throw new CommandFailedError(`${plural(problems, "problem")} found`);
   },
 };
 

@@ -103,7 +103,7 @@ function statsText(backlog: Backlog, partitions: readonly PartitionView[]): stri
   const next = nextDueAt === null ? "" : `, ${due} due, next at ${nextDueAt.toISOString()}`;
   return [
     tableText(
-      ["TOPIC", "FOR", "WAITING", "RETRYING", "OLDEST"],
+      ["TOPIC", "CONSUMER", "PENDING", "RETRYING", "OLDEST"],
       backlog.rows.map((row) => [
         row.topic,
         `${row.kind} ${row.project}/${row.sink}`,

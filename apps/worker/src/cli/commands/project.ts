@@ -1,4 +1,5 @@
 import type { VersionVerdict } from "@sagascope/core";
+import { plural } from "../../services/plural.ts";
 import { locateProject } from "../../services/up/locate-project.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
@@ -7,7 +8,8 @@ import { tableText } from "../table-text.ts";
 
 /** `sagascope project check` */
 export const projectCheck: Command = {
-  summary: "Before a deploy, list the running instances that this code could not continue.",
+  summary:
+    "Before a deploy, count the running instances that this code could not continue, by chart version.",
   usage: "[--project FILE]",
   options: { project: { type: "string" } },
   help: { project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)" },
@@ -33,7 +35,7 @@ export const projectCheck: Command = {
     }
     if (count === 0) return;
     throw new CommandFailedError(
-      `this code could not continue ${count} running ${count === 1 ? "instance" : "instances"}`,
+      `this code could not continue ${plural(count, "running instance")}`,
     );
   },
 };

@@ -1,4 +1,5 @@
 import type { Envelope, ScheduleTime } from "@sagascope/core";
+import { plural } from "../../services/plural.ts";
 import type { RefusedEnvelope } from "../../services/publish/read-envelopes.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
@@ -34,7 +35,9 @@ export const publish: Command = {
     const total = envelopes.length + refused.length;
     for (const refusal of refused) output.note(refusalText(refusal));
     if (refused.length > 0) {
-      throw new UsageError(`${refused.length} of ${total} event(s) refused, nothing was published`);
+      throw new UsageError(
+        `${refused.length} of ${plural(total, "event")} refused, nothing was published`,
+      );
     }
     if (total === 0) throw new UsageError(`file '${file}' has no events`);
     if (total > EVENTS_MAX) {

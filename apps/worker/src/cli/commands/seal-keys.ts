@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { SealKeyRing } from "@sagascope/core";
+import { plural } from "../../services/plural.ts";
 import { dataFolderAt } from "../../services/up/data-folder.ts";
 import { currentActor } from "../actor.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
@@ -97,10 +98,10 @@ export const sealKeysReseal: Command = {
       return { resealed: old.reduce((sum, { letters }) => sum + letters, 0), broken: [] };
     });
     const verb = consent.dryRun ? "would be sealed" : "sealed";
-    const text = `${resealed} original(s) ${verb} with '${ring.currentKeyId}'`;
+    const text = `${plural(resealed, "original")} ${verb} with '${ring.currentKeyId}'`;
     invocation.output.result({ dryRun: consent.dryRun, resealed, broken }, text);
     if (broken.length > 0)
-      throw new CommandFailedError(`${broken.length} original(s) cannot be decrypted`);
+      throw new CommandFailedError(`${plural(broken.length, "original")} cannot be decrypted`);
   },
 };
 

@@ -8,6 +8,7 @@ import {
 } from "@sagascope/core/postgres";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
+import { plural } from "../plural.ts";
 import { checkDatabase } from "../up/check-database.ts";
 import { checkConnections } from "./check-connections.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
@@ -36,11 +37,12 @@ export async function checkDatabaseState(
     const schema = await checkTables(pool);
     found.push(await checkClock(pool), schema);
     if (schema.state === "problem") return found;
+    const held = await checkHeldInstances(pool);
     return [
       ...found,
       ...(await checkPeople(pool)),
-      ...(await checkProgress(pool)),
-      ...(await checkHeldInstances(pool)),
+      ...(await checkProgress(pool, held)),
+      ...held,
       ...(ring === undefined ? [] : [await checkOriginals(pool, ring)]),
     ];
   } catch (error) {
@@ -65,14 +67,16 @@ async function checkOriginals(pool: pg.Pool, ring: SealKeyRing): Promise<Finding
   );
 }
 
-async function checkProgress(pool: pg.Pool): Promise<readonly Finding[]> {
+async function checkProgress(pool: pg.Pool, held: readonly Finding[]): Promise<readonly Finding[]> {
   const stalled = await listStalledWork(fromPg(pool));
   if (stalled.length === 0) return [ok("progress", "no due work is stalled")];
   return stalled.map(({ project, subjects, oldestSeconds }) =>
     problem(
       "progress",
-      `project '${project}': work for ${subjects} subject(s) has been due for up to ${oldestSeconds} s and is not moving`,
-      "check that a worker of the project runs, then its log and pg_locks",
+      `project '${project}': work for ${plural(subjects, "subject")} has been due for up to ${oldestSeconds} s and is not moving`,
+      held.some(({ found }) => found.includes(` in project '${project}',`))
+        ? "fix the project's held instances (below), whose work stays due; then run 'sagascope doctor' again"
+        : "check that a worker of the project runs, then its log and pg_locks",
     ),
   );
 }
@@ -148,7 +152,7 @@ async function checkPeople(pool: pg.Pool): Promise<readonly Finding[]> {
       ? ok("tokens", "no non-expiring token has the administer scope")
       : warning(
           "tokens",
-          `${endless} token(s) with the administer scope never expire`,
+          `${plural(endless, "token")} with the administer scope will never expire`,
           "replace them: 'sagascope token list'",
         ),
   ];

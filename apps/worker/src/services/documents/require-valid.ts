@@ -1,6 +1,7 @@
 import { type JsonObject, validateAsyncapi } from "@sagascope/core";
 import { SagascopeError } from "@sagascope/core/errors";
 import { UsageError } from "../../cli/errors.ts";
+import { plural } from "../plural.ts";
 
 /** Checks a document; given by tests. */
 type Validate = typeof validateAsyncapi;
@@ -21,7 +22,7 @@ export async function requireValid(
   if (problems.length === 0) return;
   const version = String(document.asyncapi).replace(/\.0$/, "");
   throw new UsageError(
-    `the document is not valid AsyncAPI ${version}: ${problems.length} problem(s)`,
+    `the document is not valid AsyncAPI ${version}: ${plural(problems.length, "problem")}`,
   );
 }
 
