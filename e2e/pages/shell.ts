@@ -41,6 +41,9 @@ export function shell(page: Page) {
       page.evaluate<number>(
         "(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)(document.querySelector('main').parentElement)",
       ),
+    /** How far the document itself can scroll, in pixels. Only the content area should. */
+    documentScroll: () =>
+      page.evaluate<number>("document.documentElement.scrollHeight - innerHeight"),
     theme: page.locator("html"),
     chooseTheme: (name: "Light" | "Dark") =>
       page.getByRole("group", { name: "Theme" }).getByRole("button", { name }).click(),
