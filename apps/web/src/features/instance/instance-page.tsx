@@ -38,7 +38,7 @@ export interface ChartSlot {
   readonly structureHash: string;
   /** The instance's own version now, where another one is drawn, of the past. */
   readonly presentVersion: string | undefined;
-  readonly newerVersion: Instance["newerVersion"];
+  readonly instance: Pick<Instance, "version" | "newerVersion" | "status" | "heldBecause">;
   /** The state that is looked at, by its path; it stands in the URL. */
   readonly selected: string | undefined;
   readonly onSelect: (path: string) => void;
@@ -177,7 +177,7 @@ function Story(props: StoryProps) {
             version: drawn.version,
             structureHash: drawn.structureHash,
             presentVersion: drawn === present ? undefined : instance.version,
-            newerVersion: instance.newerVersion,
+            instance,
             selected: url.get("state"),
             onSelect: (path) => url.set({ state: path === url.get("state") ? undefined : path }),
             name: `${instance.machineId} ${instance.subject} step ${moment.step?.revision ?? 0}`,

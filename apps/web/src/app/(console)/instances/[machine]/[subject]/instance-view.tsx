@@ -10,6 +10,7 @@ import {
   withAttention,
 } from "@/features/chart-drawing/charts.ts";
 import type { ActionPreview } from "@/features/instance/action-preview.ts";
+import { NewerVersionNote } from "@/features/instance/components/newer-version-note.tsx";
 import { type ChartSlot, InstancePage } from "@/features/instance/instance-page.tsx";
 import { Note } from "@/ui/note.tsx";
 
@@ -33,7 +34,7 @@ function InstanceChart({
   version,
   structureHash,
   presentVersion,
-  newerVersion,
+  instance,
   selected,
   onSelect,
   name,
@@ -59,7 +60,9 @@ function InstanceChart({
       }
       banner={
         presentVersion === undefined ? (
-          newerVersion && <NewerVersion {...newerVersion} />
+          instance.newerVersion && (
+            <NewerVersionNote instance={instance} newer={instance.newerVersion} />
+          )
         ) : (
           <OlderVersion version={version} presentVersion={presentVersion} />
         )
@@ -88,15 +91,6 @@ function OlderVersion(props: { readonly version: string; readonly presentVersion
       title={`Showing version ${props.version}, which the instance used at this step.`}
     >
       The instance has since been migrated to version {props.presentVersion}.
-    </Note>
-  );
-}
-
-function NewerVersion({ version, sameStructure }: NonNullable<ChartSlot["newerVersion"]>) {
-  return (
-    <Note kind="info" title={`Version ${version} is registered.`}>
-      This instance continues on the chart it started with; the structure is{" "}
-      {sameStructure ? "the same" : "different"}.
     </Note>
   );
 }

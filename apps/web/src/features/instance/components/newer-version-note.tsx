@@ -1,0 +1,27 @@
+import { Note } from "@/ui/note.tsx";
+import type { Instance } from "../instance.ts";
+
+interface Props {
+  readonly instance: Pick<Instance, "version" | "status" | "heldBecause">;
+  readonly newer: NonNullable<Instance["newerVersion"]>;
+}
+
+/** Says that new instances start on another chart than the one that is drawn. */
+export function NewerVersionNote({ instance, newer }: Props) {
+  const title =
+    newer.version === instance.version
+      ? `New instances use another chart, also labeled version ${newer.version}.`
+      : `New instances use version ${newer.version}.`;
+  return (
+    <Note kind="info" title={title}>
+      This instance {verbOf(instance)} on the chart shown here; the structure is{" "}
+      {newer.sameStructure ? "the same" : "different"}.
+    </Note>
+  );
+}
+
+/** Never promises progress: a worker reports a missing version only once one of its instances has work. */
+function verbOf({ status, heldBecause }: Props["instance"]): string {
+  if (heldBecause !== undefined) return "is held";
+  return status === "active" ? "remains" : "finished";
+}
