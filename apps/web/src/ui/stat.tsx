@@ -10,6 +10,8 @@ export function Stat(props: {
   readonly label: string;
   readonly value: string;
   readonly detail?: ReactNode;
+  /** What is counted, where the label alone does not say. */
+  readonly definition?: string;
   readonly href: string;
   readonly trend?: ReactNode;
   readonly className?: string;
@@ -25,6 +27,9 @@ export function Stat(props: {
       </div>
       <div className="mt-0.5 text-26 font-semibold tracking-[-.03em]">{props.value}</div>
       {props.detail && <div className="truncate text-11 text-ink-3">{props.detail}</div>}
+      {props.definition && (
+        <div className="mt-1 text-11 leading-3.5 text-ink-3">{props.definition}</div>
+      )}
       {props.trend && <div className="mt-[7px]">{props.trend}</div>}
     </Link>
   );

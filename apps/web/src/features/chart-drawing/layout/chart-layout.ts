@@ -41,7 +41,7 @@ export interface ChartLayout {
   readonly starts: readonly PlacedStart[];
   /** The dashed lines between regions. */
   readonly separators: readonly (readonly [Point, Point])[];
-  /** Quiet words in the drawing: "ship has no undo". */
+  /** Quiet words in the drawing: "ship has no compensation". */
   readonly notes: readonly { readonly text: string; readonly at: Point }[];
   /** How it was laid out, for people who wonder and for tests. */
   readonly by: "saga" | "elk" | "tracks";

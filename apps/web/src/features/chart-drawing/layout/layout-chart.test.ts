@@ -54,12 +54,12 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(node(layout, "completed").box.x).toBeGreaterThan(step.box.x + step.box.width);
   });
 
-  it("says of a step without an undo that it has none", async () => {
+  it("says of a step without a compensation that it has none", async () => {
     const layout = await layoutOf(sagas.find(({ name }) => name === "gap_in_compensations")?.chart);
     expect(layout.notes.map(({ text }) => text)).toEqual([
-      "b has no undo",
-      "d has no undo",
-      "e has no undo",
+      "b has no compensation",
+      "d has no compensation",
+      "e has no compensation",
     ]);
   });
 

@@ -61,7 +61,7 @@ function startOf(grid: SagaGrid, shape: SagaShape, to: string): PlacedStart {
   return { at, to, points, dots: dot ? [dot] : [] };
 }
 
-/** Says in its column that a step has no undo, above the line of the walk if that passes by. */
+/** Says in its column that a step has no compensation, above the line of the walk if that passes by. */
 function notesOf(grid: SagaGrid, shape: SagaShape): ChartLayout["notes"] {
   if (!grid.undos) return [];
   const undone = shape.columns.flatMap(({ undo }, at) => (undo ? [at] : []));
@@ -76,6 +76,6 @@ function notesOf(grid: SagaGrid, shape: SagaShape): ChartLayout["notes"] {
 }
 
 function noteText(name: string, room: number): string {
-  const text = `${name} has no undo`;
-  return textWidth(text, "label", 11) <= room ? text : "no undo";
+  const text = `${name} has no compensation`;
+  return textWidth(text, "label", 11) <= room ? text : "no compensation";
 }

@@ -27,8 +27,8 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
   return (
     <ChartCard
       title="Throughput"
-      sub="steps per second"
-      value={`${formatRate(rates.at(-1) ?? 0)} per s`}
+      sub="steps"
+      value={`${formatRate(rates.at(-1) ?? 0)} per second`}
       href={dispatchersOf(range)}
     >
       <TimeChart

@@ -6,14 +6,14 @@ import { Time } from "@/ui/time.tsx";
 import { type Need, needsYou } from "../needs-you.ts";
 import type { Overview } from "../overview.ts";
 
-/** What will not mend itself, the worst first. */
+/** Problems that need a person, most severe first. */
 export function NeedsCard({ overview }: { readonly overview: Overview }) {
   const needs = needsYou(overview);
   return (
     <Card label="Needs attention" className="flex flex-col">
       <CardHeader
         title="Needs attention"
-        sub={needs.length > 0 ? `${needs.length}, worst first` : undefined}
+        sub={needs.length > 1 ? `${needs.length} items, most severe first` : undefined}
       />
       {needs.length === 0 ? (
         <EmptyState title="No action needed." checkedAt={overview.at} />

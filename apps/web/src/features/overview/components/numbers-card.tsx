@@ -57,6 +57,7 @@ export function NumbersCard({
       <Stat
         state="stuck"
         label="Stuck"
+        definition="No way forward in the chart, or a call failed permanently"
         value={formatCount(stuck.count)}
         detail={
           stuck.oldestAt

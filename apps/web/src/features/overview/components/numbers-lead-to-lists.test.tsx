@@ -49,8 +49,15 @@ describe("the numbers of the overview", () => {
     expect(hrefOf(/^Compensated/)).toBe(`/instances?phase=compensated&ended=${range}`);
     expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&phase=completed&ended=${range}`);
     expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&phase=compensated&ended=${range}`);
-    expect(hrefOf(/ per s$/)).toBe(`/pipes?range=${range}#dispatchers`);
+    expect(hrefOf(/ per second$/)).toBe(`/pipes?range=${range}#dispatchers`);
     expect(hrefOf(/% completed$/)).toBe(`/instances?status=done&ended=${range}`);
     expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
+  });
+
+  it("define what is counted as stuck", () => {
+    render(<NumbersCard overview={overview} range="1h" />);
+    expect(screen.getByRole("link", { name: /^Stuck/ }).textContent).toContain(
+      "No way forward in the chart",
+    );
   });
 });

@@ -1,0 +1,19 @@
+import { cleanup, render, screen } from "@testing-library/react";
+import { afterEach, expect, it } from "vitest";
+import type { Overview } from "../overview.ts";
+import { NeedsCard } from "./needs-card.tsx";
+
+afterEach(cleanup);
+
+it.each([
+  [["order"], undefined],
+  [["order", "payment"], "2 items, most severe first"],
+])("NeedsCard names its order only for several items: %o", (machines, words) => {
+  const overview = {
+    ...{ at: new Date(), workersAlive: 1, queue: { waiting: 0, oldestMs: null } },
+    ...{ held: [], causes: [], stuckGroups: [] },
+    overdueByMachine: machines.map((machineId) => ({ machineId, count: 1, byMs: 60_000 })),
+  } as unknown as Overview;
+  render(<NeedsCard overview={overview} />);
+  expect(screen.queryByText(/first$/)?.textContent).toBe(words);
+});
