@@ -33,6 +33,7 @@ test("graphs open readable, and a failed replay can be followed on a phone", asy
   till,
   world,
   commandLine,
+  database,
 }) => {
   await world.change({ card: { down: true } });
   try {
@@ -51,6 +52,26 @@ test("graphs open readable, and a failed replay can be followed on a phone", asy
     }
     await expect(page.locator(".react-flow__node [data-place='machine:order']")).toBeInViewport();
     await expect(page.locator(".react-flow__edge [data-arrow]").first()).toBeAttached();
+
+    await test.step("only the content area scrolls in a narrow window", async () => {
+      await page.setViewportSize({ width: 800, height: 600 });
+      for (const path of ["/", `/instances/payment/${SUBJECT}`, "/instances", "/pipes"]) {
+        await page.goto(path);
+        await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+        await expect(shell.loading).toHaveCount(0);
+        expect(await shell.documentScroll(), path).toBe(0);
+      }
+    });
+
+    await test.step("the overview leads to a held instance, which is not said to continue", () =>
+      database.withHeldVersion("payment", "its logic is missing", async () => {
+        await page.goto("/");
+        const needs = page.getByRole("region", { name: "Needs attention" });
+        const held = needs.getByRole("listitem").filter({ hasText: "held because" });
+        await expect(held).toContainText(/of payment (is|are) held because its logic is missing/);
+        await held.getByRole("link").click();
+        await expect(page.getByRole("note")).toContainText("This instance is held on the chart");
+      }));
 
     await page.setViewportSize({ width: 390, height: 844 });
     const expectFitting = async () => {

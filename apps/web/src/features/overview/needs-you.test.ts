@@ -8,6 +8,7 @@ const overview = (over: Partial<Overview>) =>
     at: AT,
     workersAlive: 1,
     queue: { waiting: 0, oldestMs: null },
+    held: [],
     causes: [],
     stuckGroups: [],
     overdueByMachine: [],
@@ -21,6 +22,14 @@ const stuck = (count: number): Overview["stuckGroups"][number] => ({
   count,
   oldestAt: AT,
 });
+const HELD: Overview["held"][number] = {
+  machineId: "rental",
+  chartId: 1,
+  why: "its logic is missing",
+  example: "r-3",
+  count: 7,
+  isLowerBound: false,
+};
 const read = (over: Partial<Overview>) =>
   needsYou(overview(over)).map(({ what, detail }) => `${what} ${detail}`);
 
@@ -46,6 +55,24 @@ describe("needsYou", () => {
     const queue = { waiting: 3, oldestMs: 60_000 } as Overview["queue"];
     expect(needsYou(overview({ queue })).map(({ action }) => action)).toEqual([
       { label: "Outbox", href: "/pipes#outbox" },
+    ]);
+  });
+
+  it("puts held instances before the backlog that they cause, and links to one", () => {
+    const queue = { waiting: 4, oldestMs: 60_000 } as Overview["queue"];
+    expect(read({ held: [HELD], queue })).toEqual([
+      "7 instances of rental are held because its logic is missing",
+      "4 envelopes are pending: the oldest has not been picked up, possibly because its instance is held",
+    ]);
+    expect(needsYou(overview({ held: [HELD] }))[0]?.action.href).toBe("/instances/rental/r-3");
+  });
+
+  it.each([
+    [{ count: 1 }, "1 instance of rental is held"],
+    [{ count: 10_000, isLowerBound: true }, "At least 10,000 instances of rental are held"],
+  ])("counts held instances in a sentence: %o", (over, words) => {
+    expect(read({ held: [{ ...HELD, ...over }] })).toEqual([
+      `${words} because its logic is missing`,
     ]);
   });
 

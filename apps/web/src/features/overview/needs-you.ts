@@ -3,6 +3,7 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 
 import type { StateName } from "@/ui/state-table.ts";
+import { heldWords } from "./held-words.ts";
 import type { Overview } from "./overview.ts";
 
 /** One thing that will not mend itself. */
@@ -20,10 +21,11 @@ const CAUSES_MAX = 3;
 const GROWING_MIN = 3; // letters in this hour and the one before; fewer are single cases
 const WAIT_LATE_MS = 10_000; // an envelope that nobody took up for so long is no burst any more
 
-/** What needs a person, the worst first: nobody works, letters that grow, what is stuck, what is late, what waits. */
+/** What needs a person, most severe first: no worker, held instances, backlog, dead letters, stuck and overdue instances. */
 export function needsYou(overview: Overview): Need[] {
   return [
     ...workerNeeds(overview),
+    ...heldNeeds(overview),
     ...waitingNeeds(overview),
     ...causeNeeds(overview),
     ...stuckNeeds(overview),
@@ -47,9 +49,28 @@ function workerNeeds(overview: Overview): Need[] {
   ];
 }
 
-function waitingNeeds({ queue, workersAlive, at }: Overview): Need[] {
+function heldNeeds({ held }: Overview): Need[] {
+  return held.map((group) => {
+    const { what, verb } = heldWords([group]);
+    return {
+      key: `held ${group.chartId} ${group.why}`,
+      state: "failed",
+      what,
+      detail: `${verb} held because ${group.why}`,
+      since: undefined,
+      action: {
+        label: group.count === 1 ? "Open" : "Open one",
+        href: paths.instance(group.machineId, group.example),
+      },
+    };
+  });
+}
+
+function waitingNeeds({ queue, workersAlive, held, at }: Overview): Need[] {
   if (queue.oldestMs === null || queue.oldestMs < WAIT_LATE_MS) return [];
-  const why = workersAlive === 0 ? "no worker is alive" : "the oldest has not been picked up";
+  const cause = held.length > 0 ? ", possibly because its instance is held" : "";
+  const why =
+    workersAlive === 0 ? "no worker is alive" : `the oldest has not been picked up${cause}`;
   return [
     {
       key: "queue",

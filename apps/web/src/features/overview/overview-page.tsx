@@ -9,6 +9,7 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { RangeChoice } from "@/ui/range-choice.tsx";
 import { CausesCard } from "./components/causes-card.tsx";
 import { ChartsRow } from "./components/charts-card.tsx";
+import { HeldNote } from "./components/held-note.tsx";
 import { MachinesCard } from "./components/machines-card.tsx";
 import { NeedsCard } from "./components/needs-card.tsx";
 import { NumbersCard } from "./components/numbers-card.tsx";
@@ -41,6 +42,7 @@ export function OverviewPage() {
       <QueryView query={query} what="the overview" consequence="There may be problems." rows={12}>
         {(overview) => (
           <>
+            <HeldNote held={overview.held} />
             <StalledNotes stalled={overview.stalled} />
             <NumbersCard overview={overview} range={overview.range} />
             <ChartsRow overview={overview} range={overview.range} />

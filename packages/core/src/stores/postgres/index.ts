@@ -236,6 +236,7 @@ export { countDueTimers, type DueTimers } from "./timers/count-due-timers.ts";
 export { type AnswerPatience, watchAnswers } from "./watch-answers.ts";
 export { endAbandonedSessions } from "./workers/end-abandoned-sessions.ts";
 export { type HandBack, type HeldLeases, handBackLeases } from "./workers/hand-back-leases.ts";
+export { type HeldInstances, listHeldInstances } from "./workers/list-held-instances.ts";
 export { type LeaseHolder, listLeaseHolders } from "./workers/list-lease-holders.ts";
 export { listStalledWork, type StalledWork } from "./workers/list-stalled-work.ts";
 export { listWorkers, type WorkerView } from "./workers/list-workers.ts";

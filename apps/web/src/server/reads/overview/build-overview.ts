@@ -1,5 +1,6 @@
 import type {
   CountedSpan,
+  HeldInstances,
   LetterBucket,
   OpenCause,
   OpenLetters,
@@ -28,6 +29,7 @@ export interface OverviewFacts {
   readonly queue: QueueState;
   readonly workersAlive: number;
   readonly stalled: readonly StalledWork[];
+  readonly held: readonly HeldInstances[];
   readonly at: Date;
 }
 
@@ -101,7 +103,9 @@ export interface Overview {
   readonly overdueByMachine: readonly OverdueCount[];
   readonly queue: QueueState;
   readonly workersAlive: number;
+  /** Excludes the work of held instances. */
   readonly stalled: readonly StalledWork[];
+  readonly held: readonly HeldInstances[];
 }
 
 const STUCK_SHOWN = 20; // more than a page names
@@ -163,6 +167,7 @@ export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview 
     queue: facts.queue,
     workersAlive: facts.workersAlive,
     stalled: facts.stalled,
+    held: facts.held,
   };
 }
 

@@ -1,5 +1,6 @@
 import {
   fromPrismaClient,
+  listHeldInstances,
   listStalledWork,
   measureOpenLetters,
   readCounts,
@@ -37,6 +38,7 @@ export async function getOverview(
     queue,
     workersAlive,
     stalled,
+    held,
   ] = await Promise.all([
     prisma.machine.findMany({
       select: { machineId: true, machineVersion: { select: { version: true } } },
@@ -58,7 +60,8 @@ export async function getOverview(
     ),
     measureQueue(prisma),
     countWorkersAlive(prisma),
-    listStalledWork(sql),
+    listStalledWork(sql, { exceptHeld: true }),
+    listHeldInstances(sql),
   ]);
   const { shared } = await readRedaction(prisma);
   const causes = letters.causes.map((cause) => ({
@@ -80,6 +83,7 @@ export async function getOverview(
     queue,
     workersAlive,
     stalled,
+    held,
     at: now,
   });
 }

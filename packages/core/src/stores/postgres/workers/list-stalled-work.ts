@@ -1,4 +1,5 @@
 import type { Sql } from "../sql.ts";
+import { heldBecause } from "./missing-versions.ts";
 
 /** Long enough for a lease to expire and for another worker to take over. */
 const STALLED_SECONDS = 60;
@@ -19,22 +20,24 @@ const LIST = `
   SELECT i.project, count(DISTINCT due.subject)::int AS subjects,
          extract(epoch FROM statement_timestamp() - min(due.due_at))::int AS "oldestSeconds"
   FROM idle i CROSS JOIN LATERAL (
-    (SELECT DISTINCT ON (d.sink, d.subject) d.subject, d.due_at
+    (SELECT DISTINCT ON (d.sink, d.subject) d.sink AS consumer, d.subject, d.due_at
      FROM (
        SELECT id, sink, subject, due_at FROM sagascope.delivery
        WHERE project = i.project AND shard = ANY (i.shards) ORDER BY shard, id LIMIT $2) d
      ORDER BY d.sink, d.subject, d.id)
     UNION ALL
-    (SELECT subject, due_at FROM sagascope.timer
+    (SELECT machine_id, subject, due_at FROM sagascope.timer
      WHERE project = i.project AND shard = ANY (i.shards) AND due_at < ${CUTOFF} LIMIT $2)
     UNION ALL
-    (SELECT subject, greatest(due_at, leased_until) FROM sagascope.effect e
+    (SELECT machine_id, subject, greatest(due_at, leased_until) FROM sagascope.effect e
      WHERE project = i.project AND shard = ANY (i.shards) AND status = 'pending' AND due_at < ${CUTOFF} AND NOT EXISTS (
        SELECT 1 FROM sagascope.service_limit l JOIN sagascope.effect running ON running.id = ANY (l.effect_ids)
        WHERE l.machine_id = e.machine_id AND l.src = e.src AND running.leased_until > statement_timestamp())
      LIMIT $2)
   ) due
-  WHERE due.due_at < ${CUTOFF}
+  WHERE due.due_at < ${CUTOFF} AND (NOT $3::boolean OR (
+    SELECT ${heldBecause("own")} FROM sagascope.instance own
+    WHERE own.machine_id = due.consumer AND own.subject = due.subject) IS NULL)
   GROUP BY i.project ORDER BY i.project`;
 
 /** Due work of one project that is not moving. */
@@ -48,8 +51,15 @@ export interface StalledWork {
 /**
  * Deliveries, timers and service calls that have been due for a minute in a shard that has no owner, or whose owner has committed
  * nothing in that minute. A backlog that is being processed is not stalled, however old it is, and neither are calls that wait
- * behind a concurrency limit.
+ * behind a concurrency limit. `exceptHeld` leaves out the work of held instances, for a caller that reports those separately.
  */
-export function listStalledWork(sql: Sql): Promise<readonly StalledWork[]> {
-  return sql.query<StalledWork>("list stalled work", LIST, [STALLED_SECONDS, EXAMINED_MAX]);
+export function listStalledWork(
+  sql: Sql,
+  { exceptHeld = false }: { readonly exceptHeld?: boolean } = {},
+): Promise<readonly StalledWork[]> {
+  return sql.query<StalledWork>("list stalled work", LIST, [
+    STALLED_SECONDS,
+    EXAMINED_MAX,
+    exceptHeld,
+  ]);
 }

@@ -1,0 +1,45 @@
+import type { Sql } from "../sql.ts";
+
+/** Instances that are counted per version, which bounds the cost when a very large number is held. */
+const COUNTED_MAX = 10_000;
+
+/**
+ * Applies the rule of `heldBecause`, starting from the workers' reports: no instance is read unless a version is missing. The
+ * order is that of `instance_list_idx`, which prevents a sequential scan and keeps the example stable.
+ */
+const LIST = `
+  WITH missing AS (
+    SELECT s.project, v.key::int AS chart_id, v.value AS why, array_agg(s.shard) AS shards
+    FROM sagascope.worker w
+    CROSS JOIN json_each_text(w.missing_versions) v
+    JOIN sagascope.lane_shard s ON s.owner = w.id
+    WHERE w.stopped_at IS NULL
+    GROUP BY 1, 2, 3
+  )
+  SELECT held.machine_id AS "machineId", m.chart_id AS "chartId", m.why, min(held.subject) AS example,
+         least(count(*), $1::int)::int AS count, count(*) > $1::int AS "isLowerBound"
+  FROM missing m CROSS JOIN LATERAL (
+    SELECT i.machine_id, i.subject FROM sagascope.instance i
+    WHERE i.chart_id = m.chart_id AND i.status = 'active'
+      AND i.project = m.project AND sagascope.shard_of(i.subject) = ANY (m.shards)
+    ORDER BY i.phase, i.started_at LIMIT $1::int + 1
+  ) held
+  GROUP BY 1, 2, 3 ORDER BY count DESC, 1, 2, 3`;
+
+/** The active instances of one chart version that their worker cannot run. */
+export interface HeldInstances {
+  readonly machineId: string;
+  readonly chartId: number;
+  /** The worker's explanation, a clause that follows "because". */
+  readonly why: string;
+  /** The subject of one of them. */
+  readonly example: string;
+  readonly count: number;
+  /** Counting stopped at `count`. */
+  readonly isLowerBound: boolean;
+}
+
+/** Held instances by chart version, the largest group first. A worker reports a version when its first instance has work. */
+export function listHeldInstances(sql: Sql): Promise<readonly HeldInstances[]> {
+  return sql.query<HeldInstances>("list held instances", LIST, [COUNTED_MAX]);
+}
