@@ -10,8 +10,8 @@ import {
   withAttention,
 } from "@/features/chart-drawing/charts.ts";
 import type { ActionPreview } from "@/features/instance/action-preview.ts";
-import { NewerVersionNote } from "@/features/instance/components/newer-version-note.tsx";
 import { type ChartSlot, InstancePage } from "@/features/instance/instance-page.tsx";
+import { NewerVersionNote } from "@/features/instance/newer-version-note.tsx";
 import { Note } from "@/ui/note.tsx";
 
 /** The instance's page with its chart drawn. */

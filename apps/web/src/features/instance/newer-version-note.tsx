@@ -1,5 +1,5 @@
 import { Note } from "@/ui/note.tsx";
-import type { Instance } from "../instance.ts";
+import type { Instance } from "./instance.ts";
 
 interface Props {
   readonly instance: Pick<Instance, "version" | "status" | "heldBecause">;
