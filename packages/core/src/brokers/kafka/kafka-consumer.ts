@@ -76,6 +76,8 @@ export async function openConsumer(
     const numbers = given.map(({ partition }) => partition);
     if (error?.code === CODES.assign) {
       if (whileOpen(() => consumer.incrementalAssign(given))) events.onAssigned(numbers);
+      // A closing client refuses to assign, but librdkafka does not finish closing until the event is answered.
+      else whileOpen(() => consumer.incrementalUnassign([]));
     } else if (error?.code === CODES.revoke) {
       const isLost = consumer.assignmentLost();
       void events
