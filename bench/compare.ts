@@ -5,7 +5,7 @@
 import { openDatabases } from "./comparison/databases.ts";
 import { formatSummary } from "./comparison/format-summary.ts";
 import { matchesOf } from "./comparison/matches.ts";
-import { parseOptions } from "./comparison/options.ts";
+import { parseOptions, requireKnown } from "./comparison/options.ts";
 import { COMPARED, read } from "./comparison/readings.ts";
 import { type Entrant, type Need, readRoster } from "./comparison/roster.ts";
 import { runRounds } from "./comparison/run-rounds.ts";
@@ -22,7 +22,12 @@ const given: Readonly<Record<Need, string | undefined>> = {
   RESTATE_SERVER,
   TEMPORAL_CLI,
 };
-const entrants = readRoster().filter(isEntered);
+const roster = readRoster();
+requireKnown(
+  options.only,
+  roster.map(({ name }) => name),
+);
+const entrants = roster.filter(isEntered);
 
 function isEntered({ name, need }: Entrant): boolean {
   const isAsked = options.only.length === 0 || options.only.some((only) => name.startsWith(only));

@@ -5,8 +5,8 @@
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { createApiToken, fromPg } from "@sagascope/core/postgres";
-import { z } from "zod";
 import { openDatabases } from "./comparison/databases.ts";
+import { countOf } from "./comparison/options.ts";
 import { spreadOf } from "./comparison/statistics.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 import { type BenchServer, startConsole, startServer } from "./contenders/bench-console.ts";
@@ -28,11 +28,13 @@ interface Run {
 const { DATABASE_URL } = process.env;
 if (DATABASE_URL === undefined)
   throw new Error("set DATABASE_URL to a server to create a database on");
-const count = z.coerce.number().int().min(1);
 const text = { type: "string" } as const;
-const { rounds, ...load } = z
-  .object({ rounds: count.default(5), seconds: count.default(5), connections: count.default(50) })
-  .parse(parseArgs({ options: { rounds: text, seconds: text, connections: text } }).values);
+const { values } = parseArgs({ options: { rounds: text, seconds: text, connections: text } });
+const rounds = countOf("rounds", values.rounds ?? "5");
+const load = {
+  seconds: countOf("seconds", values.seconds ?? "5"),
+  connections: countOf("connections", values.connections ?? "50"),
+};
 
 const startedAt = new Date();
 const databases = openDatabases(DATABASE_URL);

@@ -2,6 +2,7 @@
 import { parseArgs } from "node:util";
 import pg from "pg";
 import { openDatabases } from "./comparison/databases.ts";
+import { countOf } from "./comparison/options.ts";
 import { spreadOf } from "./comparison/statistics.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 import { openContender } from "./contenders/sagascope.ts";
@@ -22,17 +23,13 @@ const { values } = parseArgs({
 const roundCount = countOf("rounds", values.rounds);
 const transitionCount = countOf("transitions", values.transitions);
 const replayed = countOf("replayed", values.replayed);
-const letters = Math.max(replayed, countOf("letters", values.letters ?? values.replayed));
+const letters = countOf("letters", values.letters ?? values.replayed);
+if (letters < replayed) throw new Error(`--letters must be at least --replayed (${replayed})`);
 const subjects = countOf("subjects", values.subjects);
 const concurrencies = values.parallel.split(",").map((name) => ({
   name,
   parallel: name === "default" ? undefined : countOf("parallel", name),
 }));
-
-function countOf(option: string, text: string): number {
-  if (/^[1-9]\d*$/.test(text)) return Number(text);
-  throw new Error(`--${option} must be a positive whole number, got '${text}'`);
-}
 
 interface Round {
   readonly transitions: Timing;
@@ -87,7 +84,7 @@ async function runRound(): Promise<Round> {
     const task = { letters, replayed, subjects, parallel };
     const timings = await inNewDatabase((url) => measureReplay(url, task, serverCpu));
     const { freeze, start, replay } = timings;
-    const before = `; freeze ${freeze.seconds.toFixed(2)} s, start ${start.seconds.toFixed(2)} s`;
+    const before = `; preview ${freeze.seconds.toFixed(2)} s, start ${start.seconds.toFixed(2)} s`;
     print(`replays, --parallel ${name}`, replayed, replay, before);
     replays[name] = timings;
   }

@@ -10,8 +10,8 @@ import { parseArgs } from "node:util";
 import { createEnvelope } from "@sagascope/core";
 import { fromPgPool, publishEvents } from "@sagascope/core/postgres";
 import type pg from "pg";
-import { z } from "zod";
 import { openDatabases } from "./comparison/databases.ts";
+import { countOf } from "./comparison/options.ts";
 import { AS_WORKER } from "./comparison/run-trial.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 import { openBenchEngine } from "./contenders/bench-engine.ts";
@@ -36,11 +36,11 @@ const BALANCED = `
 const { DATABASE_URL } = process.env;
 if (DATABASE_URL === undefined)
   throw new Error("set DATABASE_URL to a server to create databases on");
-const count = z.coerce.number().int().min(1);
 const text = { type: "string" } as const;
 const { values } = parseArgs({ options: { workers: text, transitions: text } });
-const sizes = z.array(count.max(64)).parse((values.workers ?? "1,4,16").split(","));
-const transitions = count.parse(values.transitions ?? 100_000);
+const sizes = (values.workers ?? "1,4,16").split(",").map((size) => countOf("workers", size));
+if (sizes.some((size) => size > 64)) throw new Error("--workers must be at most 64, one per shard");
+const transitions = countOf("transitions", values.transitions ?? "100000");
 
 const startedAt = new Date();
 const databases = openDatabases(DATABASE_URL);

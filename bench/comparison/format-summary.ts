@@ -8,8 +8,8 @@ const COLUMNS: Readonly<Record<Reading, string>> = {
   p50Ms: "p50 ms",
   p95Ms: "p95 ms",
   afterCommitP50Ms: "from the commit, p50 ms",
-  cpuHereUs: "processor here, µs each",
-  cpuServerUs: "in the server, µs each",
+  cpuHereUs: "client CPU, µs each",
+  cpuServerUs: "server CPU, µs each",
 };
 const GAP = "  ";
 /** Below this, a number is shown with a decimal. */
@@ -20,7 +20,7 @@ export function formatSummary({ task, contenders, ratios }: TaskSummary): string
   const readings = [...COMPARED[task.figure], ...PROCESSOR];
   const ratioOf = (reading: Reading) => ratios.find((one) => one.reading === reading);
   const comparison = [
-    ["ours ÷ best peer", ...readings.map((reading) => formatRatio(ratioOf(reading)?.spread))],
+    ["ratio to best peer", ...readings.map((reading) => formatRatio(ratioOf(reading)?.spread))],
     ["best peer", ...readings.map((reading) => ratioOf(reading)?.peer ?? "")],
   ];
   const rows = [
@@ -36,7 +36,7 @@ export function titleOf({ figure, count, atOnce }: Task): string {
   const many = count.toLocaleString("en");
   switch (figure) {
     case "drain":
-      return `drain: ${many} waiting messages, a handler that does nothing, each durably marked`;
+      return `drain: ${many} pending messages, each handled by a no-op and durably completed`;
     case "idle":
       return `idle: from before the insert to the handler, ${many} messages one by one`;
     case "workflows":
@@ -44,7 +44,7 @@ export function titleOf({ figure, count, atOnce }: Task): string {
     case "alone":
       return `alone: one workflow of 3 steps at a time, ${many} times`;
     case "transitions":
-      return `transitions: ${many} waiting messages, each a step that publishes one envelope; no peer does the same`;
+      return `transitions: ${many} pending messages, each a step that publishes one envelope; no peer does the same`;
   }
 }
 

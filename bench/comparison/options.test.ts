@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseOptions } from "./options.ts";
+import { parseOptions, requireKnown } from "./options.ts";
 
 describe("parseOptions", () => {
   it("measures every figure once in four rounds when nothing is asked", () => {
@@ -32,4 +32,12 @@ describe("parseOptions", () => {
   it("refuses an option it does not know", () => {
     expect(() => parseOptions(["--speed", "9"])).toThrow("--speed");
   });
+});
+
+it("refuses a prefix that matches no contender, and lists them", () => {
+  const names = ["sagascope 0.1.0", "pg-boss 12"];
+  expect(() => requireKnown(["saga", "pg-boss"], names)).not.toThrow();
+  expect(() => requireKnown(["saga", "pgboss"], names)).toThrow(
+    "--only 'pgboss' matches no contender; use sagascope 0.1.0, pg-boss 12",
+  );
 });

@@ -62,7 +62,15 @@ function listOf(text: string): readonly string[] {
   return text.split(",").filter((part) => part !== "");
 }
 
-function countOf(name: string, text: string): number {
+/** @throws {Error} if a prefix of `--only` matches none of the names */
+export function requireKnown(only: readonly string[], names: readonly string[]): void {
+  const unknown = only.find((prefix) => !names.some((name) => name.startsWith(prefix)));
+  if (unknown === undefined) return;
+  throw new Error(`--only '${unknown}' matches no contender; use ${names.join(", ")}`);
+}
+
+/** @throws {Error} naming the option, unless its value is a positive integer */
+export function countOf(name: string, text: string): number {
   const count = Number(text);
   if (Number.isInteger(count) && count >= 1) return count;
   throw new Error(`--${name} must be an integer of at least 1, got '${text}'`);

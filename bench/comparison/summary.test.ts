@@ -96,14 +96,14 @@ describe("formatSummary", () => {
       failure("broken", 1, "no such host"),
     ];
     expect(formatSummary(summarize(DRAIN, trials)).split("\n")).toEqual([
-      "drain: 1,000 waiting messages, a handler that does nothing, each durably marked",
-      "                  per second             processor here, µs each  in the server, µs each",
-      "ours              1,000 (1,000 – 1,000)  500                      250",
-      "peer              500 (500 – 500)        500                      –",
-      "forgetful         1,000 (1,000 – 1,000)  500                      –",
-      "broken            –                      –                        –",
-      "ours ÷ best peer  2.00 (2.00 – 2.00)",
-      "best peer         peer",
+      "drain: 1,000 pending messages, each handled by a no-op and durably completed",
+      "                    per second             client CPU, µs each  server CPU, µs each",
+      "ours                1,000 (1,000 – 1,000)  500                  250",
+      "peer                500 (500 – 500)        500                  –",
+      "forgetful           1,000 (1,000 – 1,000)  500                  –",
+      "broken              –                      –                    –",
+      "ratio to best peer  2.00 (2.00 – 2.00)",
+      "best peer           peer",
       "  forgetful is not compared: not durable, it writes nothing",
       "  broken failed: no such host",
     ]);
