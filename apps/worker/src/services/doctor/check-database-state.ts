@@ -37,12 +37,11 @@ export async function checkDatabaseState(
     const schema = await checkTables(pool);
     found.push(await checkClock(pool), schema);
     if (schema.state === "problem") return found;
-    const held = await checkHeldInstances(pool);
     return [
       ...found,
       ...(await checkPeople(pool)),
-      ...(await checkProgress(pool, held)),
-      ...held,
+      ...(await checkProgress(pool)),
+      ...(await checkHeldInstances(pool)),
       ...(ring === undefined ? [] : [await checkOriginals(pool, ring)]),
     ];
   } catch (error) {
@@ -67,16 +66,17 @@ async function checkOriginals(pool: pg.Pool, ring: SealKeyRing): Promise<Finding
   );
 }
 
-async function checkProgress(pool: pg.Pool, held: readonly Finding[]): Promise<readonly Finding[]> {
+async function checkProgress(pool: pg.Pool): Promise<readonly Finding[]> {
   const stalled = await listStalledWork(fromPg(pool));
   if (stalled.length === 0) return [ok("progress", "no due work is stalled")];
+  const unexplained = await listStalledWork(fromPg(pool), { exceptHeld: true });
   return stalled.map(({ project, subjects, oldestSeconds }) =>
     problem(
       "progress",
       `project '${project}': work for ${plural(subjects, "subject")} has been due for up to ${oldestSeconds} s and is not moving`,
-      held.some(({ found }) => found.includes(` in project '${project}',`))
-        ? "fix the project's held instances (below), whose work stays due; then run 'sagascope doctor' again"
-        : "check that a worker of the project runs, then its log and pg_locks",
+      unexplained.some((other) => other.project === project)
+        ? "check that a worker of the project runs, then its log and pg_locks"
+        : "fix the project's held instances (below), whose work stays due; then run 'sagascope doctor' again",
     ),
   );
 }
