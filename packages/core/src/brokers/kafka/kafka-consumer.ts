@@ -13,6 +13,9 @@ import { CODES } from "./kafka-errors.ts";
 import { ask, call } from "./kafka-producer.ts";
 import { CONSUMER_TOPIC } from "./kafka-settings.ts";
 
+/** How long a closing consumer waits for a revocation to follow an assignment that it refused. */
+const REVOCATION_WAIT_MS = 1_000;
+
 /** What a consumer hears from its group. */
 export interface ConsumerEvents {
   /** These are ours from now on. */
@@ -69,15 +72,22 @@ export async function openConsumer(
 ): Promise<ConsumerSession> {
   const toPartition = (partition: number): KafkaPartition => ({ topic, partition });
 
+  /**
+   * A closing client refuses an assignment, but librdkafka does not finish closing until its latest rebalance event is answered.
+   * Usually a revocation follows and is answered instead. Answering both crashes the process, as the first answer frees the client.
+   */
+  const answerWhileClosing = () => whileOpen(() => consumer.incrementalUnassign([]));
+  let lateAnswer: NodeJS.Timeout | undefined;
+
   const rebalance = (
     error: Pick<KafkaError, "code"> | undefined,
     given: readonly KafkaPartition[],
   ) => {
+    clearTimeout(lateAnswer);
     const numbers = given.map(({ partition }) => partition);
     if (error?.code === CODES.assign) {
       if (whileOpen(() => consumer.incrementalAssign(given))) events.onAssigned(numbers);
-      // A closing client refuses to assign, but librdkafka does not finish closing until the event is answered.
-      else whileOpen(() => consumer.incrementalUnassign([]));
+      else lateAnswer = setTimeout(answerWhileClosing, REVOCATION_WAIT_MS);
     } else if (error?.code === CODES.revoke) {
       const isLost = consumer.assignmentLost();
       void events
@@ -132,6 +142,9 @@ export async function openConsumer(
       );
       return highOffset;
     },
-    close: () => new Promise((resolve) => void consumer.disconnect(() => resolve())),
+    async close() {
+      await new Promise<void>((resolve) => void consumer.disconnect(() => resolve()));
+      clearTimeout(lateAnswer);
+    },
   };
 }
