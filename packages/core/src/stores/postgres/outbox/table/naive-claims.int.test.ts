@@ -122,7 +122,7 @@ describe("a claim that trusts SKIP LOCKED to keep a key together", () => {
 });
 
 describe("a visibility delay", () => {
-  const visibleAt = async (relation: string, horizon: Date) => {
+  const visibleAt = async (relation: string, horizon: string) => {
     const { rows } = await database.pool.query(
       `SELECT id::int AS id FROM ${relation} WHERE created_at <= $1 ORDER BY id`,
       [horizon],
@@ -135,7 +135,8 @@ describe("a visibility delay", () => {
     await first.query("SELECT now()"); // its transaction's time, from here on
     await second.query("BEGIN");
     await second.query(`INSERT INTO ${relation} (topic, key, payload) VALUES ('t', 'k', 'x')`);
-    const { rows } = await database.pool.query("SELECT clock_timestamp() AS horizon");
+    // As text, because a Date would drop the microseconds.
+    const { rows } = await database.pool.query("SELECT clock_timestamp()::text AS horizon");
     await first.query(`INSERT INTO ${relation} (topic, key, payload) VALUES ('t', 'k', 'y')`);
     await first.query("COMMIT");
     const visible = await visibleAt(relation, rows[0].horizon);
