@@ -173,8 +173,8 @@ function topicWords(
       .map(({ machine }) => machine.chart.id);
   const others = observers.filter((each) => each.topic === topic).map(({ name }) => name);
   const senders = [...new Set([...of("send"), ...others])].join(", ");
-  const takers = [...new Set(of("receive"))].join(", ");
-  return `Producers: ${senders || NONE_IN_PROJECT}. Consumers: ${takers || NONE_IN_PROJECT}.`;
+  const consumers = [...new Set(of("receive"))].join(", ");
+  return `Producers: ${senders || NONE_IN_PROJECT}. Consumers: ${consumers || NONE_IN_PROJECT}.`;
 }
 
 function zip<A, B>(left: readonly A[], right: readonly B[]): [A, B][] {

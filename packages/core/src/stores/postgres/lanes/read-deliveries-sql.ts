@@ -22,7 +22,7 @@ const HEAD = "(SELECT * FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY 
 
 /**
  * The first transaction number that is not given out yet, or the statement's own: `age` counts up to it, and uses none up. A
- * snapshot's `xmax` alone follows the newest transaction that has ended, and may lie below some that are under way.
+ * snapshot's `xmax` alone follows the newest transaction that has ended, and may be lower than some that are in progress.
  */
 const NEXT_XID = `
   pg_snapshot_xmax(pg_current_snapshot())::text::bigint + age(pg_snapshot_xmax(pg_current_snapshot())::xid)`;
