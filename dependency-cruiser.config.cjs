@@ -81,7 +81,7 @@ module.exports = {
       name: "core-has-only-these-slices",
       severity: "error",
       comment: "a new folder of core needs its row in this file and in ARCHITECTURE.md",
-      from: { path: `${CORE}/(?!(${slices})/|index\\.ts$)` },
+      from: { path: `${CORE}/(?!(${slices})/|(index|internal)\\.ts$)` },
       to: {},
     },
     ...sliceRules,
@@ -95,9 +95,9 @@ module.exports = {
     {
       name: "core-index-is-a-door",
       severity: "error",
-      comment: "index.ts files are for other packages",
+      comment: "entry points are for other packages",
       from: { path: `${CORE}/`, pathNot: `/index\\.ts$|${TESTS}` },
-      to: { path: `${CORE}/index\\.ts$|${CORE}/.*/index\\.ts$` },
+      to: { path: `${CORE}/(index|internal)\\.ts$|${CORE}/.*/index\\.ts$` },
     },
     {
       name: "core-knows-no-app",

@@ -4,7 +4,7 @@ import path from "node:path";
 import { npm } from "../steps/install.mjs";
 import { fromRoot } from "../steps/paths.mjs";
 import { compile } from "./compile.mjs";
-import { readManifest, VENDORED } from "./manifest.mjs";
+import { listPublishedEntryPoints, readManifest, VENDORED } from "./manifest.mjs";
 import { writeNotices } from "./notices.mjs";
 
 /** Write the tarball of the compiled `@sagascope/core` to a folder. Resolves to npm's exit code. */
@@ -33,7 +33,7 @@ function libraryManifest() {
   const root = readManifest(".");
   const core = readManifest("packages/core");
   const needed = [...Object.keys(core.dependencies), "pg", "@types/pg"];
-  const exports = Object.keys(core.exports).map((key) => [
+  const exports = listPublishedEntryPoints().map(([key]) => [
     key,
     root.exports[`./core${key.slice(1)}`],
   ]);

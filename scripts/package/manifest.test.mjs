@@ -1,7 +1,8 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { findEngineUrl } from "../../apps/worker/bin/engine-aliases.mjs";
-import { readManifest, VENDORED } from "./manifest.mjs";
+import { fromRoot } from "../steps/paths.mjs";
+import { listPublishedEntryPoints, readManifest, VENDORED } from "./manifest.mjs";
 
 const [root, core, worker] = [".", "packages/core", "apps/worker"].map(readManifest);
 
@@ -15,10 +16,19 @@ it("the package depends on what the engine and the CLI depend on", () => {
   });
   expect(root.optionalDependencies).toEqual(worker.optionalDependencies);
   expect(root.peerDependenciesMeta).toEqual(core.peerDependenciesMeta);
-  expect(root.version).toBe(worker.version);
 });
 
-it.each(Object.entries(core.exports))(
+it("every workspace and the changelog's top section have the package's version", () => {
+  const versions = root.workspaces.map((folder) => readManifest(folder).version);
+  expect(new Set(versions)).toEqual(new Set([root.version]));
+  expect(/^## (\S+)/m.exec(readFileSync(fromRoot("CHANGELOG.md"), "utf8"))[1]).toBe(root.version);
+});
+
+it("the package does not expose the internal entry point", () => {
+  expect(JSON.stringify([root.exports, listPublishedEntryPoints()])).not.toContain("internal");
+});
+
+it.each(listPublishedEntryPoints())(
   "the package includes entry point %s of @sagascope/core",
   (key, source) => {
     const url = findEngineUrl(`@sagascope/core${key.slice(1)}`);

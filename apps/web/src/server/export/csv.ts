@@ -1,4 +1,4 @@
-import { csvText } from "@sagascope/core";
+import { csvText } from "@sagascope/core/internal";
 
 /** A value of a cell; nothing is an empty one. */
 export type CsvValue = string | number | Date | undefined;
