@@ -81,7 +81,7 @@ module.exports = {
       name: "core-has-only-these-slices",
       severity: "error",
       comment: "a new folder of core needs its row in this file and in ARCHITECTURE.md",
-      from: { path: `${CORE}/(?!(${slices})/|(index|internal)\\.ts$)` },
+      from: { path: `${CORE}/(?!(${slices})/|(index|internal|deprecated)\\.ts$)` },
       to: {},
     },
     ...sliceRules,
@@ -97,7 +97,7 @@ module.exports = {
       severity: "error",
       comment: "entry points are for other packages",
       from: { path: `${CORE}/`, pathNot: `/index\\.ts$|${TESTS}` },
-      to: { path: `${CORE}/(index|internal)\\.ts$|${CORE}/.*/index\\.ts$` },
+      to: { path: `${CORE}/(.*/|)(index|internal|deprecated)\\.ts$` },
     },
     {
       name: "core-knows-no-app",

@@ -4,7 +4,8 @@
  */
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { createApiToken, fromPg } from "@sagascope/core/postgres";
+import { createApiToken } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { openDatabases } from "./comparison/databases.ts";
 import { countOf } from "./comparison/options.ts";
 import { spreadOf } from "./comparison/statistics.ts";

@@ -2,7 +2,9 @@
  * The saga of `sagascope.ts` through the console's HTTP API, for the comparison with Restate and Temporal: caller and worker in this
  * process, the server in others. A workflow takes two requests, `start` and `result`, each with an API token.
  */
-import { createApiToken, fromPg } from "@sagascope/core/postgres";
+
+import { createApiToken } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { openServerCpu } from "../server-cpu.ts";
 import { startConsole } from "./bench-console.ts";
 import { openBenchEngine } from "./bench-engine.ts";

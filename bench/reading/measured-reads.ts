@@ -1,4 +1,5 @@
-import { diagnoseSubject, fromPg } from "@sagascope/core/postgres";
+import { diagnoseSubject } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { getConversation } from "../../apps/web/src/server/reads/conversations/get-conversation.ts";

@@ -1,11 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { generateSealKey, parseSealKeys, type SealKeyRing } from "@sagascope/core";
-import {
-  freezeSelection,
-  fromPgPool,
-  type SqlPool,
-  startReplayJob,
-} from "@sagascope/core/postgres";
+import { freezeSelection, startReplayJob } from "@sagascope/core/internal";
+import { fromPgPool, type SqlPool } from "@sagascope/core/postgres";
 import { seal } from "../../packages/core/src/kernel/seal/seal.ts";
 import { openBenchEngine } from "../contenders/bench-engine.ts";
 import { benchProject, COMMANDS, COUNT_AND_PUBLISH } from "../contenders/bench-project.ts";

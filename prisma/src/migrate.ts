@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { openPool, sqlStateOf } from "@sagascope/core/postgres";
+import { sqlStateOf } from "@sagascope/core/internal";
+import { openPool } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { MigrationError } from "./errors.ts";
 import type { AppliedMigration, MigrationFile } from "./plan-migrations.ts";

@@ -110,6 +110,7 @@ function emitDeclarations(files, write) {
     noCheck: true, // `npm run check` does that
     declaration: true,
     emitDeclarationOnly: true,
+    stripInternal: false, // released exports that are marked as internal keep their types
   });
   const { diagnostics } = program.emit(undefined, (_name, text, _bom, _onError, [source]) =>
     write(path.resolve(source.fileName), text),

@@ -1,17 +1,4 @@
 export { assign, cancel, enqueueActions, raise } from "xstate";
-export {
-  type AlertChannel,
-  type AlertMessage,
-  CHANNEL_KINDS,
-  type ChannelKind,
-} from "./alerts/alert-channel.ts";
-export {
-  ALERT_SIGNALS,
-  type AlertRule,
-  type AlertSignal,
-  type QuietHours,
-} from "./alerts/alert-rule.ts";
-export { createAlertSender } from "./alerts/sending/create-sender.ts";
 export { asyncapiDocument } from "./asyncapi/asyncapi-document.ts";
 export {
   ASYNCAPI_VERSION,
@@ -25,46 +12,12 @@ export {
   type AsyncapiSystem,
   asyncapiSystemDocument,
 } from "./asyncapi/asyncapi-system-document.ts";
-export {
-  type ChangeClass,
-  compareDocuments,
-  countChanges,
-  type DocumentChange,
-} from "./asyncapi/compare-documents.ts";
-export type { DocumentKind, Passage } from "./asyncapi/document-record.ts";
-export {
-  DOCUMENT_BYTES_MAX,
-  type DocumentFormat,
-  documentText,
-  parseDocumentText,
-} from "./asyncapi/document-text.ts";
-export {
-  type ParsedAsyncapi,
-  parseAsyncapiInThread,
-  toYamlInThread,
-} from "./asyncapi/document-thread.ts";
 export { InvalidDocumentError } from "./asyncapi/errors.ts";
-export {
-  type ForeignDocument,
-  readComparableDocument,
-  readForeignDocument,
-} from "./asyncapi/foreign-document.ts";
-export { type DataField, type MessageData, messageData } from "./asyncapi/message-data.ts";
-export {
-  type Outline,
-  type OutlineChannel,
-  type OutlineMessage,
-  type OutlineServer,
-  outlineOf,
-} from "./asyncapi/outline.ts";
-export { type DocumentedService, servicesOf } from "./asyncapi/services-of.ts";
-export { type DocsSite, docsSite, type SiteDocument } from "./asyncapi/site/docs-site.ts";
 export {
   type AsyncapiProblem,
   loadAsyncapiSchema,
   validateAsyncapi,
 } from "./asyncapi/validate-asyncapi.ts";
-export { type TrafficSample, withTraffic } from "./asyncapi/with-traffic.ts";
 export type {
   Broker,
   BrokerCapabilities,
@@ -138,7 +91,6 @@ export {
 export { type SqsOptions, sqsBroker } from "./brokers/sqs/sqs-broker.ts";
 export { type SqsDeadLetterOptions, sqsDeadLetters } from "./brokers/sqs/sqs-dead-letters.ts";
 export type { Chart } from "./charts/chart.ts";
-export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
 export { consumedEventsOf } from "./charts/consumed-events.ts";
 export { InvalidChartError } from "./charts/errors.ts";
 export type {
@@ -152,7 +104,6 @@ export type {
 export type { TakenTransition } from "./charts/markers.ts";
 export { parseChart } from "./charts/parse-chart.ts";
 export { type PublicationSpec, publicationsOf } from "./charts/publications.ts";
-export { structureHashOf } from "./charts/structure-hash.ts";
 export type { Choreography, ChoreographyCycle } from "./choreography/choreography.ts";
 export { choreographyOfProject } from "./choreography/choreography-of-project.ts";
 export type {
@@ -168,10 +119,9 @@ export {
   type NoResultReason,
   UnknownMachineError,
 } from "./client/errors.ts";
-export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export type { ErrorRecord, NewDeadLetter } from "./dead-letters/letter.ts";
-export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export { letterEnvelope } from "./dead-letters/letter-envelope.ts";
+export * from "./deprecated.ts";
 export type { BatchResult } from "./dispatcher/batches/batch-result.ts";
 export { DEFAULT_ATTEMPTS_MAX } from "./dispatcher/failures/settle-failure.ts";
 export { safeExtensions } from "./envelope/check-extensions.ts";
@@ -192,7 +142,7 @@ export {
 } from "./envelope/envelope.ts";
 export { envelopeFromTransition } from "./envelope/envelope-from-transition.ts";
 export { EnvelopeCorruptError, EnvelopeTooLargeError } from "./envelope/errors.ts";
-export { defaultEventName, isReservedEventName } from "./envelope/event-names.ts";
+export { defaultEventName } from "./envelope/event-names.ts";
 export { decodeHttpEvents } from "./envelope/http/decode-http-events.ts";
 export {
   encodeHttpBatch,
@@ -224,7 +174,6 @@ export {
   SinkTimeoutError,
   UnknownFeedError,
 } from "./feeds/errors.ts";
-export type { FeedOperation } from "./feeds/feed-operation.ts";
 export {
   createFeedRunner,
   type FeedRun,
@@ -240,14 +189,9 @@ export { toWebhook, type WebhookOptions } from "./feeds/sinks/webhook/to-webhook
 export type { FeedCycleResult } from "./feeds/tally.ts";
 export type { DedupKey } from "./inbox/dedup-key.ts";
 export { type DurableCall, durableCall } from "./instances/actors/actor-services.ts";
-export { childMachinesOf } from "./instances/actors/child-machines.ts";
-export { type ContextChange, diffContext } from "./instances/context-diff.ts";
-export { deferredEventsOf } from "./instances/deferred-events.ts";
-export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
-export { startInstance, stepInstance } from "./instances/step.ts";
+export type { ContextChange } from "./instances/context-diff.ts";
 export type { PlannedEffect, PlannedTimer, StepResult } from "./instances/step-result.ts";
 export { type Clock, systemClock } from "./kernel/clock.ts";
-export { csvText } from "./kernel/csv-text.ts";
 export { type Fault, SagascopeError, StoreUnavailableError } from "./kernel/errors.ts";
 export { newId } from "./kernel/ids.ts";
 export type { JsonObject, JsonValue } from "./kernel/json.ts";
@@ -257,9 +201,6 @@ export type { RedactionSettings } from "./kernel/redaction/redaction-settings.ts
 export { createRedactor, type Redactor, redact } from "./kernel/redaction/redactor.ts";
 export { generateSealKey, parseSealKeys, type SealKeyRing } from "./kernel/seal/seal-key-ring.ts";
 export { NotDurableError } from "./kernel/stored-value.ts";
-export { findBrokenRow } from "./operations/audit-chain.ts";
-export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";
-export { checkDeploy, type VersionVerdict } from "./operations/check-deploy.ts";
 export { OperationRefusedError, ReplayRefusedError } from "./operations/errors.ts";
 export {
   INSTANCE_ACTIONS,
@@ -358,7 +299,6 @@ export type {
 export type { EngineStores } from "./ports/engine-stores.ts";
 export type { ChartRecord, LetterRecord } from "./ports/records.ts";
 export {
-  checkRetention,
   type Purged,
   type PurgeReport,
   RETAINED,
@@ -367,8 +307,6 @@ export {
 } from "./ports/retention.ts";
 export type { ScheduledEvent, ScheduleTime } from "./ports/schedule-store.ts";
 export type { CauseFacts, CauseRule, RuledCause } from "./projects/cause-rule.ts";
-export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
-export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";
 export type { DeadLetterSourceDefinition } from "./projects/dead-letter-source.ts";
 export { defineMachine } from "./projects/define-machine.ts";
 export { defineProject, type Project } from "./projects/define-project.ts";
@@ -387,16 +325,9 @@ export type {
   OpenFeedSink,
 } from "./projects/feed.ts";
 export { fromXState, type XStateOptions } from "./projects/from-xstate.ts";
-export {
-  type BrokerUse,
-  brokersOf,
-  brokerUsesOf,
-  type IntakeDefinition,
-  toBroker,
-} from "./projects/intake.ts";
+export { type IntakeDefinition, toBroker } from "./projects/intake.ts";
 export { letterTopic } from "./projects/letter-topic.ts";
 export type { MachineRef, TypedMachine } from "./projects/machine-types.ts";
-export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
 export type {
   DocumentSettings,
   MachineDefinition,
@@ -409,14 +340,7 @@ export type {
   TopicDefinition,
 } from "./projects/project.ts";
 export type { ProjectOptions } from "./projects/project-defaults.ts";
-export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
-export {
-  createDisplayRedaction,
-  type DisplayRedaction,
-  type StoredRule,
-} from "./projects/redaction-rules.ts";
 export type { RelayDelivery, RelayPublish } from "./projects/relay-publish.ts";
-export { type AlertWatch, startAlertWatch } from "./runtime/alert-watch.ts";
 export {
   createDirectSink,
   type DirectSink,

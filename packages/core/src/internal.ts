@@ -1,3 +1,217 @@
 // `@sagascope/core/internal`: what the console and the CLI need beyond the public API. The packages do not publish this entry
 // point, so its names may change in any commit.
+
+export { ALERT_SIGNALS, type QuietHours } from "./alerts/alert-rule.ts";
+export { createAlertSender } from "./alerts/sending/create-sender.ts";
+export {
+  type ChangeClass,
+  compareDocuments,
+  countChanges,
+  type DocumentChange,
+} from "./asyncapi/compare-documents.ts";
+export type { DocumentKind, Passage } from "./asyncapi/document-record.ts";
+export { DOCUMENT_BYTES_MAX, documentText } from "./asyncapi/document-text.ts";
+export {
+  type ParsedAsyncapi,
+  parseAsyncapiInThread,
+  toYamlInThread,
+} from "./asyncapi/document-thread.ts";
+export {
+  type ForeignDocument,
+  readComparableDocument,
+  readForeignDocument,
+} from "./asyncapi/foreign-document.ts";
+export { type MessageData, messageData } from "./asyncapi/message-data.ts";
+export { type Outline, type OutlineMessage, outlineOf } from "./asyncapi/outline.ts";
+export { type DocumentedService, servicesOf } from "./asyncapi/services-of.ts";
+export { type DocsSite, docsSite, type SiteDocument } from "./asyncapi/site/docs-site.ts";
+export { withTraffic } from "./asyncapi/with-traffic.ts";
+export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
+export { structureHashOf } from "./charts/structure-hash.ts";
+export { choreographyOf } from "./choreography/choreography.ts";
+export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
+export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
+export { isReservedEventName } from "./envelope/event-names.ts";
+export { childMachinesOf } from "./instances/actors/child-machines.ts";
+export { diffContext } from "./instances/context-diff.ts";
+export { deferredEventsOf } from "./instances/deferred-events.ts";
+export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
+export { startInstance, stepInstance } from "./instances/step.ts";
 export { csvText } from "./kernel/csv-text.ts";
+export { findBrokenRow } from "./operations/audit-chain.ts";
+export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";
+export { checkDeploy, type VersionVerdict } from "./operations/check-deploy.ts";
+export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
+export type { Diagnosis } from "./operations/diagnosis/diagnosis.ts";
+export {
+  appliesToFailed,
+  type BulkAction,
+  type InstanceTarget,
+  SELECTED_INSTANCES_MAX,
+} from "./operations/jobs/bulk-action.ts";
+export {
+  JOB_CHANGES,
+  type JobChange,
+  type JobPace,
+  type JobRequest,
+} from "./operations/jobs/job-request.ts";
+export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
+export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
+export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";
+export { type BrokerUse, brokersOf, brokerUsesOf } from "./projects/intake.ts";
+export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
+export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
+export { createDisplayRedaction, type DisplayRedaction } from "./projects/redaction-rules.ts";
+export { fieldKeyOf } from "./projects/searchable-fields.ts";
+export { startAlertWatch } from "./runtime/alert-watch.ts";
+export {
+  checkApiToken,
+  createApiToken,
+  findApiToken,
+  TOKEN_SCOPES,
+  type TokenScope,
+  verifyApiToken,
+} from "./stores/postgres/access/api-tokens.ts";
+export { endTokensOf, PERSONAL_SCOPES } from "./stores/postgres/access/end-tokens-of.ts";
+export { type ApiTokenView, listApiTokens } from "./stores/postgres/access/list-api-tokens.ts";
+export { revokeApiToken } from "./stores/postgres/access/revoke-api-token.ts";
+export { forgetOldRateLimits, takePermits } from "./stores/postgres/access/take-permits.ts";
+export {
+  deleteChannel,
+  deleteRule,
+  saveChannel,
+  saveRule,
+  testChannel,
+} from "./stores/postgres/alerts/edit-alerts.ts";
+export { listAlertKeyUse } from "./stores/postgres/alerts/list-key-use.ts";
+export { postgresAlertStore } from "./stores/postgres/alerts/postgres-alert-store.ts";
+export { appendAudit } from "./stores/postgres/audit/append-audit.ts";
+export { type AuditRow, listAudit } from "./stores/postgres/audit/list-audit.ts";
+export {
+  type AuditFilter,
+  type AuditView,
+  searchAudit,
+} from "./stores/postgres/audit/search-audit.ts";
+export { clientOn } from "./stores/postgres/client/postgres-client.ts";
+export { canListen } from "./stores/postgres/connections/can-listen.ts";
+export { CONSOLE_POOL } from "./stores/postgres/connections/open-pool.ts";
+export { type CountedSpan, readCounts, readTotals } from "./stores/postgres/counts/read-counts.ts";
+export { archiveLetters } from "./stores/postgres/dead-letters/archive-letters.ts";
+export { chooseLetterProject } from "./stores/postgres/dead-letters/choose-project.ts";
+export {
+  countLetters,
+  countOpenLetters,
+  type LetterCounts,
+} from "./stores/postgres/dead-letters/count-letters.ts";
+export {
+  assignLetterGroup,
+  assignSelection,
+  findLetterCare,
+  type LetterCare,
+  noteLetterGroup,
+} from "./stores/postgres/dead-letters/letter-care.ts";
+export {
+  LETTER_STATES,
+  type LetterSearch,
+} from "./stores/postgres/dead-letters/letter-condition.ts";
+export {
+  type LetterGroup,
+  listLetterGroups,
+} from "./stores/postgres/dead-letters/list-letter-groups.ts";
+export { listUnusableSealKeys } from "./stores/postgres/dead-letters/list-unusable-seal-keys.ts";
+export {
+  type LetterBucket,
+  measureOpenLetters,
+  type OpenCause,
+  type OpenLetters,
+} from "./stores/postgres/dead-letters/measure-open-letters.ts";
+export { type LetterPurge, purgeLetters } from "./stores/postgres/dead-letters/purge-letters.ts";
+export { listSealKeyUse, resealLetters } from "./stores/postgres/dead-letters/reseal-letters.ts";
+export {
+  type LetterSearchPage,
+  searchLetters,
+} from "./stores/postgres/dead-letters/search-letters.ts";
+export {
+  type UnsealedField,
+  type UnsealRequest,
+  unsealLetter,
+} from "./stores/postgres/dead-letters/unseal-letter.ts";
+export { forgetImport, importDocument } from "./stores/postgres/documents/imports.ts";
+export {
+  type DocumentVersion,
+  findDocument,
+  listCurrentDocuments,
+  listDocumentVersions,
+  type StoredDocument,
+} from "./stores/postgres/documents/list-documents.ts";
+export { arePagesPublic, setPagesPublic } from "./stores/postgres/documents/public-pages.ts";
+export { sampleEnvelopes } from "./stores/postgres/documents/sample-envelopes.ts";
+export { forgetFeed } from "./stores/postgres/feeds/forget-feed.ts";
+export { type FeedHolder, listFeedHolders } from "./stores/postgres/feeds/list-feed-holders.ts";
+export { type FeedView, listFeeds } from "./stores/postgres/feeds/list-feeds.ts";
+export { type MovedFeed, moveFeedCursor } from "./stores/postgres/feeds/move-feed-cursor.ts";
+export { restoreSnapshots } from "./stores/postgres/history/restore-snapshots.ts";
+export {
+  type InstanceSummary,
+  listInstances,
+  listInstancesOfSubject,
+} from "./stores/postgres/instances/list-instances.ts";
+export { listenOn } from "./stores/postgres/listen-on.ts";
+export { findCommand } from "./stores/postgres/operations/find-command.ts";
+export { cancelScheduledByHand } from "./stores/postgres/outbox/cancel-scheduled-by-hand.ts";
+export { listRelays, type RelayView } from "./stores/postgres/outbox/list-relays.ts";
+export { listScheduled, type ScheduledEventView } from "./stores/postgres/outbox/list-scheduled.ts";
+export { type Backlog, measureBacklog } from "./stores/postgres/outbox/measure-backlog.ts";
+export { sqlStateOf } from "./stores/postgres/pg-errors.ts";
+export { readPipeTrend, type SampledBucket } from "./stores/postgres/pipes/read-pipe-trend.ts";
+export { recordPipes } from "./stores/postgres/pipes/record-pipes.ts";
+export { type PipeKind, type PipeSample, samplesOf } from "./stores/postgres/pipes/samples-of.ts";
+export { requireVersion } from "./stores/postgres/projects/find-chart.ts";
+export { findTopicRouting } from "./stores/postgres/projects/find-topic-routing.ts";
+export { listLetterSources } from "./stores/postgres/projects/letter-sources.ts";
+export { listVersionsInUse } from "./stores/postgres/projects/list-versions-in-use.ts";
+export { readDisplayRedaction } from "./stores/postgres/projects/read-redaction.ts";
+export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";
+export { findSelection, type SelectionView } from "./stores/postgres/replay-jobs/find-selection.ts";
+export {
+  findInstanceSelection,
+  freezeInstances,
+  type InstanceSelection,
+} from "./stores/postgres/replay-jobs/freeze-instances.ts";
+export { freezeSelection } from "./stores/postgres/replay-jobs/freeze-selection.ts";
+export {
+  type InstanceTargetFilter,
+  listInstanceTargets,
+} from "./stores/postgres/replay-jobs/list-instance-targets.ts";
+export {
+  findReplayJob,
+  JOB_ITEM_FILTERS,
+  type JobItemFilter,
+  listReplayItems,
+  listReplayJobs,
+  type ReplayItemView,
+  type ReplayJobView,
+} from "./stores/postgres/replay-jobs/list-jobs.ts";
+export { setJobPace } from "./stores/postgres/replay-jobs/set-job-pace.ts";
+export { startReplayJob } from "./stores/postgres/replay-jobs/start-job.ts";
+export { listPartitions, type PartitionView } from "./stores/postgres/retention/list-partitions.ts";
+export { listRetention, noteRetention } from "./stores/postgres/retention/policy-notes.ts";
+export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";
+export { purgeByHand } from "./stores/postgres/retention/purge-by-hand.ts";
+export { indexFields } from "./stores/postgres/search/index-fields.ts";
+export { diagnoseSubject } from "./stores/postgres/subjects/diagnose-subject.ts";
+export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
+export { endAbandonedSessions } from "./stores/postgres/workers/end-abandoned-sessions.ts";
+export { handBackLeases } from "./stores/postgres/workers/hand-back-leases.ts";
+export {
+  type HeldInstances,
+  listHeldInstances,
+} from "./stores/postgres/workers/list-held-instances.ts";
+export {
+  type LeaseHolder,
+  listLeaseHolders,
+} from "./stores/postgres/workers/list-lease-holders.ts";
+export { listStalledWork, type StalledWork } from "./stores/postgres/workers/list-stalled-work.ts";
+export { listWorkers, type WorkerView } from "./stores/postgres/workers/list-workers.ts";
+export { heldBecause } from "./stores/postgres/workers/missing-versions.ts";
+export { retireWorker } from "./stores/postgres/workers/retire-worker.ts";

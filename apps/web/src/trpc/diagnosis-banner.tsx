@@ -1,4 +1,4 @@
-import type { Diagnosis } from "@sagascope/core/postgres";
+import type { Diagnosis } from "@sagascope/core/internal";
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";

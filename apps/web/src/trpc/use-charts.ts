@@ -1,4 +1,5 @@
-import { type Chart, type ChartGraph, chartGraph } from "@sagascope/core/charts";
+import type { Chart } from "@sagascope/core/charts";
+import { type ChartGraph, chartGraph } from "@sagascope/core/internal/charts";
 import { useQueries } from "@tanstack/react-query";
 import { useTRPC } from "./react.tsx";
 

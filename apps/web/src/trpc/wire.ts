@@ -1,4 +1,4 @@
-import { ODD_KEYS_NAME, oddKeys } from "@sagascope/core/odd-keys";
+import { ODD_KEYS_NAME, oddKeys } from "@sagascope/core/internal/odd-keys";
 import superjson from "superjson";
 
 superjson.registerCustom(oddKeys, ODD_KEYS_NAME);

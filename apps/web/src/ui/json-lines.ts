@@ -1,4 +1,4 @@
-import { taggedDigits } from "@sagascope/core/json-text";
+import { taggedDigits } from "@sagascope/core/internal/json-text";
 
 /** What a piece of JSON text is, which decides its colour. `mask` stands for a value that was taken out before it came here. */
 export type JsonTokenKind = "key" | "string" | "literal" | "mark" | "mask";

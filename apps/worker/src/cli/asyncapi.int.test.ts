@@ -2,7 +2,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import os from "node:os";
 import path from "node:path";
 import { defineProject } from "@sagascope/core";
-import { fromPgPool, listAudit, registerProject } from "@sagascope/core/postgres";
+import { listAudit } from "@sagascope/core/internal";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { main } from "./main.ts";

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { parseChart, structureHashOf } from "@sagascope/core";
+import { parseChart } from "@sagascope/core";
+import { structureHashOf } from "@sagascope/core/internal";
 import { describe, expect, it } from "vitest";
 import { main } from "./main.ts";
 

@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { assign, defineProject, type Engine } from "@sagascope/core";
-import { fromPgPool, registerProject, verifyApiToken } from "@sagascope/core/postgres";
+import { verifyApiToken } from "@sagascope/core/internal";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,

@@ -1,4 +1,4 @@
-import type { InstanceSummary } from "@sagascope/core/postgres";
+import type { InstanceSummary } from "@sagascope/core/internal";
 import type { EngineDoor } from "./door/engine-door.ts";
 import { NotFoundError, UsageError } from "./errors.ts";
 

@@ -2,7 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { assign, defineProject, type Engine } from "@sagascope/core";
-import { fromPgPool, purgeLetters } from "@sagascope/core/postgres";
+import { purgeLetters } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,

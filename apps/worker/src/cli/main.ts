@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util";
 import { SagascopeError } from "@sagascope/core/errors";
-import { stringifyTagged } from "@sagascope/core/json-text";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import packageJson from "../../package.json" with { type: "json" };
 import { parseEnv } from "../env.ts";
 import type { Command, Output } from "./command.ts";

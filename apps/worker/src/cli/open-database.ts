@@ -1,4 +1,5 @@
-import { fromPgPool, openPool, type SqlPool, sqlStateOf } from "@sagascope/core/postgres";
+import { sqlStateOf } from "@sagascope/core/internal";
+import { fromPgPool, openPool, type SqlPool } from "@sagascope/core/postgres";
 import { checkDatabase } from "../services/up/check-database.ts";
 import type { Invocation } from "./command.ts";
 import { getDatabaseUrl, requireNoConsole } from "./database-url.ts";

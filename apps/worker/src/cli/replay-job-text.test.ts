@@ -1,4 +1,4 @@
-import type { ReplayJobView } from "@sagascope/core/postgres";
+import type { ReplayJobView } from "@sagascope/core/internal";
 import { expect, it } from "vitest";
 import { shortfallText } from "./replay-job-text.ts";
 

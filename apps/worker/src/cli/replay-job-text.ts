@@ -1,4 +1,5 @@
-import type { LetterSelection, ReplayItemView, ReplayJobView } from "@sagascope/core/postgres";
+import type { ReplayItemView, ReplayJobView } from "@sagascope/core/internal";
+import type { LetterSelection } from "@sagascope/core/postgres";
 import { plural } from "../services/plural.ts";
 import { fieldsText, tableText, timeText } from "./table-text.ts";
 

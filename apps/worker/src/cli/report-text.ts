@@ -1,5 +1,5 @@
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
-import { stringifyTagged } from "@sagascope/core/json-text";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { fieldsText } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];

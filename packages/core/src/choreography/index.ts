@@ -1,9 +1,7 @@
-export {
-  type Choreography,
-  type ChoreographyCycle,
-  type ChoreographyLink,
-  type ChoreographyMachine,
-  type ChoreographyObserver,
-  type ChoreographyRoute,
-  choreographyOf,
+export type {
+  Choreography,
+  ChoreographyCycle,
+  ChoreographyLink,
+  ChoreographyRoute,
 } from "./choreography.ts";
+export * from "./deprecated.ts";

@@ -13,7 +13,11 @@ const LONG_NUMBER = /(?:^|[\s:,[])-?[\d.]{16}/;
 /** No serializer of doubles needs more significant digits. */
 const DOUBLE_DIGITS = 17;
 
-/** Whether a JSON text may hold a number that a double would round. */
+/**
+ * Whether a JSON text may hold a number that a double would round.
+ *
+ * @internal
+ */
 export function hasLongNumber(text: string): boolean {
   return LONG_NUMBER.test(text);
 }
@@ -24,6 +28,7 @@ export function hasLongNumber(text: string): boolean {
  *
  * @param parsed - the result of `JSON.parse(text)`, if the caller has it
  * @throws {SyntaxError} if the text is not JSON
+ * @internal
  */
 export function parseExact(text: string, parsed: JsonValue = JSON.parse(text)): JsonValue {
   if (!hasLongNumber(text)) return parsed;
@@ -35,6 +40,7 @@ export function parseExact(text: string, parsed: JsonValue = JSON.parse(text)): 
  * survives any JSON transport and which {@link stringifyTagged} writes as a number again.
  *
  * @throws {SyntaxError} if the text is not JSON
+ * @internal
  */
 export function parseTagged(text: string): JsonValue {
   const parsed: JsonValue = JSON.parse(text);
@@ -42,19 +48,31 @@ export function parseTagged(text: string): JsonValue {
   return reparse(text, parsed, (number) => (losesDigits(number) ? tagOf(number) : undefined));
 }
 
-/** Like {@link parseTagged}, and also tags numbers whose spelling would change, such as `1.50`. */
+/**
+ * Like {@link parseTagged}, and also tags numbers whose spelling would change, such as `1.50`.
+ *
+ * @internal
+ */
 export function parseVerbatim(text: string): JsonValue {
   return reparse(text, JSON.parse(text), (number) =>
     String(Number(number)) === number ? undefined : tagOf(number),
   );
 }
 
-/** `JSON.stringify` that writes tagged numbers as numbers. */
+/**
+ * `JSON.stringify` that writes tagged numbers as numbers.
+ *
+ * @internal
+ */
 export function stringifyTagged(value: unknown, indent?: number): string {
   return (JSON.stringify(value, undefined, indent) ?? "null").replace(TAGGED, "$1");
 }
 
-/** The digits of a number that {@link parseTagged} tagged; undefined for any other value. */
+/**
+ * The digits of a number that {@link parseTagged} tagged; undefined for any other value.
+ *
+ * @internal
+ */
 export function taggedDigits(value: unknown): string | undefined {
   if (!hasNumberTag(value) || Object.keys(value).length > 1) return undefined;
   const digits = value[NUMBER_TAG];
@@ -63,12 +81,20 @@ export function taggedDigits(value: unknown): string | undefined {
     : undefined;
 }
 
-/** Whether an object stands for a number. */
+/**
+ * Whether an object stands for a number.
+ *
+ * @internal
+ */
 export function hasNumberTag(value: unknown): value is { readonly [NUMBER_TAG]: unknown } {
   return typeof value === "object" && value !== null && NUMBER_TAG in value;
 }
 
-/** The source text of each member of a valid JSON object, or of each array item by index. The last duplicate wins. */
+/**
+ * The source text of each member of a valid JSON object, or of each array item by index. The last duplicate wins.
+ *
+ * @internal
+ */
 export function memberTexts(text: string): ReadonlyMap<string, string> {
   const members = new Map<string, string>();
   let depth = 0;
@@ -93,7 +119,11 @@ export function memberTexts(text: string): ReadonlyMap<string, string> {
   }
 }
 
-/** How deeply a valid JSON text nests, including values that a duplicate key overrides. */
+/**
+ * How deeply a valid JSON text nests, including values that a duplicate key overrides.
+ *
+ * @internal
+ */
 export function textDepth(text: string): number {
   let depth = 0;
   let deepest = 0;

@@ -5,6 +5,8 @@ const ODD_KEYS = ["__proto__", "constructor", "prototype"] as const;
  * How an object with such a key travels between console, browser and command line: as its JSON. Payloads are anybody's, and one of them
  * would otherwise keep the whole answer from being read. Read back by `JSON.parse`, the key is a property like any other. Only JSON is
  * payload, so nothing is lost; to be registered with the encoder at both ends, under the same name.
+ *
+ * @internal
  */
 export const oddKeys = {
   isApplicable: (value: unknown): value is object =>
@@ -17,5 +19,9 @@ export const oddKeys = {
   deserialize: ([json]: [json: string]): object => JSON.parse(json) as object,
 } as const;
 
-/** What both ends call it. */
+/**
+ * What both ends call it.
+ *
+ * @internal
+ */
 export const ODD_KEYS_NAME = "odd-keys";

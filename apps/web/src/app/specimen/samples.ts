@@ -1,4 +1,5 @@
-import { chartGraph, parseChart, reachabilityOf } from "@sagascope/core/charts";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
 import type { InstanceFacts, StepFact } from "@/features/chart-drawing/marks/instance-facts.ts";
 import { marksOf } from "@/features/chart-drawing/marks/marks-of.ts";
 import sagas from "../../../../../packages/core/golden/sagas.json" with { type: "json" };

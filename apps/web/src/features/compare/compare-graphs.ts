@@ -1,4 +1,4 @@
-import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/charts";
+import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
 import { eventWords } from "@/lib/event-words.ts";
 
 /** How a part of a chart differs from the other version's. */

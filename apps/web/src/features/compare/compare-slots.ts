@@ -1,4 +1,4 @@
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import type { DrawnChart } from "@/trpc/use-charts.ts";

@@ -1,4 +1,4 @@
-import { parseTagged, stringifyTagged } from "@sagascope/core/json-text";
+import { parseTagged, stringifyTagged } from "@sagascope/core/internal/json-text";
 import { describe, expect, it } from "vitest";
 import { jsonLines } from "@/ui/json-lines.ts";
 import { parseData, patchOf } from "./edit-patch.ts";

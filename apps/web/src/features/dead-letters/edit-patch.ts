@@ -1,4 +1,4 @@
-import { parseTagged, stringifyTagged, taggedDigits } from "@sagascope/core/json-text";
+import { parseTagged, stringifyTagged, taggedDigits } from "@sagascope/core/internal/json-text";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
 /** One change of an edit, as JSON Patch (RFC 6902) has it. */

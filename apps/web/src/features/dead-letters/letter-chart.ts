@@ -1,10 +1,10 @@
+import type { Chart } from "@sagascope/core/charts";
 import {
-  type Chart,
   type ChartGraph,
   chartGraph,
   type Reachability,
   reachabilityOf,
-} from "@sagascope/core/charts";
+} from "@sagascope/core/internal/charts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];

@@ -1,4 +1,5 @@
-import { type Chart, chartGraph, reachabilityOf } from "@sagascope/core/charts";
+import type { Chart } from "@sagascope/core/charts";
+import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
 import type { ActionReport } from "./actions/report-words.ts";
 import { buildFacts, type ChartFacts } from "./build-facts.ts";
 import type { Moment } from "./instance.ts";

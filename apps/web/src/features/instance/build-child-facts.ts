@@ -1,4 +1,4 @@
-import { chartGraph, derivedFactsOf, reachabilityOf } from "@sagascope/core/charts";
+import { chartGraph, derivedFactsOf, reachabilityOf } from "@sagascope/core/internal/charts";
 import { buildFacts, type ChartFacts } from "./build-facts.ts";
 import type { Instance, Moment } from "./instance.ts";
 

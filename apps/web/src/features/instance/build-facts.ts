@@ -1,4 +1,4 @@
-import type { ChartGraph, Reachability } from "@sagascope/core/charts";
+import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
 import { pastTimers } from "./build-past-timers.ts";
 import { type Call, lastErrorOf, type Moment, stateOfCall } from "./instance.ts";
 

@@ -1,4 +1,4 @@
-import { reachabilityOf } from "@sagascope/core/charts";
+import { reachabilityOf } from "@sagascope/core/internal/charts";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import type { DrawnChart, Instance, Moment } from "./instance.ts";
 

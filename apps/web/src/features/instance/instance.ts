@@ -1,4 +1,5 @@
-import type { Chart, ChartGraph, Reachability } from "@sagascope/core/charts";
+import type { Chart } from "@sagascope/core/charts";
+import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import type { DrawnChart } from "@/trpc/use-charts.ts";

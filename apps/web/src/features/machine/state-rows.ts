@@ -1,4 +1,4 @@
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatKnownCount } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";

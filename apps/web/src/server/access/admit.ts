@@ -1,4 +1,5 @@
-import { checkApiToken, type Sql } from "@sagascope/core/postgres";
+import { checkApiToken } from "@sagascope/core/internal";
+import type { Sql } from "@sagascope/core/postgres";
 import type { RequestHeaders } from "../http/api-exchange.ts";
 import { bearerOf } from "../http/bearer.ts";
 import { type Actor, mayDo } from "./actor.ts";

@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { fromPgPool, setPagesPublic } from "@sagascope/core/postgres";
+import { setPagesPublic } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { NextRequest } from "next/server";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { ROLE_BY_SCOPE } from "../auth/find-token-actor.ts";

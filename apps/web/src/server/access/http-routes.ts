@@ -1,4 +1,4 @@
-import type { TokenScope } from "@sagascope/core/postgres";
+import type { TokenScope } from "@sagascope/core/internal";
 import { INSTANCE_PATH } from "../client-api/schemas.ts";
 import type { Permission } from "./permissions.ts";
 

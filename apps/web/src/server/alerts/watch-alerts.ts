@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
-import { createAlertSender, jsonLogger, parseSealKeys, startAlertWatch } from "@sagascope/core";
-import { fromPgPool, postgresAlertStore } from "@sagascope/core/postgres";
+import { jsonLogger, parseSealKeys } from "@sagascope/core";
+import { createAlertSender, postgresAlertStore, startAlertWatch } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { database } from "../database/database.ts";
 import { env } from "../env.ts";
 

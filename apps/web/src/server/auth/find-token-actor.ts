@@ -1,4 +1,5 @@
-import { findApiToken, type Sql } from "@sagascope/core/postgres";
+import { findApiToken } from "@sagascope/core/internal";
+import type { Sql } from "@sagascope/core/postgres";
 import { type Actor, actorInRole } from "../access/actor.ts";
 import type { Role } from "../access/permissions.ts";
 

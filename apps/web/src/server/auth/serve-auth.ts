@@ -1,4 +1,5 @@
-import { appendAudit, fromPgPool } from "@sagascope/core/postgres";
+import { appendAudit } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { TooManyRequestsError } from "../access/errors.ts";
 import { database } from "../database/database.ts";
 import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";

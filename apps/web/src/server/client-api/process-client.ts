@@ -1,5 +1,6 @@
 import type { Client } from "@sagascope/core";
-import { clientOn, fromPgPrepared } from "@sagascope/core/postgres";
+import { clientOn } from "@sagascope/core/internal";
+import { fromPgPrepared } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { liveHub } from "../live/process-hub.ts";
 

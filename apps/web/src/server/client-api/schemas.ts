@@ -1,4 +1,4 @@
-import { HTTP_WAIT_MAX_MS } from "@sagascope/core";
+import { HTTP_WAIT_MAX_MS } from "@sagascope/core/internal";
 import { z } from "zod";
 
 /** The path that all operations start with, as the folders of `app/` spell it. */

@@ -1,5 +1,6 @@
 import { type Client, createClient, defineProject, fromXState } from "@sagascope/core";
-import { createApiToken, fromPg } from "@sagascope/core/postgres";
+import { createApiToken } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { assign, createMachine } from "xstate";

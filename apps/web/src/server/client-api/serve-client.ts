@@ -1,6 +1,6 @@
 import { type Client, NoResultError, type Redactor } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
-import { parseExact } from "@sagascope/core/json-text";
+import { parseExact } from "@sagascope/core/internal/json-text";
 import { fromPgPrepared } from "@sagascope/core/postgres";
 import type { z } from "zod";
 import { admitToken } from "../access/admit.ts";

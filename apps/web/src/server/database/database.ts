@@ -1,4 +1,5 @@
-import { type AnswerPatience, CONSOLE_POOL, openPool } from "@sagascope/core/postgres";
+import { CONSOLE_POOL } from "@sagascope/core/internal";
+import { type AnswerPatience, openPool } from "@sagascope/core/postgres";
 import { makePrisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { env } from "../env.ts";

@@ -1,5 +1,5 @@
-import { readForeignDocument } from "@sagascope/core";
-import { fromPgPool, importDocument } from "@sagascope/core/postgres";
+import { importDocument, readForeignDocument } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
 

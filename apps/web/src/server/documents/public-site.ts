@@ -1,5 +1,10 @@
-import { type DocsSite, docsSite } from "@sagascope/core";
-import { arePagesPublic, fromPg, listCurrentDocuments } from "@sagascope/core/postgres";
+import {
+  arePagesPublic,
+  type DocsSite,
+  docsSite,
+  listCurrentDocuments,
+} from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 
 const DOCUMENTS_MAX = 500;

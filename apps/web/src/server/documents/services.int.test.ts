@@ -1,5 +1,6 @@
 import { defineProject } from "@sagascope/core";
-import { fromPgPool, listAudit, registerProject } from "@sagascope/core/postgres";
+import { listAudit } from "@sagascope/core/internal";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { actorInRole } from "../access/actor.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";

@@ -1,4 +1,5 @@
-import { fromPrisma, listStalledWork, type StalledWork } from "@sagascope/core/postgres";
+import { listStalledWork, type StalledWork } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type { SchemaDifference } from "@sagascope/database/schema-check";
 import { countWorkersAlive } from "../reads/workers/count-workers-alive.ts";

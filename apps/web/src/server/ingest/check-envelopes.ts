@@ -1,13 +1,11 @@
 import {
-  checkPublishable,
   defaultEventName,
   type Envelope,
   EnvelopeCorruptError,
   EnvelopeTooLargeError,
   encodeEnvelope,
-  isReservedEventName,
-  type TopicRouting,
 } from "@sagascope/core";
+import { checkPublishable, isReservedEventName, type TopicRouting } from "@sagascope/core/internal";
 import { IngestRefusedError } from "./errors.ts";
 
 /** The most bytes of one event, encoded: 1 MiB. */

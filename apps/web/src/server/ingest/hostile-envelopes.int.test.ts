@@ -1,5 +1,6 @@
 import type { Engine } from "@sagascope/core";
-import { createApiToken, fromPg } from "@sagascope/core/postgres";
+import { createApiToken } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import {
   eventually,
   type HostileRequest,

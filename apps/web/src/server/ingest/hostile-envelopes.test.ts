@@ -1,5 +1,6 @@
 // @vitest-environment node
-import { HttpEventRefusedError, isReservedEventName } from "@sagascope/core";
+import { HttpEventRefusedError } from "@sagascope/core";
+import { isReservedEventName } from "@sagascope/core/internal";
 import type { HostileKind } from "@sagascope/core/testing";
 import { describe, expect, it } from "vitest";
 import {

@@ -1,12 +1,7 @@
 import { defineProject } from "@sagascope/core";
-import { stringifyTagged } from "@sagascope/core/json-text";
-import {
-  createApiToken,
-  fromPg,
-  fromPgPool,
-  registerProject,
-  type TokenScope,
-} from "@sagascope/core/postgres";
+import { createApiToken, type TokenScope } from "@sagascope/core/internal";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
+import { fromPg, fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { tillProject } from "@sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { responseOf } from "../http/api-exchange.ts";

@@ -1,10 +1,6 @@
 import { decodeHttpEvents, type Envelope } from "@sagascope/core";
-import {
-  findTopicRouting,
-  publishEvents,
-  type Sql,
-  scheduleEvents,
-} from "@sagascope/core/postgres";
+import { findTopicRouting } from "@sagascope/core/internal";
+import { publishEvents, type Sql, scheduleEvents } from "@sagascope/core/postgres";
 import { type ApiRequest, queryOf, type RequestHeaders } from "../http/api-exchange.ts";
 import { BodyTooLargeError, BodyTooSlowError, readBody } from "../http/read-body.ts";
 import { checkEnvelopes, EVENT_BYTES_MAX } from "./check-envelopes.ts";

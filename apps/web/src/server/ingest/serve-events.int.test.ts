@@ -1,4 +1,5 @@
-import { createApiToken, fromPg } from "@sagascope/core/postgres";
+import { createApiToken } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 

@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import path from "node:path";
-import { fromPg, takePermits } from "@sagascope/core/postgres";
+import { takePermits } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { takeIngest, takeTry } from "./limits.ts";

@@ -1,4 +1,5 @@
-import { forgetOldRateLimits, fromPg, takePermits } from "@sagascope/core/postgres";
+import { forgetOldRateLimits, takePermits } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { TooManyRequestsError } from "../access/errors.ts";
 import { createPermitPurse, type PermitPurse } from "./permit-purse.ts";

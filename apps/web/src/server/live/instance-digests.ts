@@ -1,4 +1,4 @@
-import { heldBecause } from "@sagascope/core/postgres";
+import { heldBecause } from "@sagascope/core/internal";
 import type pg from "pg";
 import { LATE_MS } from "../reads/attention/attention-of.ts";
 import { WORKER_SILENCE_SECONDS } from "../reads/workers/count-workers-alive.ts";

@@ -1,5 +1,5 @@
 import { silentLogger } from "@sagascope/core";
-import { listenOn } from "@sagascope/core/postgres";
+import { listenOn } from "@sagascope/core/internal";
 import type { Change } from "./change.ts";
 import { EVERYTHING, parseChange } from "./change.ts";
 

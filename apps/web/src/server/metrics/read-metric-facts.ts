@@ -10,10 +10,10 @@ import {
   measureBacklog,
   postgresAlertStore,
   readTotals,
-  type SqlPool,
   type StalledWork,
   type WorkerView,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import type { SqlPool } from "@sagascope/core/postgres";
 
 /** Everything metrics are made of. */
 export interface MetricFacts {

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { createApiToken, fromPg } from "@sagascope/core/postgres";
+import { createApiToken } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import {

@@ -1,5 +1,6 @@
 import type { CommandReport } from "@sagascope/core";
-import { type CommandView, findCommand, fromPg } from "@sagascope/core/postgres";
+import { findCommand } from "@sagascope/core/internal";
+import { type CommandView, fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { CommandNotFoundError } from "../reads/dead-letters/errors.ts";
 

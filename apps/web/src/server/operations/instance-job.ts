@@ -5,7 +5,6 @@ import {
   findInstanceSelection,
   findReplayJob,
   freezeInstances,
-  fromPgPool,
   type InstanceSelection,
   type InstanceTarget,
   isBulkAction,
@@ -13,7 +12,8 @@ import {
   type ReplayJobView,
   SELECTED_INSTANCES_MAX,
   startReplayJob,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";

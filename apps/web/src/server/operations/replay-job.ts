@@ -4,20 +4,22 @@ import {
   findReplayJob,
   findSelection,
   freezeSelection,
-  fromPg,
-  fromPgPool,
   type JobChange,
   type JobPace,
   type JobRequest,
-  type LetterSelection,
   listReplayItems,
   listReplayJobs,
   type ReplayItemView,
   type ReplayJobView,
-  type SelectionPurpose,
   type SelectionView,
   setJobPace,
   startReplayJob,
+} from "@sagascope/core/internal";
+import {
+  fromPg,
+  fromPgPool,
+  type LetterSelection,
+  type SelectionPurpose,
 } from "@sagascope/core/postgres";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";

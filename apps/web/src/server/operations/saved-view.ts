@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { SagascopeError } from "@sagascope/core/errors";
-import { appendAudit, fromPrisma } from "@sagascope/core/postgres";
+import { appendAudit } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Actor, mayDo } from "../access/actor.ts";
 import type { ViewPage } from "../reads/views/list-views.ts";

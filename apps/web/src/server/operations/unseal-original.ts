@@ -1,10 +1,6 @@
 import { parseSealKeys } from "@sagascope/core";
-import {
-  fromPgPool,
-  type UnsealedField,
-  type UnsealRequest,
-  unsealLetter,
-} from "@sagascope/core/postgres";
+import { type UnsealedField, type UnsealRequest, unsealLetter } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
 import { env } from "../env.ts";

@@ -1,4 +1,5 @@
-import { appendAudit, fromPrisma } from "@sagascope/core/postgres";
+import { appendAudit } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 import { AccessNotFoundError } from "../access/errors.ts";

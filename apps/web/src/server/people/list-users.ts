@@ -1,4 +1,4 @@
-import { PERSONAL_SCOPES } from "@sagascope/core/postgres";
+import { PERSONAL_SCOPES } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** Somebody who may sign in, or could. */

@@ -1,4 +1,5 @@
-import { endTokensOf, fromPrisma } from "@sagascope/core/postgres";
+import { endTokensOf } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { z } from "zod";
 import type { Actor } from "../access/actor.ts";

@@ -1,4 +1,5 @@
-import { checkApiToken, fromPg } from "@sagascope/core/postgres";
+import { checkApiToken } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { findTokenActor } from "../auth/find-token-actor.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";

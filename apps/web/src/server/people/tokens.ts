@@ -2,12 +2,11 @@ import {
   type ApiTokenView,
   appendAudit,
   createApiToken,
-  fromPg,
-  fromPgPool,
   listApiTokens,
   revokeApiToken,
   type TokenScope,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
 import { AccessNotFoundError } from "../access/errors.ts";

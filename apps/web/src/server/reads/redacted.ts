@@ -1,9 +1,5 @@
-import {
-  createDisplayRedaction,
-  type DisplayRedaction,
-  type JsonValue,
-  type Redactor,
-} from "@sagascope/core";
+import type { JsonValue, Redactor } from "@sagascope/core";
+import { createDisplayRedaction, type DisplayRedaction } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { listRedactionRules } from "./settings/list-redaction-rules.ts";
 

@@ -3,7 +3,8 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import type { Engine } from "@sagascope/core";
-import { createApiToken, fromPg, type TokenScope } from "@sagascope/core/postgres";
+import { createApiToken, type TokenScope } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import {
   eventually,
   publish,

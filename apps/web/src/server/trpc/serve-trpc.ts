@@ -1,4 +1,4 @@
-import { DOCUMENT_BYTES_MAX } from "@sagascope/core";
+import { DOCUMENT_BYTES_MAX } from "@sagascope/core/internal";
 import { TRPCError } from "@trpc/server";
 import { fetchRequestHandler } from "@trpc/server/adapters/fetch";
 import { env } from "../env.ts";

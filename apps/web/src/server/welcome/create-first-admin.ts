@@ -1,5 +1,6 @@
 import { createHash, randomUUID, timingSafeEqual } from "node:crypto";
-import { appendAudit, fromPrisma } from "@sagascope/core/postgres";
+import { appendAudit } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { z } from "zod";
 import { InviteRefusedError } from "./errors.ts";

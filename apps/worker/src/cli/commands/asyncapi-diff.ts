@@ -1,4 +1,5 @@
-import type { ChangeClass, DocumentChange, JsonObject } from "@sagascope/core";
+import type { JsonObject } from "@sagascope/core";
+import type { ChangeClass, DocumentChange } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { argumentsOf, oneOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
@@ -29,7 +30,7 @@ export const asyncapiDiff: Command = {
     "fail-on": "exit with 1 on: breaking, unclear (includes breaking) or never (default: breaking)",
   },
   run: async (invocation) => {
-    const { compareDocuments, countChanges } = await import("@sagascope/core");
+    const { compareDocuments, countChanges } = await import("@sagascope/core/internal");
     const { options, output } = invocation;
     const failOn = oneOf("--fail-on", textOf(options, "fail-on") ?? "breaking", FAIL_ON);
     const [before, after] = await documentsOf(invocation);
@@ -52,7 +53,7 @@ async function documentsOf(invocation: Invocation): Promise<readonly [JsonObject
     return ofRegistered(invocation, named);
   }
   const { BEFORE: before, AFTER: after } = argumentsOf(positionals, ["BEFORE", "AFTER"]);
-  const { readComparableDocument } = await import("@sagascope/core");
+  const { readComparableDocument } = await import("@sagascope/core/internal");
   const { readDocument } = await import("../read-document.ts");
   const read = (file: string) => readDocument(file, invocation, readComparableDocument);
   return [await read(before), await read(after)];

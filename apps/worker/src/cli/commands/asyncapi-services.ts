@@ -13,7 +13,7 @@ export const asyncapiList: Command = {
   usage: "",
   options: {},
   run: async (invocation) => {
-    const { listCurrentDocuments } = await import("@sagascope/core/postgres");
+    const { listCurrentDocuments } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const found = await withDatabase(invocation, (sql) =>
@@ -45,8 +45,8 @@ export const asyncapiImport: Command = {
   options: { name: { type: "string" } },
   help: { name: "service name (default: the document's title)" },
   run: async (invocation) => {
-    const { InvalidDocumentError, readForeignDocument } = await import("@sagascope/core");
-    const { importDocument } = await import("@sagascope/core/postgres");
+    const { InvalidDocumentError } = await import("@sagascope/core");
+    const { readForeignDocument, importDocument } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     const { readDocument } = await import("../read-document.ts");
     const { FILE: file } = argumentsOf(invocation.positionals, ["FILE"]);
@@ -78,7 +78,7 @@ export const asyncapiDelete: Command = {
   options: { yes: { type: "boolean" } },
   help: { yes: "confirm the change" },
   run: async (invocation) => {
-    const { forgetImport } = await import("@sagascope/core/postgres");
+    const { forgetImport } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     const { NAME: name } = argumentsOf(invocation.positionals, ["NAME"]);
     if (invocation.options.yes !== true) throw new UsageError(NEEDS_YES);

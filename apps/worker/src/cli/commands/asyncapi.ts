@@ -42,7 +42,7 @@ export const asyncapi: Command = {
     version: "a registered version, or 'previous' (default: the current one)",
   },
   run: async (invocation) => {
-    const { documentText } = await import("@sagascope/core");
+    const { documentText } = await import("@sagascope/core/internal");
     const { requireValid } = await import("../../services/documents/require-valid.ts");
     const { writeOutput } = await import("../../services/documents/write-output.ts");
     const { options, cwd, output } = invocation;

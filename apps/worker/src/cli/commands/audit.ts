@@ -1,7 +1,7 @@
 import { createWriteStream } from "node:fs";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
-import type { AuditFilter, AuditRow, AuditView } from "@sagascope/core/postgres";
+import type { AuditFilter, AuditRow, AuditView } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { argumentsOf, instantOf, limitOf, oneOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
@@ -35,7 +35,7 @@ const FILTER_HELP = {
   before: "before this time",
 };
 
-type Sql = Parameters<typeof import("@sagascope/core/postgres").listAudit>[0];
+type Sql = Parameters<typeof import("@sagascope/core/internal").listAudit>[0];
 
 /** `sagascope audit list` */
 export const auditList: Command = {
@@ -131,7 +131,7 @@ async function write(
   format: "csv" | "json",
   pages: AsyncIterable<readonly AuditView[]>,
 ): Promise<number> {
-  const { AUDIT_CSV_HEADING, auditCsvLine } = await import("@sagascope/core");
+  const { AUDIT_CSV_HEADING, auditCsvLine } = await import("@sagascope/core/internal");
   let rows = 0;
   async function* lines(): AsyncGenerator<string> {
     if (format === "csv") yield `${AUDIT_CSV_HEADING}\n`;
@@ -155,8 +155,7 @@ async function write(
 async function walkChain(
   sql: Sql,
 ): Promise<{ readonly rows: number; readonly broken: string | undefined }> {
-  const { findBrokenRow } = await import("@sagascope/core");
-  const { listAudit } = await import("@sagascope/core/postgres");
+  const { findBrokenRow, listAudit } = await import("@sagascope/core/internal");
   let rows = 0;
   let last: AuditRow | undefined;
   for (;;) {

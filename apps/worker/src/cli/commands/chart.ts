@@ -11,8 +11,9 @@ export const chartCheck: Command = {
   usage: "FILE",
   options: {},
   run: async ({ positionals, cwd, output }) => {
-    const { InvalidChartError, parseChart, structureHashOf } = await import("@sagascope/core");
-    const { chartGraph, chartWarningsOf } = await import("@sagascope/core/charts");
+    const { InvalidChartError, parseChart } = await import("@sagascope/core");
+    const { structureHashOf } = await import("@sagascope/core/internal");
+    const { chartGraph, chartWarningsOf } = await import("@sagascope/core/internal/charts");
     const { readText } = await import("../read-text.ts");
     const { FILE: file } = argumentsOf(positionals, ["FILE"]);
     const source = parseFile(file, await readText(file, cwd, CHART_BYTES_MAX));

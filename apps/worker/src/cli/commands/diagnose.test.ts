@@ -1,4 +1,4 @@
-import type { Diagnosis } from "@sagascope/core/postgres";
+import type { Diagnosis } from "@sagascope/core/internal";
 import { expect, it } from "vitest";
 import { diagnosisText } from "./diagnose.ts";
 

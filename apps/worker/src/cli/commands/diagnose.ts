@@ -1,4 +1,4 @@
-import type { Diagnosis, SubjectDiagnosis } from "@sagascope/core/postgres";
+import type { Diagnosis, SubjectDiagnosis } from "@sagascope/core/internal";
 import { argumentsOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";

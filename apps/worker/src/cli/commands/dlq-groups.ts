@@ -1,4 +1,4 @@
-import type { LetterCare, LetterGroup } from "@sagascope/core/postgres";
+import type { LetterCare, LetterGroup } from "@sagascope/core/internal";
 import { argumentsOf, limitOf, textOf } from "../arguments.ts";
 import { ACT_HELP, readConsent } from "../ask-worker.ts";
 import type { Command } from "../command.ts";

@@ -1,5 +1,5 @@
-import { stringifyTagged } from "@sagascope/core/json-text";
-import type { UnsealedField } from "@sagascope/core/postgres";
+import type { UnsealedField } from "@sagascope/core/internal";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { argumentsOf, textOf } from "../arguments.ts";
 import { NEEDS_YES } from "../ask-worker.ts";
 import type { Command } from "../command.ts";

@@ -1,4 +1,4 @@
-import { parseTagged, stringifyTagged } from "@sagascope/core/json-text";
+import { parseTagged, stringifyTagged } from "@sagascope/core/internal/json-text";
 import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
 import { plural } from "../../services/plural.ts";
 import { argumentsOf, limitOf, textOf } from "../arguments.ts";

@@ -1,4 +1,4 @@
-import type { SiteDocument } from "@sagascope/core";
+import type { SiteDocument } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
@@ -23,7 +23,7 @@ export const docs: Command = {
     "with-traffic": "include inferred schemas and masked examples from real envelopes",
   },
   run: async (invocation) => {
-    const { docsSite } = await import("@sagascope/core");
+    const { docsSite } = await import("@sagascope/core/internal");
     const { writeFiles } = await import("../../services/documents/write-output.ts");
     const { options, positionals, cwd, output } = invocation;
     argumentsOf(positionals, []);
@@ -43,9 +43,8 @@ export const docs: Command = {
 };
 
 async function ofDatabase(invocation: Invocation): Promise<readonly SiteDocument[]> {
-  const { withTraffic } = await import("@sagascope/core");
-  const { listCurrentDocuments, readDisplayRedaction, sampleEnvelopes } = await import(
-    "@sagascope/core/postgres"
+  const { withTraffic, listCurrentDocuments, readDisplayRedaction, sampleEnvelopes } = await import(
+    "@sagascope/core/internal"
   );
   const { withDatabase } = await import("../open-database.ts");
   return withDatabase(invocation, async (sql) => {
@@ -68,7 +67,7 @@ async function ofDatabase(invocation: Invocation): Promise<readonly SiteDocument
 
 async function ofConfig(file: string, cwd: string): Promise<readonly SiteDocument[]> {
   const { default: path } = await import("node:path");
-  const { machineDocumentOf, systemDocumentOf } = await import("@sagascope/core");
+  const { machineDocumentOf, systemDocumentOf } = await import("@sagascope/core/internal");
   const { loadProject } = await import("../../services/worker/load-project.ts");
   const project = await loadProject(path.resolve(cwd, file));
   const shown = project.machines.filter(({ document }) => document?.isHidden !== true);

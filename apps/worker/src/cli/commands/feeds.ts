@@ -1,5 +1,5 @@
 import type { FeedStart } from "@sagascope/core";
-import type { FeedHolder, FeedView } from "@sagascope/core/postgres";
+import type { FeedHolder, FeedView } from "@sagascope/core/internal";
 import { ageText } from "../age-text.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import { NEEDS_YES } from "../ask-worker.ts";

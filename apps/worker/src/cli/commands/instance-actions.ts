@@ -1,5 +1,5 @@
 import type { InstanceAction } from "@sagascope/core";
-import { parseExact } from "@sagascope/core/json-text";
+import { parseExact } from "@sagascope/core/internal/json-text";
 import { argumentsOf, textOf, wholeNumberOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
 import type { Command, Invocation } from "../command.ts";

@@ -1,4 +1,4 @@
-import type { BulkAction, InstanceSelection, InstanceTargetFilter } from "@sagascope/core/postgres";
+import type { BulkAction, InstanceSelection, InstanceTargetFilter } from "@sagascope/core/internal";
 import { argumentsOf, oneOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";

@@ -1,4 +1,4 @@
-import type { InstanceSummary } from "@sagascope/core/postgres";
+import type { InstanceSummary } from "@sagascope/core/internal";
 import { argumentsOf, limitOf, oneOf, textOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
 import type { ShownInstance } from "../door/engine-door.ts";

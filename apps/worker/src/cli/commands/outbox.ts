@@ -1,5 +1,5 @@
 import type { Purged, RetentionPolicy } from "@sagascope/core";
-import type { Backlog, PartitionView } from "@sagascope/core/postgres";
+import type { Backlog, PartitionView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
 import { argumentsOf, durationMsOf, textOf } from "../arguments.ts";
@@ -14,7 +14,7 @@ export const outboxStats: Command = {
   usage: "",
   options: {},
   run: async (invocation) => {
-    const { listPartitions, measureBacklog } = await import("@sagascope/core/postgres");
+    const { listPartitions, measureBacklog } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const { backlog, partitions } = await withDatabase(invocation, async (sql) => ({
@@ -50,7 +50,7 @@ export const outboxPurge: Command = {
     reason: "reason for the audit log",
   },
   run: async (invocation) => {
-    const { postgresRetentionStore, purgeByHand } = await import("@sagascope/core/postgres");
+    const { postgresRetentionStore, purgeByHand } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const policy = readPolicy(invocation.options);

@@ -1,4 +1,4 @@
-import type { VersionVerdict } from "@sagascope/core";
+import type { VersionVerdict } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { locateProject } from "../../services/up/locate-project.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
@@ -17,8 +17,7 @@ export const projectCheck: Command = {
     const { options, positionals, env, cwd, output } = invocation;
     argumentsOf(positionals, []);
     const file = locateProject({ named: textOf(options, "project") ?? env.project, cwd });
-    const { checkDeploy } = await import("@sagascope/core");
-    const { listVersionsInUse } = await import("@sagascope/core/postgres");
+    const { checkDeploy, listVersionsInUse } = await import("@sagascope/core/internal");
     const { checkProject } = await import("../../services/worker/check-project.ts");
     const { withDatabase } = await import("../open-database.ts");
     const project = await checkProject(file);

@@ -20,7 +20,7 @@ export const publish: Command = {
     key: "key for a single scheduled event; replaces a pending event with the same key",
   },
   run: async (invocation) => {
-    const { findTopicRouting } = await import("@sagascope/core/postgres");
+    const { findTopicRouting } = await import("@sagascope/core/internal");
     const { readEnvelopes } = await import("../../services/publish/read-envelopes.ts");
     const { scheduleTimeOf } = await import("../../services/publish/schedule-time.ts");
     const { withDatabase } = await import("../open-database.ts");

@@ -1,4 +1,4 @@
-import type { JobChange, ReplayJobView } from "@sagascope/core/postgres";
+import type { JobChange, ReplayJobView } from "@sagascope/core/internal";
 import {
   argumentsOf,
   durationMsOf,

@@ -1,4 +1,4 @@
-import type { ScheduledEventView } from "@sagascope/core/postgres";
+import type { ScheduledEventView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
 import { argumentsOf, limitOf, textOf } from "../arguments.ts";
@@ -15,7 +15,7 @@ export const scheduledList: Command = {
   options: { topic: { type: "string" }, limit: { type: "string" } },
   help: { topic: "filter by topic", limit: `maximum number of rows (default: ${LIST_LIMIT})` },
   run: async (invocation) => {
-    const { listScheduled } = await import("@sagascope/core/postgres");
+    const { listScheduled } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const limit = limitOf(invocation.options, LIST_LIMIT);
@@ -34,7 +34,7 @@ export const scheduledCancel: Command = {
   options: { reason: { type: "string" } },
   help: { reason: "reason for the audit log" },
   run: async (invocation) => {
-    const { cancelScheduledByHand } = await import("@sagascope/core/postgres");
+    const { cancelScheduledByHand } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     const { options, positionals, output } = invocation;
     const { TOPIC: topic, KEY: key } = argumentsOf(positionals, ["TOPIC", "KEY"]);

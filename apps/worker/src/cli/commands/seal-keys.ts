@@ -17,7 +17,7 @@ export const sealKeysList: Command = {
   usage: "",
   options: {},
   run: async (invocation) => {
-    const { listSealKeyUse, listUnusableSealKeys } = await import("@sagascope/core/postgres");
+    const { listSealKeyUse, listUnusableSealKeys } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const ring = await findRing(invocation);
@@ -82,7 +82,7 @@ export const sealKeysReseal: Command = {
     reason: "reason for the audit log; required unless this is a dry run",
   },
   run: async (invocation) => {
-    const { listSealKeyUse, resealLetters } = await import("@sagascope/core/postgres");
+    const { listSealKeyUse, resealLetters } = await import("@sagascope/core/internal");
     const { readConsent } = await import("../ask-worker.ts");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);

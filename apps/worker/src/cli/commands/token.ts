@@ -1,4 +1,4 @@
-import type { ApiTokenView, TokenScope } from "@sagascope/core/postgres";
+import type { ApiTokenView, TokenScope } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { argumentsOf, durationMsOf, limitOf, oneOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
@@ -22,7 +22,7 @@ export const tokenCreate: Command = {
     expires: "lifetime, such as 12h or 30d (default: never expires)",
   },
   run: async (invocation) => {
-    const { appendAudit, createApiToken, TOKEN_SCOPES } = await import("@sagascope/core/postgres");
+    const { appendAudit, createApiToken, TOKEN_SCOPES } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     const { options, positionals, output } = invocation;
     argumentsOf(positionals, []);
@@ -53,7 +53,7 @@ export const tokenList: Command = {
   options: { limit: { type: "string" } },
   help: { limit: `maximum number of rows (default: ${LIST_LIMIT})` },
   run: async (invocation) => {
-    const { listApiTokens } = await import("@sagascope/core/postgres");
+    const { listApiTokens } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const limit = limitOf(invocation.options, LIST_LIMIT);
@@ -68,7 +68,7 @@ export const tokenRevoke: Command = {
   usage: "ID",
   options: {},
   run: async (invocation) => {
-    const { appendAudit, revokeApiToken } = await import("@sagascope/core/postgres");
+    const { appendAudit, revokeApiToken } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     const { ID: id } = argumentsOf(invocation.positionals, ["ID"]);
     const actor = currentActor();

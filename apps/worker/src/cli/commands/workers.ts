@@ -1,4 +1,4 @@
-import type { WorkerView } from "@sagascope/core/postgres";
+import type { WorkerView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
@@ -12,7 +12,7 @@ export const workersList: Command = {
   usage: "",
   options: {},
   run: async (invocation) => {
-    const { listWorkers } = await import("@sagascope/core/postgres");
+    const { listWorkers } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const workers = await withDatabase(invocation, (sql) => listWorkers(sql));
@@ -31,7 +31,7 @@ export const workersRelease: Command = {
     yes: "confirm (default: dry run)",
   },
   run: async (invocation) => {
-    const { handBackLeases } = await import("@sagascope/core/postgres");
+    const { handBackLeases } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     const { options, positionals, output } = invocation;
     const { WORKER: workerId } = argumentsOf(positionals, ["WORKER"]);

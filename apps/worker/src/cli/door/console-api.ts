@@ -1,4 +1,4 @@
-import { ODD_KEYS_NAME, oddKeys } from "@sagascope/core/odd-keys";
+import { ODD_KEYS_NAME, oddKeys } from "@sagascope/core/internal/odd-keys";
 import { createTRPCUntypedClient, httpLink, isTRPCClientError } from "@trpc/client";
 import superjson from "superjson";
 import { CommandFailedError, UsageError } from "../errors.ts";

@@ -1,5 +1,6 @@
 import type { ReplayReport } from "@sagascope/core";
-import type { LetterSummary, LetterView, ReplayJobView } from "@sagascope/core/postgres";
+import type { ReplayJobView } from "@sagascope/core/internal";
+import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
 import { UsageError } from "../errors.ts";
 import type { ConsoleApi } from "./console-api.ts";
 import { consoleEngineDoor } from "./console-engine-door.ts";

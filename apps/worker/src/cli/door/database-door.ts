@@ -1,29 +1,28 @@
-import { maskLetter, type SealKeyRing } from "@sagascope/core";
+import type { SealKeyRing } from "@sagascope/core";
 import {
   archiveLetters,
   assignLetterGroup,
   changeReplayJob,
   chooseLetterProject,
   findLetterCare,
-  findLetterView,
   findReplayJob,
   freezeInstances,
   freezeSelection,
   listInstanceTargets,
   listLetterGroups,
   listLetterSources,
-  listLetters,
   listReplayItems,
   listReplayJobs,
+  maskLetter,
   noteLetterGroup,
   purgeLetters,
   type ReplayJobView,
   readDisplayRedaction,
-  type SqlPool,
   searchAudit,
   startReplayJob,
   unsealLetter,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { findLetterView, listLetters, type SqlPool } from "@sagascope/core/postgres";
 import { askWorker } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
 import { databaseEngineDoor } from "./database-engine-door.ts";

@@ -1,6 +1,5 @@
 import {
   diagnoseSubject,
-  findInstance,
   forgetFeed,
   listFeedHolders,
   listFeeds,
@@ -9,8 +8,8 @@ import {
   moveFeedCursor,
   readDisplayRedaction,
   requireVersion,
-  type SqlPool,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { findInstance, type SqlPool } from "@sagascope/core/postgres";
 import { askWorker } from "../ask-worker.ts";
 import type { EngineDoor } from "./engine-door.ts";
 

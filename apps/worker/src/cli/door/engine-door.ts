@@ -3,10 +3,10 @@ import type {
   FeedHolder,
   FeedView,
   InstanceSummary,
-  InstanceView,
   MovedFeed,
   SubjectDiagnosis,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import type { InstanceView } from "@sagascope/core/postgres";
 
 /** What is asked of one instance. */
 export interface InstanceAct {

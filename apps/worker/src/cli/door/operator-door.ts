@@ -11,14 +11,12 @@ import type {
   LetterFilter,
   LetterGroup,
   LetterPurge,
-  LetterSelection,
-  LetterSummary,
-  LetterView,
   ReplayItemView,
   ReplayJobView,
   UnsealedField,
   UnsealRequest,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import type { LetterSelection, LetterSummary, LetterView } from "@sagascope/core/postgres";
 
 import type { EngineDoor } from "./engine-door.ts";
 

@@ -1,10 +1,10 @@
+import type { Project } from "@sagascope/core";
 import {
   type BrokerUse,
   brokerUsesOf,
   type ConnectionCheck,
   connectionChecksOf,
-  type Project,
-} from "@sagascope/core";
+} from "@sagascope/core/internal";
 import { loadProject } from "../worker/load-project.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 

@@ -1,10 +1,5 @@
-import {
-  ConfiguredClient,
-  canListen,
-  fromPgPool,
-  openEnginePools,
-  type Sql,
-} from "@sagascope/core/postgres";
+import { canListen } from "@sagascope/core/internal";
+import { ConfiguredClient, fromPgPool, openEnginePools, type Sql } from "@sagascope/core/postgres";
 import { checkDatabase } from "../up/check-database.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 

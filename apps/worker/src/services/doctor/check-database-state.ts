@@ -1,11 +1,6 @@
 import type { SealKeyRing } from "@sagascope/core";
-import {
-  CONSOLE_POOL,
-  fromPg,
-  listStalledWork,
-  listUnusableSealKeys,
-  openPool,
-} from "@sagascope/core/postgres";
+import { CONSOLE_POOL, listStalledWork, listUnusableSealKeys } from "@sagascope/core/internal";
+import { fromPg, openPool } from "@sagascope/core/postgres";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
 import { plural } from "../plural.ts";

@@ -1,4 +1,4 @@
-import { heldBecause } from "@sagascope/core/postgres";
+import { heldBecause } from "@sagascope/core/internal";
 import type pg from "pg";
 import { type Finding, ok, problem } from "./finding.ts";
 

@@ -1,10 +1,6 @@
-import type { DocumentKind } from "@sagascope/core";
-import {
-  findDocument,
-  listDocumentVersions,
-  type SqlPool,
-  type StoredDocument,
-} from "@sagascope/core/postgres";
+import type { DocumentKind } from "@sagascope/core/internal";
+import { findDocument, listDocumentVersions, type StoredDocument } from "@sagascope/core/internal";
+import type { SqlPool } from "@sagascope/core/postgres";
 import { NotFoundError } from "../../cli/errors.ts";
 
 const VERSIONS_MAX = 1_000;

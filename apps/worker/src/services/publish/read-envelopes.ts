@@ -1,14 +1,12 @@
 import {
-  checkPublishable,
   defaultEventName,
   type Envelope,
   EnvelopeCorruptError,
   encodeEnvelope,
-  isReservedEventName,
   readEnvelope,
-  type TopicRouting,
 } from "@sagascope/core";
-import { memberTexts } from "@sagascope/core/json-text";
+import { checkPublishable, isReservedEventName, type TopicRouting } from "@sagascope/core/internal";
+import { memberTexts } from "@sagascope/core/internal/json-text";
 
 const LINE_BREAK = /\r\n?|\n/;
 

@@ -1,5 +1,6 @@
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
-import { createApiToken, fromPg, verifyApiToken } from "@sagascope/core/postgres";
+import { createApiToken, verifyApiToken } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type { Pool } from "pg";
 
 /**

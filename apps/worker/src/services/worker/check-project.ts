@@ -1,6 +1,7 @@
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { compileChart, type Project, parseChart, SagascopeError } from "@sagascope/core";
+import { type Project, parseChart, SagascopeError } from "@sagascope/core";
+import { compileChart } from "@sagascope/core/internal";
 import { UsageError } from "../../cli/errors.ts";
 import { ROOT } from "../../installation.ts";
 import { loadProject } from "./load-project.ts";

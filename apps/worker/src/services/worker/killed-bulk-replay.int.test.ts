@@ -1,9 +1,5 @@
-import {
-  findReplayJob,
-  freezeSelection,
-  fromPgPool,
-  startReplayJob,
-} from "@sagascope/core/postgres";
+import { findReplayJob, freezeSelection, startReplayJob } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { eventually, publish } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";

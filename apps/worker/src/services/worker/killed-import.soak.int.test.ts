@@ -1,11 +1,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { generateSealKey } from "@sagascope/core";
-import {
-  findReplayJob,
-  freezeSelection,
-  fromPgPool,
-  startReplayJob,
-} from "@sagascope/core/postgres";
+import { findReplayJob, freezeSelection, startReplayJob } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { createTestDatabase, eventually } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { startRabbitService } from "../../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";

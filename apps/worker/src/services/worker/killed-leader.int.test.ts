@@ -1,11 +1,6 @@
 import { createEnvelope } from "@sagascope/core";
-import {
-  fromPg,
-  fromPgPool,
-  listFeeds,
-  publishEvents,
-  registerProject,
-} from "@sagascope/core/postgres";
+import { listFeeds } from "@sagascope/core/internal";
+import { fromPg, fromPgPool, publishEvents, registerProject } from "@sagascope/core/postgres";
 import { createTestDatabase, eventually, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import project from "./testing/feed-project.ts";

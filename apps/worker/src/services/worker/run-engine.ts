@@ -1,27 +1,29 @@
 import { randomUUID } from "node:crypto";
 import {
-  createAlertSender,
   createEngine,
   type Logger,
   type MonitoredEngine,
   type Project,
   type SealKeyRing,
-  startAlertWatch,
 } from "@sagascope/core";
+import {
+  createAlertSender,
+  endAbandonedSessions,
+  noteRetention,
+  postgresAlertStore,
+  postgresRetentionStore,
+  retireWorker,
+  startAlertWatch,
+} from "@sagascope/core/internal";
 import {
   createServerPin,
   type EnginePools,
-  endAbandonedSessions,
   fromPgPool,
   keepRegistered,
-  noteRetention,
   openEnginePools,
-  postgresAlertStore,
   postgresEngineStores,
   postgresFeedStores,
-  postgresRetentionStore,
   type Registration,
-  retireWorker,
 } from "@sagascope/core/postgres";
 import { migrate } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";

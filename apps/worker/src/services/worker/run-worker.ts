@@ -1,12 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
-import {
-  brokersOf,
-  jsonLogger,
-  type MonitoredEngine,
-  parseSealKeys,
-  SagascopeError,
-} from "@sagascope/core";
-import { sqlStateOf } from "@sagascope/core/postgres";
+import { jsonLogger, type MonitoredEngine, parseSealKeys, SagascopeError } from "@sagascope/core";
+import { brokersOf, sqlStateOf } from "@sagascope/core/internal";
 import { checkDatabase } from "../up/check-database.ts";
 import { startHealthServer, type WorkerStatus } from "./health-server.ts";
 import { loadProject } from "./load-project.ts";

@@ -1,4 +1,4 @@
-import { stringifyTagged } from "@sagascope/core/json-text";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { Card } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { JsonView } from "@/ui/json-view.tsx";

@@ -1,4 +1,4 @@
-import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/charts";
+import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
 import type { Drawing, DrawingEdge, DrawingNode, DrawingStart } from "./drawing.ts";
 import { LABEL_LINE, labelWidth, nodeSize } from "./node-size.ts";
 import { joinedWords, transitionWords, wholeWords } from "./transition-label.ts";

@@ -1,4 +1,4 @@
-import type { GraphInvoke, GraphState } from "@sagascope/core/charts";
+import type { GraphInvoke, GraphState } from "@sagascope/core/internal/charts";
 
 /** A state with the room it needs. */
 export interface DrawingNode {

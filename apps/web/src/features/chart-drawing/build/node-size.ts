@@ -1,4 +1,4 @@
-import type { GraphState } from "@sagascope/core/charts";
+import type { GraphState } from "@sagascope/core/internal/charts";
 import { textWidth } from "../../../lib/text-width.ts";
 
 /** Height of a line of an arrow's label. */

@@ -1,4 +1,4 @@
-import type { GraphTransition } from "@sagascope/core/charts";
+import type { GraphTransition } from "@sagascope/core/internal/charts";
 import { formatDuration } from "../../../lib/format-duration.ts";
 
 /** The engine's events as people say them: `done`, `error`, `after 5 s`, `always`; other names stay what they are. */

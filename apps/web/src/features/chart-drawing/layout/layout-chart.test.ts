@@ -1,4 +1,5 @@
-import { chartGraph, parseChart } from "@sagascope/core/charts";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { describe, expect, it } from "vitest";
 import charts from "../../../../../../packages/core/golden/charts.json" with { type: "json" };
 import sagas from "../../../../../../packages/core/golden/sagas.json" with { type: "json" };

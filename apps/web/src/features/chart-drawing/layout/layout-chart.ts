@@ -1,4 +1,4 @@
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { type RunElk, runElk } from "../../../lib/elk/elk-engine.ts";
 import { buildDrawing } from "../build/build-drawing.ts";
 import type { ChartLayout } from "./chart-layout.ts";

@@ -1,4 +1,5 @@
-import { chartGraph, parseChart } from "@sagascope/core/charts";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { describe, expect, it } from "vitest";
 import { layoutKey } from "./layout-key.ts";
 

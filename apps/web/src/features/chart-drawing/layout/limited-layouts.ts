@@ -1,4 +1,4 @@
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import type { RunElk } from "../../../lib/elk/elk-engine.ts";
 import type { ChartLayout } from "./chart-layout.ts";
 

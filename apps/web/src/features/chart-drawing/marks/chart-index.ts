@@ -1,4 +1,4 @@
-import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/charts";
+import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
 
 /** A chart's graph with what is asked of it again and again. */
 export interface ChartIndex {

@@ -1,7 +1,7 @@
 // @vitest-environment node
 
-import type { CompiledMachine } from "@sagascope/core";
-import { chartGraph, reachabilityOf } from "@sagascope/core/charts";
+import type { CompiledMachine } from "@sagascope/core/internal";
+import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
 import { describe, expect, it } from "vitest";
 import { sized } from "../../../../../../packages/core/src/testing/fixtures/soak.ts";
 import { lookOf } from "../../../ui/state-table.ts";

@@ -1,4 +1,4 @@
-import type { ChartGraph, Reachability } from "@sagascope/core/charts";
+import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
 
 /** A step of an instance's history, oldest first. */
 export interface StepFact {

@@ -1,4 +1,5 @@
-import { type Chart, chartGraph, parseChart, reachabilityOf } from "@sagascope/core/charts";
+import { type Chart, parseChart } from "@sagascope/core/charts";
+import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
 import { describe, expect, it } from "vitest";
 import sagas from "../../../../../../packages/core/golden/sagas.json" with { type: "json" };
 import type { InstanceFacts, StepFact } from "./instance-facts.ts";

@@ -1,4 +1,4 @@
-import type { GraphTransition } from "@sagascope/core/charts";
+import type { GraphTransition } from "@sagascope/core/internal/charts";
 import { indexChart } from "./chart-index.ts";
 import type { ChartMarks, StateMark, TransitionMark } from "./chart-marks.ts";
 import type { InstanceFacts } from "./instance-facts.ts";

@@ -1,4 +1,4 @@
-import type { GraphTransition } from "@sagascope/core/charts";
+import type { GraphTransition } from "@sagascope/core/internal/charts";
 import { type ChartIndex, isCompensation } from "./chart-index.ts";
 import type { EarlierFacts, StepFact } from "./instance-facts.ts";
 

@@ -1,4 +1,5 @@
-import { chartGraph, parseChart, reachabilityOf } from "@sagascope/core/charts";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
 import { describe, expect, it } from "vitest";
 import type { TimerFact } from "./instance-facts.ts";
 import { marksOf } from "./marks-of.ts";

@@ -1,4 +1,4 @@
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { indexChart } from "./chart-index.ts";
 import type { ChartMarks } from "./chart-marks.ts";
 

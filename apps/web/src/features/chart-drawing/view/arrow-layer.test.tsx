@@ -1,4 +1,5 @@
-import { chartGraph, parseChart } from "@sagascope/core/charts";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { cleanup, render } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { buildDrawing } from "../build/build-drawing.ts";

@@ -1,4 +1,4 @@
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import type { ChartMarks } from "../marks/chart-marks.ts";
 
 /** What a drawing of a chart needs. Give `marks` for an instance; without them the chart alone is drawn. */

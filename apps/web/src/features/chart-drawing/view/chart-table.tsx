@@ -1,6 +1,6 @@
 "use client";
 
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { useMemo } from "react";
 import { cx } from "../../../lib/cx.ts";
 import { formatCountdown } from "../../../lib/format-duration.ts";

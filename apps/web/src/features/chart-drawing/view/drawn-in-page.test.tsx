@@ -1,4 +1,4 @@
-import { chartGraph, reachabilityOf } from "@sagascope/core/charts";
+import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
 import { cleanup, render } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { lookOf, type StateName } from "../../../ui/state-table.ts";

@@ -1,4 +1,5 @@
-import { chartGraph, parseChart } from "@sagascope/core/charts";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { ChartDrawing } from "./chart-drawing.tsx";

@@ -1,6 +1,6 @@
 "use client";
 
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { useTimeZone } from "../../../lib/use-now.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import { StateGlyph } from "../../../ui/chip.tsx";

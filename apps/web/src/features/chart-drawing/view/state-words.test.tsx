@@ -1,4 +1,5 @@
-import { chartGraph, parseChart } from "@sagascope/core/charts";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import sagas from "../../../../../../packages/core/golden/sagas.json" with { type: "json" };

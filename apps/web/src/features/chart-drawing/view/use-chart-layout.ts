@@ -1,6 +1,6 @@
 "use client";
 
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { useEffect, useMemo, useState } from "react";
 import type { ChartLayout } from "../layout/chart-layout.ts";
 import { layoutInWorker } from "../layout/layout-in-worker.ts";

@@ -1,4 +1,5 @@
-import { chartGraph, parseChart } from "@sagascope/core/charts";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { beforeAll, describe, expect, it } from "vitest";
 import { fittingViewport, showingViewport } from "@/lib/viewport.ts";
 import sagas from "../../../../../../packages/core/golden/sagas.json" with { type: "json" };

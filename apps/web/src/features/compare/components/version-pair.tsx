@@ -1,4 +1,4 @@
-import { chartGraph } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo } from "react";
 import { formatPlural } from "@/lib/format-number.ts";

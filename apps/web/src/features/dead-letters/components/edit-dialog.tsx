@@ -1,4 +1,4 @@
-import { stringifyTagged } from "@sagascope/core/json-text";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { NotDone } from "@/trpc/not-done.tsx";

@@ -1,4 +1,4 @@
-import { stringifyTagged } from "@sagascope/core/json-text";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { useState } from "react";
 import { formatBytes } from "@/lib/format-number.ts";
 import { COPY_WORDS, useCopy } from "@/lib/use-copy.ts";

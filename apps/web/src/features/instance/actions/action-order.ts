@@ -1,4 +1,4 @@
-import { parseExact } from "@sagascope/core/json-text";
+import { parseExact } from "@sagascope/core/internal/json-text";
 import type { RouterInputs } from "@/trpc/react.tsx";
 import type { ActionKind } from "./action-kinds.ts";
 

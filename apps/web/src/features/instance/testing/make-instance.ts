@@ -1,4 +1,5 @@
-import { type Chart, chartGraph, parseChart } from "@sagascope/core/charts";
+import { type Chart, parseChart } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { buildMoment } from "../build-moment.ts";
 import type { Call, DrawnChart, Instance, Moment, Step } from "../instance.ts";
 

@@ -1,4 +1,4 @@
-import type { SubjectDiagnosis } from "@sagascope/core/postgres";
+import type { SubjectDiagnosis } from "@sagascope/core/internal";
 import Link from "next/link";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";

@@ -1,5 +1,6 @@
 import path from "node:path";
-import { createApiToken, fromPg, TOKEN_SCOPES } from "@sagascope/core/postgres";
+import { createApiToken, TOKEN_SCOPES } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { ROLES } from "../permissions.ts";
 

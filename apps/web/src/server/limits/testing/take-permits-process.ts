@@ -1,5 +1,7 @@
 // Takes permits in a process of its own and prints how many it was granted: `node --import tsx … URL TRIES`.
-import { fromPg, takePermits } from "@sagascope/core/postgres";
+
+import { takePermits } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import pg from "pg";
 
 const [connectionString, tries] = process.argv.slice(2);

@@ -1,4 +1,4 @@
-import type { QuietHours } from "@sagascope/core";
+import type { QuietHours } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** A rule, with the names of the channels it tells. */

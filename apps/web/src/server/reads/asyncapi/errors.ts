@@ -1,5 +1,5 @@
-import type { DocumentKind } from "@sagascope/core";
 import { SagascopeError } from "@sagascope/core/errors";
+import type { DocumentKind } from "@sagascope/core/internal";
 
 /** What each kind of document is of. */
 const WHAT = {

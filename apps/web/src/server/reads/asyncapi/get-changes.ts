@@ -3,8 +3,10 @@ import {
   compareDocuments,
   countChanges,
   type DocumentChange,
-} from "@sagascope/core";
-import { findDocument, fromPg, listDocumentVersions } from "@sagascope/core/postgres";
+  findDocument,
+  listDocumentVersions,
+} from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { DocumentNotFoundError } from "./errors.ts";
 import { type DocumentKey, type VersionView, viewVersion } from "./get-document.ts";

@@ -1,18 +1,16 @@
 import {
   type DocumentKind,
+  type DocumentVersion,
   documentText,
+  findDocument,
+  listDocumentVersions,
   type Outline,
   outlineOf,
+  sampleEnvelopes,
   toYamlInThread,
   withTraffic,
-} from "@sagascope/core";
-import {
-  type DocumentVersion,
-  findDocument,
-  fromPg,
-  listDocumentVersions,
-  sampleEnvelopes,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { readRedaction, shown } from "../redacted.ts";

@@ -1,5 +1,10 @@
-import { type DocumentKind, outlineOf } from "@sagascope/core";
-import { fromPg, listCurrentDocuments, type StoredDocument } from "@sagascope/core/postgres";
+import {
+  type DocumentKind,
+  listCurrentDocuments,
+  outlineOf,
+  type StoredDocument,
+} from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 

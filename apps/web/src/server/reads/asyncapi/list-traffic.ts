@@ -1,5 +1,6 @@
-import type { DocumentKind, Passage } from "@sagascope/core";
-import { findDocument, fromPg } from "@sagascope/core/postgres";
+import type { DocumentKind, Passage } from "@sagascope/core/internal";
+import { findDocument } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { readExactEnvelopes } from "../envelopes/read-exact-envelopes.ts";

@@ -1,4 +1,4 @@
-import { type ParsedAsyncapi, parseAsyncapiInThread } from "@sagascope/core";
+import { type ParsedAsyncapi, parseAsyncapiInThread } from "@sagascope/core/internal";
 
 const ERROR_SEVERITY = 0;
 /** Longer documents are processed on a worker thread. */

@@ -1,13 +1,7 @@
-import {
-  defaultEventName,
-  type JsonObject,
-  type JsonValue,
-  type MessageData,
-  messageData,
-  type OutlineMessage,
-} from "@sagascope/core";
+import { defaultEventName, type JsonObject, type JsonValue } from "@sagascope/core";
 import { type PublicationSpec, parseChart, publicationsOf } from "@sagascope/core/charts";
-import type { StoredDocument } from "@sagascope/core/postgres";
+import type { StoredDocument } from "@sagascope/core/internal";
+import { type MessageData, messageData, type OutlineMessage } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** A message with what its chart and the routes say about it. */

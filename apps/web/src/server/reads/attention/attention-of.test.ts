@@ -1,5 +1,6 @@
 // @vitest-environment node
-import { chartGraph, parseChart } from "@sagascope/core/charts";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { describe, expect, it } from "vitest";
 import { type AttentionFacts, attentionOf } from "./attention-of.ts";
 

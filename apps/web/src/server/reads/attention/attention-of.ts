@@ -1,4 +1,4 @@
-import type { ChartGraph } from "@sagascope/core/charts";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { canEventMove } from "./can-event-move.ts";
 
 /** What is known of one instance when it is asked whether it needs a person. */

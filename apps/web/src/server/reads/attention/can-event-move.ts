@@ -1,4 +1,4 @@
-import type { ChartGraph, GraphState } from "@sagascope/core/charts";
+import type { ChartGraph, GraphState } from "@sagascope/core/internal/charts";
 
 /**
  * Whether an event from outside can take an instance out of where it rests. Wildcards count; timers and services do

@@ -1,4 +1,5 @@
-import { appendAudit, fromPgPool } from "@sagascope/core/postgres";
+import { appendAudit } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { callerAs } from "../../trpc/testing/caller-as.ts";

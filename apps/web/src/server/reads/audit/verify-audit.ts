@@ -1,4 +1,4 @@
-import { findBrokenRow } from "@sagascope/core";
+import { findBrokenRow } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** What checking the chain of the audit came to. */

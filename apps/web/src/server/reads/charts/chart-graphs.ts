@@ -1,4 +1,4 @@
-import { chartGraph } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
 import { createChartCache } from "./chart-cache.ts";
 
 /** Chart versions by id, flattened. An id that does not exist is not in the answer. */

@@ -1,6 +1,7 @@
 import { defaultEventName } from "@sagascope/core";
 import { type Chart, publicationsOf } from "@sagascope/core/charts";
-import { type Choreography, choreographyOf } from "@sagascope/core/choreography";
+import type { Choreography } from "@sagascope/core/choreography";
+import { choreographyOf } from "@sagascope/core/internal";
 
 /** What a place on the map is. `outside` is whoever sends envelopes and is neither a machine nor observed. */
 export type MapNodeKind = "machine" | "service" | "outside" | "relay" | "feed";

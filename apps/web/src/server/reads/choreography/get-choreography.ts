@@ -1,5 +1,5 @@
-import type { DocumentedService } from "@sagascope/core";
 import { parseChart } from "@sagascope/core/charts";
+import type { DocumentedService } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { listDocumentedServices } from "../observers/list-documented-services.ts";
 import { nameObserved } from "../observers/name-observed.ts";

@@ -1,4 +1,5 @@
-import { assignLetterGroup, fromPgPool, noteLetterGroup } from "@sagascope/core/postgres";
+import { assignLetterGroup, noteLetterGroup } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedLetter } from "../../testing/seed-rows.ts";

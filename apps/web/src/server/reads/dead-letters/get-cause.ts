@@ -1,4 +1,5 @@
-import { findLetterCare, fromPg, type LetterCare } from "@sagascope/core/postgres";
+import { findLetterCare, type LetterCare } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 
 /** Who looks after a cause, and whom its letters touch. */

@@ -1,5 +1,5 @@
-import { type MessageData, messageData, outlineOf } from "@sagascope/core";
-import { findDocument, fromPg } from "@sagascope/core/postgres";
+import { findDocument, type MessageData, messageData, outlineOf } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { DeadLetterNotFoundError } from "./errors.ts";

@@ -1,6 +1,7 @@
-import { defaultEventName, type JsonObject, type JsonValue, maskLetter } from "@sagascope/core";
-import { stringifyTagged } from "@sagascope/core/json-text";
-import { countOpenLetters, fromPg } from "@sagascope/core/postgres";
+import { defaultEventName, type JsonObject, type JsonValue } from "@sagascope/core";
+import { countOpenLetters, maskLetter } from "@sagascope/core/internal";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
+import { fromPg } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { readRedaction } from "../redacted.ts";

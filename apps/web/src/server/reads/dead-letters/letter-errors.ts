@@ -1,4 +1,6 @@
-import { type DisplayRedaction, maskError, type Redactor } from "@sagascope/core";
+import type { Redactor } from "@sagascope/core";
+import type { DisplayRedaction } from "@sagascope/core/internal";
+import { maskError } from "@sagascope/core/internal";
 import { z } from "zod";
 
 const errorSchema = z.object({

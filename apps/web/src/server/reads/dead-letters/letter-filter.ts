@@ -1,4 +1,4 @@
-import { LETTER_STATES, type LetterSearch } from "@sagascope/core/postgres";
+import { LETTER_STATES, type LetterSearch } from "@sagascope/core/internal";
 import { z } from "zod";
 import { instantSchema } from "../instant-schema.ts";
 

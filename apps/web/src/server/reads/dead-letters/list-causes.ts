@@ -1,4 +1,5 @@
-import { fromPg, type LetterGroup, listLetterGroups } from "@sagascope/core/postgres";
+import { type LetterGroup, listLetterGroups } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { type LetterFilter, searchOf } from "./letter-filter.ts";
 

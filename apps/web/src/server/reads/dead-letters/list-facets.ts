@@ -1,4 +1,5 @@
-import { countLetters, fromPg, type LetterCounts } from "@sagascope/core/postgres";
+import { countLetters, type LetterCounts } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { type LetterFilter, searchOf } from "./letter-filter.ts";

@@ -1,4 +1,5 @@
-import { fromPg, type LetterSearchPage, searchLetters } from "@sagascope/core/postgres";
+import { type LetterSearchPage, searchLetters } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { type LetterFilter, searchOf } from "./letter-filter.ts";
 

@@ -1,4 +1,4 @@
-import { stringifyTagged } from "@sagascope/core/json-text";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import type { PrismaClient } from "@sagascope/database";
 import { type ConsumptionView, listConsumptions } from "../conversations/list-consumptions.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";

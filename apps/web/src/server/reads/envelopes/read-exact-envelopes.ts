@@ -1,4 +1,4 @@
-import { parseTagged } from "@sagascope/core/json-text";
+import { parseTagged } from "@sagascope/core/internal/json-text";
 import type { PrismaClient } from "@sagascope/database";
 
 /** Recorded envelopes by `seq`, with exact numbers. Prisma would round them while parsing the column. */

@@ -1,5 +1,6 @@
-import { type ContextChange, diffContext } from "@sagascope/core";
-import { fromPrisma, restoreSnapshots } from "@sagascope/core/postgres";
+import type { ContextChange } from "@sagascope/core";
+import { diffContext, restoreSnapshots } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { InstanceNotFoundError, StepNotFoundError } from "../errors.ts";
 import { readRedaction, shownContext } from "../redacted.ts";

@@ -1,5 +1,5 @@
-import { deferredEventsOf, type JsonValue } from "@sagascope/core";
-import { heldBecause } from "@sagascope/core/postgres";
+import type { JsonValue } from "@sagascope/core";
+import { deferredEventsOf, heldBecause } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";

@@ -1,4 +1,5 @@
-import { fromPrisma, restoreSnapshots } from "@sagascope/core/postgres";
+import { restoreSnapshots } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { StepNotFoundError } from "../errors.ts";
 import { readRedaction, type Shown, shownContext } from "../redacted.ts";

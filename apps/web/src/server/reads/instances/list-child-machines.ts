@@ -1,4 +1,5 @@
-import { childMachinesOf, type JsonValue, type Redactor } from "@sagascope/core";
+import type { JsonValue, Redactor } from "@sagascope/core";
+import { childMachinesOf } from "@sagascope/core/internal";
 import { type Shown, shown } from "../redacted.ts";
 
 /** A child machine of an instance of an XState machine. */

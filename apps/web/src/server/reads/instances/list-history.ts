@@ -1,11 +1,6 @@
-import {
-  type ContextChange,
-  deferredEventsOf,
-  diffContext,
-  type JsonValue,
-  type TakenTransition,
-} from "@sagascope/core";
-import { fromPrisma, restoreSnapshots } from "@sagascope/core/postgres";
+import type { ContextChange, JsonValue, TakenTransition } from "@sagascope/core";
+import { deferredEventsOf, diffContext, restoreSnapshots } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { readRedaction, shownContext } from "../redacted.ts";
 import { listPublished, type PublishedView } from "./list-published.ts";

@@ -1,4 +1,4 @@
-import { fieldKeyOf } from "@sagascope/core/postgres";
+import { fieldKeyOf } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 
 /** A context field that a machine declares searchable. */

@@ -1,4 +1,4 @@
-import { type DocumentedService, type Passage, servicesOf } from "@sagascope/core";
+import { type DocumentedService, type Passage, servicesOf } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 const IMPORTS_MAX = 500;

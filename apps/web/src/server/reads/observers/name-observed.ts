@@ -1,4 +1,4 @@
-import { type ObservedEnvelope, observerOf } from "@sagascope/core";
+import { type ObservedEnvelope, observerOf } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { listDocumentedServices } from "./list-documented-services.ts";
 

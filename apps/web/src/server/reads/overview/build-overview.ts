@@ -5,8 +5,8 @@ import type {
   OpenCause,
   OpenLetters,
   StalledWork,
-  WorkCounted,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import type { WorkCounted } from "@sagascope/core/postgres";
 import type { OverdueCount } from "../attention/count-overdue.ts";
 import type { IdleGroup } from "../attention/list-idle-groups.ts";
 import type { ActiveCount } from "./count-active-instances.ts";

@@ -1,10 +1,10 @@
 import {
-  fromPrismaClient,
   listHeldInstances,
   listStalledWork,
   measureOpenLetters,
   readCounts,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { fromPrismaClient } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { countOverdue } from "../attention/count-overdue.ts";
 import { listStuckGroups } from "../attention/list-stuck-groups.ts";

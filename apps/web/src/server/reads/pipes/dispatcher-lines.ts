@@ -1,4 +1,4 @@
-import type { CountedSpan } from "@sagascope/core/postgres";
+import type { CountedSpan } from "@sagascope/core/internal";
 
 /** What became of what one machine or relay was given. */
 export interface DispatcherLine {

@@ -1,10 +1,10 @@
 import { createEnvelope, defineProject } from "@sagascope/core";
+import { recordPipes } from "@sagascope/core/internal";
 import {
   fromPg,
   fromPgPool,
   postgresFeedStores,
   publishEvents,
-  recordPipes,
   registerProject,
   scheduleEvents,
 } from "@sagascope/core/postgres";

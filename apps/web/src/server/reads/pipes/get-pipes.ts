@@ -12,10 +12,10 @@ import {
   measureBacklog,
   readCounts,
   readPipeTrend,
-  type Sql,
   samplesOf,
   type WorkerView,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import type { Sql } from "@sagascope/core/postgres";
 import { bucketsOf, type OverviewRange } from "../overview/overview-range.ts";
 import { type DispatcherLine, dispatcherLines } from "./dispatcher-lines.ts";
 import { type OutboxLine, outboxLines } from "./outbox-lines.ts";

@@ -1,4 +1,4 @@
-import type { Backlog, RelayView } from "@sagascope/core/postgres";
+import type { Backlog, RelayView } from "@sagascope/core/internal";
 
 /** What one machine or relay has to do of one topic. */
 export interface OutboxLine {

@@ -1,4 +1,4 @@
-import type { PipeSample, SampledBucket } from "@sagascope/core/postgres";
+import type { PipeSample, SampledBucket } from "@sagascope/core/internal";
 import { describe, expect, it } from "vitest";
 import { bucketsOf } from "../overview/overview-range.ts";
 import { pipeTrend } from "./pipe-trend.ts";

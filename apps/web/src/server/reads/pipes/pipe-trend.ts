@@ -1,4 +1,4 @@
-import type { PipeKind, PipeSample, SampledBucket } from "@sagascope/core/postgres";
+import type { PipeKind, PipeSample, SampledBucket } from "@sagascope/core/internal";
 import type { Buckets } from "../overview/overview-range.ts";
 
 /** How much waited, bucket by bucket; null: nobody looked, so nobody knows. */

@@ -1,4 +1,4 @@
-import { fieldKeyOf } from "@sagascope/core/postgres";
+import { fieldKeyOf } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import type { SearchableField } from "../instances/searchable-fields.ts";
 

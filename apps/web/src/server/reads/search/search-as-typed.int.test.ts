@@ -1,11 +1,6 @@
 import type { MachineDefinition } from "@sagascope/core";
-import {
-  fromPgPool,
-  indexFields,
-  registerProject,
-  type Sql,
-  type SqlPool,
-} from "@sagascope/core/postgres";
+import { indexFields } from "@sagascope/core/internal";
+import { fromPgPool, registerProject, type Sql, type SqlPool } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { narrowDoors } from "../../access/narrow-doors.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";

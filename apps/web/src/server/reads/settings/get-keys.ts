@@ -1,5 +1,6 @@
 import { parseSealKeys } from "@sagascope/core";
-import { fromPrismaClient, listAlertKeyUse, listSealKeyUse } from "@sagascope/core/postgres";
+import { listAlertKeyUse, listSealKeyUse } from "@sagascope/core/internal";
+import { fromPrismaClient } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 
 /** One key that seals or has sealed something; never the key itself. */

@@ -1,5 +1,6 @@
-import { createDisplayRedaction, createRedactor, type Redactor } from "@sagascope/core";
+import { createRedactor, type Redactor } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
+import { createDisplayRedaction } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { listRedactionRules } from "./list-redaction-rules.ts";
 

@@ -1,4 +1,5 @@
-import { countOpenLetters, fromPg } from "@sagascope/core/postgres";
+import { countOpenLetters } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { countWorkersAlive } from "../workers/count-workers-alive.ts";

@@ -1,4 +1,4 @@
-import type { DisplayRedaction } from "@sagascope/core";
+import type { DisplayRedaction } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { triggerWords } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";

@@ -1,12 +1,13 @@
-import { ALERT_SIGNALS, parseSealKeys } from "@sagascope/core";
+import { parseSealKeys } from "@sagascope/core";
 import {
+  ALERT_SIGNALS,
   deleteChannel,
   deleteRule,
-  fromPgPool,
   saveChannel,
   saveRule,
   testChannel,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { env } from "../../env.ts";
 import { findNotice, listAlerts } from "../../reads/alerts/list-alerts.ts";

@@ -1,11 +1,10 @@
-import { DOCUMENT_BYTES_MAX } from "@sagascope/core";
 import {
   arePagesPublic,
+  DOCUMENT_BYTES_MAX,
   forgetImport,
-  fromPg,
-  fromPgPool,
   setPagesPublic,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { importService } from "../../documents/import-service.ts";
 import { getChanges } from "../../reads/asyncapi/get-changes.ts";

@@ -1,5 +1,5 @@
-import { AUDIT_CSV_HEADING, auditCsvLine } from "@sagascope/core";
-import { fromPg, searchAudit } from "@sagascope/core/postgres";
+import { AUDIT_CSV_HEADING, auditCsvLine, searchAudit } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { checkAudit } from "../../operations/check-audit.ts";
 import { auditFilterSchema } from "../../reads/audit/audit-filter.ts";

@@ -1,15 +1,13 @@
 import {
-  findInstance,
   forgetFeed,
-  fromPg,
-  fromPgPool,
   listFeedHolders,
   listFeeds,
   listInstances,
   listInstancesOfSubject,
   moveFeedCursor,
   readDisplayRedaction,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { findInstance, fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 

@@ -2,13 +2,12 @@ import {
   archiveLetters,
   assignLetterGroup,
   assignSelection,
-  fromPg,
-  fromPgPool,
   listLetterGroups,
   listLetterSources,
   noteLetterGroup,
   purgeLetters,
-} from "@sagascope/core/postgres";
+} from "@sagascope/core/internal";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { getLetterCommand, runLetterCommand } from "../../operations/letter-command.ts";
 import { unsealOriginal } from "../../operations/unseal-original.ts";

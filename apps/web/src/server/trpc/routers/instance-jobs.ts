@@ -1,9 +1,5 @@
-import {
-  type BulkAction,
-  findInstanceSelection,
-  fromPg,
-  JOB_CHANGES,
-} from "@sagascope/core/postgres";
+import { type BulkAction, findInstanceSelection, JOB_CHANGES } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { previewInstances, requireJobOf, startInstanceJob } from "../../operations/instance-job.ts";
 import { changeJob, setPace } from "../../operations/replay-job.ts";

@@ -1,4 +1,5 @@
-import { fromPg, fromPgPool, handBackLeases, moveFeedCursor } from "@sagascope/core/postgres";
+import { handBackLeases, moveFeedCursor } from "@sagascope/core/internal";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
 import { getPipes } from "../../reads/pipes/get-pipes.ts";

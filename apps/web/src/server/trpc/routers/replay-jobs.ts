@@ -1,9 +1,5 @@
-import {
-  JOB_CHANGES,
-  JOB_ITEM_FILTERS,
-  type JobItemFilter,
-  SELECTION_PURPOSES,
-} from "@sagascope/core/postgres";
+import { JOB_CHANGES, JOB_ITEM_FILTERS, type JobItemFilter } from "@sagascope/core/internal";
+import { SELECTION_PURPOSES } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { requireJobOf } from "../../operations/instance-job.ts";
 import {

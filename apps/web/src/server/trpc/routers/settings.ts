@@ -1,11 +1,6 @@
 import { RETAINED, type RetentionPolicy } from "@sagascope/core";
-import {
-  fromPg,
-  fromPgPool,
-  listPartitions,
-  listRetention,
-  postgresRetentionStore,
-} from "@sagascope/core/postgres";
+import { listPartitions, listRetention, postgresRetentionStore } from "@sagascope/core/internal";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { env } from "../../env.ts";
 import { getSealKeys } from "../../reads/settings/get-keys.ts";

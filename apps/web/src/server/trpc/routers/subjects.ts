@@ -1,4 +1,5 @@
-import { diagnoseSubject, fromPg } from "@sagascope/core/postgres";
+import { diagnoseSubject } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { listTimeline } from "../../reads/subjects/list-timeline.ts";
 import { readProcedure, router } from "../init.ts";

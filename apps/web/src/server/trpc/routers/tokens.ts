@@ -1,4 +1,4 @@
-import { TOKEN_SCOPES } from "@sagascope/core/postgres";
+import { TOKEN_SCOPES } from "@sagascope/core/internal";
 import { z } from "zod";
 import { createToken, listTokens, revokeToken } from "../../people/tokens.ts";
 import { protectedProcedure, router } from "../init.ts";

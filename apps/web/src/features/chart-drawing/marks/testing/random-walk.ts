@@ -1,15 +1,14 @@
+import { SagascopeError, type StepResult } from "@sagascope/core";
+import { consumedEventsOf, parseChart } from "@sagascope/core/charts";
 import {
   type CompiledMachine,
   compileChart,
-  SagascopeError,
-  type StepResult,
   serviceDone,
   serviceFailed,
   startInstance,
   stepInstance,
   timerFired,
-} from "@sagascope/core";
-import { consumedEventsOf, parseChart } from "@sagascope/core/charts";
+} from "@sagascope/core/internal";
 import type { StepFact } from "../instance-facts.ts";
 
 const AT = new Date(0);

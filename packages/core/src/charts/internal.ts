@@ -1,0 +1,12 @@
+// `@sagascope/core/internal/charts`: the browser-safe chart functions that the console and the CLI need. Not published.
+
+export { chartWarningsOf } from "./chart-warnings.ts";
+export {
+  type ChartGraph,
+  chartGraph,
+  type GraphInvoke,
+  type GraphState,
+  type GraphTransition,
+} from "./graph.ts";
+export { type Reachability, reachabilityOf } from "./reachability.ts";
+export { derivedFactsOf } from "./xstate/derived-facts.ts";
