@@ -107,6 +107,7 @@ export { type PublicationSpec, publicationsOf } from "./charts/publications.ts";
 export type { Choreography, ChoreographyCycle } from "./choreography/choreography.ts";
 export { choreographyOfProject } from "./choreography/choreography-of-project.ts";
 export type {
+  CancelOptions,
   Client,
   InstanceState,
   ResultOptions,

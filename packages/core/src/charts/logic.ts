@@ -17,6 +17,8 @@ export interface ServiceCall {
   readonly params?: JsonValue;
   /** Stable across all attempts of one call; pass it to the downstream service. */
   readonly idempotencyKey: string;
+  /** Only for a saga's compensation: the `idempotencyKey` of the step's call. Absent for a `waitFor`, and for a step that ran before 0.3. */
+  readonly stepIdempotencyKey?: string;
   /** 1 on the first attempt. */
   readonly attempt: number;
   /** Aborted when the state was left, the lease was lost or the worker stops. */
@@ -105,6 +107,10 @@ export interface MachineLogic {
   readonly retries?: Readonly<Record<string, CallRetries>>;
   /** Call timeouts in milliseconds by `invoke.src`. The machine's `services` setting takes precedence. */
   readonly timeouts?: Readonly<Record<string, number>>;
+  /** Set by `sagaBuilder`: the steps whose attempts each get a new idempotency key. */
+  readonly keyPerAttempt?: readonly string[];
+  /** Set by `sagaBuilder`: problems of the declaration, which a worker logs when it starts. */
+  readonly warnings?: readonly string[];
   /** Bounds of retry delays, by delay name. Needed to detect overdue instances. */
   readonly waits?: Readonly<Record<string, RepeatedWait>>;
   /** The context of a new instance, in place of the chart's. Needed for an editor export whose context is `"{{code}}"`. */

@@ -14,6 +14,7 @@ export interface InstanceReading {
   readonly instance: Pick<InstanceRecord, "status" | "phase" | "states" | "snapshot"> | undefined;
   /**
    * A dead letter without whose replay it cannot go on: of its start, of a service call or timer that it waits for, or of a state.
+   * For a saga that has ended, also that of a step whose outcome is unknown.
    */
   readonly blocker: LetterSummary | undefined;
 }

@@ -27,6 +27,12 @@ export interface SendOptions extends WriteOptions {
   readonly id?: string;
 }
 
+/** Options of `cancel`. */
+export interface CancelOptions extends SendOptions {
+  /** Why it is cancelled. A saga keeps it in `context.cancellation`; any other machine receives it with the event. */
+  readonly reason?: string;
+}
+
 /** Options of `result`. */
 export interface ResultOptions {
   /** Default 30,000. The instance keeps running after a timeout. */
@@ -63,6 +69,14 @@ export interface Client {
     event: TypesOf<Ref>["event"],
     options?: SendOptions,
   ): Promise<void>;
+  /**
+   * Cancel an instance, behind everything sent to it before. Resolves once the request is stored. A saga lets its running calls
+   * settle, compensates in reverse and ends as cancelled. Any other machine receives the event `sagascope.cancel`. If the instance
+   * does not exist, has completed or does not handle that event, the request becomes a dead letter.
+   *
+   * @throws {UnknownMachineError} if no worker has registered the machine
+   */
+  cancel(machine: MachineRef, subject: string, options?: CancelOptions): Promise<void>;
   /** The committed state of an instance; undefined until a worker has started it. */
   get<Ref extends MachineRef>(
     machine: Ref,

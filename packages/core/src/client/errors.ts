@@ -16,7 +16,7 @@ export class UnknownMachineError extends SagascopeError {
  * Why an instance has no result.
  *
  * - `failed`: a saga failed, or a chart ended in a state tagged `dead-letter` or `compensated`.
- * - `cancelled`: an operator cancelled it.
+ * - `cancelled`: it was cancelled, or an operator terminated it.
  * - `stuck`: a dead letter blocks it until someone replays it.
  * - `timeout`: it was still running, or had not started, when the wait ended.
  */

@@ -4,6 +4,7 @@ import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, WriteOptions } from "./client.ts";
 import { ClientRequestError, type NoResult, NoResultError, UnknownMachineError } from "./errors.ts";
 import {
+  cancelJson,
   DEFAULT_RESULT_TIMEOUT_MS,
   eventJson,
   idOfMachine,
@@ -74,6 +75,11 @@ export function createHttpClient({ url, token }: HttpClientOptions): Client {
       const { type, data } = eventJson(event);
       const body = { event: { ...data, type }, id: options?.id, ...bodyOptions(options) };
       await request({ machine, subject, path: "/events", body });
+    },
+
+    async cancel(machine, subject, options) {
+      const body = { ...cancelJson(options?.reason), id: options?.id, ...bodyOptions(options) };
+      await request({ machine, subject, path: "/cancel", body });
     },
 
     async get(machine, subject) {

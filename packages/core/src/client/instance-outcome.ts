@@ -26,14 +26,16 @@ export function failureOf(key: InstanceKey, reading: InstanceReading): NoResultE
   const states = instance?.states ?? [];
   const facts = { states, ...(blocker === undefined ? {} : { deadLetterId: blocker.id }) };
   if (instance?.status === "cancelled") {
-    return new NoResultError(`${nameOf(key)} was cancelled`, { reason: "cancelled", states });
+    const message = `${nameOf(key)} was cancelled${openOutcomeOf(blocker)}`;
+    return new NoResultError(message, { reason: "cancelled", ...facts });
   }
   if (instance?.status === "done") {
     // The name of a final state says nothing about an XState machine, which has its output for that.
     const isUndone =
       instance.phase === "compensated" && asTreeSnapshot(instance.snapshot) === undefined;
     if (instance.phase !== "failed" && !isUndone) return undefined;
-    const message = `${nameOf(key)} ended in ${quoted(states)}${sagaErrorOf(instance)}`;
+    const open = isUndone ? openOutcomeOf(blocker) : "";
+    const message = `${nameOf(key)} ended in ${quoted(states)}${sagaErrorOf(instance)}${open}`;
     return new NoResultError(message, { reason: "failed", ...facts });
   }
   if (blocker === undefined) return undefined;
@@ -88,6 +90,11 @@ function sagaErrorOf({ snapshot }: Instance): string {
   if (error === null) return "";
   const what = error.reason === "compensation" ? "the compensation of step" : "step";
   return `: ${what} '${error.step}' failed: ${error.message}`;
+}
+
+/** A saga that has compensated may have left a step whose outcome is unknown. */
+function openOutcomeOf(letter: LetterSummary | undefined): string {
+  return letter === undefined ? "" : `; ${letterText(letter)}`;
 }
 
 function letterText({ id, eventType, message }: LetterSummary): string {

@@ -58,6 +58,13 @@ export function eventJson(event: unknown): { readonly type: string; readonly dat
   return { type, data };
 }
 
+/** @throws {InvalidConfigError} unless the reason is absent or a string */
+export function cancelJson(reason: unknown): JsonObject {
+  if (reason === undefined) return {};
+  if (typeof reason === "string") return { reason };
+  throw new InvalidConfigError("reason", "must be a string");
+}
+
 function jsonOf(name: string, value: unknown): JsonValue | undefined {
   try {
     const { json, revive } = storeValue({ [name]: value }, { owner: "the request" });

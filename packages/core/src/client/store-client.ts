@@ -1,5 +1,5 @@
 import { createEnvelope, type EnvelopeSources } from "../envelope/create-envelope.ts";
-import { START_EVENT } from "../envelope/event-names.ts";
+import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
@@ -7,6 +7,7 @@ import type { Client, ResultOptions, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
 import { failureOf, stateOf, timeoutOf } from "./instance-outcome.ts";
 import {
+  cancelJson,
   DEFAULT_RESULT_TIMEOUT_MS,
   eventJson,
   idOfMachine,
@@ -55,6 +56,9 @@ export function createStoreClient(
 
     send: async (machine, subject, event, options) =>
       publish(machine, subject, eventJson(event), options),
+
+    cancel: async (machine, subject, options) =>
+      publish(machine, subject, { type: CANCEL_EVENT, data: cancelJson(options?.reason) }, options),
 
     async get(machine, subject) {
       const [reading] = await store.read([await keyOf(machine, subject)]);

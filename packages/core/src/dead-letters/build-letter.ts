@@ -17,8 +17,8 @@ export interface LetterFacts {
   readonly machine?: {
     readonly machineId: string;
     readonly chartId: number;
-    readonly version: string;
-    readonly structureHash: string;
+    readonly version?: string;
+    readonly structureHash?: string;
   };
   readonly subject: string;
   readonly revision?: number;

@@ -1,4 +1,6 @@
+import { SagascopeError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { describeThrown, type Thrown } from "../kernel/thrown.ts";
 import type { CauseFacts } from "../projects/cause-rule.ts";
 import type { Cause } from "./cause.ts";
 import type { ErrorRecord } from "./letter.ts";
@@ -43,18 +45,19 @@ export function toErrorRecord(
     readonly scrub: (text: string) => string;
   },
 ): ErrorRecord {
-  const cause = rootOf(error);
-  const message = storable(context.scrub(cause.message), MESSAGE_CHARACTERS_MAX);
-  const causes = causesOf(cause).map(({ name, message: text }) => ({
+  const root = rootOf(error);
+  const masked = ({ name, message, code }: Thrown) => ({
     name: storable(context.scrub(name), NAME_CHARACTERS_MAX),
-    message: storable(context.scrub(text), MESSAGE_CHARACTERS_MAX),
-  }));
-  const frames = userFramesOf(cause.stack);
+    message: storable(context.scrub(message), MESSAGE_CHARACTERS_MAX),
+    ...(code === undefined ? {} : { code: storable(context.scrub(code), NAME_CHARACTERS_MAX) }),
+  });
+  const thrown = describeThrown(root);
+  const causes = causesOf(root, thrown).map(masked);
+  const frames = userFramesOf(thrown.stack);
   // A message of many lines reaches into the stack, and may look like a frame.
   const stack = frames === undefined ? undefined : storable(context.scrub(frames));
   return {
-    name: storable(context.scrub(cause.name), NAME_CHARACTERS_MAX),
-    message,
+    ...masked(thrown),
     at: context.at.toISOString(),
     attempt: context.attempt,
     ...(context.source === undefined ? {} : { source: context.source }),
@@ -71,35 +74,25 @@ function storable(text: string, charactersMax?: number): string {
     .replace(/\p{Cs}/gu, "\uFFFD");
 }
 
-interface ErrorFacts {
-  readonly name: string;
-  readonly message: string;
-  readonly stack?: string;
-}
-
 /** Our own wrapper says that a step failed; the error inside says why. */
-function rootOf(error: unknown): ErrorFacts {
-  if (!(error instanceof Error)) return { name: "Error", message: String(error) };
-  const wrapped = (error as { code?: unknown }).code === "STEP_FAILED" && error.cause !== undefined;
-  return wrapped ? rootOf(error.cause) : error;
+function rootOf(error: unknown): unknown {
+  const isWrapper = error instanceof SagascopeError && error.code === "STEP_FAILED";
+  return isWrapper && error.cause !== undefined ? rootOf(error.cause) : error;
 }
 
 /** The `cause` chain, outermost first. An `AggregateError` continues with its first error. Messages that a wrapper repeats are left out. */
-function causesOf(error: ErrorFacts): readonly ErrorFacts[] {
-  const chain = [error];
-  let current: unknown = error;
+function causesOf(error: unknown, outermost: Thrown): readonly Thrown[] {
+  const chain = [outermost];
+  let current = error;
   try {
     for (let depth = 0; depth < CAUSES_MAX; depth += 1) {
       const { cause } = current as { readonly cause?: unknown };
       current = cause ?? (current instanceof AggregateError ? current.errors[0] : undefined);
       if (current === undefined || current === null) break;
-      const { name, message } =
-        typeof current === "string"
-          ? { name: "Error", message: current }
-          : (current as Record<string, unknown>);
+      const { message } = typeof current === "string" ? { message: current } : (current as Thrown);
       if (typeof message !== "string" || chain.some((outer) => outer.message.includes(message)))
         continue;
-      chain.push({ name: typeof name === "string" ? name : "Error", message });
+      chain.push(describeThrown(current));
     }
   } catch {
     // A getter threw. The dead letter must still be written, with the chain so far.

@@ -11,6 +11,9 @@ export type DeadLetterReason =
   | "dead_letter_state"
   | "causation_depth"
   | "missing_machine"
+  | "unstorable_result"
+  | "unknown_outcome"
+  | "unused_event"
   | "imported";
 
 /** What kind of work it was: an envelope, a service call, a chart that entered a dead-letter state, a relay's publish, a feed's, a broker's message that an intake could not record, or a message imported from another service's dead-letter queue. */
@@ -27,6 +30,8 @@ export type DeadLetterSource =
 export interface ErrorRecord {
   readonly name: string;
   readonly message: string;
+  /** The error's `code`, if it has one. */
+  readonly code?: string;
   readonly at: string;
   readonly attempt: number;
   /** The service or action that failed, when one did. */
@@ -34,7 +39,9 @@ export interface ErrorRecord {
   /** First frames of the user's own code. */
   readonly stack?: string;
   /** The `error.cause` chain, outermost first; absent if there is none. */
-  readonly causes?: readonly { readonly name: string; readonly message: string }[];
+  readonly causes?: readonly Pick<ErrorRecord, "name" | "message" | "code">[];
+  /** The service call that failed may have taken effect. */
+  readonly outcomeUnknown?: true;
 }
 
 /** A dead letter as it is captured: redacted for people, sealed for replay. */

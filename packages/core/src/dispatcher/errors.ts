@@ -1,4 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import type { EffectOutcome } from "./batches/work.ts";
 
 /** A delivery is for a relay that this worker's project does not have, as while a new version is rolled out. */
 export class UnknownRelayError extends SagascopeError {
@@ -18,4 +19,23 @@ export class RelayUnavailableError extends SagascopeError {
   constructor(relay: string, cause: unknown) {
     super(`relay '${relay}': ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
   }
+}
+
+/** A service returned a value that is not JSON. The call took effect, so it must be neither retried nor treated as failed. */
+export class UnstorableResultError extends SagascopeError {
+  readonly code = "UNSTORABLE_RESULT";
+  readonly fault = "message";
+  readonly nonRetryable = true;
+
+  /** @param problem - the path of the part that cannot be stored, and why */
+  constructor(service: string, problem: string) {
+    super(
+      `service '${service}' succeeded, but its result cannot be stored (${problem}); supply the result by skipping the call, and make the service return plain data`,
+    );
+  }
+}
+
+/** Whether a service returned, even if its result cannot be stored. */
+export function hasReturned(outcome: EffectOutcome): boolean {
+  return outcome.kind === "answered" || outcome.error instanceof UnstorableResultError;
 }

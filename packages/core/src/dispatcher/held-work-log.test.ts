@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
+import { THROTTLED_KEYS_MAX } from "../kernel/log-throttle.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import type { Work } from "./batches/work.ts";
-import { createHeldWorkLog, REASONS_MAX } from "./held-work-log.ts";
+import { createHeldWorkLog } from "./held-work-log.ts";
 
 function setUp() {
   const reasons: unknown[] = [];
@@ -29,8 +30,8 @@ it("logs each reason at once and then once per minute, however many subjects are
 
 it("keeps a bounded number of reasons, and drops the oldest", () => {
   const { reasons, hold } = setUp();
-  for (let n = 0; n <= REASONS_MAX; n += 1) hold(`reason ${n}`);
+  for (let n = 0; n <= THROTTLED_KEYS_MAX; n += 1) hold(`reason ${n}`);
   hold("reason 1");
   hold("reason 0");
-  expect(reasons.slice(REASONS_MAX + 1)).toEqual(["reason 0"]);
+  expect(reasons.slice(THROTTLED_KEYS_MAX + 1)).toEqual(["reason 0"]);
 });

@@ -3,9 +3,11 @@ import { DEAD_LETTER_TAG } from "../charts/dead-letter-tag.ts";
 import { type ChartGraph, chartGraph } from "../charts/graph.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
 import { parseChart } from "../charts/parse-chart.ts";
+import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { ChartRecord, EffectRecord } from "../ports/records.ts";
 import type { MachineDefinition } from "../projects/project.ts";
+import { sagaOutlineOf } from "../sagas/saga-outline.ts";
 
 /** One registered chart version, compiled with this worker's logic and ready to run. */
 export interface MachineRuntime {
@@ -66,7 +68,7 @@ export function buildMachineRuntime(
         .filter(({ kind }) => kind === "error")
         .map(({ event }) => event.slice(ERROR_PREFIX.length)),
     ),
-    eventKeys: eventKeysOf(graph),
+    eventKeys: eventKeysOf(graph, sagaOutlineOf(compiled) !== undefined),
   };
 }
 
@@ -86,7 +88,7 @@ export function handlesError(
   return runtime.handledErrors.has(ref) || runtime.eventKeys.some(isSpawned);
 }
 
-function eventKeysOf({ transitions }: ChartGraph): readonly string[] {
+function eventKeysOf({ transitions }: ChartGraph, isSaga: boolean): readonly string[] {
   const keys = transitions.flatMap(({ kind, event }) => (kind === "event" ? [event] : []));
-  return [...new Set(keys)].sort();
+  return [...new Set(isSaga ? [...keys, CANCEL_EVENT] : keys)].sort();
 }

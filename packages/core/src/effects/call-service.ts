@@ -1,13 +1,17 @@
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
+import { hasReturned, UnstorableResultError } from "../dispatcher/errors.ts";
+import type { MachineCatalog } from "../dispatcher/machine-runtime.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { Timers } from "../kernel/clock.ts";
+import { findNonJson } from "../kernel/find-non-json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { sagaOutlineOf } from "../sagas/saga-outline.ts";
 import type { CallControl } from "./call-control.ts";
 import type { OpenHost } from "./create-call-host.ts";
 import { CallTimeoutError, WorkerStoppingError } from "./errors.ts";
-import { findService } from "./find-service.ts";
+import { findService, versionOf } from "./find-service.ts";
 
 export interface CallDependencies {
   readonly machines: PlanEnvironment["machines"];
@@ -39,7 +43,7 @@ export function callService(
     });
     const end = (outcome: EffectOutcome): void => {
       clearLimit();
-      if (isLate && outcome.kind === "answered") deps.onLate(outcome);
+      if (isLate && hasReturned(outcome)) deps.onLate(outcome);
       resolve(outcome);
     };
     control.onAbort = (error) => {
@@ -63,13 +67,33 @@ async function ask(
       host as OpenHost,
     );
     if (host !== undefined) await host.flush();
-    return { kind: "answered", output: output === undefined ? null : toJsonValue(output) };
+    return answerOf(machines, effect, output);
   } catch (error) {
     return { kind: "failed", error };
   }
 }
 
+function answerOf(machines: MachineCatalog, effect: EffectRecord, output: unknown): EffectOutcome {
+  try {
+    return { kind: "answered", output: toJsonValue(output) };
+  } catch {
+    if (isResultUnused(machines, effect)) return { kind: "answered", output: null };
+    const error = new UnstorableResultError(effect.src, findNonJson(output, "result"));
+    return { kind: "failed", error };
+  }
+}
+
+/** No step reads the result of a side effect or of a saga's compensation. */
+function isResultUnused(machines: MachineCatalog, effect: EffectRecord): boolean {
+  const lookup = versionOf(machines, effect);
+  const saga = lookup.kind === "found" ? sagaOutlineOf(lookup.runtime.compiled) : undefined;
+  return (
+    effect.kind === "action" || saga?.compensations.some(({ ref }) => ref === effect.ref) === true
+  );
+}
+
 function toCall(effect: EffectRecord, control: CallControl) {
-  const { machineId, subject, idempotencyKey, attempts: attempt, call } = effect;
+  const { machineId, subject, idempotencyKey, attempts, call } = effect;
+  const attempt = attempts + (call.earlierAttempts ?? 0);
   return withSignal(control, { machineId, subject, idempotencyKey, attempt, ...call });
 }

@@ -8,6 +8,8 @@ import { effectWrite } from "../testing/fixtures/commit-makers.ts";
 import { testPlanEnvironment } from "../testing/fixtures/plan-environment.ts";
 import { createEffectRunner } from "./effect-runner.ts";
 
+const unused = () => Promise.reject(new Error("only sagas need the lane store"));
+
 /** A runner whose service answers only when its call is aborted, over a store that holds what it is told to hold. */
 function bench(concurrency = 10) {
   const held = new Set<string>();
@@ -44,6 +46,7 @@ function bench(concurrency = 10) {
     intake: { receive: async () => ({ events: 0, deliveries: 0 }) },
     prepareCharts: async () => undefined,
     store,
+    lanes: { load: unused, commit: unused },
     logger: silentLogger,
     concurrency,
     onResult: ({ id }) => results.push(id),

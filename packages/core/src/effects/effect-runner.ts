@@ -1,9 +1,12 @@
+import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { EffectCalls } from "../dispatcher/planning/effect-calls.ts";
+import { effectError } from "../dispatcher/planning/plan-effect-result.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { createCallBacklog } from "./call-backlog.ts";
 import { CallControl } from "./call-control.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
+import { createFailedCallLog } from "./failed-call-log.ts";
 import { noteLate } from "./record-late.ts";
 import { type EffectRunnerDependencies, isDeadly, policyOf, runCall } from "./run-call.ts";
 import { createRunningCallbacks } from "./running-callbacks.ts";
@@ -46,7 +49,8 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   const backlog = createCallBacklog();
   const overflowing = new Set<string>(); // ids on their way back to the store
   const callbacks = createRunningCallbacks(deps.logger);
-  const callDeps = { ...deps, callbacks };
+  const logFailure = createFailedCallLog(deps.logger, () => deps.env.clock.now().getTime());
+  const callDeps = { ...deps, callbacks, logFailure };
   let stopping = false;
 
   const room = () => Math.max(0, deps.concurrency - running.size - waiting.length);
@@ -55,10 +59,18 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     if (backlog.hasMore() && !stopping && room() > 0) deps.onBacklog?.();
   };
 
-  const release = (effects: readonly EffectRecord[], onEnd?: () => void): void => {
+  const release = (
+    effects: readonly EffectRecord[],
+    onEnd?: () => void,
+    error?: ErrorRecord,
+  ): void => {
     if (effects.length === 0) return;
     const task = deps.store
-      .releaseEffects(effects.map(({ id }) => id))
+      .releaseEffects(
+        effects.map(({ id }) => id),
+        0,
+        error,
+      )
       .catch((error: unknown) => deps.logger.warn("service calls could not be released", { error }))
       .finally(() => {
         released.delete(task);
@@ -204,8 +216,13 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       const all = [...running.values()];
       await Promise.race([Promise.all(all.map(({ ended }) => ended)), sleep(deadlineMs)]);
       const unfinished = [...running.values()];
-      for (const { controller } of unfinished) controller.abort(new WorkerStoppingError());
-      release([...unfinished.map(({ effect }) => effect), ...callbacks.stop(() => true)]);
+      for (const { controller, effect } of unfinished) {
+        const error = new WorkerStoppingError();
+        controller.abort(error);
+        // The record tells a saga that gives up on the step later that this attempt may have taken effect.
+        release([effect], undefined, effectError(deps.env, effect, error));
+      }
+      release(callbacks.stop(() => true));
       await Promise.all(released);
     },
   };

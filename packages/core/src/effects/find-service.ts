@@ -10,12 +10,12 @@ import { UnknownServiceError } from "./errors.ts";
  */
 export function findService(
   machines: MachineCatalog,
-  effect: Pick<EffectRecord, "machineId" | "kind" | "src" | "chartId">,
+  effect: Pick<EffectRecord, "machineId" | "kind" | "src" | "chartId" | "call">,
 ): ActorService {
   const lookup = versionOf(machines, effect);
   const logic = lookup.kind === "found" ? lookup.runtime.definition.logic : undefined;
-  const found =
-    effect.kind === "invoke" ? logic?.services?.[effect.src] : logic?.actions?.[effect.src];
+  const isService = effect.kind === "invoke" || effect.call.replays !== undefined;
+  const found = isService ? logic?.services?.[effect.src] : logic?.actions?.[effect.src];
   if (typeof found !== "function") throw new UnknownServiceError(effect.machineId, effect.src);
   return found as ActorService;
 }

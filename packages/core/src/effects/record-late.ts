@@ -1,15 +1,16 @@
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
-import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
+import { hasReturned } from "../dispatcher/errors.ts";
+import { effectError } from "../dispatcher/planning/plan-effect-result.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { type LateSuccessDependencies, reportLateSuccess } from "./report-late-success.ts";
 import { whenAvailable } from "./when-available.ts";
 
 const NOBODY_STOPS = new AbortController().signal;
 
-export interface LateResultDependencies {
-  readonly env: Pick<PlanEnvironment, "clock">;
+export interface LateResultDependencies extends LateSuccessDependencies {
   readonly store: Pick<EffectStore, "recordLateResult" | "recordLateAnswer">;
   readonly logger: Logger;
 }
@@ -19,17 +20,22 @@ export async function recordLate(
   deps: LateResultDependencies,
   effect: EffectRecord,
   outcome: EffectOutcome,
-  signal: AbortSignal = NOBODY_STOPS,
 ): Promise<void> {
-  const late = lateOf(deps, outcome);
-  await whenAvailable(signal, () => deps.store.recordLateResult(effect.id, late));
+  const late = lateOf(deps, effect, outcome);
+  await whenAvailable(NOBODY_STOPS, () => deps.store.recordLateResult(effect.id, late));
+  if (hasReturned(outcome))
+    await whenAvailable(NOBODY_STOPS, () => reportLateSuccess(deps, effect));
 }
 
-function lateOf({ env }: LateResultDependencies, outcome: EffectOutcome): JsonObject {
+function lateOf(
+  { env }: LateResultDependencies,
+  effect: EffectRecord,
+  outcome: EffectOutcome,
+): JsonObject {
   const at = env.clock.now().toISOString();
-  return outcome.kind === "answered"
-    ? { at, output: outcome.output }
-    : { at, error: String(outcome.error) };
+  if (outcome.kind === "answered") return { at, output: outcome.output };
+  const { name, message } = effectError(env, effect, outcome.error);
+  return { at, error: `${name}: ${message}` };
 }
 
 /** The same, for who does not wait: a failure is logged. */
@@ -50,10 +56,10 @@ export function noteLateAnswer(
   effect: EffectRecord,
   outcome: EffectOutcome,
 ): void {
-  const answer = { ...lateOf(deps, outcome), attempt: effect.attempts };
-  whenAvailable(NOBODY_STOPS, () => deps.store.recordLateAnswer(effect.id, answer)).catch((error) =>
-    warn(deps, effect, error),
-  );
+  const answer = { ...lateOf(deps, effect, outcome), attempt: effect.attempts };
+  whenAvailable(NOBODY_STOPS, () => deps.store.recordLateAnswer(effect.id, answer))
+    .then(() => whenAvailable(NOBODY_STOPS, () => reportLateSuccess(deps, effect)))
+    .catch((error) => warn(deps, effect, error));
 }
 
 function warn({ logger }: LateResultDependencies, { id }: EffectRecord, error: unknown): void {

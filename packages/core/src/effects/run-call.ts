@@ -1,6 +1,6 @@
-import { toErrorRecord } from "../dead-letters/capture.ts";
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
 import { handlesError } from "../dispatcher/machine-runtime.ts";
+import { effectError } from "../dispatcher/planning/plan-effect-result.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
 import { systemTimers, type Timers } from "../kernel/clock.ts";
@@ -13,7 +13,7 @@ import {
   effectPolicyOf,
   KILLS_MIN,
 } from "../ports/effect-policy.ts";
-import type { EffectStore } from "../ports/engine-store.ts";
+import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import type { IntakeStore } from "../ports/intake-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { WORKER_DIED } from "../ports/worker-died.ts";
@@ -21,6 +21,7 @@ import type { CallControl } from "./call-control.ts";
 import { callService } from "./call-service.ts";
 import { createCallHost } from "./create-call-host.ts";
 import { CallKillsWorkerError, StateLeftError, WorkerStoppingError } from "./errors.ts";
+import type { FailedCallLog } from "./failed-call-log.ts";
 import { versionOf } from "./find-service.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
@@ -35,6 +36,8 @@ export interface EffectRunnerDependencies {
   /** Make chart versions known before a call's policy is read from them. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly store: EffectStore;
+  /** For the dead letter of a call that succeeds after its saga has abandoned it. */
+  readonly lanes: Pick<LaneStore, "load" | "commit">;
   /** Stores the events that callbacks and other code of XState machines send. */
   readonly intake: IntakeStore;
   readonly logger: Logger;
@@ -58,7 +61,10 @@ export interface EffectRunnerDependencies {
   readonly random?: () => number;
 }
 
-type CallRunDependencies = EffectRunnerDependencies & { readonly callbacks: RunningCallbacks };
+type CallRunDependencies = EffectRunnerDependencies & {
+  readonly callbacks: RunningCallbacks;
+  readonly logFailure: FailedCallLog;
+};
 
 /** One attempt of a call, and what follows from it: its result, a retry, or a callback that keeps running. */
 export async function runCall(
@@ -84,24 +90,18 @@ export async function runCall(
   const { reason } = controller;
   if (reason instanceof WorkerStoppingError) return; // given back; another worker calls again
   if (reason instanceof StateLeftError) {
-    return recordLate(deps, effect, outcome, controller.signal);
+    return recordLate(deps, effect, outcome);
   }
-  if (outcome.kind === "answered" && isCallback(effect.call)) return;
-  if (
-    outcome.kind === "answered" ||
-    effect.attempts >= policy.attemptsMax ||
-    isNonRetryable(outcome.error)
-  ) {
-    deps.onResult(effect, outcome);
+  if (outcome.kind === "answered") {
+    if (!isCallback(effect.call)) deps.onResult(effect, outcome);
     return;
   }
+  const record = effectError(deps.env, effect, outcome.error);
+  deps.logFailure(effect, record);
+  if (effect.attempts >= policy.attemptsMax || isNonRetryable(outcome.error)) {
+    return deps.onResult(effect, outcome);
+  }
   const delayMs = effectBackoffMs(policy, effect.attempts, deps.random);
-  const record = toErrorRecord(outcome.error, {
-    attempt: effect.attempts,
-    at: deps.env.clock.now(),
-    source: effect.src,
-    scrub: (text) => deps.env.capture.scrub(text, effect.machineId, effect.call),
-  });
   await whenAvailable(controller.signal, () =>
     deps.store.rescheduleEffect(effect, delayMs, [...effect.errors, record]),
   );

@@ -9,6 +9,7 @@ import { testPlanEnvironment } from "../testing/fixtures/plan-environment.ts";
 import { manualClock } from "../testing/kit/manual-clock.ts";
 import { createEffectRunner } from "./effect-runner.ts";
 
+const unused = () => Promise.reject(new Error("only sagas need the lane store"));
 const SECOND_MS = 1_000;
 
 /** A runner on a clock of its own; a call ends when the test says so, or its time limit of 30 s comes. */
@@ -46,6 +47,7 @@ function bench(attemptsMax = 5) {
   const runner = createEffectRunner({
     env: testPlanEnvironment([machine]),
     intake: { receive: async () => ({ events: 0, deliveries: 0 }) },
+    lanes: { load: unused, commit: unused },
     prepareCharts: async () => undefined,
     store,
     logger: silentLogger,

@@ -17,3 +17,9 @@ export function defaultEventName(type: string): string {
 
 /** The event that starts an instance with its data as the input, and does nothing if the instance exists. */
 export const START_EVENT = "sagascope.start";
+
+/** The event of `client.cancel`. A saga compensates and ends as cancelled; any other machine needs a transition on it. */
+export const CANCEL_EVENT = "sagascope.cancel";
+
+/** The `source` of the envelope that stands for an unused deferred event in its dead letter. */
+export const UNUSED_EVENT_SOURCE = "sagascope/unused-event";

@@ -30,7 +30,7 @@ export function stepDeferring(
   step: Step,
 ): StepResult {
   const kept = deferredEventsOf(snapshot);
-  const result = step(machine, snapshot, event);
+  const result = step(machine, snapshot, forChart(event));
   if (result.transitions.length > 0) return offerAgain(machine, result, kept, step);
   const isKept =
     result.status === "active" &&
@@ -50,12 +50,16 @@ function offerAgain(
   step: Step,
 ): StepResult {
   for (const [at, event] of result.status === "active" ? kept.entries() : []) {
-    const next = step(machine, result.snapshot, event);
+    const next = step(machine, result.snapshot, forChart(event));
     if (next.transitions.length === 0) continue;
     const rest = kept.filter((_, other) => other !== at);
     return offerAgain(machine, joinSteps(result, next), rest, step);
   }
   return withDeferred(result, kept);
+}
+
+function forChart({ envelopeId: _id, ...event }: MachineEvent): MachineEvent {
+  return event;
 }
 
 function withDeferred(result: StepResult, deferred: readonly MachineEvent[]): StepResult {

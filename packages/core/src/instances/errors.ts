@@ -1,4 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import { describeThrown } from "../kernel/thrown.ts";
 
 /**
  * Why a step failed.
@@ -19,7 +20,9 @@ export class StepFailedError extends SagascopeError {
   readonly reason: StepFailure;
 
   constructor(machineId: string, event: string, reason: StepFailure, cause: unknown) {
-    super(`step '${event}' of machine '${machineId}' failed: ${textOf(cause)}`, { cause });
+    super(`step '${event}' of machine '${machineId}' failed: ${describeThrown(cause).message}`, {
+      cause,
+    });
     this.machineId = machineId;
     this.event = event;
     this.reason = reason;
@@ -36,9 +39,4 @@ export class ReservedEventError extends SagascopeError {
     super(`event '${event}' is reserved for the engine and cannot be sent`);
     this.event = event;
   }
-}
-
-function textOf(cause: unknown): string {
-  const isNamed = typeof cause === "object" && cause !== null && "message" in cause;
-  return isNamed ? String(cause.message) : String(cause);
 }

@@ -8,6 +8,8 @@ export interface MachineEvent {
   readonly payload?: JsonValue;
   /** Only for XState machines: the event goes to an actor of the tree instead of the root. */
   readonly address?: ActorAddress;
+  /** Only for charts that defer events: the envelope that carried it. The chart does not see it. */
+  readonly envelopeId?: string;
 }
 
 /** Actors by serial number. */
@@ -21,6 +23,7 @@ export interface ActorAddress {
 export interface ErrorFacts {
   readonly name: string;
   readonly message: string;
+  readonly code?: string | number;
   /** The service said that retrying cannot help. */
   readonly nonRetryable?: true;
 }
@@ -41,8 +44,13 @@ export function serviceDone(ref: string, output: JsonValue | undefined): EngineE
 
 /** The service behind the invoke `ref` has failed for good. */
 export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
-  const { name, message, nonRetryable } = error;
-  const facts = { name, message, ...(nonRetryable ? { nonRetryable } : {}) };
+  const { name, message, code, nonRetryable } = error;
+  const facts = {
+    name,
+    message,
+    ...(code === undefined ? {} : { code }),
+    ...(nonRetryable ? { nonRetryable } : {}),
+  };
   return { type: `xstate.error.actor.${ref}`, error: facts, actorId: ref };
 }
 

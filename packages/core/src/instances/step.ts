@@ -3,6 +3,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { cloneJson } from "../kernel/to-json-value.ts";
 import { stepTree } from "./actors/step-tree.ts";
 import type { TreeSnapshot } from "./actors/tree-snapshot.ts";
+import { stepCancelling } from "./cancel-saga.ts";
 import { memoryOf } from "./configuration.ts";
 import { stepDeferring } from "./deferred-events.ts";
 import { StepFailedError, type StepFailure } from "./errors.ts";
@@ -59,6 +60,10 @@ export function stepInstance(
   snapshot: JsonValue,
   event: MachineEvent,
 ): StepResult {
+  return stepCancelling(machine, snapshot, event, stepChart) ?? stepChart(machine, snapshot, event);
+}
+
+function stepChart(machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent): StepResult {
   return machine.internals.deferrals.size === 0
     ? stepOnce(machine, snapshot, event)
     : stepDeferring(machine, snapshot, event, stepOnce);

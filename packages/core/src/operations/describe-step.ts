@@ -1,5 +1,6 @@
 import type { Plan } from "../dispatcher/planning/plan.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
+import { endsCancelled } from "../instances/cancel-saga.ts";
 import { type ContextChange, diffContext } from "../instances/context-diff.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { InstanceRecord } from "../ports/records.ts";
@@ -31,6 +32,8 @@ export function describeStep(
     instance === undefined
       ? env.machines.current(machineId)
       : env.machines.version(machineId, instance.chartId);
+  const isCancelled =
+    step !== undefined && lookup.kind === "found" && endsCancelled(lookup.runtime.compiled, step);
   return {
     transitions: step?.transitions ?? [],
     effects: (step?.effects ?? []).map(({ kind, src, ref }) => ({ kind, src, ref })),
@@ -44,7 +47,9 @@ export function describeStep(
     ...(instance === undefined
       ? {}
       : { before: { revision: instance.revision, states: instance.states } }),
-    ...(step === undefined ? {} : { after: { states: step.states, status: step.status } }),
+    ...(step === undefined
+      ? {}
+      : { after: { states: step.states, status: isCancelled ? "cancelled" : step.status } }),
     ...(plan.error === undefined
       ? {}
       : { error: { name: plan.error.name, message: plan.error.message } }),

@@ -5,7 +5,15 @@ import { toJsonValue } from "../kernel/to-json-value.ts";
 import { OperationRefusedError } from "./errors.ts";
 
 /** What an operator can do to a running instance. */
-export const INSTANCE_ACTIONS = ["send", "skip", "resume", "cancel", "rewind", "migrate"] as const;
+export const INSTANCE_ACTIONS = [
+  "send",
+  "skip",
+  "resume",
+  "cancel",
+  "rewind",
+  "migrate",
+  "compensate",
+] as const;
 
 export type InstanceActionKind = (typeof INSTANCE_ACTIONS)[number];
 
@@ -17,8 +25,10 @@ export type InstanceAction =
   | SkipAction
   /** Have it do again what it failed at. */
   | ResumeAction
-  /** End it where it stands. */
+  /** Terminate it where it is, without compensation. */
   | CancelAction
+  /** Cancel it with compensation. */
+  | CompensateAction
   /** Put it back to how it was after an earlier step. */
   | RewindAction
   /** Move it to another version of its chart. */
@@ -57,6 +67,10 @@ export interface CancelAction extends Guarded {
   readonly kind: "cancel";
 }
 
+export interface CompensateAction extends Guarded {
+  readonly kind: "compensate";
+}
+
 export interface RewindAction extends Guarded {
   readonly kind: "rewind";
   readonly revision: number;
@@ -76,6 +90,7 @@ const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   skip: ["call", "output"],
   resume: ["letterId", "call", "revision"],
   cancel: [],
+  compensate: [],
   rewind: ["revision"],
   migrate: ["version", "states"],
 };
@@ -122,6 +137,7 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
         ...guarded,
       };
     case "cancel":
+    case "compensate":
       return { kind, ...guarded };
     case "rewind":
       return { kind, revision: readRevision(kind, "revision", fields.revision), ...guarded };

@@ -1,3 +1,6 @@
+import { positionOf } from "../dispatcher/planning/instance-letter.ts";
+import { unusedEventLetters } from "../dispatcher/planning/unused-events.ts";
+import { deferredEventsOf } from "../instances/deferred-events.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { cutCalls } from "./cut-calls.ts";
 import type { CancelAction } from "./instance-action.ts";
@@ -49,6 +52,13 @@ export function planCancel(situation: Situation<CancelAction>): InstancePlan {
     },
     previousSnapshot: snapshot,
     cancelledTimers: work.timers.map(({ ref }) => ref),
+    deadLetters: unusedEventLetters(
+      situation.env,
+      situation.lookup.kind === "found" ? situation.lookup.runtime : instance,
+      { ...positionOf(instance), revision: next },
+      deferredEventsOf(snapshot),
+      "an operator terminated the instance",
+    ),
   });
   const done = {
     ...report,

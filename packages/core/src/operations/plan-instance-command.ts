@@ -15,6 +15,7 @@ import {
 import { emptyInstanceReport } from "./instance-report.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { planCancel } from "./plan-cancel.ts";
+import { planCompensate } from "./plan-compensate.ts";
 import { type Migration, planMigrate } from "./plan-migrate.ts";
 import { planResume } from "./plan-resume.ts";
 import { type EarlierStep, planRewind } from "./plan-rewind.ts";
@@ -69,6 +70,8 @@ async function planAction(
       return planSkip({ ...situation, action });
     case "cancel":
       return planCancel({ ...situation, action });
+    case "compensate":
+      return planCompensate({ ...situation, action });
     case "rewind":
       return planRewind({ ...situation, action }, await loadStep(deps, situation, action.revision));
     case "resume": {

@@ -1,6 +1,7 @@
 import { dedupOf } from "../dispatcher/batches/dedup.ts";
 import type { Dedup } from "../dispatcher/batches/delivery-work.ts";
 import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
+import { abandonedCallOf } from "../dispatcher/planning/unknown-outcome-letter.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { stringifyTagged } from "../kernel/json-text.ts";
@@ -12,6 +13,7 @@ import { instanceKeyOf } from "../projects/instance-key.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { editedOriginal } from "./edited-original.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
+import { planCompensationReplay } from "./plan-compensation-replay.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
 import { planExternalReplay } from "./plan-external-replay.ts";
 import { planHandoverReplay } from "./plan-handover-replay.ts";
@@ -91,6 +93,8 @@ async function planReplay(
     if (command.parameters.edit !== undefined) {
       return refuse(deps, command, letter, "a service call has no envelope of its own to edit");
     }
+    const abandoned = abandonedCallOf(letter);
+    if (abandoned !== undefined) return planCompensationReplay(deps, command, letter, abandoned);
     const effect =
       letter.effectId === undefined ? undefined : await deps.commands.findEffect(letter.effectId);
     const key = { machineId: letter.machineId ?? letter.consumer, subject: letter.subject };

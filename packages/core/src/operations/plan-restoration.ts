@@ -1,6 +1,10 @@
+import { isDeepStrictEqual } from "node:util";
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
+import { positionOf } from "../dispatcher/planning/instance-letter.ts";
+import { unusedEventLetters } from "../dispatcher/planning/unused-events.ts";
 import { diffContext } from "../instances/context-diff.ts";
+import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { StandingWork } from "../instances/standing-work.ts";
 import type { PlannedEffect, PlannedTimer, StepResult } from "../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
@@ -100,7 +104,12 @@ function commitOf(
   const cause = causeOf(situation, event);
   const step = stepOf(restoration);
   const { subject } = instance;
-  const commit = buildStepCommit(env, runtime, subject, instance, step, cause, settlements);
+  const repeatedRefs = turnover.starts
+    .filter(({ keepsKey, earlier }) => keepsKey && earlier !== undefined)
+    .map(({ ref }) => ref);
+  const commit = buildStepCommit(env, runtime, subject, instance, step, cause, settlements, {
+    repeatedRefs,
+  });
   const known = phase === undefined ? {} : { phase };
   const starts = new Map(turnover.starts.map((call) => [call.ref, call]));
   return {
@@ -108,7 +117,22 @@ function commitOf(
     ...(commit.instance === undefined ? {} : { instance: { ...commit.instance, ...known } }),
     ...(commit.history === undefined ? {} : { history: { ...commit.history, ...known } }),
     effects: commit.effects.map((effect) => ({ ...effect, ...heritage(starts.get(effect.ref)) })),
+    deadLetters: [...commit.deadLetters, ...droppedEventLetters(situation, restoration)],
   };
+}
+
+/** Deferred events that the restored snapshot lacks. Those of an instance that has ended are dead letters already. */
+function droppedEventLetters(
+  { env, instance }: Situation,
+  { runtime, snapshot }: Restoration,
+): StepCommit["deadLetters"] {
+  if (instance.status !== "active") return [];
+  const restored = deferredEventsOf(snapshot);
+  const dropped = deferredEventsOf(instance.snapshot).filter(
+    (event) => !restored.some((other) => isDeepStrictEqual(event, other)),
+  );
+  const why = "an operator returned the instance to an earlier revision";
+  return unusedEventLetters(env, runtime, positionOf(instance), dropped, why);
 }
 
 /** What a call takes over from the one in whose place it is made. */

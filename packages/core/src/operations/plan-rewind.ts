@@ -1,4 +1,5 @@
 import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
+import { withoutOpenCalls } from "../dispatcher/planning/saga-calls.ts";
 import { standingWorkOf } from "../instances/standing-work.ts";
 import type { EarlierCall, LetterRecord, RevisionRecord } from "../ports/records.ts";
 import { type Finding, finding } from "./findings.ts";
@@ -53,7 +54,7 @@ export function planRewind(
       return refusedPlan(command, { ...base, ...unknownCall(unknown.ref) });
     const restoration = {
       runtime,
-      snapshot,
+      snapshot: withoutOpenCalls(snapshot),
       standing,
       event: "operator.rewind",
       phase,

@@ -1,6 +1,7 @@
 import { type MachineRuntime, takesEvent } from "../dispatcher/machine-runtime.ts";
 import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
 import { isReservedEventName } from "../envelope/event-names.ts";
+import type { MachineEvent } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { describeStep } from "./describe-step.ts";
@@ -25,18 +26,29 @@ import {
  * that the chart takes nowhere. One that it does not take now moves nothing.
  */
 export function planSend(situation: Situation<SendAction>): InstancePlan {
-  const { env, command, action, instance, lookup } = situation;
+  const { action, lookup } = situation;
+  const { event: type, payload } = action;
+  const findings = eventFindings(type, lookup.kind === "found" ? lookup.runtime : undefined);
+  return planEvent(situation, payload === undefined ? { type } : { type, payload }, findings);
+}
+
+/** Step an instance with an operator's event, unless one of the findings refuses it. */
+export function planEvent(
+  situation: Situation,
+  event: MachineEvent,
+  findings: readonly Finding[],
+): InstancePlan {
+  const { env, command, instance, lookup } = situation;
   const report = reportOf(situation, [
     ...commonFindings(situation),
     activeFinding(situation),
     versionFinding(lookup),
-    ...eventFindings(action.event, lookup.kind === "found" ? lookup.runtime : undefined),
+    ...findings,
   ]);
   if (report.refusals.length > 0 || lookup.kind === "missing") return refusedPlan(command, report);
   const { runtime } = lookup;
-  const { event: type, payload } = action;
+  const { type, payload } = event;
   try {
-    const event = payload === undefined ? { type } : { type, payload };
     const step = stepInstance(runtime.compiled, instance.snapshot, event);
     const { machineId, subject } = instance;
     const story = describeStep(env, machineId, instance, { outcome: "processed", step });

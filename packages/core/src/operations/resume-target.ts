@@ -68,6 +68,9 @@ function targetOfLetter(
   letter: LetterRecord,
 ): ResumeTarget {
   const { id, source, revision: captured = 0 } = letter;
+  if (letter.reason === "unknown_outcome") {
+    return none(`dead letter '${id}' needs the step's compensation: replay it instead`);
+  }
   if (source === "effect") {
     const call = work.calls.find((one) => one.id === letter.effectId && one.status === "dead");
     if (call === undefined) return none(`the call of dead letter '${id}' is no longer open`);

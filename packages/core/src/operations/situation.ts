@@ -2,6 +2,7 @@ import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { StepResult } from "../instances/step-result.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { describeThrown } from "../kernel/thrown.ts";
 import type { CommandRecord, InstanceRecord, InstanceWork } from "../ports/records.ts";
 import { type AuditEntry, type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import { instanceTarget } from "./command-request.ts";
@@ -170,8 +171,7 @@ export function failureOf(
   error: unknown,
 ): InstanceReport["error"] {
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
-  const { name, message } =
-    cause instanceof Error ? cause : { name: "Error", message: String(cause) };
+  const { name, message } = describeThrown(cause);
   return { name, message: env.capture.scrub(message, instance.machineId, instance.snapshot) };
 }
 

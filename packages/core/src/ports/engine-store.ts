@@ -169,8 +169,16 @@ export interface EffectStore {
    * way, and its answer is the one that counts. The first one is kept as it is, others under its `more`.
    */
   recordLateAnswer(effectId: string, answer: JsonObject): Promise<void>;
-  /** Give back every call this worker holds and has not begun to bring home; it is due again after `delayMs`. */
-  releaseEffects(ids: readonly string[], delayMs?: number): Promise<void>;
+  /**
+   * Release these calls without counting their attempt; they are due again after `delayMs`.
+   *
+   * @param interruption - added to the errors of calls that had started
+   */
+  releaseEffects(
+    ids: readonly string[],
+    delayMs?: number,
+    interruption?: ErrorRecord,
+  ): Promise<void>;
 }
 
 /** Operators' requests. */

@@ -144,6 +144,8 @@ export interface OpenCall extends EffectRecord {
 export interface EarlierCall extends EffectRecord {
   /** It had answered or failed by then: its state stayed, and waited for it no more. */
   readonly wasOver: boolean;
+  /** What a call with its idempotency key returned after the instance had stopped waiting for it. */
+  readonly lateOutput?: JsonValue;
 }
 
 /** Everything that an instance waits for, and what is open about it. */

@@ -68,6 +68,12 @@ export type Settlement =
       readonly progress: object;
       readonly replay: ReplayOrigin;
     }
+  | {
+      /** A command stays open until the call that the commit creates for it ends. */
+      readonly kind: "command-waits";
+      readonly commandId: string;
+      readonly progress: object;
+    }
   | { readonly kind: "command-concluded"; readonly commandId: string; readonly outcome: string }
   | {
       readonly kind: "letter-resolved";
@@ -133,6 +139,9 @@ export interface EffectWrite {
   readonly causeEventId: string;
   /** How long the chain of envelopes up to that one is. */
   readonly causeDepth: number;
+  /** The operator's command that ends with this call. */
+  readonly commandId?: string;
+  readonly replay?: ReplayOrigin;
 }
 
 /** What a service is given, fixed when the step commits. */
@@ -143,6 +152,12 @@ export interface EffectCall {
   readonly context: JsonObject;
   /** Only for XState machines. */
   readonly actor?: ActorCall;
+  /** Failed attempts of a saga step before this call; the service's `attempt` continues from them. */
+  readonly earlierAttempts?: number;
+  /** Of a saga's compensation: the idempotency key of the step's call. */
+  readonly stepIdempotencyKey?: string;
+  /** Of a compensation that the replay of a dead letter runs as a side effect: that dead letter. */
+  readonly replays?: { readonly workKey: string };
   /** The trace of the envelope that led here, as W3C `traceparent`; what the result leads to is part of it. */
   readonly traceparent?: string;
 }

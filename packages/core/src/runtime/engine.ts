@@ -149,6 +149,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     env,
     prepareCharts,
     store: stores.effects,
+    lanes: stores.lanes,
     intake: stores.intake,
     logger,
     concurrency: options.effectConcurrency ?? DEFAULT_EFFECT_CONCURRENCY,

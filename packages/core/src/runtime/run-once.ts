@@ -164,6 +164,7 @@ function createRoundContext(
     env: parts.env,
     prepareCharts: parts.prepareCharts,
     store: stores.effects,
+    lanes: stores.lanes,
     intake: stores.intake,
     logger,
     concurrency,

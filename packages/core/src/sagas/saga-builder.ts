@@ -3,10 +3,11 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { buildSagaChart } from "./saga-chart.ts";
 import { sagaLogic } from "./saga-logic.ts";
-import { checkStageNames, type SagaStage, type SagaWaitOptions, waitStage } from "./saga-stage.ts";
+import { checkStageNames, compensationsOf, type SagaStage, waitStage } from "./saga-stage.ts";
 import {
   checkEventName,
   checkIdentifier,
+  checkSharedCompensation,
   checkText,
   declareStep,
   type SagaStep,
@@ -16,9 +17,11 @@ import type {
   Merged,
   SagaContext,
   SagaEvent,
+  StepOptions,
   Stored,
-  TypedStepOptions,
+  TypedWaitOptions,
 } from "./saga-types.ts";
+import { unknownOptionsOf } from "./unknown-options.ts";
 
 /** Settings of a saga as a whole. */
 export interface SagaOptions {
@@ -57,7 +60,7 @@ export interface SagaBuilder<
    */
   step<Name extends string, Result = unknown>(
     name: Name,
-    options: TypedStepOptions<Input, Results, Name, Result>,
+    options: StepOptions<Input, Results, Name, Result>,
   ): SagaBuilder<Input, Event, Merged<Results & { readonly [Key in Name]: Stored<Result> }>>;
   /**
    * Add steps that run at the same time. The saga waits for all of them, even after one has failed, and then compensates exactly
@@ -68,12 +71,7 @@ export interface SagaBuilder<
   parallel<Branches extends Record<string, unknown>>(
     name: string,
     steps: {
-      readonly [Name in keyof Branches]: TypedStepOptions<
-        Input,
-        Results,
-        Name & string,
-        Branches[Name]
-      >;
+      readonly [Name in keyof Branches]: StepOptions<Input, Results, Name & string, Branches[Name]>;
     },
   ): SagaBuilder<
     Input,
@@ -87,7 +85,12 @@ export interface SagaBuilder<
    */
   waitFor<Name extends string, Type extends Event["type"]>(
     name: Name,
-    options: SagaWaitOptions<Type, Event["type"]>,
+    options: TypedWaitOptions<
+      Input,
+      Results & { readonly [Key in Name]: DataOf<Event, NoInfer<Type>> },
+      Type,
+      Event["type"]
+    >,
   ): SagaBuilder<Input, Event, Merged<Results & { readonly [Key in Name]: DataOf<Event, Type> }>>;
   /**
    * Side-effect actions to run once the saga has failed and compensation is complete.
@@ -113,7 +116,8 @@ export interface SagaBuilder<
   readonly steps: readonly SagaStep[];
 }
 
-type AnyStepOptions = TypedStepOptions<unknown, unknown, string, unknown>;
+type AnyStepOptions = StepOptions<unknown, unknown, string, unknown>;
+type AnyWaitOptions = TypedWaitOptions<unknown, unknown, string, string>;
 
 /**
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
@@ -134,6 +138,7 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
   const stages: SagaStage[] = [];
   const onFailure: string[] = [];
   const functions: Record<string, Service> = {};
+  const warnings: string[] = [];
   const allSteps = (): SagaStep[] => stages.flatMap(({ steps }) => steps);
 
   const add = (
@@ -143,32 +148,31 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
   ) => {
     const steps: SagaStep[] = [];
     const services: Record<string, Service> = {};
-    const nameOf = <Code>(code: Code, service: string) => {
-      if (typeof code !== "function") return code as Exclude<Code, CallableFunction>;
-      services[service] = code as Service;
-      return service;
-    };
     for (const [step, { invoke, compensate, ...options }] of Object.entries(given)) {
       const named = {
-        invoke: nameOf(invoke, step),
-        compensate: nameOf(compensate, `compensate_${step}`),
+        invoke: nameOf(invoke, step, services),
+        compensate: nameOf(compensate, `compensate_${step}`, services),
       };
+      warnings.push(...unknownOptionsOf(name, "step", step, options));
       steps.push(declareStep(step, { ...options, ...named }, [...allSteps(), ...steps]));
     }
     if (steps.length === 0)
       throw new InvalidSagaError(`parallel step '${stageName}' needs at least one step`);
-    push({ kind, name: stageName, steps } as SagaStage);
+    return push({ kind, name: stageName, steps } as SagaStage, services);
+  };
+  const push = (stage: SagaStage, services: Record<string, Service>) => {
+    checkStageNames(stage, stages);
+    const compensations = compensationsOf([...stages, stage]);
+    for (const own of compensationsOf([stage])) checkSharedCompensation(own, compensations);
+    stages.push(stage);
     Object.assign(functions, services);
     return builder;
-  };
-  const push = (stage: SagaStage): void => {
-    checkStageNames(stage, stages);
-    stages.push(stage);
   };
   const logic = (): MachineLogic => ({
     ...sagaLogic(stages),
     ...(startEvent === undefined ? {} : { startEvent }),
     ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
+    ...(warnings.length === 0 ? {} : { warnings: [...warnings] }),
   });
 
   const builder = {
@@ -178,9 +182,11 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
     },
     parallel: (stageName: string, steps: Record<string, AnyStepOptions>) =>
       add("parallel", stageName, steps),
-    waitFor(stepName: string, options: SagaWaitOptions) {
-      push(waitStage(stepName, options));
-      return builder;
+    waitFor(stepName: string, { compensate, ...options }: AnyWaitOptions) {
+      const services: Record<string, Service> = {};
+      const named = { compensate: nameOf(compensate, `compensate_${stepName}`, services) };
+      warnings.push(...unknownOptionsOf(name, "wait", stepName, options));
+      return push(waitStage(stepName, { ...options, ...named }), services);
     },
     onFailure(...actions: readonly string[]) {
       for (const action of actions) checkText("onFailure", action);
@@ -205,4 +211,15 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
     },
   } as unknown as SagaBuilder<Input, Event>;
   return builder;
+}
+
+/** The name of a service: as given, or the one that a function is registered under in `services`. */
+function nameOf<Code>(
+  code: Code,
+  service: string,
+  services: Record<string, Service>,
+): Exclude<Code, CallableFunction> | string {
+  if (typeof code !== "function") return code as Exclude<Code, CallableFunction>;
+  services[service] = code as Service;
+  return service;
 }

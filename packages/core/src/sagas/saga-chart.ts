@@ -1,5 +1,5 @@
 import type { JsonObject } from "../kernel/json.ts";
-import type { SagaStage } from "./saga-stage.ts";
+import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
 import { attemptField, retryingState, retryPrefix, type SagaStep } from "./saga-step.ts";
 
 /** All that a saga declares. */
@@ -11,12 +11,9 @@ export interface SagaDeclaration {
   readonly onFailure: readonly string[];
 }
 
-/** A step that can be undone. */
-type CompensableStep = SagaStep & { readonly compensate: string };
-
 /** Write a saga as a chart: plain JSON, a new one each time. */
 export function buildSagaChart(saga: SagaDeclaration): JsonObject {
-  const compensable = stepsOf(saga.stages).filter(isCompensable).reverse();
+  const compensable = compensationsOf(saga.stages).reverse();
   const awaited = saga.stages.flatMap((stage) =>
     stage.kind === "wait" ? [stage.event, stage.rejectEvent ?? []].flat() : [],
   );
@@ -46,10 +43,6 @@ export function buildSagaChart(saga: SagaDeclaration): JsonObject {
       compensationFailed: { type: "final", tags: ["dead-letter", "publish"] },
     },
   };
-}
-
-function isCompensable(step: SagaStep): step is CompensableStep {
-  return step.compensate !== undefined;
 }
 
 function stepsOf(stages: readonly SagaStage[]): SagaStep[] {
@@ -94,7 +87,9 @@ function stageStates(saga: SagaDeclaration, stage: SagaStage, at: number): JsonO
   const next = saga.stages[at + 1];
   const within = `#${saga.name}.steps.`;
   const succeeded = next === undefined ? `#${saga.name}.completed` : within + next.name;
-  const failed = giveUpTarget(saga, stage.kind === "parallel" ? at + 1 : at);
+  const undoesItself =
+    stage.kind === "parallel" || compensationsOf([stage])[0]?.compensateOnFailure;
+  const failed = giveUpTarget(saga, undoesItself ? at + 1 : at);
   if (stage.kind === "wait") return { [stage.name]: waitState(saga, stage, { succeeded, failed }) };
   if (stage.kind === "parallel")
     return { [stage.name]: parallelState(saga, stage, { succeeded, failed }) };
@@ -214,15 +209,15 @@ function retryState(step: SagaStep, { state, failed }: StepPlace): JsonObject {
   };
 }
 
-/** Compensation starts at the latest step of the stages before `at` that can be undone; a failed step is not undone. */
+/** Compensation starts at the latest step of the stages before `at` that can be undone. */
 function giveUpTarget(saga: SagaDeclaration, at: number): string {
-  const latest = stepsOf(saga.stages.slice(0, at)).findLast(isCompensable);
+  const latest = compensationsOf(saga.stages.slice(0, at)).at(-1);
   return `#${saga.name}.${latest === undefined ? "failed" : `compensating.${latest.name}`}`;
 }
 
 function compensationStates(
   saga: SagaDeclaration,
-  latestFirst: readonly CompensableStep[],
+  latestFirst: readonly Compensable[],
 ): JsonObject {
   const states = latestFirst.map((step, at) => {
     const next = latestFirst[at + 1];
@@ -233,8 +228,8 @@ function compensationStates(
 
 function compensationState(
   saga: SagaDeclaration,
-  step: CompensableStep,
-  next: CompensableStep | undefined,
+  step: Compensable,
+  next: Compensable | undefined,
 ): JsonObject {
   const target = `#${saga.name}.${next === undefined ? "failed" : `compensating.${next.name}`}`;
   const mayHaveFailed = saga.stages.some(
@@ -242,7 +237,8 @@ function compensationState(
   );
   const guard = { type: "sagaAnyFailed", params: { steps: [step.name] } };
   return {
-    ...(mayHaveFailed ? { always: { guard, target } } : {}),
+    ...(mayHaveFailed && !step.compensateOnFailure ? { always: { guard, target } } : {}),
+    ...(step.compensateOnFailure ? { meta: { compensateOnFailure: true } } : {}),
     invoke: {
       id: `compensate_${step.name}`,
       src: step.compensate,

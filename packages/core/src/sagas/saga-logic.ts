@@ -2,7 +2,7 @@ import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { vouchPure } from "../charts/pure-logic.ts";
 import { retryLogic } from "./retry-logic.ts";
-import type { SagaStage } from "./saga-stage.ts";
+import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
 import { attemptField, retryPrefix, type SagaStep } from "./saga-step.ts";
 import type { SagaFailure } from "./saga-types.ts";
 
@@ -33,14 +33,14 @@ export function sagaLogic(stages: readonly SagaStage[]): MachineLogic {
       ? []
       : retryLogic(step.retry, { prefix: retryPrefix(step), counter: attemptField(step) }),
   );
+  const compensations = compensationsOf(stages);
   const undoing = Object.fromEntries(
-    steps.flatMap(({ compensate, compensateRetry }) =>
-      compensate === undefined || compensateRetry === undefined
-        ? []
-        : [[compensate, compensateRetry] as const],
+    compensations.flatMap(({ compensate, compensateRetry }) =>
+      compensateRetry === undefined ? [] : [[compensate, compensateRetry] as const],
     ),
   );
-  const timeouts = timeoutsOf(steps);
+  const timeouts = timeoutsOf(steps, compensations);
+  const keyPerAttempt = steps.filter((step) => step.keyPerAttempt).map(({ name }) => name);
   const waitSteps = stages.filter(({ kind }) => kind === "wait").map(({ name }) => name);
   const fail = (args: LogicArgs, params: FailParams) =>
     recordFailure(args, params, waitSteps.includes(params.step));
@@ -74,12 +74,19 @@ export function sagaLogic(stages: readonly SagaStage[]): MachineLogic {
     waits: Object.assign({}, ...retries.map(({ waits }) => waits)),
     ...(Object.keys(undoing).length === 0 ? {} : { retries: undoing }),
     ...(Object.keys(timeouts).length === 0 ? {} : { timeouts }),
+    ...(keyPerAttempt.length === 0 ? {} : { keyPerAttempt }),
   };
 }
 
 /** By service: the limit of its most patient step, and some more. */
-function timeoutsOf(steps: readonly SagaStep[]): Readonly<Record<string, number>> {
+function timeoutsOf(
+  steps: readonly SagaStep[],
+  compensations: readonly Compensable[],
+): Readonly<Record<string, number>> {
   const timeouts: Record<string, number> = {};
+  for (const { compensate, compensateTimeoutMs } of compensations) {
+    if (compensateTimeoutMs !== undefined) timeouts[compensate] = compensateTimeoutMs;
+  }
   for (const { invoke, timeoutMs } of steps) {
     if (timeoutMs === undefined) continue;
     timeouts[invoke] = Math.max(timeouts[invoke] ?? 0, timeoutMs + CALL_MARGIN_MS);
@@ -97,9 +104,9 @@ function recordFailure({ event }: LogicArgs, { step, reason }: FailParams, isWai
   const late = isWait ? "timed out waiting for its event" : "did not answer in time";
   const timedOut = { name: "TimeoutError", message: `step '${step}' ${late}` };
   const rejected = { name: "Rejected", message: `step '${step}' received '${event.type}'` };
-  const { name, message } =
+  const { name, message, code } =
     reason === "timeout" ? timedOut : reason === "rejected" ? rejected : event.error;
-  return { error: { step, reason, type: name, message } };
+  return { error: { step, reason, type: name, message, ...(code === undefined ? {} : { code }) } };
 }
 
 function recordEvent({ context, event }: LogicArgs, params: StepParams) {

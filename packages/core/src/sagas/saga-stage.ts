@@ -1,8 +1,11 @@
 import { InvalidSagaError } from "./errors.ts";
 import {
+  type Compensation,
+  type CompensationOptions,
   checkEventName,
   checkIdentifier,
   checkTimeout,
+  declareCompensation,
   retryingState,
   type SagaStep,
 } from "./saga-step.ts";
@@ -25,19 +28,33 @@ export type SagaStage =
       readonly kind: "wait";
       readonly name: string;
       readonly steps: readonly [];
+      readonly compensation: Compensation;
     } & SagaWaitOptions);
 
 /** @throws {InvalidSagaError} if an option is refused */
 export function waitStage(
   name: string,
-  { event, rejectEvent, timeoutMs }: SagaWaitOptions,
+  { event, rejectEvent, timeoutMs, ...options }: SagaWaitOptions & CompensationOptions,
 ): SagaStage {
   checkEventName("event", event);
   if (rejectEvent !== undefined) checkEventName("rejectEvent", rejectEvent);
   if (event === rejectEvent)
     throw new InvalidSagaError(`step '${name}' has '${event}' as both event and rejectEvent`);
   checkTimeout(timeoutMs);
-  return { kind: "wait", name, steps: [], event, rejectEvent, timeoutMs };
+  const compensation = declareCompensation(name, { ...options, compensateOnFailure: false });
+  return { kind: "wait", name, steps: [], event, rejectEvent, timeoutMs, compensation };
+}
+
+/** A step or wait that can be compensated. */
+export type Compensable = Compensation & { readonly compensate: string };
+
+/** The compensations of these stages, in the order of their steps. */
+export function compensationsOf(stages: readonly SagaStage[]): Compensable[] {
+  return stages
+    .flatMap((stage): readonly Compensation[] =>
+      stage.kind === "wait" ? [stage.compensation] : stage.steps,
+    )
+    .filter((step): step is Compensable => step.compensate !== undefined);
 }
 
 /** @throws {InvalidSagaError} if a stage would share a state name or a result name with one before it */

@@ -9,17 +9,21 @@ export interface SagaStepOptions {
   /** Name of the service that compensates this step when a later step fails permanently. */
   readonly compensate?: string | null;
   /**
-   * The step fails after this; a later result of the call is ignored. The call gets at least as long, unless the machine's
-   * `services` set a shorter timeout.
+   * The attempt fails after this, with an unknown outcome. The call gets at least as long, unless the machine's `services` set
+   * a shorter timeout.
    */
   readonly timeoutMs?: number;
-  /** Retry policy for the step before the saga compensates. Each attempt is visible in the chart. */
+  /** Retry policy for the step before the saga compensates. The attempts share one idempotency key, and each is visible in the chart. */
   readonly retry?: RetryPolicy;
+  /** Give each attempt its own idempotency key, for a service that answers a repeated key with the same failure. */
+  readonly keyPerAttempt?: boolean;
   /**
    * Retry policy for the compensation before the saga ends in `compensationFailed`. The engine applies it without changing
    * the chart, and resets the attempts whenever the instance is resumed. The machine's `services` setting takes precedence.
    */
   readonly compensateRetry?: RetryPolicy;
+  /** An attempt of the compensation fails after this; default 30,000. The machine's `services` setting takes precedence. */
+  readonly compensateTimeoutMs?: number;
 }
 
 /** One declared step. */
@@ -29,8 +33,22 @@ export interface SagaStep {
   readonly compensate?: string;
   readonly timeoutMs?: number;
   readonly retry?: RetryPolicy;
+  readonly keyPerAttempt?: true;
   readonly compensateRetry?: RetryPolicy;
+  readonly compensateTimeoutMs?: number;
 }
+
+/** The compensation of a step or wait. */
+export type Compensation = Pick<
+  SagaStep,
+  "name" | "compensate" | "compensateRetry" | "compensateTimeoutMs"
+> & { readonly compensateOnFailure?: true };
+
+/** The options that declare a {@link Compensation}. */
+export type CompensationOptions = Pick<
+  SagaStepOptions,
+  "compensate" | "compensateRetry" | "compensateTimeoutMs"
+> & { readonly compensateOnFailure?: boolean };
 
 const IDENTIFIER = /^[\p{ID_Start}_][\p{ID_Continue}]*$/u;
 
@@ -67,35 +85,68 @@ export function checkEventName(option: string, name: unknown): void {
  */
 export function declareStep(
   name: string,
-  options: SagaStepOptions,
+  options: SagaStepOptions & CompensationOptions,
   before: readonly SagaStep[],
 ): SagaStep {
   checkIdentifier("step", name);
-  const { invoke, compensate, timeoutMs, retry, compensateRetry } = options;
+  const { invoke, timeoutMs, retry, keyPerAttempt } = options;
   checkText("invoke", invoke);
-  if (compensate !== undefined && compensate !== null) checkText("compensate", compensate);
   checkTimeout(timeoutMs);
   checkPolicy("retry", retry);
-  checkPolicy("compensateRetry", compensateRetry);
-  if (compensateRetry !== undefined && typeof compensate !== "string") {
-    throw new InvalidSagaError(`step '${name}' has a compensateRetry, but no compensate`);
-  }
+  checkFlag("keyPerAttempt", keyPerAttempt);
   const step = Object.freeze({
-    name,
+    ...declareCompensation(name, options),
     invoke,
-    ...(typeof compensate === "string" ? { compensate } : {}),
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
     ...(retry === undefined ? {} : { retry }),
-    ...(compensateRetry === undefined ? {} : { compensateRetry }),
+    ...(keyPerAttempt ? { keyPerAttempt } : {}),
   });
   checkCollisions(step, before);
   return step;
 }
 
+/** @throws {InvalidSagaError} if an option is invalid, or needs a `compensate` that is missing */
+export function declareCompensation(name: string, options: CompensationOptions): Compensation {
+  const { compensate, compensateRetry, compensateTimeoutMs, compensateOnFailure } = options;
+  checkPolicy("compensateRetry", compensateRetry);
+  checkTimeout(compensateTimeoutMs, "compensateTimeoutMs");
+  checkFlag("compensateOnFailure", compensateOnFailure);
+  const settings = {
+    ...(compensateRetry === undefined ? {} : { compensateRetry }),
+    ...(compensateTimeoutMs === undefined ? {} : { compensateTimeoutMs }),
+    ...(compensateOnFailure ? { compensateOnFailure } : {}),
+  };
+  if (compensate !== undefined && compensate !== null) {
+    checkText("compensate", compensate);
+    return { name, compensate, ...settings };
+  }
+  const [orphan] = Object.keys(settings);
+  if (orphan === undefined) return { name };
+  throw new InvalidSagaError(`step '${name}' has a ${orphan}, but no compensate`);
+}
+
+/** @throws {InvalidSagaError} if two steps share a compensation service but not its policies, which are set per service */
+export function checkSharedCompensation(step: Compensation, before: readonly Compensation[]): void {
+  for (const other of before.filter(({ compensate }) => compensate === step.compensate)) {
+    const option = (["compensateRetry", "compensateTimeoutMs"] as const).find(
+      (name) => step[name] !== other[name],
+    );
+    if (option === undefined) continue;
+    throw new InvalidSagaError(
+      `steps '${other.name}' and '${step.name}' both compensate with '${step.compensate}': give both the same ${option}`,
+    );
+  }
+}
+
 /** @throws {InvalidSagaError} unless it is absent or a positive integer */
-export function checkTimeout(timeoutMs: number | undefined): void {
+export function checkTimeout(timeoutMs: number | undefined, option = "timeoutMs"): void {
   if (timeoutMs === undefined || (Number.isInteger(timeoutMs) && timeoutMs > 0)) return;
-  throw new InvalidSagaError(`timeoutMs must be a positive integer, got ${quoted(timeoutMs)}`);
+  throw new InvalidSagaError(`${option} must be a positive integer, got ${quoted(timeoutMs)}`);
+}
+
+function checkFlag(option: string, flag: unknown): void {
+  if (flag === undefined || typeof flag === "boolean") return;
+  throw new InvalidSagaError(`${option} must be true or false, got ${quoted(flag)}`);
 }
 
 function checkPolicy(option: string, policy: unknown): void {
@@ -116,11 +167,6 @@ function checkCollisions(step: SagaStep, before: readonly SagaStep[]): void {
           `step '${one.name}' collides with the retry state of step '${two.name}'`,
         );
       }
-    }
-    if (step.compensate === other.compensate && step.compensateRetry !== other.compensateRetry) {
-      throw new InvalidSagaError(
-        `steps '${other.name}' and '${step.name}' both compensate with '${step.compensate}': give both the same compensateRetry`,
-      );
     }
     const haveRetry = step.retry !== undefined && other.retry !== undefined;
     if (haveRetry && retryPrefix(step) === retryPrefix(other)) {
@@ -144,7 +190,7 @@ export function retryPrefix({ name }: SagaStep): string {
 }
 
 /** Context field that counts the failures of a step. */
-export function attemptField({ name }: SagaStep): string {
+export function attemptField({ name }: Pick<SagaStep, "name">): string {
   return `attempt_${name}`;
 }
 

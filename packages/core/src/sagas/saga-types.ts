@@ -1,5 +1,6 @@
 import type { ServiceCall } from "../charts/logic.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import type { SagaWaitOptions } from "./saga-stage.ts";
 import type { SagaStepOptions } from "./saga-step.ts";
 
 /** An event as a client sends it. */
@@ -10,10 +11,12 @@ export interface SagaEvent {
 /** Why a step failed. */
 export interface SagaFailure {
   readonly step: string;
-  readonly reason: "error" | "timeout" | "rejected" | "compensation";
+  readonly reason: "error" | "timeout" | "rejected" | "compensation" | "cancelled";
   /** The error's name. */
   readonly type: string;
   readonly message: string;
+  /** The error's `code`, if it has one. */
+  readonly code?: string;
 }
 
 /** The context of a saga. */
@@ -23,6 +26,8 @@ export interface SagaContext<Input, Results> {
   readonly results: Results;
   readonly compensated: readonly string[];
   readonly error: SagaFailure | null;
+  /** Set once the saga has accepted a cancellation, with the step that it was at. */
+  readonly cancellation?: { readonly step: string; readonly reason?: string };
 }
 
 /** The arguments of a step's function; `context.results` holds the results of earlier steps. */
@@ -62,6 +67,36 @@ export interface TypedStepOptions<Input, Results, Name extends string, Result>
     | ((
         call: SagaCall<Input, Results & { readonly [Key in Name]: Stored<NoInfer<Result>> }>,
       ) => Promise<unknown>);
+  readonly compensateOnFailure?: false;
+}
+
+/** A step that is compensated even when it has failed. */
+export interface AlwaysCompensatedStepOptions<Input, Results, Name extends string, Result>
+  extends Omit<
+    TypedStepOptions<Input, Results, Name, Result>,
+    "compensate" | "compensateOnFailure"
+  > {
+  /** Compensate this step too when it fails or times out, instead of creating a dead letter for an unknown outcome. */
+  readonly compensateOnFailure: true;
+  /** The step's own result is absent if it failed: find what to undo by `stepIdempotencyKey`. */
+  readonly compensate:
+    | string
+    | ((
+        call: SagaCall<Input, Results & { readonly [Key in Name]?: Stored<NoInfer<Result>> }>,
+      ) => Promise<unknown>);
+}
+
+/** The options of a step that calls a service. */
+export type StepOptions<Input, Results, Name extends string, Result> =
+  | TypedStepOptions<Input, Results, Name, Result>
+  | AlwaysCompensatedStepOptions<Input, Results, Name, Result>;
+
+/** A wait, and how to undo what its event stands for, such as a payment. */
+export interface TypedWaitOptions<Input, Results, Type extends string, Rejection extends string>
+  extends SagaWaitOptions<Type, Rejection>,
+    Pick<SagaStepOptions, "compensateRetry" | "compensateTimeoutMs"> {
+  /** Runs if the event was received and the saga then fails or is cancelled. A function is registered as `compensate_<step>`. */
+  readonly compensate?: string | null | ((call: SagaCall<Input, Results>) => Promise<unknown>);
 }
 
 /** Makes an intersection read as one object. */

@@ -1,3 +1,4 @@
+import { UNUSED_EVENT_SOURCE } from "../../envelope/event-names.ts";
 import { dedupKeyOf } from "../../inbox/dedup-key.ts";
 import { inboxScope } from "../../inbox/scope.ts";
 import type { MachineCatalog } from "../machine-runtime.ts";
@@ -11,7 +12,10 @@ export function dedupOf(
 ): Dedup {
   if (decoded.kind === "corrupt") return { kind: "never" };
   const lookup = machines.current(lane.machineId);
-  const rule = lookup.kind === "found" ? lookup.runtime.definition.dedupKey : undefined;
+  // A key taken from the data would find the receipt of the event that was deferred.
+  const isUnused = decoded.envelope.source === UNUSED_EVENT_SOURCE;
+  const rule =
+    lookup.kind === "found" && !isUnused ? lookup.runtime.definition.dedupKey : undefined;
   try {
     const key = dedupKeyOf(rule ?? "id", decoded.envelope);
     if (key === undefined) return { kind: "never" };

@@ -1,7 +1,9 @@
-import { buildLetter } from "../../dead-letters/build-letter.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
+import { endsCancelled } from "../../instances/cancel-saga.ts";
+import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
+import type { JsonValue } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import type {
   EffectWrite,
@@ -16,7 +18,11 @@ import type { MachineRuntime } from "../machine-runtime.ts";
 import { phaseOf } from "../phase.ts";
 import { DEPTH_EXTENSION } from "./causation-depth.ts";
 import { idempotencyKeyOf } from "./idempotency-key.ts";
+import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import { type CallFacts, lineageOf, trackCalls } from "./saga-calls.ts";
+import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
+import { unusedEventLetters } from "./unused-events.ts";
 
 /** Why a step is taken: for the history row and the causation of what it publishes. */
 export interface StepCause {
@@ -34,6 +40,8 @@ export interface StepCause {
   readonly errors?: readonly ErrorRecord[];
 }
 
+type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> & Omit<CallFacts, "revision">;
+
 /** Everything to be written for a step that was taken. */
 export function buildStepCommit(
   env: PlanEnvironment,
@@ -43,10 +51,14 @@ export function buildStepCommit(
   step: StepResult,
   cause: StepCause,
   settlements: readonly Settlement[],
-  { receipt, audit = [] }: Partial<Pick<StepCommit, "receipt" | "audit">> = {},
+  { receipt, audit = [], unconfirmed, repeatedRefs }: StepExtras = {},
 ): StepCommit {
-  const written = instanceWrite(runtime, instance, step, cause);
-  const { revision, phase } = written;
+  const revision = (instance?.revision ?? 0) + 1;
+  const facts = { revision, unconfirmed, repeatedRefs };
+  const { snapshot, abandoned } = trackCalls(runtime, instance, step, facts);
+  const written = instanceWrite(runtime, instance, step, snapshot, cause);
+  const { phase, states, correlationId } = written;
+  const position = { subject, revision, states, snapshot, correlationId };
   return {
     machineId: runtime.machineId,
     subject,
@@ -63,13 +75,11 @@ export function buildStepCommit(
       entered: step.entered,
       states: step.states,
       phase,
-      snapshot: step.snapshot,
+      snapshot,
     },
     previousSnapshot: instance?.snapshot,
     events: eventsOf(env, runtime, subject, revision, step, cause),
-    effects: step.effects.map((effect) =>
-      effectWrite(runtime, subject, revision, step, effect, cause),
-    ),
+    effects: step.effects.map((effect) => effectWrite(runtime, position, step, effect, cause)),
     cancelledEffects: step.stoppedEffects,
     timers: step.timers.map((timer) => ({
       revision,
@@ -79,7 +89,13 @@ export function buildStepCommit(
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     })),
     cancelledTimers: step.stoppedTimers,
-    deadLetters: stateLetters(env, runtime, subject, revision, step, cause),
+    deadLetters: [
+      ...abandoned.map((call) =>
+        unknownOutcomeLetter(env, runtime, position, call, cause.causeEventId),
+      ),
+      ...leftoverLetters(env, runtime, position, step),
+      ...stateLetters(env, runtime, position, step, cause),
+    ],
     audit,
   };
 }
@@ -88,29 +104,32 @@ function instanceWrite(
   runtime: MachineRuntime,
   instance: InstanceRecord | undefined,
   step: StepResult,
+  snapshot: JsonValue,
   cause: StepCause,
 ): InstanceWrite {
   const expectedRevision = instance?.revision ?? 0;
+  const isCancelled = endsCancelled(runtime.compiled, step);
   return {
     expectedRevision,
     revision: expectedRevision + 1,
     chartId: runtime.chartId,
-    status: step.status,
-    phase: phaseOf(step, instance?.phase),
+    status: isCancelled ? "cancelled" : step.status,
+    phase: isCancelled ? "cancelled" : phaseOf(step, instance?.phase),
     states: step.states,
-    snapshot: step.snapshot,
+    snapshot,
     correlationId: instance?.correlationId ?? cause.correlationId,
   };
 }
 
 function effectWrite(
-  { machineId, definition }: MachineRuntime,
-  subject: string,
-  revision: number,
+  runtime: MachineRuntime,
+  { subject, revision, snapshot }: LetterPosition,
   step: StepResult,
   effect: StepResult["effects"][number],
   cause: StepCause,
 ): EffectWrite {
+  const { machineId, definition } = runtime;
+  const { keyRevision, earlierAttempts, compensates } = lineageOf(runtime, snapshot, effect.ref);
   return {
     revision,
     ref: effect.ref,
@@ -122,10 +141,21 @@ function effectWrite(
       event: effect.event,
       context: effect.context ?? step.context,
       ...(effect.actor === undefined ? {} : { actor: effect.actor }),
+      ...(earlierAttempts === undefined ? {} : { earlierAttempts }),
+      ...(compensates?.revision === undefined
+        ? {}
+        : {
+            stepIdempotencyKey: idempotencyKeyOf(
+              machineId,
+              subject,
+              compensates.step,
+              compensates.revision,
+            ),
+          }),
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },
     ...(definition.services?.[effect.src]?.concurrency === undefined ? {} : { isQueued: true }),
-    idempotencyKey: idempotencyKeyOf(machineId, subject, effect.ref, revision),
+    idempotencyKey: idempotencyKeyOf(machineId, subject, effect.ref, keyRevision ?? revision),
     causeEventId: cause.causeEventId,
     causeDepth: cause.causeDepth,
   };
@@ -162,41 +192,36 @@ function eventsOf(
   }));
 }
 
+function leftoverLetters(
+  env: PlanEnvironment,
+  runtime: MachineRuntime,
+  position: LetterPosition,
+  { status, states, snapshot }: StepResult,
+): StepCommit["deadLetters"] {
+  const events = status === "active" ? [] : deferredEventsOf(snapshot);
+  if (events.length === 0) return [];
+  const why = `the instance ended in '${states.join("', '")}'`;
+  return unusedEventLetters(env, runtime, position, events, why);
+}
+
 function stateLetters(
   env: PlanEnvironment,
   runtime: MachineRuntime,
-  subject: string,
-  revision: number,
+  position: LetterPosition,
   step: StepResult,
   cause: StepCause,
 ): StepCommit["deadLetters"] {
-  const state = step.entered.find((path) => runtime.deadLetterStates.has(path));
-  if (state === undefined) return [];
-  const letter = buildLetter(
-    {
-      project: env.project,
-      consumer: runtime.machineId,
-      workKey: `state:${runtime.machineId}/${subject}/${revision}`,
-      source: "state",
-      reason: "dead_letter_state",
-      machine: {
-        machineId: runtime.machineId,
-        chartId: runtime.chartId,
-        version: runtime.version,
-        structureHash: runtime.compiled.structureHash,
-      },
-      subject,
-      revision,
-      states: step.states,
-      snapshot: step.snapshot,
-      eventType: cause.event,
-      envelopeId: cause.causeEventId,
-      correlationId: cause.correlationId,
-      attempts: cause.errors?.length ?? 0,
-      errors: cause.errors ?? [],
-    },
-    env.newId(),
-    env.capture,
-  );
+  if (!step.entered.some((path) => runtime.deadLetterStates.has(path))) return [];
+  const letter = instanceLetter(env, runtime, {
+    ...position,
+    workKey: `state:${runtime.machineId}/${position.subject}/${position.revision}`,
+    source: "state",
+    reason: "dead_letter_state",
+    eventType: cause.event,
+    envelopeId: cause.causeEventId,
+    correlationId: cause.correlationId,
+    attempts: cause.errors?.length ?? 0,
+    errors: cause.errors ?? [],
+  });
   return [letter];
 }

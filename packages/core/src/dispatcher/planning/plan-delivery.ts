@@ -1,12 +1,16 @@
 import { roundedDataOf } from "../../envelope/data-text.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
-import { START_EVENT } from "../../envelope/event-names.ts";
+import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
 import { fingerprintOf } from "../../inbox/fingerprint.ts";
 import { DEFAULT_RECEIPT_TTL_MS, matchReceipt, type Receipt } from "../../inbox/receipt.ts";
+import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
+import type { StepResult } from "../../instances/step-result.ts";
 import { parseExact } from "../../kernel/json-text.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { MISSING_KEY } from "../../projects/instance-key.ts";
+import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import {
   type DeliverySettlements,
   type DeliveryWork,
@@ -84,6 +88,9 @@ function planUnderstood(handling: Understood): Plan {
   if (address !== undefined && work.instance?.status !== "active") {
     return settledPlan("ignored", work, settlements);
   }
+  if (type === CANCEL_EVENT && isUndone(work.instance)) {
+    return settledPlan("ignored", work, settlements);
+  }
   if (dedup.kind === "failed") return failedPlan(handling, dedup.error);
   const fingerprint = fingerprintOf(mapped.event);
   const match = matchReceipt(work.receipt, fingerprint);
@@ -112,6 +119,12 @@ function settledPlan(
   return { outcome, commit: settleOnly(laneOfDelivery(work), done) };
 }
 
+/** Whether an instance has ended without a result and has nothing left to compensate. A terminated one has. */
+function isUndone(instance: InstanceRecord | undefined): boolean {
+  if (instance?.phase === "cancelled") return instance.states[0] === "failed";
+  return instance?.phase === "compensated";
+}
+
 /** A machine need not have a consumer for everything that it publishes. */
 function isOwnPublication({ machines }: PlanEnvironment, { source, machineid }: Envelope): boolean {
   return (
@@ -133,6 +146,13 @@ function processedPlan(handling: Understood, event: MachineEvent, fingerprint: s
   const { env, work, settlements, runtime, envelope } = handling;
   const { instance, delivery } = work;
   const step = takeStep(runtime.compiled, instance, event);
+  if (event.type === CANCEL_EVENT && isIgnoredCancel(runtime, step)) {
+    const where = step.states.join("', '");
+    const error = new Error(
+      `machine '${runtime.machineId}' has no transition on '${CANCEL_EVENT}' in '${where}', so it was not cancelled`,
+    );
+    return refusedPlan(handling, { reason: "unknown_event", error });
+  }
   const traceparent = work.traceparent ?? envelope.extensions.traceparent;
   const commit = buildStepCommit(
     env,
@@ -154,6 +174,12 @@ function processedPlan(handling: Understood, event: MachineEvent, fingerprint: s
     { receipt: receiptOf(handling, fingerprint, step.states) },
   );
   return { outcome: "processed", step, commit };
+}
+
+/** A saga ignores a cancellation only when it already compensates, or is about to. */
+function isIgnoredCancel({ compiled }: MachineRuntime, step: StepResult): boolean {
+  if (step.transitions.length > 0 || sagaOutlineOf(compiled) !== undefined) return false;
+  return deferredEventsOf(step.snapshot).at(-1)?.type !== CANCEL_EVENT;
 }
 
 function receiptOf(

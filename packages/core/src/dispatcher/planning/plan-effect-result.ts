@@ -1,17 +1,20 @@
-import { buildLetter } from "../../dead-letters/build-letter.ts";
 import { toErrorRecord } from "../../dead-letters/capture.ts";
-import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import type { DeadLetterReason, ErrorRecord } from "../../dead-letters/letter.ts";
 import { serviceDone, serviceFailed } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import { parseTagged } from "../../kernel/json-text.ts";
 import { isNonRetryable } from "../../kernel/non-retryable.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
+import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { type AuditEntry, type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import type { EffectOutcome } from "../batches/work.ts";
+import { UnstorableResultError } from "../errors.ts";
 import { handlesError, type MachineRuntime } from "../machine-runtime.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
+import { instanceLetter, positionOf } from "./instance-letter.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
@@ -75,28 +78,52 @@ function failedPlan(
 ): Plan {
   const { effect } = work;
   // A result that cannot be stored is not a failure of the call, so the chart must not compensate for it.
-  if (work.mustGiveUp || error instanceof NotDurableError || !handlesError(runtime, effect))
+  if (work.mustGiveUp || isUnstorable(error) || !handlesError(runtime, effect))
     return deadPlan(env, work, runtime, instance, error);
   const errors = [...effect.errors, effectError(env, effect, error)];
-  const { name, message } = errors[errors.length - 1] as ErrorRecord;
+  const { name, message, code } = errors[errors.length - 1] as ErrorRecord;
   const failed = serviceFailed(effect.ref, {
     name,
     message,
+    code,
     ...(isNonRetryable(error) ? { nonRetryable: true } : {}),
   });
   try {
     const event = effect.call.actor === undefined ? failed : { ...failed, thrown: error };
     const step = stepInstance(runtime.compiled, instance.snapshot, event);
     const cause = { ...causeOf(effect, instance, `error.platform.${effect.ref}`), errors };
-    const commit = buildStepCommit(env, runtime, effect.subject, instance, step, cause, [
+    const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
       ...concluded(effect, "processed"),
-    ]);
-    const audit = concludedAudit(effect, "processed");
-    return { outcome: "processed", step, commit: { ...commit, audit }, error: { name, message } };
+    ];
+    const commit = buildStepCommit(
+      env,
+      runtime,
+      effect.subject,
+      instance,
+      step,
+      cause,
+      settlements,
+      {
+        audit: concludedAudit(effect, "processed"),
+        unconfirmed: unconfirmedOf(effect, errors),
+      },
+    );
+    return { outcome: "processed", step, commit, error: { name, message } };
   } catch (stepError) {
     return deadPlan(env, work, runtime, instance, stepError);
   }
+}
+
+function isUnstorable(error: unknown): boolean {
+  return error instanceof NotDurableError || error instanceof UnstorableResultError;
+}
+
+/** Why a call that failed may have taken effect in one of its attempts; undefined if each was refused. */
+function unconfirmedOf({ ref, deaths }: EffectRecord, errors: readonly ErrorRecord[]) {
+  const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
+  if (lost !== undefined) return { ref, message: lost.message };
+  return deaths === 0 ? undefined : { ref, message: "a worker crashed during the call" };
 }
 
 /** A side-effect action moves nothing: it is done, or it is a letter. */
@@ -127,65 +154,73 @@ function deadPlan(
 ): Plan {
   const { effect } = work;
   const errors = [...effect.errors, effectError(env, effect, error)];
-  const letter = buildLetter(
-    {
-      project: env.project,
-      consumer: effect.machineId,
-      workKey: `effect:${effect.id}`,
-      source: "effect",
-      reason: "max_attempts",
-      machine: {
-        machineId: runtime.machineId,
-        chartId: runtime.chartId,
-        version: runtime.version,
-        structureHash: runtime.compiled.structureHash,
-      },
-      subject: effect.subject,
-      ...(instance
-        ? { revision: instance.revision, states: instance.states, snapshot: instance.snapshot }
-        : {}),
-      eventType: `${effect.kind}.${effect.src}`,
-      ...(work.causeEnvelope === undefined
-        ? {}
-        : { envelope: { text: work.causeEnvelope, wire: parseTagged(work.causeEnvelope) } }),
-      envelopeId: effect.causeEventId,
-      correlationId: instance?.correlationId ?? effect.causeEventId,
-      effectId: effect.id,
-      attempts: effect.attempts,
-      errors,
-    },
-    env.newId(),
-    env.capture,
-  );
+  const { replays } = effect.call;
+  const reason = deadReasonOf(effect, error);
+  const letter = instanceLetter(env, runtime, {
+    subject: effect.subject,
+    correlationId: effect.causeEventId,
+    ...(instance && positionOf(instance)),
+    // A compensation that fails is one more occurrence of the dead letter that was replayed.
+    workKey: replays?.workKey ?? `effect:${effect.id}`,
+    source: "effect",
+    reason,
+    eventType: `${effect.kind}.${effect.src}`,
+    ...(work.causeEnvelope === undefined
+      ? {}
+      : { envelope: { text: work.causeEnvelope, wire: parseTagged(work.causeEnvelope) } }),
+    envelopeId: effect.causeEventId,
+    effectId: effect.id,
+    attempts: effect.attempts,
+    errors,
+  });
+  const kind = replays === undefined ? "effect-dead" : "effect-failed";
   return {
     outcome: "dead_lettered",
-    reason: "max_attempts",
+    reason,
     error: errors.at(-1),
     commit: settleOnly(
       effect,
       [
-        { kind: "effect-dead", effectId: effect.id, token: effect.token, errors },
+        { kind, effectId: effect.id, token: effect.token, errors },
         ...concluded(effect, "dead_lettered"),
       ],
-      { deadLetters: [letter], audit: concludedAudit(effect, "dead_lettered") },
+      {
+        deadLetters: [letter],
+        audit: concludedAudit(effect, "dead_lettered"),
+        cancelledTimers: stepTimeoutsOf(runtime, effect),
+      },
     ),
   };
+}
+
+function deadReasonOf({ call }: EffectRecord, error: unknown): DeadLetterReason {
+  if (call.replays !== undefined) return "unknown_outcome";
+  return error instanceof UnstorableResultError ? "unstorable_result" : "max_attempts";
+}
+
+/** A saga step whose call is dead-lettered waits for an operator: its timeout would retry or abandon a call that has returned. */
+function stepTimeoutsOf({ compiled }: MachineRuntime, { ref }: EffectRecord): readonly string[] {
+  const step = sagaOutlineOf(compiled)?.steps.get(ref);
+  const timers = [...compiled.internals.timers];
+  return timers.filter(([, { state }]) => state === step?.state).map(([timer]) => timer);
 }
 
 function doneSettlements(effect: EffectRecord, output: JsonValue): readonly Settlement[] {
   return [
     { kind: "effect-done", effectId: effect.id, token: effect.token, output },
-    ...(effect.commandId === undefined
-      ? []
-      : [
-          {
-            kind: "letters-of-effect-resolved" as const,
-            effectId: effect.id,
-            resolution: resolutionOf(effect),
-          },
-        ]),
+    ...resolved(effect),
     ...concluded(effect, "processed"),
   ];
+}
+
+/** The success of a call that an operator asked for resolves its dead letter. */
+function resolved(effect: EffectRecord): readonly Settlement[] {
+  if (effect.commandId === undefined) return [];
+  const resolution = resolutionOf(effect);
+  const letterId = effect.call.replays === undefined ? undefined : effect.replay?.letterId;
+  return letterId === undefined
+    ? [{ kind: "letters-of-effect-resolved", effectId: effect.id, resolution }]
+    : [{ kind: "letter-resolved", letterId, resolution: "compensated" }];
 }
 
 /** The operator's command that had the call tried again ends with it. */
@@ -239,10 +274,12 @@ export function effectError(
   effect: EffectRecord,
   error: unknown,
 ): ErrorRecord {
-  return toErrorRecord(error, {
+  const record = toErrorRecord(error, {
     attempt: effect.attempts,
     at: env.clock.now(),
     source: effect.src,
     scrub: (text) => env.capture.scrub(text, effect.machineId, effect.call),
   });
+  const isUnknown = error instanceof UnstorableResultError || isOutcomeUnknown(error);
+  return isUnknown ? { ...record, outcomeUnknown: true } : record;
 }

@@ -43,7 +43,8 @@ export function toMachineEvent(
       error: new Error(`machine '${machine.machineId}' has no transition on '${type}'`),
     };
   }
-  return { kind: "event", event };
+  const mayDefer = machine.compiled.internals.deferrals.size > 0;
+  return { kind: "event", event: mayDefer ? { ...event, envelopeId: envelope.id } : event };
 }
 
 /** `done.*`, `error.*` and `after.*` are XState 4's names, which mean nothing special to a machine object. */

@@ -48,15 +48,24 @@ export function ownCauses(
   ];
 }
 
+/** Reasons of dead letters whose work did not fail: their error says what happened instead. */
+const SELF_EXPLAINING: readonly unknown[] = [
+  "unknown_outcome",
+  "unstorable_result",
+  "unused_event",
+];
+
 /** A dead letter as a clause. */
 export function letterCause(letter: LetterFacts): OwnCause {
   const { id, source, eventType, attempts, error } = letter;
+  const cause = { status: "blocked", root: `letter ${id}`, letterId: id } as const;
+  if (SELF_EXPLAINING.includes(letter.reason)) return { ...cause, clause: error };
   const what = source === "effect" ? eventType.replace(/^(invoke|action)\./, "") : eventType;
   const clause =
     source === "state"
       ? stateClause(letter)
       : `${source === "effect" ? what : `processing ${what || "a message"}`} ${failed(attempts, withoutStep(error))}`;
-  return { status: "blocked", clause, root: `letter ${id}`, letterId: id };
+  return { ...cause, clause };
 }
 
 /** A dead letter of a chart: a timer that ran out of attempts, or a state tagged `dead-letter`. */
@@ -84,6 +93,7 @@ function callCause(call: CallFacts, letters: readonly LetterFacts[]): OwnCause {
   const { id, src, isDead, attempts, error } = call;
   if (isDead) {
     const letter = letters.find(({ effectId }) => effectId === id);
+    if (letter?.reason === "unstorable_result") return letterCause(letter);
     const clause = `${src} ${failed(attempts, error ?? letter?.error)}`;
     return letter === undefined
       ? { status: "blocked", clause: `${clause} and is not being retried`, root: `call ${id}` }

@@ -74,8 +74,10 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
 
   const readOne = async (key: InstanceKey): Promise<InstanceReading> => {
     const instance = await instanceOf(key);
-    const blocks = ({ source, eventType, effectId = "", revision }: LetterRow): boolean => {
+    const blocks = ({ source, reason, eventType, effectId = "", revision }: LetterRow): boolean => {
       if (instance === undefined) return eventType === START_EVENT && pendingEvents(key) === 0;
+      if (reason === "unknown_outcome")
+        return ["compensated", "cancelled"].includes(instance.phase);
       if (source !== "effect") return source === "state" && revision === instance.revision;
       const effect = db.effects.get(effectId);
       return effect?.kind === "invoke" && effect.status === "dead";

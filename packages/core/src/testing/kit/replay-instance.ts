@@ -72,7 +72,7 @@ export async function replayInstance(
       event: recorded.event,
       states: step.states,
       context: step.context,
-      changes: diffContext(recorded.snapshot, step.snapshot),
+      changes: diffContext(withoutStepCalls(recorded.snapshot), step.snapshot),
     });
   }
   return steps;
@@ -93,6 +93,12 @@ export async function assertReplayConsistent(
   const paths = different.changes.map(({ path }) => path).join(", ");
   const place = { machineId, subject, revision: different.revision };
   throw new ReplayDiffersError(place, `'${different.event}' gives a different result: ${paths}`);
+}
+
+/** The planner adds a saga's calls to the snapshot after the step. */
+function withoutStepCalls(snapshot: JsonValue): JsonValue {
+  const { stepCalls: _calls, ...stepped } = snapshot as JsonObject;
+  return stepped;
 }
 
 /** What led to a recorded step, as the engine gave it to the chart; undefined where it gave it nothing. */

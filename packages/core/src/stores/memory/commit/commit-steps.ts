@@ -54,7 +54,8 @@ function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCo
   requireAll("timer", ofKind(all, "timer-fired"), (timer) => endFiredTimer(db, commit, timer));
   const finished = ofKind(all, "command-finished");
   requireAll("operator command", finished, (command) => finishCommand(db, command));
-  requireAll("operator command", again, (command) => noteCommandProgress(db, command));
+  const waiting = [...again, ...ofKind(all, "command-waits")];
+  requireAll("operator command", waiting, (command) => noteCommandProgress(db, command));
   for (const concluded of ofKind(all, "command-concluded")) concludeCommand(db, concluded);
   for (const letter of ofKind(all, "letter-resolved")) resolveLetter(db, letter);
   for (const resolved of ofKind(all, "letters-of-effect-resolved")) {

@@ -13,8 +13,11 @@ export function finishCommand(db: MemoryDatabase, finished: Of<"command-finished
 }
 
 /** A replayed call is on its way: the command stays open, shows what is known, and needs no lease, since the call has one. */
-export function noteCommandProgress(db: MemoryDatabase, again: Of<"effect-again">): boolean {
-  return update(db, again.commandId, { result: jsonCopy(again.progress) });
+export function noteCommandProgress(
+  db: MemoryDatabase,
+  { commandId, progress }: Of<"effect-again" | "command-waits">,
+): boolean {
+  return update(db, commandId, { result: jsonCopy(progress) });
 }
 
 /** The call that a command started again has ended. */

@@ -33,8 +33,8 @@ export function writeEffects(
       errors: [],
       output: undefined,
       late: undefined,
-      commandId: undefined,
-      replay: undefined,
+      commandId: effect.commandId,
+      replay: effect.replay,
     };
     putEffect(db, row);
     return isQueued ? [] : toEffectRecord(db, row);

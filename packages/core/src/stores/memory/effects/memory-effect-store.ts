@@ -112,13 +112,14 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         if (row !== undefined) putEffect(db, { ...row, late: withAnswer(row.late, answer) });
       }),
 
-    releaseEffects: async (ids, delayMs = 0) =>
+    releaseEffects: async (ids, delayMs = 0, interruption = undefined) =>
       db.transaction(() => {
         for (const id of ids) {
           const row = mine(id);
           if (row === undefined) continue;
           const attempts = Math.max(0, row.attempts - 1);
-          putEffect(db, { ...freed(row), attempts, dueAtMs: db.nowMs() + delayMs });
+          const errors = interruption === undefined ? row.errors : [...row.errors, interruption];
+          putEffect(db, { ...freed(row), attempts, errors, dueAtMs: db.nowMs() + delayMs });
         }
       }),
   };

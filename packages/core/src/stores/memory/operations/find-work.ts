@@ -1,4 +1,5 @@
 import type { InstanceKey } from "../../../ports/engine-store.ts";
+import { lateOutputOf } from "../../../ports/late-output.ts";
 import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import { toTimerRecord } from "../lanes/to-timer-record.ts";
@@ -68,8 +69,14 @@ export function findCalls(
           revision <= upToRevision &&
           [`done.invoke.${ref}`, `error.platform.${ref}`].includes(event),
       );
+  const lateOf = ({ machineId, idempotencyKey }: EffectRow) =>
+    db.effects
+      .rows()
+      .filter((row) => row.machineId === machineId && row.idempotencyKey === idempotencyKey)
+      .flatMap(({ late }) => late ?? []);
   return [...new Map(rows.map((row) => [row.ref, row])).values()].map((row) => ({
     ...toEffectRecord(db, row),
     wasOver: wasOver(row),
+    ...lateOutputOf(lateOf(row)),
   }));
 }

@@ -29,6 +29,7 @@ const READ = `
     WHERE l.machine_id = k.machine_id AND l.subject = k.subject AND l.resolved_at IS NULL AND CASE
       WHEN i.status IS NULL THEN l.event_type = '${START_EVENT}' AND NOT EXISTS (
         SELECT 1 FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(k.subject) AND d.subject = k.subject AND d.sink = k.machine_id)
+      WHEN l.reason = 'unknown_outcome' THEN i.phase IN ('compensated', 'cancelled')
       WHEN l.source = 'effect' THEN EXISTS (
         SELECT 1 FROM sagascope.effect e WHERE e.id = l.effect_id AND e.kind = 'invoke' AND e.status = 'dead')
       ELSE l.source = 'state' AND l.revision = i.revision END

@@ -48,7 +48,9 @@ export function finishCommands(finished: readonly Of<"command-finished">[]): rea
 }
 
 /** Fails if a command was already finished: a call starts over once for it. */
-export function noteCommandProgress(again: readonly Of<"effect-again">[]): readonly Statement[] {
+export function noteCommandProgress(
+  again: readonly Of<"effect-again" | "command-waits">[],
+): readonly Statement[] {
   if (again.length === 0) return [];
   const values = [
     again.map((settlement) => settlement.commandId),

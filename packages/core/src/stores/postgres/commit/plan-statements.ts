@@ -57,7 +57,7 @@ function endCauses({ project }: Committer, commits: readonly StepCommit[]): read
     ...cutEffects(ofKind("effect-cut")),
     ...endFiredTimers(ofKind("timer-fired").length === 0 ? [] : firedTimersOf(commits)),
     ...finishCommands(ofKind("command-finished")),
-    ...noteCommandProgress(ofKind("effect-again")),
+    ...noteCommandProgress([...ofKind("effect-again"), ...ofKind("command-waits")]),
     ...concludeCommands(ofKind("command-concluded")),
     ...resolveLetters(ofKind("letter-resolved")),
     ...resolveLettersOfEffects(project, ofKind("letters-of-effect-resolved")),

@@ -35,6 +35,10 @@ const insertEffects = overRows(
   RETURNING id`,
 );
 
+const LINK_COMMAND = `
+  UPDATE sagascope.effect SET command_id = $5, replay = $6::json
+  WHERE machine_id = $1 AND subject = $2 AND revision = $3 AND ref = $4`;
+
 interface Asked {
   readonly commit: StepCommit;
   readonly effect: EffectWrite;
@@ -51,7 +55,17 @@ export function writeEffects(
   asked: readonly Asked[],
 ): readonly Statement[] {
   if (asked.length === 0) return [];
-  return [insertEffects(asked.map(rowOf), owner.project, owner.workerId, owner.leaseMs)];
+  const insert = insertEffects(asked.map(rowOf), owner.project, owner.workerId, owner.leaseMs);
+  return [insert, ...asked.flatMap(linkCommand)];
+}
+
+/** Few calls have a command, so the insert has no columns for it. */
+function linkCommand({ commit, effect }: Asked): readonly Statement[] {
+  const { revision, ref, commandId, replay } = effect;
+  if (commandId === undefined) return [];
+  const origin = replay === undefined ? null : JSON.stringify(replay);
+  const values = [commit.machineId, commit.subject, revision, ref, commandId, origin];
+  return [{ operation: "link a service call to its command", text: LINK_COMMAND, values }];
 }
 
 function rowOf({ commit, effect }: Asked): Row {
@@ -109,5 +123,8 @@ function toRecord(commit: StepCommit, effect: EffectWrite, id: string): EffectRe
     deaths: 0,
     errors: [],
     ...(instance === undefined ? {} : { chartId: instance.chartId }),
+    ...(effect.commandId === undefined
+      ? {}
+      : { commandId: effect.commandId, replay: effect.replay }),
   };
 }

@@ -100,6 +100,7 @@ const RECORD_LATE_ANSWER = `
 const RELEASE_EFFECTS = `
   UPDATE sagascope.effect
   SET leased_by = NULL, leased_until = NULL, alone = false, attempts = greatest(0, attempts - 1),
+      errors = CASE WHEN $4::jsonb IS NULL THEN errors ELSE (errors::jsonb || $4::jsonb)::json END,
       due_at = clock_timestamp() + $3::double precision * interval '1 millisecond'
   WHERE id = ANY ($1::bigint[]) AND leased_by = $2 AND finished_at IS NULL`;
 
@@ -193,8 +194,14 @@ export function postgresEffectStore(
       await sql.query("record late answer", RECORD_LATE_ANSWER, [JSON.stringify(answer), effectId]);
     },
 
-    releaseEffects: async (ids, delayMs = 0) => {
-      await sql.query("release service calls", RELEASE_EFFECTS, [ids, owner.workerId, delayMs]);
+    releaseEffects: async (ids, delayMs = 0, interruption = undefined) => {
+      const added = interruption === undefined ? null : JSON.stringify([interruption]);
+      await sql.query("release service calls", RELEASE_EFFECTS, [
+        ids,
+        owner.workerId,
+        delayMs,
+        added,
+      ]);
     },
   };
 }

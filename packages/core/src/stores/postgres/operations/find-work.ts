@@ -1,4 +1,6 @@
+import type { JsonObject } from "../../../kernel/json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
+import { lateOutputOf } from "../../../ports/late-output.ts";
 import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
 import { listOpenLetters } from "../dead-letters/find-letter.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
@@ -18,7 +20,10 @@ const EARLIER_CALLS = `
   SELECT e.*, EXISTS (
     SELECT 1 FROM sagascope.history h
     WHERE h.machine_id = e.machine_id AND h.subject = e.subject AND h.revision > e.revision AND h.revision <= $4
-      AND h.event IN ('done.invoke.' || e.ref, 'error.platform.' || e.ref)) AS was_over
+      AND h.event IN ('done.invoke.' || e.ref, 'error.platform.' || e.ref)) AS was_over,
+    (SELECT coalesce(json_agg(same.late ORDER BY same.revision), '[]') FROM sagascope.effect same
+     WHERE same.machine_id = e.machine_id AND same.subject = e.subject AND same.ref = e.ref
+       AND same.idempotency_key = e.idempotency_key AND same.late IS NOT NULL) AS late
   FROM (
     SELECT DISTINCT ON (ref) ${EFFECT_COLUMNS} FROM sagascope.effect e
     WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND ref = ANY ($3::text[]) AND revision <= $4
@@ -26,6 +31,7 @@ const EARLIER_CALLS = `
 
 interface EarlierRow extends EffectRow {
   readonly was_over: boolean;
+  readonly late: readonly JsonObject[];
 }
 
 /** Everything that an instance waits for, and what is open about it. */
@@ -55,5 +61,9 @@ export async function findCalls(
   if (refs.length === 0) return [];
   const values = [machineId, subject, refs, upToRevision];
   const rows = await sql.query<EarlierRow>("find service calls", EARLIER_CALLS, values);
-  return rows.map((row) => ({ ...toEffect(row), wasOver: row.was_over }));
+  return rows.map((row) => ({
+    ...toEffect(row),
+    wasOver: row.was_over,
+    ...lateOutputOf(row.late),
+  }));
 }

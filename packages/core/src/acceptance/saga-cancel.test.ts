@@ -1,0 +1,264 @@
+import { describe, expect, it } from "vitest";
+import { assign, createMachine } from "xstate";
+import { fromXState } from "../projects/from-xstate.ts";
+import { RetryPolicy } from "../sagas/retry-policy.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { sagaBench } from "../testing/fixtures/saga-bench.ts";
+import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
+
+const HOUR_MS = 3_600_000;
+
+/** Each call takes a second, and logs its name when it has taken effect. */
+async function startOrder({
+  failing = [] as string[],
+  startEvent = undefined as string | undefined,
+} = {}) {
+  const log: string[] = [];
+  const bench = sagaBench((clock) => {
+    const call = (name: string) => async () => {
+      await clock.sleep(1_000);
+      if (failing.includes(name)) throw new Error(`${name} failed`);
+      log.push(name);
+    };
+    const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 10_000, jitter: "none" });
+    return sagaBuilder<unknown, { type: "PAID"; id: string } | { type: "DECLINED" }>("order", {
+      startEvent,
+    })
+      .step("reserve", { invoke: call("reserve"), compensate: call("release"), retry })
+      .waitFor("payment", {
+        event: "PAID",
+        rejectEvent: "DECLINED",
+        timeoutMs: HOUR_MS,
+        compensate: ({ context }) => call(`refund ${context.results.payment.id}`)(),
+      })
+      .parallel("prepare", {
+        pack: { invoke: call("pack"), compensate: call("unpack") },
+        label: { invoke: call("label"), compensate: call("void"), retry },
+      })
+      .step("ship", { invoke: call("ship") })
+      .machine();
+  });
+  const { client } = bench;
+  await client.start("order", "o-1");
+  const pay = (id = "p1") => client.send("order", "o-1", { type: "PAID", id });
+  return { ...bench, log, failing, pay, state: () => client.get("order", "o-1") };
+}
+
+describe("cancelling a saga", () => {
+  it.each([
+    ["the first step", 500, [], "reserve, release"],
+    ["a step that then fails, without retrying it", 500, ["reserve"], ""],
+    ["the wait before a retry", 1_500, ["reserve"], ""],
+    ["the wait for an event", 1_500, [], "reserve, release"],
+    ["a parallel step", 2_500, [], "reserve, pack, label, void, unpack, refund p1, release"],
+    [
+      "a branch's wait before a retry",
+      3_500,
+      ["label"],
+      "reserve, pack, unpack, refund p1, release",
+    ],
+    ["the last step", 3_500, [], "reserve, pack, label, ship, void, unpack, refund p1, release"],
+  ])(
+    "during %s lets calls settle, compensates in reverse and ends as cancelled",
+    async (_, atMs, failing, log) => {
+      const order = await startOrder({ failing, startEvent: "PLACED" });
+      await order.advance(Math.min(atMs, 2_000));
+      if (atMs > 2_000) await order.pay();
+      await order.advance(Math.max(0, atMs - 2_000));
+      const calls = (await order.inspect.effects()).length;
+
+      await order.client.cancel("order", "o-1", { reason: "changed my mind" });
+      await order.advance(2 * HOUR_MS);
+
+      expect(order.log.join(", ")).toBe(log);
+      const later = (await order.inspect.effects()).slice(calls);
+      expect(later.filter(({ ref }) => !ref.startsWith("compensate_"))).toEqual([]);
+      expect(await order.state()).toMatchObject({
+        status: "cancelled",
+        context: {
+          error: { reason: "cancelled", message: "the saga was cancelled: changed my mind" },
+        },
+      });
+      await expect(order.client.result("order", "o-1")).rejects.toMatchObject({
+        reason: "cancelled",
+      });
+      expect([await order.reported(), await order.inspect.timers()]).toEqual([[], []]);
+      await assertReplayConsistent(order, "order", "o-1");
+    },
+  );
+
+  it("does not ship after an early payment, which becomes a dead letter", async () => {
+    const order = await startOrder();
+    await order.pay();
+    await order.client.cancel("order", "o-1");
+    await order.advance(HOUR_MS);
+
+    expect(order.log).toEqual(["reserve", "release"]);
+    expect(await order.reported()).toEqual([expect.stringMatching(/^unused_event: event 'PAID'/)]);
+  });
+
+  it("again, or after it has compensated, changes nothing", async () => {
+    const order = await startOrder();
+    for (const waitMs of [500, 100, 1_000, HOUR_MS, 0]) {
+      await order.client.cancel("order", "o-1");
+      await order.advance(waitMs);
+    }
+    expect([order.log, await order.reported()]).toEqual([["reserve", "release"], []]);
+  });
+
+  it("is a dead letter if the saga has completed, was terminated or does not exist", async () => {
+    const [completed, terminated] = [await startOrder(), await startOrder()];
+    await completed.pay();
+    await completed.advance(HOUR_MS);
+    await terminated.advance(1_500);
+    await terminated.act({ kind: "cancel" });
+    await terminated.client.cancel("order", "o-2");
+    for (const order of [completed, terminated]) {
+      await order.client.cancel("order", "o-1");
+      await order.runUntilQuiet();
+    }
+    const reasons = [...(await completed.openLetters()), ...(await terminated.openLetters())];
+    expect(reasons.map(({ reason }) => reason).sort()).toEqual([
+      "instance_done",
+      "instance_done",
+      "no_instance",
+    ]);
+  });
+
+  it("ends as cancelled only after a failed compensation is resumed", async () => {
+    const order = await startOrder({ failing: ["release"] });
+    await order.client.cancel("order", "o-1");
+    await order.advance(HOUR_MS);
+    expect(await order.state()).toMatchObject({ status: "done", value: "compensationFailed" });
+
+    order.failing.pop();
+    await order.act({ kind: "resume" });
+    await order.advance(HOUR_MS);
+    expect([order.log, (await order.state())?.status]).toEqual([
+      ["reserve", "release"],
+      "cancelled",
+    ]);
+  });
+
+  it("by an operator has a dry run that lists what is and is not compensated", async () => {
+    const order = await startOrder();
+    await order.pay();
+    await order.advance(2_500);
+
+    const report = await order.act({ kind: "compensate" }, { dryRun: true });
+    expect(report).toMatchObject({
+      outcome: "processed",
+      checks: expect.arrayContaining([
+        expect.objectContaining({ detail: "compensation starts once 'ship' has settled" }),
+        expect.objectContaining({
+          detail: "compensates 'label', then 'pack', then 'payment', then 'reserve'",
+        }),
+      ]),
+      warnings: ["step 'ship' has no compensation, so its effect stays"],
+    });
+    expect((await order.state())?.context).not.toHaveProperty("cancellation");
+
+    await order.act({ kind: "compensate" });
+    expect(await order.act({ kind: "compensate" })).toMatchObject({
+      refusals: ["the saga is already being cancelled"],
+    });
+    await order.advance(HOUR_MS);
+    expect([order.log.at(-1), (await order.state())?.status]).toEqual(["release", "cancelled"]);
+  });
+});
+
+describe("cancelling an XState machine", () => {
+  const machine = createMachine({
+    id: "order",
+    context: { why: "" },
+    initial: "open",
+    states: {
+      open: {
+        on: {
+          SHIP: "shipped",
+          "sagascope.cancel": {
+            target: "closed",
+            actions: assign({ why: ({ event }) => event.reason }),
+          },
+        },
+      },
+      shipped: {},
+      closed: { type: "final" },
+    },
+  });
+
+  it("sends it an event, which is a dead letter in a state that does not handle it", async () => {
+    const bench = sagaBench(() => fromXState(machine));
+    for (const subject of ["o-1", "o-2"]) await bench.client.start(machine, subject);
+    await bench.client.send(machine, "o-2", { type: "SHIP" });
+    for (const subject of ["o-1", "o-2"])
+      await bench.client.cancel(machine, subject, { reason: "fraud" });
+    await bench.runUntilQuiet();
+
+    expect(await bench.client.get(machine, "o-1")).toMatchObject({
+      value: "closed",
+      context: { why: "fraud" },
+    });
+    expect(await bench.reported()).toEqual([
+      expect.stringContaining("in 'shipped', so it was not cancelled"),
+    ]);
+  });
+});
+
+describe("a deferred event that is never used becomes a dead letter", () => {
+  const UNUSED = expect.stringMatching(/^unused_event: event 'PAID' was deferred and never used/);
+
+  it("when it arrives during compensation, with its data and the id of its envelope", async () => {
+    const order = await startOrder();
+    await order.advance(HOUR_MS + 1_500);
+    await order.client.send("order", "o-1", { type: "PAID", id: "p1" }, { id: "payment-7" });
+    await order.advance(HOUR_MS);
+
+    expect(order.database.letters.rows()).toMatchObject([
+      { reason: "unused_event", envelopeId: "payment-7", envelope: { data: { id: "p1" } } },
+    ]);
+    expect(await order.replay()).toMatchObject({ outcome: "dead_lettered" });
+    expect(await order.openLetters()).toHaveLength(1);
+  });
+
+  it("when it repeats an event that a completed saga has used", async () => {
+    const order = await startOrder();
+    await order.pay("p1");
+    await order.pay("p2");
+    await order.advance(HOUR_MS);
+    expect([(await order.state())?.value, await order.reported()]).toEqual(["completed", [UNUSED]]);
+  });
+
+  it("once, although its saga is resumed and ends again", async () => {
+    const order = await startOrder({ failing: ["release"] });
+    await order.pay();
+    await order.client.cancel("order", "o-1");
+    await order.advance(HOUR_MS);
+    order.failing.pop();
+    await order.act({ kind: "resume" });
+    await order.advance(HOUR_MS);
+    expect(await order.reported()).toEqual([UNUSED]);
+  });
+
+  it("when an operator terminates the saga", async () => {
+    const order = await startOrder();
+    await order.pay();
+    await order.runUntilQuiet();
+    await order.act({ kind: "cancel" });
+    await order.advance(HOUR_MS);
+    expect([order.log, await order.reported()]).toEqual([["reserve"], [UNUSED]]);
+  });
+
+  it("when a rewind drops it, and its replay delivers it again", async () => {
+    const order = await startOrder({ failing: ["reserve"] });
+    await order.pay();
+    await order.advance(1_500);
+    await order.act({ kind: "rewind", revision: 1 });
+    expect(await order.reported()).toEqual([UNUSED]);
+
+    order.failing.pop();
+    await order.replay();
+    await order.advance(HOUR_MS);
+    expect([order.log.at(-1), await order.reported()]).toEqual(["ship", []]);
+  });
+});

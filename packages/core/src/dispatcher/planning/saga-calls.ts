@@ -1,0 +1,146 @@
+import type { StepResult } from "../../instances/step-result.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import { type OutlineStep, sagaOutlineOf } from "../../sagas/saga-outline.ts";
+import { attemptField } from "../../sagas/saga-step.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import type { AbandonedCall } from "./unknown-outcome-letter.ts";
+
+/** The latest call of a saga step that can be retried or compensated. */
+type StepCall = {
+  /** The revision in its idempotency key, which its attempts share. */
+  readonly revision: number;
+  /** The error of an attempt that may have taken effect. Only a success with the same key settles that. */
+  readonly unconfirmed?: string;
+};
+
+/** By step name. Stored in the snapshot as `stepCalls`; calls that a release before 0.3 made are missing. */
+type StepCalls = Readonly<Record<string, StepCall>>;
+
+/** What is known of a step besides its result. */
+export interface CallFacts {
+  readonly revision: number;
+  /** The failed call that led to the step, if it may have taken effect. */
+  readonly unconfirmed?: { readonly ref: string; readonly message: string };
+  /** Calls that repeat an earlier one with its idempotency key. */
+  readonly repeatedRefs?: readonly string[];
+}
+
+/** What a step means for the calls of a saga. */
+export interface TrackedCalls {
+  /** The step's snapshot, with the calls. */
+  readonly snapshot: JsonValue;
+  readonly abandoned: readonly AbandonedCall[];
+}
+
+const TIMED_OUT = "no answer came before the step's timeout";
+
+/** The calls recorded in a snapshot. */
+export function stepCallsOf(snapshot: JsonValue | undefined): StepCalls | undefined {
+  return (snapshot as { readonly stepCalls?: StepCalls } | undefined)?.stepCalls;
+}
+
+/** A snapshot whose unfinished steps get new idempotency keys. */
+export function withoutOpenCalls(snapshot: JsonValue): JsonValue {
+  const calls = stepCallsOf(snapshot);
+  if (calls === undefined) return snapshot;
+  const finished = Object.entries(calls).filter(([name]) => hasResult(snapshot, name));
+  return { ...(snapshot as JsonObject), stepCalls: Object.fromEntries(finished) };
+}
+
+/** Whether the saga has the step's result, or still tries to get one. */
+export function isKept(
+  step: OutlineStep,
+  { snapshot, states }: Pick<StepResult, "snapshot" | "states">,
+): boolean {
+  const isActive = states.some((state) => state === step.state || state === step.retryState);
+  return isActive || hasResult(snapshot, step.name);
+}
+
+function hasResult(snapshot: JsonValue, step: string): boolean {
+  const { context } = snapshot as { readonly context: { readonly results?: JsonObject } };
+  return Object.hasOwn(context.results ?? {}, step);
+}
+
+/** Record the idempotency keys of a saga's steps, and find the calls that it abandons although they may have taken effect. */
+export function trackCalls(
+  runtime: MachineRuntime,
+  instance: InstanceRecord | undefined,
+  step: StepResult,
+  facts: CallFacts,
+): TrackedCalls {
+  const saga = sagaOutlineOf(runtime.compiled);
+  if (saga === undefined) return { snapshot: step.snapshot, abandoned: [] };
+  const before = stepCallsOf(instance?.snapshot) ?? {};
+  // Only a snapshot that an operator restores has calls of its own.
+  const calls = new Map(Object.entries(stepCallsOf(step.snapshot) ?? before));
+  for (const { ref } of step.effects) {
+    const declared = saga.steps.get(ref);
+    if (declared?.retryState === undefined && declared?.compensation === undefined) continue;
+    const isRetry = isRetryWithSameKey(runtime, declared, step) && calls.has(ref);
+    if (!isRetry && !facts.repeatedRefs?.includes(ref))
+      calls.set(ref, { revision: facts.revision });
+  }
+
+  const abandoned: AbandonedCall[] = [];
+  for (const declared of saga.steps.values()) {
+    const { name, compensation } = declared;
+    const own = Object.hasOwn(before, name) ? before[name] : undefined;
+    const unconfirmed = newDoubt(name, step, facts) ?? own?.unconfirmed;
+    if (unconfirmed === undefined || compensation === undefined) continue;
+    const revision = own?.revision ?? instance?.revision ?? facts.revision;
+    const hasSameKey = own !== undefined && calls.get(name)?.revision === revision;
+    const isOpen = hasSameKey && isKept(declared, step) && !hasResult(step.snapshot, name);
+    if (hasSameKey) calls.set(name, isOpen ? { revision, unconfirmed } : { revision });
+    if (hasSameKey && (isKept(declared, step) || compensation.isOnFailure)) continue;
+    abandoned.push({ step: declared, revision, error: mayHaveTakenEffect(name, unconfirmed) });
+  }
+  if (calls.size === 0) return { snapshot: step.snapshot, abandoned };
+  const stepCalls = Object.fromEntries(calls);
+  return { snapshot: { ...(step.snapshot as JsonObject), stepCalls }, abandoned };
+}
+
+function isRetryWithSameKey(
+  { compiled }: MachineRuntime,
+  declared: OutlineStep,
+  { exited }: StepResult,
+): boolean {
+  if (declared.retryState === undefined || !exited.includes(declared.retryState)) return false;
+  return compiled.logic.keyPerAttempt?.includes(declared.name) !== true;
+}
+
+function newDoubt(name: string, step: StepResult, { unconfirmed }: CallFacts): string | undefined {
+  if (unconfirmed?.ref === name) return unconfirmed.message;
+  return step.stoppedEffects.includes(name) ? TIMED_OUT : undefined;
+}
+
+function mayHaveTakenEffect(step: string, why: string): AbandonedCall["error"] {
+  const message = `step '${step}' may have taken effect and was not compensated: ${why}`;
+  return { name: "UnknownOutcome", message };
+}
+
+/** What a call of a saga takes from the calls before it. */
+export interface CallLineage {
+  /** The revision in its idempotency key. */
+  readonly keyRevision?: number;
+  /** Failed attempts of its step. */
+  readonly earlierAttempts?: number;
+  /** Of a compensation: its step, and the revision in that step's idempotency key. */
+  readonly compensates?: { readonly step: string; readonly revision?: number };
+}
+
+/** @param snapshot - as {@link trackCalls} returned it */
+export function lineageOf(runtime: MachineRuntime, snapshot: JsonValue, ref: string): CallLineage {
+  const saga = sagaOutlineOf(runtime.compiled);
+  if (saga === undefined) return {};
+  const revisionOf = (step: string) => stepCallsOf(snapshot)?.[step]?.revision;
+  const declared = saga.steps.get(ref);
+  if (declared === undefined) {
+    const step = saga.compensations.find((one) => one.ref === ref)?.step;
+    return step === undefined ? {} : { compensates: { step, revision: revisionOf(step) } };
+  }
+  if (declared.retryState === undefined) return {};
+  const failures = (snapshot as { readonly context: JsonObject }).context[attemptField(declared)];
+  const earlierAttempts = typeof failures === "number" && failures > 0 ? failures : undefined;
+  return { keyRevision: revisionOf(ref), earlierAttempts };
+}

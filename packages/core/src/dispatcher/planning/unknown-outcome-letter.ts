@@ -1,0 +1,45 @@
+import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
+import type { LetterRecord } from "../../ports/records.ts";
+import type { OutlineStep } from "../../sagas/saga-outline.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+
+/** A call of a saga step that may have taken effect, although the saga has no result of it. */
+export interface AbandonedCall {
+  readonly step: OutlineStep;
+  /** The revision that made the first attempt with the call's idempotency key, or a later one while that attempt ran. */
+  readonly revision: number;
+  readonly error: Pick<ErrorRecord, "name" | "message" | "causes">;
+}
+
+/** The dead letter whose replay runs the step's compensation. Reporting the same call again opens it again. */
+export function unknownOutcomeLetter(
+  env: PlanEnvironment,
+  runtime: MachineRuntime,
+  position: LetterPosition,
+  { step, revision, error }: AbandonedCall,
+  causeEventId: string,
+): NewDeadLetter {
+  const at = env.clock.now().toISOString();
+  return instanceLetter(env, runtime, {
+    ...position,
+    workKey: `call:${runtime.machineId}/${position.subject}/${step.name}/${revision}`,
+    source: "effect",
+    reason: "unknown_outcome",
+    eventType: `invoke.${step.src}`,
+    envelopeId: causeEventId,
+    attempts: 1,
+    errors: [{ ...error, at, attempt: 1, source: step.src }],
+  });
+}
+
+/** The step and revision of an {@link unknownOutcomeLetter}; undefined for any other dead letter. */
+export function abandonedCallOf({
+  workKey,
+}: Pick<LetterRecord, "workKey">):
+  | { readonly step: string; readonly revision: number }
+  | undefined {
+  const [, step, revision] = /^call:.*\/([^/]+)\/(\d+)$/s.exec(workKey) ?? [];
+  return step === undefined ? undefined : { step, revision: Number(revision) };
+}

@@ -1,0 +1,57 @@
+import type { CompiledMachine } from "../charts/compile-chart.ts";
+import { CANCEL_EVENT } from "../envelope/event-names.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { cancellingMachineOf } from "../sagas/cancelling-machine.ts";
+import { sagaOutlineOf } from "../sagas/saga-outline.ts";
+import type { MachineEvent } from "./machine-events.ts";
+import type { StepResult } from "./step-result.ts";
+
+type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent) => StepResult;
+
+/** Whether a saga has accepted a cancellation. It stays in the context, so that it survives a migration or a resume. */
+export function isCancelling(machine: CompiledMachine, snapshot: JsonValue): boolean {
+  const { context } = snapshot as { readonly context?: JsonObject };
+  return isJsonObject(context?.cancellation) && sagaOutlineOf(machine) !== undefined;
+}
+
+/** Whether a step ends a saga as cancelled: it was cancelled, and all its compensations have succeeded. */
+export function endsCancelled(machine: CompiledMachine, step: StepResult): boolean {
+  return (
+    step.status === "done" && step.states[0] === "failed" && isCancelling(machine, step.snapshot)
+  );
+}
+
+/**
+ * The step of a saga that is being cancelled, or that this event cancels; undefined for any other step. A saga that already
+ * compensates, or has accepted a cancellation, ignores the event.
+ */
+export function stepCancelling(
+  machine: CompiledMachine,
+  snapshot: JsonValue,
+  event: MachineEvent,
+  step: Step,
+): StepResult | undefined {
+  const isRequest = event.type === CANCEL_EVENT;
+  if (isRequest === isCancelling(machine, snapshot)) return undefined;
+  const saga = sagaOutlineOf(machine);
+  const request = isRequest ? cancellationOf(snapshot, event) : event;
+  if (saga === undefined || request === undefined) return undefined;
+  const result = step(cancellingMachineOf(machine, saga), snapshot, request);
+  // These ids would name transitions of the stored chart that lead elsewhere.
+  const transitions = result.transitions.map((taken) =>
+    taken.from.startsWith("steps.") && !taken.to[0]?.startsWith("steps.")
+      ? { ...taken, id: `${taken.id}|cancel` }
+      : taken,
+  );
+  return { ...result, transitions };
+}
+
+/** The event with the name of the current stage; undefined if the saga has left its steps. */
+function cancellationOf(snapshot: JsonValue, { payload }: MachineEvent): MachineEvent | undefined {
+  const { value } = snapshot as JsonObject;
+  const stage = isJsonObject(value) ? value.steps : value === "idle" ? value : undefined;
+  if (stage === undefined) return undefined;
+  const [step = ""] = isJsonObject(stage) ? Object.keys(stage) : [String(stage)];
+  const reason = isJsonObject(payload) ? payload.reason : undefined;
+  return { type: CANCEL_EVENT, payload: typeof reason === "string" ? { step, reason } : { step } };
+}

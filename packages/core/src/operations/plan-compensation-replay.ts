@@ -1,0 +1,135 @@
+import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
+import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import type { CommandRecord, EarlierCall, LetterRecord } from "../ports/records.ts";
+import { type EffectWrite, settleOnly } from "../ports/step-commit.ts";
+import { type OutlineCompensation, sagaOutlineOf } from "../sagas/saga-outline.ts";
+import { type Finding, finding, sumUp } from "./findings.ts";
+import type { OperationDependencies } from "./operation-dependencies.ts";
+import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
+import { emptyReport, type ReplayReport } from "./replay-report.ts";
+
+/** A call that may have taken effect, and the compensation of its step. */
+interface Undoing {
+  readonly runtime: MachineRuntime;
+  readonly call: EarlierCall;
+  readonly compensation: OutlineCompensation;
+}
+
+/**
+ * Replay the dead letter of a saga step with an unknown outcome: call the step's compensation. That call is a side effect, so it
+ * runs whatever has become of the saga, and moves nothing. Its success resolves the dead letter.
+ *
+ * @throws {StoreUnavailableError} if the store cannot be reached
+ */
+export async function planCompensationReplay(
+  deps: OperationDependencies,
+  command: CommandRecord,
+  letter: LetterRecord,
+  abandoned: { readonly step: string; readonly revision: number },
+): Promise<ReplayPlan> {
+  const key = { machineId: letter.consumer, subject: letter.subject };
+  const empty = { ...emptyReport(letter, command.dryRun, deps.env.clock.now()), ...key };
+  const { calls } = await deps.commands.findWork(key);
+  const running = calls.find(({ call }) => call.replays?.workKey === letter.workKey);
+  if (running?.commandId === command.id) {
+    return { report: empty, commit: undefined, isUnderWay: true };
+  }
+  const undoing = await loadUndoing(deps, letter, abandoned);
+  const findings = [
+    ...obstacles(command, letter, running !== undefined),
+    typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : resultOf(undoing),
+  ];
+  const base = { ...empty, ...sumUp(findings, command.force) };
+  if (base.refusals.length > 0 || typeof undoing === "string") {
+    return { report: base, commit: refusedCommit(command, letter, base) };
+  }
+  const effect = compensationCall(command, letter, undoing);
+  const { kind, src, idempotencyKey } = effect;
+  const report: ReplayReport = {
+    ...base,
+    outcome: "retrying",
+    machineVersion: undoing.runtime.version,
+    effects: [{ kind, src, ref: undoing.compensation.ref, idempotencyKey }],
+  };
+  if (command.dryRun) return { report, commit: undefined };
+  const waits = { kind: "command-waits", commandId: command.id, progress: report } as const;
+  const audit = [auditEntry(command, letter, "retrying", { idempotencyKey })];
+  return { report, commit: settleOnly(key, [waits], { effects: [effect], audit }) };
+}
+
+/** @returns the call and its compensation, or why there are none */
+async function loadUndoing(
+  { env, commands, prepareCharts }: OperationDependencies,
+  { consumer: machineId, subject }: LetterRecord,
+  { step, revision }: { readonly step: string; readonly revision: number },
+): Promise<Undoing | string> {
+  const [call] = await commands.findCalls({ machineId, subject }, [step], revision);
+  if (call?.chartId === undefined) return "the instance no longer exists";
+  await prepareCharts([call.chartId]);
+  const lookup = env.machines.version(machineId, call.chartId);
+  if (lookup.kind === "missing") return lookup.why;
+  const { runtime } = lookup;
+  const compensation = sagaOutlineOf(runtime.compiled)?.steps.get(step)?.compensation;
+  if (compensation !== undefined) return { runtime, call, compensation };
+  return `step '${step}' has no compensation in version ${runtime.version}`;
+}
+
+function obstacles(
+  { dryRun, reason = "" }: CommandRecord,
+  letter: LetterRecord,
+  isRunning: boolean,
+): readonly Finding[] {
+  return [
+    !dryRun && reason.trim() === "" && finding("Reason", "refusal", "a reason is required"),
+    isRunning && finding("Dead letter", "refusal", "another replay is running the compensation"),
+    letter.resolvedAt !== undefined &&
+      finding("Dead letter", "forcible", "the dead letter is resolved already"),
+  ].filter((found) => found !== false);
+}
+
+function resultOf({ call, compensation: { step, src } }: Undoing): Finding {
+  const what = `the call with idempotency key '${call.idempotencyKey}'`;
+  return call.lateOutput === undefined
+    ? finding(
+        "Compensation",
+        "warning",
+        `${what} has not returned a result, so '${src}' runs without context.results.${step}: check first whether the call took effect`,
+      )
+    : finding("Compensation", "fine", `${what} succeeded late, and '${src}' receives its result`);
+}
+
+function compensationCall(
+  command: CommandRecord,
+  letter: LetterRecord,
+  { runtime, call, compensation: { step, ref, src } }: Undoing,
+): EffectWrite {
+  const { machineId, subject, revision, lateOutput, causeEventId, causeDepth } = call;
+  const { context } = call.call;
+  const results = { ...(context.results as JsonObject), [step]: lateOutput ?? null };
+  // A compensation that ran before the call took effect did nothing, so the one after the late result needs another key.
+  const purpose = `${ref}/${lateOutput === undefined ? "unconfirmed" : "late"}`;
+  return {
+    revision: letter.revision ?? revision,
+    ref: `${ref}#${command.id}`,
+    kind: "action",
+    src,
+    call: {
+      input: null,
+      event: { type: "operator.replay" },
+      context: lateOutput === undefined ? context : { ...context, results },
+      stepIdempotencyKey: call.idempotencyKey,
+      replays: { workKey: letter.workKey },
+    },
+    ...(runtime.definition.services?.[src]?.concurrency === undefined ? {} : { isQueued: true }),
+    idempotencyKey: idempotencyKeyOf(machineId, subject, purpose, revision),
+    causeEventId,
+    causeDepth,
+    commandId: command.id,
+    replay: {
+      letterId: letter.id,
+      actor: command.actor,
+      ...(command.reason === undefined ? {} : { reason: command.reason }),
+    },
+  };
+}

@@ -1,0 +1,94 @@
+import { assign } from "xstate";
+import type { Chart, ChartState, ChartTransition } from "../charts/chart.ts";
+import { type CompiledMachine, compileChart } from "../charts/compile-chart.ts";
+import type { LogicArgs } from "../charts/logic.ts";
+import { CANCEL_EVENT } from "../envelope/event-names.ts";
+import type { SagaOutline } from "./saga-outline.ts";
+
+const variants = new WeakMap<CompiledMachine, CompiledMachine>();
+
+/**
+ * The machine that steps a saga once its cancellation is requested. It has the same states, but whatever would start a step or an
+ * attempt leads to compensation instead. The stored chart has no such transitions, so that it keeps its structure hash and sagas
+ * that are already running can be cancelled.
+ */
+export function cancellingMachineOf(machine: CompiledMachine, saga: SagaOutline): CompiledMachine {
+  const known = variants.get(machine);
+  if (known !== undefined) return known;
+  const { chart, logic, internals } = machine;
+  const variant = compileChart(
+    cancellingChart(chart, saga),
+    {
+      ...logic,
+      actions: {
+        ...logic.actions,
+        sagaCancel: assign(({ event }: LogicArgs) => ({ cancellation: event.payload })),
+        sagaFailCancelled: assign(recordCancellation),
+      },
+      guards: {
+        ...logic.guards,
+        sagaHasResult: ({ context }: LogicArgs, step) => Object.hasOwn(context.results, `${step}`),
+      },
+    },
+    { redact: internals.redact },
+  );
+  variants.set(machine, variant);
+  return variant;
+}
+
+function recordCancellation({ context }: LogicArgs): object {
+  const { step, reason } = context.cancellation;
+  const message = `the saga was cancelled${reason === undefined ? "" : `: ${reason}`}`;
+  return { error: { step, reason: "cancelled", type: "Cancelled", message } };
+}
+
+function cancellingChart(chart: Chart, saga: SagaOutline): Chart {
+  const undo = (step: string) => [`#${chart.id}.compensating.${step}`];
+  const undoLatest: readonly ChartTransition[] = [
+    ...saga.compensations.map(({ step }) => ({
+      guard: { type: "sagaHasResult", params: step },
+      target: undo(step),
+    })),
+    { target: [`#${chart.id}.failed`] },
+  ];
+  const steps = [...saga.steps.values()];
+
+  const redirect = (state: ChartState, path: string): ChartState => {
+    if (path === "failed" || path === "compensating") {
+      return { ...state, entry: [{ type: "sagaFailCancelled" }, ...(state.entry ?? [])] };
+    }
+    if (steps.some(({ retryState }) => retryState === path)) {
+      const [choices = []] = Object.values(state.after ?? {});
+      return { ...state, always: choices.slice(-1) };
+    }
+    if (path === "idle") return { ...state, always: undoLatest };
+    if (!/^steps\.[^.]+$/.test(path)) return state;
+    if (state.type === "parallel")
+      return { ...state, onDone: [{ target: state.onDone?.[0]?.target }] };
+    const [invoke] = state.invoke ?? [];
+    if (invoke === undefined) return { ...state, always: undoLatest };
+    const isCompensable = saga.steps.get(invoke.id)?.compensation !== undefined;
+    const targets = isCompensable ? [{ target: undo(invoke.id) }] : undoLatest;
+    const onDone = targets.map((target) => ({ ...invoke.onDone?.[0], ...target }));
+    return { ...state, invoke: [{ ...invoke, onDone }] };
+  };
+
+  return {
+    ...chart,
+    on: { ...chart.on, [CANCEL_EVENT]: [{ actions: [{ type: "sagaCancel" }] }] },
+    states: mapStates(chart, "", redirect),
+  };
+}
+
+function mapStates(
+  { states = {} }: ChartState,
+  prefix: string,
+  map: (state: ChartState, path: string) => ChartState,
+): Readonly<Record<string, ChartState>> {
+  const entries = Object.entries(states).map(([key, state]) => {
+    const path = prefix + key;
+    const inner = state.states === undefined ? {} : { states: mapStates(state, `${path}.`, map) };
+    return [key, map({ ...state, ...inner }, path)];
+  });
+  return Object.fromEntries(entries);
+}
