@@ -3,7 +3,7 @@ import type { ServiceCall } from "../charts/logic.ts";
 import { jsonLogger } from "../kernel/logger.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { sagaBench } from "../testing/fixtures/saga-bench.ts";
+import { type SagaBench, sagaBench } from "../testing/fixtures/saga-bench.ts";
 import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 import type { SimulatedClock } from "../testing/kit/simulated-clock.ts";
 
@@ -196,6 +196,15 @@ describe("a compensable step that the saga gives up on", () => {
 
     await bench.replay();
     expect([bank.charges.size, await bench.reported()]).toEqual([0, []]);
+  });
+
+  it("stays reported when it takes effect while its compensation is being replayed", async () => {
+    const bank = fakeBank("late");
+    const compensate = (call: ServiceCall) => bank.refund(call).then(() => bench.clock.sleep(5_000));
+    const bench: SagaBench = await run(bank, { timeoutMs: 1_000, compensate }, 2_000);
+    await bench.replay();
+    await bench.advance(MINUTE_MS);
+    expect([bank.charges.size, (await bench.reported()).length]).toEqual([1, 1]);
   });
 
   it("keeps its one dead letter open while the compensation fails", async () => {

@@ -1,4 +1,3 @@
-import { SagascopeError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { describeThrown, type Thrown } from "../kernel/thrown.ts";
 import type { CauseFacts } from "../projects/cause-rule.ts";
@@ -76,7 +75,7 @@ function storable(text: string, charactersMax?: number): string {
 
 /** Our own wrapper says that a step failed; the error inside says why. */
 function rootOf(error: unknown): unknown {
-  const isWrapper = error instanceof SagascopeError && error.code === "STEP_FAILED";
+  const isWrapper = error instanceof Error && "code" in error && error.code === "STEP_FAILED";
   return isWrapper && error.cause !== undefined ? rootOf(error.cause) : error;
 }
 

@@ -119,7 +119,7 @@ function compensationCall(
       event: { type: "operator.replay" },
       context: lateOutput === undefined ? context : { ...context, results },
       stepIdempotencyKey: call.idempotencyKey,
-      replays: { workKey: letter.workKey },
+      replays: { workKey: letter.workKey, occurrences: letter.occurrences },
     },
     ...(runtime.definition.services?.[src]?.concurrency === undefined ? {} : { isQueued: true }),
     idempotencyKey: idempotencyKeyOf(machineId, subject, purpose, revision),

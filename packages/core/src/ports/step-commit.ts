@@ -157,7 +157,7 @@ export interface EffectCall {
   /** Of a saga's compensation: the idempotency key of the step's call. */
   readonly stepIdempotencyKey?: string;
   /** Of a compensation that the replay of a dead letter runs as a side effect: that dead letter. */
-  readonly replays?: { readonly workKey: string };
+  readonly replays?: { readonly workKey: string; readonly occurrences: number };
   /** The trace of the envelope that led here, as W3C `traceparent`; what the result leads to is part of it. */
   readonly traceparent?: string;
 }

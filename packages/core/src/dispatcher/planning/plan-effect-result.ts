@@ -216,11 +216,13 @@ function doneSettlements(effect: EffectRecord, output: JsonValue): readonly Sett
 /** The success of a call that an operator asked for resolves its dead letter. */
 function resolved(effect: EffectRecord): readonly Settlement[] {
   if (effect.commandId === undefined) return [];
-  const resolution = resolutionOf(effect);
-  const letterId = effect.call.replays === undefined ? undefined : effect.replay?.letterId;
-  return letterId === undefined
-    ? [{ kind: "letters-of-effect-resolved", effectId: effect.id, resolution }]
-    : [{ kind: "letter-resolved", letterId, resolution: "compensated" }];
+  const { id: effectId, call, replay } = effect;
+  if (call.replays === undefined || replay?.letterId === undefined) {
+    return [{ kind: "letters-of-effect-resolved", effectId, resolution: resolutionOf(effect) }];
+  }
+  // A late success of the step meanwhile keeps the dead letter open.
+  const { occurrences } = call.replays;
+  return [{ kind: "letter-resolved", letterId: replay.letterId, resolution: "compensated", occurrences }];
 }
 
 /** The operator's command that had the call tried again ends with it. */
