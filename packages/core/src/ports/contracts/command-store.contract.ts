@@ -209,6 +209,28 @@ export function commandStoreContract(options: EngineContractOptions): void {
       });
     });
 
+    it("that create a call stay open, and the call names them", async () => {
+      const { stores, under } = bench();
+      const commandId = await request("l-1", false);
+      await claim();
+      const origin = { commandId, replay: { letterId: "l-1", actor: "mara" } };
+      const waits = {
+        kind: "command-waits",
+        commandId,
+        progress: { outcome: "retrying" },
+      } as const;
+
+      const { effects } = await stores.lanes.commit([
+        commitOf("o-1", [waits], { effects: [effectWrite("refund", origin)] }),
+      ]);
+
+      expect(effects).toMatchObject([origin]);
+      expect(await stores.commands.findEffect(effects[0]?.id ?? "")).toMatchObject(origin);
+      await under.passTime(LEASE_MAX_MS);
+      expect(await claim()).toEqual([]);
+      expect(await find(commandId)).toMatchObject({ status: "running", result: waits.progress });
+    });
+
     it("whose call is cancelled with its state are over", async () => {
       const { stores } = bench();
       const {

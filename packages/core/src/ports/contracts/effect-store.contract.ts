@@ -156,6 +156,12 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toMatchObject([{ id: effect.id, attempts: 1 }]);
     });
 
+    it("that are released after they started keep the interruption among their errors", async () => {
+      const effect = await create();
+      await bench().stores.effects.releaseEffects([effect.id], 0, failure);
+      expect(await claim()).toMatchObject([{ id: effect.id, attempts: 1, errors: [failure] }]);
+    });
+
     it("end once, with what came of them", async () => {
       const done = await create("a");
       const failed = await create("b");

@@ -125,6 +125,30 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect(await stores.commands.findCalls(KEY, [], 4)).toEqual([]);
     });
 
+    it("includes the late result of any attempt with a call's idempotency key", async () => {
+      const { stores } = bench();
+      const attempt = async (revision: number, idempotencyKey: string) => {
+        const effects = [effectWrite("a", { revision, idempotencyKey })];
+        const written = await stores.lanes.commit([
+          step(revision, "GO", { effects, cancelledEffects: ["a"] }),
+        ]);
+        return written.effects[0]?.id ?? "";
+      };
+      const [first, second] = [
+        await attempt(1, "k"),
+        await attempt(2, "k"),
+        await attempt(3, "other"),
+      ];
+      await stores.effects.recordLateResult(first, { error: "AbortError" });
+      await stores.effects.recordLateResult(second, { error: "CallTimeoutError" });
+      await stores.effects.recordLateAnswer(second, { output: { tx: 9 } });
+
+      expect(await stores.commands.findCalls(KEY, ["a"], 1)).toMatchObject([
+        { lateOutput: { tx: 9 } },
+      ]);
+      expect((await stores.commands.findCalls(KEY, ["a"], 3))[0]).not.toHaveProperty("lateOutput");
+    });
+
     it("may be moved to chart versions that are found by their names", async () => {
       const { stores, chartId, under } = bench();
       const current = under.charts.find(({ machineId }) => machineId === "order");
