@@ -91,6 +91,10 @@ export interface LaneStore {
    * Due timers of the given shards, soonest first; those that this worker had not taken up before are counted as handed out.
    * What another transaction is just ending may be left out.
    *
+   * A timer is left out, although it counts towards `limit`, while its instance has a pending event that was stored before the timer
+   * was due. A scheduled event counts as stored when it became due, whether or not it has been published. Later events are
+   * marked by {@link DeliveryRecord.waitsForTimer}.
+   *
    * @param after - only those behind this place
    */
   dueTimers(shards: readonly number[], limit: number, after?: TimerPlace): Promise<TimerPage>;
@@ -119,6 +123,8 @@ export interface TimerPage {
   readonly timers: readonly TimerRecord[];
   /** The read ended at its limit, here: there may be more behind. */
   readonly cutAt: TimerPlace | undefined;
+  /** Due timers were left out because they wait for earlier work of their instances. */
+  readonly hasWaiting?: boolean;
 }
 
 /** Leases of service calls. */

@@ -33,6 +33,8 @@ export interface DeliveryRecord {
   readonly errors: readonly ErrorRecord[];
   /** Time until it may be tried, by the database's clock when it was read; 0 when due. */
   readonly dueInMs: number;
+  /** A timer of its instance was due when it was stored, and must fire first. Read the delivery again afterwards. */
+  readonly waitsForTimer?: boolean;
   /** Its instance as it was then, or that there was none; only where it was asked for. */
   readonly instance?: InstanceRecord | "none";
 }

@@ -62,6 +62,14 @@ export interface RoundContext {
 export async function runRound(context: RoundContext, tally: Tally): Promise<void> {
   const shards = await takeStock(context, tally);
   let room = context.deliveriesMax;
+  let roomAtTimerRead = room;
+  /** Timers that waited for the deliveries handled since they were read. @returns whether it read again */
+  const readWaitingTimers = async (): Promise<boolean> => {
+    if (room <= 0 || room === roomAtTimerRead || !context.timers.hasWaiting()) return false;
+    roomAtTimerRead = room;
+    await context.timers.read(shards);
+    return true;
+  };
   for (;;) {
     const works = takeReady(context, room);
     room -= works.filter(({ kind }) => kind === "delivery").length;
@@ -69,7 +77,11 @@ export async function runRound(context: RoundContext, tally: Tally): Promise<voi
       if (!(await perform(context, tally, works))) return;
     } else if (context.isAwaitingCalls()) {
       await context.changes.wait();
-    } else if (!(await context.stock.refill()) && !(await claimCalls(context, shards))) {
+    } else if (
+      !(await context.stock.refill()) &&
+      !(await readWaitingTimers()) &&
+      !(await claimCalls(context, shards))
+    ) {
       return;
     }
   }

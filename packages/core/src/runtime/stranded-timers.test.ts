@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
+import { laneOf } from "../dispatcher/batches/work.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
@@ -42,6 +44,27 @@ it("fires a timer behind more of them than are read at a time and cannot fire he
   await eventually("the timer to fire", async () => timersOf("new").length === 0);
   await engine.stop();
   expect(db.timers.rows().map(({ subject }) => subject)).toEqual(STRANDED);
+});
+
+it("keeps the order of events and timers through a version hold", async () => {
+  const first = createMemoryEngine(BEFORE);
+  const shared = { clock: first.clock, database: first.database };
+  await first.publish("in", waitFor("early"), waitFor("late"));
+  await first.runUntilQuiet();
+  const holding = createMemoryEngine(AFTER, shared);
+  await holding.publish("in", waitFor("early"));
+  first.clock.advance(WAIT_MS);
+  await holding.publish("in", waitFor("late"));
+  await holding.advance(20_000);
+
+  const order: string[] = [];
+  const onResult = ({ work }: BatchResult) => {
+    if (work.kind !== "effect-result") order.push(`${laneOf(work).subject} ${work.kind}`);
+  };
+  await createMemoryEngine(BEFORE, { ...shared, onResult }).runUntilQuiet();
+  const of = (subject: string) => order.filter((entry) => entry.startsWith(subject));
+  expect(of("early")).toEqual(["early delivery", "early timer"]);
+  expect(of("late")).toEqual(["late timer", "late delivery"]);
 });
 
 it("lets a run by hand look at every timer that is due", async () => {

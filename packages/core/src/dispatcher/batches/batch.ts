@@ -152,7 +152,9 @@ async function runAlone(
   item: PreparedWork,
   failure: { readonly error: unknown } | undefined,
 ): Promise<BatchOutcome> {
-  let failed = failure;
+  // A timer has no retries with backoff, so its write is repeated here before it is dead-lettered.
+  let repeats = item.work.kind === "timer" ? 1 : 0;
+  let failed = repeats > 0 ? undefined : failure;
   for (let tries = 0; tries < CONFLICT_TRIES_MAX; tries += 1) {
     const fresh = await load(deps, [item]);
     const plan =
@@ -170,7 +172,8 @@ async function runAlone(
           results: [{ kind: "held", work: item.work, why: String(error) }],
         };
       }
-      failed = { error };
+      if (repeats > 0) repeats -= 1;
+      else failed = { error };
     }
   }
   return { ...NOTHING_WRITTEN, results: [{ kind: "gone", work: item.work }] };

@@ -52,7 +52,7 @@ export function settleResult(settling: ResultSettling, result: BatchResult): voi
   } else if (result.kind === "committed") {
     settleCommitted(settling, work, result.plan.commit);
   } else if (work.kind === "timer") {
-    lanes.finish(work); // read again while it is due
+    lanes.dropTimers(work);
   } else if (isForgotten(result)) {
     lanes.abandon(work, nowMs + ELSEWHERE_MS);
   } else {

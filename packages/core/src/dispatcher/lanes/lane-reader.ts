@@ -4,7 +4,7 @@ import type { ShardFence } from "../../ports/step-commit.ts";
 import type { InstanceCache } from "../batches/instance-cache.ts";
 import { type LaneName, laneOf } from "../batches/work.ts";
 import type { DeliveryClaim } from "./delivery-claim.ts";
-import { HELD_PER_LANE_MAX, type Lanes } from "./lanes.ts";
+import { HELD_PER_LANE_MAX, type Lanes, type Page } from "./lanes.ts";
 import { createTimerReader } from "./timer-reader.ts";
 
 /** Deliveries that are claimed as they are read, with their instances: what one commit takes with ease. */
@@ -49,7 +49,11 @@ export function createLaneReader(deps: {
   readonly onOutage: (error: unknown) => void;
 }): LaneReader {
   const { store, lanes, limits, nowMs } = deps;
-  const timers = createTimerReader(store, lanes, limits);
+  const timers = createTimerReader(store, lanes, {
+    ...limits,
+    // Waiting timers take no room, and reading all of them at once would delay the backlog that they wait for.
+    waitingPagesMax: limits.heldMax / limits.readMax,
+  });
   let shards: readonly ShardFence[] = [];
   let epoch = 0; // moves when what is being read no longer counts
   let reading = false;
@@ -58,6 +62,11 @@ export function createLaneReader(deps: {
   let stopped = false;
 
   const room = () => limits.heldMax - lanes.heldDeliveries();
+
+  const addPage = (page: Page): void => {
+    if (lanes.addPage(page, nowMs())) ask(true);
+    deps.onRead();
+  };
 
   /**
    * Read from the start on what is not held, of all lanes or only some.
@@ -77,8 +86,7 @@ export function createLaneReader(deps: {
     });
     if (epoch !== startedIn) return undefined;
     const isCut = deliveries.length >= limit;
-    lanes.addPage({ deliveries, isCut, ...(only ? { only } : {}) }, nowMs());
-    deps.onRead();
+    addPage({ deliveries, isCut, ...(only ? { only } : {}) });
     return isCut;
   };
 
@@ -102,8 +110,7 @@ export function createLaneReader(deps: {
     claiming.wrote(deliveries.map(({ id }) => id));
     if (epoch !== startedIn) return false;
     for (const delivery of deliveries) learn(delivery);
-    lanes.addPage({ deliveries, isCut: deliveries.length >= limit }, nowMs());
-    deps.onRead();
+    addPage({ deliveries, isCut: deliveries.length >= limit });
     return deliveries.length >= limit;
   };
 

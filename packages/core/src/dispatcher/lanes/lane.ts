@@ -1,7 +1,7 @@
 import type { DeliveryRecord } from "../../ports/records.ts";
 import { type LaneName, laneKey, type Work } from "../batches/work.ts";
 
-/** Results, timers and commands: they are not ordered against deliveries and go first. */
+/** Results, timers and commands go before deliveries. The store returns a timer only once no earlier event is pending. */
 interface Urgent {
   readonly work: Work;
   readonly notBeforeMs: number;
@@ -22,6 +22,8 @@ export interface Lane {
   hasMore: boolean;
   /** Monotonic time before which what the store holds of it is not read. */
   readAtMs: number;
+  /** Consecutive reads, without progress in between, that found its next delivery waiting for a timer. */
+  timerWaits: number;
 }
 
 type DeliveryWork = Extract<Work, { readonly kind: "delivery" | "relay-result" }>;
@@ -36,6 +38,7 @@ export function createLane(name: LaneName): Lane {
     notBeforeMs: 0,
     hasMore: false,
     readAtMs: 0,
+    timerWaits: 0,
   };
 }
 
@@ -60,12 +63,22 @@ function isSuspectTimer(work: Work): work is Extract<Work, { readonly kind: "tim
   return work.kind === "timer" && work.timer.deliveries > 1;
 }
 
+/** Leaves out timers behind another timer or a call's result, even if that one is waiting to be retried. */
+function unblocked(urgent: readonly Urgent[]): readonly Urgent[] {
+  if (urgent.length < 2) return urgent;
+  const first = urgent.findIndex(
+    ({ work }) =>
+      work.kind === "timer" || (work.kind === "effect-result" && work.effect.kind === "invoke"),
+  );
+  return urgent.filter(({ work }, at) => work.kind !== "timer" || at === first);
+}
+
 /** The suspect of a lane that is due: a timer, or the delivery at its head, which blocks it until it is tried by itself. */
 export function suspectOf(
   { queue, urgent, notBeforeMs }: Lane,
   nowMs = Number.POSITIVE_INFINITY,
 ): Suspect | undefined {
-  for (const { work, notBeforeMs: atMs } of urgent) {
+  for (const { work, notBeforeMs: atMs } of unblocked(urgent)) {
     if (isSuspectTimer(work) && atMs <= nowMs) return work;
   }
   const [head] = queue;
@@ -82,7 +95,8 @@ export function removeSuspect({ urgent }: Lane, suspect: Suspect): void {
 /** When something of the lane may be done; undefined if nothing waits. */
 export function dueAtMs({ urgent, queue, notBeforeMs }: Lane): number | undefined {
   let due = queue.length > 0 ? notBeforeMs : undefined;
-  for (const { notBeforeMs: atMs } of urgent) due = due === undefined ? atMs : Math.min(due, atMs);
+  for (const { notBeforeMs: atMs } of unblocked(urgent))
+    due = due === undefined ? atMs : Math.min(due, atMs);
   return due;
 }
 
@@ -97,13 +111,14 @@ function takeUrgent(
   only: "results" | undefined,
 ): Work | undefined {
   if (urgent.length === 0) return undefined;
-  const at = urgent.findIndex(
+  const next = unblocked(urgent).find(
     ({ work, notBeforeMs }) =>
       notBeforeMs <= nowMs &&
       (only === undefined || work.kind === "effect-result") &&
       !isSuspectTimer(work),
   );
-  return at < 0 ? undefined : urgent.splice(at, 1)[0]?.work;
+  if (next !== undefined) urgent.splice(urgent.indexOf(next), 1);
+  return next?.work;
 }
 
 function headOf({ queue, notBeforeMs }: Lane, nowMs: number): Work | undefined {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { DeliveryRecord, TimerRecord } from "../../ports/records.ts";
+import type { DeliveryRecord, EffectRecord, TimerRecord } from "../../ports/records.ts";
 import type { Work } from "../batches/work.ts";
 import { createLanes, type Lanes } from "./lanes.ts";
 
@@ -65,6 +65,69 @@ function takeOne(lanes: Lanes): Work {
   if (work === undefined) throw new Error("nothing was ready");
   return work;
 }
+
+describe("timers in a lane", () => {
+  const timer = (ref: string, change: Partial<TimerRecord> = {}) => ({
+    kind: "timer" as const,
+    timer: { ...timerOf("a"), ref, ...change },
+  });
+  const effect = { id: "1", token: "1", kind: "invoke", machineId: "m", subject: "a" };
+  const result = {
+    kind: "effect-result",
+    effect: effect as EffectRecord,
+    outcome: { kind: "answered", output: null },
+  } as const;
+
+  it.each([
+    ["a call's result", result],
+    ["an earlier timer", timer("first")],
+  ])("wait for %s whose commit is retried", (_what, earlier) => {
+    const lanes = createLanes();
+    lanes.add(earlier);
+    lanes.putBack(takeOne(lanes), 500);
+    lanes.add(timer("timeout"));
+    expect(lanes.takeReady(1, 0)).toEqual([]);
+    expect(lanes.nextDueMs(0)).toBe(500);
+    expect(lanes.takeReady(1, 500)).toEqual([earlier]);
+    lanes.finish(earlier);
+    expect(lanes.takeReady(1, 500)).toEqual([timer("timeout")]);
+  });
+
+  it("wait for an earlier timer that is retried in isolation", () => {
+    const lanes = createLanes();
+    lanes.add(timer("first", { deliveries: 2 }));
+    lanes.add(timer("second"));
+    expect(lanes.takeReady(1, 0)).toEqual([]);
+    expect(lanes.findSuspect(0)).toMatchObject({ timer: { ref: "first" } });
+  });
+
+  it("are dropped with an earlier timer that cannot fire", () => {
+    const lanes = createLanes();
+    lanes.add(timer("first"));
+    lanes.add(timer("second"));
+    takeOne(lanes);
+    lanes.dropTimers(timer("first"));
+    expect([lanes.heldTimers(), lanes.takeReady(1, 0)]).toEqual([0, []]);
+  });
+
+  it("keep a later delivery in the store, which is polled with backoff until the timer fires", () => {
+    const lanes = createLanes();
+    const deliveries = [delivery(1, "a", { waitsForTimer: true }), delivery(2, "a")];
+    const read = () => lanes.addPage({ deliveries, isCut: false }, 0);
+    const isPolledAt = (...times: number[]) => times.map((ms) => lanes.hungry(ms).length > 0);
+    expect([read(), ...isPolledAt(0)]).toEqual([true, true]);
+    expect([read(), ...isPolledAt(249, 250)]).toEqual([false, false, true]);
+    expect([read(), ...isPolledAt(499, 500)]).toEqual([false, false, true]);
+    expect(lanes.heldDeliveries()).toBe(0);
+    lanes.add(timer("r"));
+    takeOne(lanes);
+    lanes.dropTimers(timer("r"));
+    expect(isPolledAt(0)).toEqual([false]);
+    lanes.add(timer("r"));
+    lanes.finish(takeOne(lanes));
+    expect(isPolledAt(0)).toEqual([true]);
+  });
+});
 
 describe("lanes", () => {
   it("give one piece of work a lane at a time, in id order, also when a lower id comes late", () => {

@@ -19,6 +19,10 @@ import { createReadyLanes } from "./ready-lanes.ts";
  */
 export const HELD_PER_LANE_MAX = 50;
 
+/** Fallback polling of a lane that waits for a timer, with exponential backoff: another worker may fire or cancel the timer. */
+const TIMER_POLL_MS = 250;
+const TIMER_POLL_MAX_MS = 5_000;
+
 /** What one read brought: of its lanes, everything in the store that was not held already, from the first on. */
 export interface Page {
   readonly deliveries: readonly DeliveryRecord[];
@@ -32,8 +36,12 @@ export interface Page {
 export interface Lanes {
   /** Hold a result, timer or command. */
   add(work: Exclude<Work, { kind: "delivery" }>): void;
-  /** Hold the deliveries of a page, as far as their lanes have room. */
-  addPage(page: Page, nowMs: number): void;
+  /**
+   * Hold the deliveries of a page, as far as their lanes have room. One that waits for a timer stays in the store, with those behind it.
+   *
+   * @returns whether a lane began to wait for a timer, so that due timers should be read
+   */
+  addPage(page: Page, nowMs: number): boolean;
   /**
    * Take work of idle lanes that is due, each lane busy until {@link Lanes.finish}. A suspect is left where it is.
    *
@@ -51,6 +59,8 @@ export interface Lanes {
    * @param readAtMs - and not before
    */
   abandon(work: Work, readAtMs?: number): void;
+  /** The timer cannot fire here or now. It is read again while it is due, and so are the later timers of its lane. */
+  dropTimers(work: Extract<Work, { kind: "timer" }>): void;
   /** The work stays: tried again after a wait. */
   putBack(work: Work, notBeforeMs: number): void;
   /** Replace a delivery that stays by how the store holds it now. */
@@ -145,9 +155,25 @@ export function createLanes(): Lanes {
     lane.notBeforeMs = 0;
   };
 
+  /** Work that ended may have fired or cancelled the timer that the lane's next delivery waits for. */
+  const endTimerWait = (lane: Lane): void => {
+    if (lane.timerWaits === 0 || lane.queue.length > 0) return;
+    lane.timerWaits = 0;
+    lane.readAtMs = 0;
+  };
+
+  /** The first read is repeated at once, because it may have begun before the timer's commit. */
+  const waitForTimer = (lane: Lane, nowMs: number): void => {
+    const backoffMs = Math.min(TIMER_POLL_MS * 2 ** (lane.timerWaits - 1), TIMER_POLL_MAX_MS);
+    lane.readAtMs = lane.timerWaits === 0 ? 0 : nowMs + backoffMs;
+    lane.timerWaits += 1;
+  };
+
   /** @returns false if it, and with it all that follows, has to stay in the store */
   const accept = (lane: Lane, delivery: DeliveryRecord, nowMs: number): boolean => {
-    if (lane.queue.length >= HELD_PER_LANE_MAX) {
+    if (delivery.waitsForTimer) waitForTimer(lane, nowMs);
+    else lane.timerWaits = 0;
+    if (delivery.waitsForTimer || lane.queue.length >= HELD_PER_LANE_MAX) {
       setMore(lane, true);
       return false;
     }
@@ -180,12 +206,12 @@ export function createLanes(): Lanes {
         if (refused.has(lane)) continue;
         if (!accept(lane, delivery, nowMs)) refused.add(lane);
       }
-      if (page.isCut) return;
-      for (const name of page.only ?? []) {
+      for (const name of page.isCut ? [] : (page.only ?? [])) {
         const lane = laneFor(name);
         if (!refused.has(lane)) setMore(lane, false);
         settleLane(lane);
       }
+      return [...refused].some(({ timerWaits }) => timerWaits === 1);
     },
 
     takeReady(limit, nowMs, only) {
@@ -215,6 +241,7 @@ export function createLanes(): Lanes {
     finish(work) {
       const lane = laneOfWork(work);
       remove(lane, work);
+      endTimerWait(lane);
       release(lane);
     },
 
@@ -225,6 +252,18 @@ export function createLanes(): Lanes {
         forget(lane, 0);
         setMore(lane, true);
         lane.readAtMs = readAtMs;
+        lane.timerWaits = 0;
+      }
+      endTimerWait(lane);
+      release(lane);
+    },
+
+    dropTimers(work) {
+      const lane = laneOfWork(work);
+      remove(lane, work);
+      for (const entry of lane.urgent.splice(0)) {
+        if (entry.work.kind === "timer") remove(lane, entry.work);
+        else lane.urgent.push(entry);
       }
       release(lane);
     },

@@ -8,18 +8,23 @@ export interface TimerReader {
    * cannot fire here stay due, and would hide all later ones from whoever begins at the first one each time.
    */
   read(shards: readonly number[]): Promise<void>;
+  /** Whether the last read left out timers that wait for earlier work of their instances. */
+  hasWaiting(): boolean;
 }
 
-/** @param limits - timers read at a time, and held at most */
+/** @param limits - timers per page, timers held, and pages with waiting timers per read (default: no limit) */
 export function createTimerReader(
   store: Pick<LaneStore, "dueTimers">,
   lanes: Pick<Lanes, "add" | "heldTimers">,
-  limits: { readonly readMax: number; readonly heldMax: number },
+  limits: { readonly readMax: number; readonly heldMax: number; readonly waitingPagesMax?: number },
 ): TimerReader {
+  const { waitingPagesMax = Number.POSITIVE_INFINITY } = limits;
   let after: TimerPlace | undefined;
+  let waitingPages = 0;
 
   return {
     async read(shards) {
+      waitingPages = 0;
       if (shards.length === 0) return;
       do {
         const limit = Math.min(limits.readMax, limits.heldMax - lanes.heldTimers());
@@ -27,7 +32,9 @@ export function createTimerReader(
         const page = await store.dueTimers(shards, limit, after);
         for (const timer of page.timers) lanes.add({ kind: "timer", timer });
         after = page.cutAt;
-      } while (after !== undefined);
+        if (page.hasWaiting) waitingPages += 1;
+      } while (after !== undefined && waitingPages < waitingPagesMax);
     },
+    hasWaiting: () => waitingPages > 0,
   };
 }

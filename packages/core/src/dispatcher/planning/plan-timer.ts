@@ -46,14 +46,28 @@ export function planTimer(
     const commit = buildStepCommit(env, runtime, timer.subject, instance, step, cause, settlements);
     return { outcome: "processed", step, commit };
   } catch (error) {
-    const record = toErrorRecord(error, {
-      attempt: 1,
-      at: env.clock.now(),
-      source: timer.label,
-      scrub: (text) => env.capture.scrub(text, timer.machineId, instance.snapshot),
-    });
-    return lettered(env, timer, instance, runtime, record);
+    return planTimerFailure(env, timer, instance, error);
   }
+}
+
+/** Dead-letter a timer whose step throws or cannot be written. If it stayed due, the instance's later events would wait forever. */
+export function planTimerFailure(
+  env: PlanEnvironment,
+  timer: TimerRecord,
+  instance: InstanceRecord | undefined,
+  error: unknown,
+): Plan {
+  if (instance === undefined || instance.status !== "active")
+    return planTimer(env, timer, instance);
+  const lookup = env.machines.version(timer.machineId, instance.chartId);
+  if (lookup.kind === "missing") return { outcome: "held", why: lookup.why };
+  const record = toErrorRecord(error, {
+    attempt: 1,
+    at: env.clock.now(),
+    source: timer.label,
+    scrub: (text) => env.capture.scrub(text, timer.machineId, instance.snapshot),
+  });
+  return lettered(env, timer, instance, lookup.runtime, record);
 }
 
 function workersDied({ clock }: PlanEnvironment, { attempts, label }: TimerRecord): ErrorRecord {

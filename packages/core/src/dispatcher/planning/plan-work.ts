@@ -8,7 +8,7 @@ import type { Plan } from "./plan.ts";
 import { planDelivery } from "./plan-delivery.ts";
 import { planEffectResult } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
-import { planTimer } from "./plan-timer.ts";
+import { planTimer, planTimerFailure } from "./plan-timer.ts";
 
 export type { PreparedWork };
 
@@ -63,6 +63,9 @@ export function planWriteFailure(
     const failed = { ...work, outcome: { kind: "failed" as const, error } };
     const instance = loaded.instance(work.effect);
     return planEffectResult(env, { ...failed, instance, mustGiveUp: true });
+  }
+  if (work.kind === "timer") {
+    return planTimerFailure(env, work.timer, loaded.instance(work.timer), error);
   }
   return { outcome: "held", why: error instanceof Error ? error.message : String(error) };
 }

@@ -108,13 +108,15 @@ function callCause(call: CallFacts, letters: readonly LetterFacts[]): OwnCause {
       };
 }
 
-function deliveryCause({ machineId, subject, type, error }: DeliveryFacts): OwnCause {
+function deliveryCause(delivery: DeliveryFacts): OwnCause {
+  const { machineId, subject, type, error, waitingTimer } = delivery;
+  const timer = waitingTimer ? `; its timer ${waitingTimer} is due and waits for that event` : "";
   const [what, root] = [type ?? "an event", `delivery ${machineId} ${subject}`];
   return error === undefined
-    ? { status: "running", clause: `${what} is queued for it`, root }
+    ? { status: "running", clause: `${what} is queued for it${timer}`, root }
     : {
         status: "retrying",
-        clause: `processing ${what} failed (${withoutStep(error)}) and is being retried`,
+        clause: `processing ${what} failed (${withoutStep(error)}) and is being retried${timer}`,
         root,
       };
 }

@@ -59,6 +59,8 @@ export interface DeliveryFacts extends Position {
   readonly type: string | undefined;
   readonly attempts: number;
   readonly error: string | undefined;
+  /** The label of a due timer that waits for this event, because the event was stored first. */
+  readonly waitingTimer?: string | undefined;
 }
 
 /** A route of a machine. */

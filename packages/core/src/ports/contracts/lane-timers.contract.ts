@@ -1,10 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { commitOf, timerWrite } from "../../testing/fixtures/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
 } from "../../testing/fixtures/contract-stores.ts";
 import type { TimerPlace } from "../engine-store.ts";
+import type { DeliveryRecord } from "../records.ts";
 
 /** Timers are due by the store's clock. */
 export function laneTimersContract(options: EngineContractOptions): void {
@@ -86,6 +88,67 @@ export function laneTimersContract(options: EngineContractOptions): void {
       await stores.lanes.commit([commitOf("o-1", [], { cancelledTimers: ["r"] })]);
       await stores.lanes.countTimerTry(timer, "begins");
       expect(await tries()).toEqual([]);
+    });
+
+    const placed = (type = "order.placed", subject = "o-1") =>
+      createEnvelope({ type, source: "/contract", subject });
+    const waitingSinks = async () =>
+      (await bench().read()).filter(({ waitsForTimer }) => waitsForTimer).map(({ sink }) => sink);
+    const finish = ({ id, fence }: DeliveryRecord) =>
+      bench().stores.lanes.commit([
+        commitOf("o-1", [{ kind: "delivery-done", deliveryId: id, fence }]),
+      ]);
+
+    it("wait for an earlier event of their own instance only, without counting as dispatched", async () => {
+      const { under, stores, shards, read, deliver } = bench();
+      await under.publish("events", [placed()]);
+      await deliver("o-2");
+      await set("r", 0);
+      expect(await under.storesOf("other").lanes.dueTimers(shards, 10)).toEqual({
+        timers: [],
+        hasWaiting: true,
+      });
+      expect(await waitingSinks()).toEqual([]);
+      const own = (await read()).filter(
+        ({ sink, subject }) => sink === "order" && subject === "o-1",
+      );
+      for (const delivery of own) await finish(delivery);
+      expect(await read()).toHaveLength(4);
+      expect((await stores.lanes.dueTimers(shards, 10)).timers).toMatchObject([{ deliveries: 1 }]);
+    });
+
+    it("precede a later event of their own instance only", async () => {
+      await set("r", 0);
+      await bench().under.publish("events", [placed(), placed("order.placed", "o-2")]);
+      expect(await due()).toEqual(["r"]);
+      expect(await waitingSinks()).toEqual(["order"]);
+    });
+
+    it("wait for their instance's scheduled event before it is published, unless it was backdated", async () => {
+      const { under, stores } = bench();
+      await set("before", 10_000);
+      await set("after", 30_000);
+      await under.schedule([
+        { topic: "events", envelope: placed("for.relays.only"), delayMs: 0 },
+        { topic: "events", envelope: placed(), delayMs: 20_000 },
+      ]);
+      await under.passTime(40_000);
+      await under.schedule([{ topic: "events", envelope: placed(), deliverAt: new Date(0) }]);
+      expect(await due()).toEqual(["before"]);
+      await stores.schedule.promoteDue(10);
+      expect(await due()).toEqual(["before"]);
+    });
+
+    it("do not overtake a timer of their instance that an earlier page left out", async () => {
+      const { under, stores, shards, deliver } = bench();
+      const earlier = await deliver("o-1");
+      await set("first", 10_000);
+      await set("second", 20_000);
+      await under.passTime(20_000);
+      const { cutAt } = await stores.lanes.dueTimers(shards, 1);
+      await finish(earlier);
+      expect((await stores.lanes.dueTimers(shards, 1, cutAt)).timers).toEqual([]);
+      expect(await due()).toEqual(["first", "second"]);
     });
 
     it("belong to the shard of their subject", async () => {

@@ -50,6 +50,7 @@ export interface ScheduledEventRow {
   /** Which of those due at one time was set first. */
   readonly seq: number;
   readonly dueAtMs: number;
+  readonly setAtMs: number;
   readonly subject: string;
   readonly direction: EventRow["direction"];
   readonly envelope: string;
@@ -66,6 +67,8 @@ export interface DeliveryRow {
   readonly type: string;
   readonly envelopeId: string;
   readonly envelope: string;
+  /** For a scheduled event, when it became due. */
+  readonly storedAtMs: number;
   readonly dueAtMs: number;
   readonly deliveries: number;
   readonly attempts: number;
@@ -124,6 +127,8 @@ export interface TimerRow extends Omit<TimerWrite, "delayMs"> {
   readonly deliveries: number;
   readonly attempts: number;
   readonly takenBy: string | undefined;
+  /** The newest delivery when it was set. */
+  readonly lastDeliveryId: number;
   readonly project: string;
   readonly shard: number;
   readonly machineId: string;

@@ -148,6 +148,9 @@ describe("what is due", () => {
       [OWNER.workerId],
     );
     await database.pool.query("VACUUM ANALYZE sagascope.timer");
+    const deliveriesBefore = await readOf("delivery");
+    await dueTimers(sql, OWNER, SHARDS, 100);
+    expect((await readOf("delivery")) - deliveriesBefore).toBeLessThan(WAITING / 10);
     const { cutAt } = await dueTimers(sql, OWNER, SHARDS, WAITING - 200);
     const before = await readOf("timer");
     const page = await dueTimers(sql, OWNER, SHARDS, 100, cutAt);

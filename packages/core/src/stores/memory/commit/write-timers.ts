@@ -32,6 +32,7 @@ export function writeTimers(
       deliveries: 0,
       attempts: 0,
       takenBy: undefined,
+      lastDeliveryId: db.last("delivery"),
     });
   }
 }

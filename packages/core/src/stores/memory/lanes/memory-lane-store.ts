@@ -7,6 +7,7 @@ import type { TimerRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { loadWork, toInstanceRecord } from "./load-work.ts";
 import { readDeliveries } from "./read-deliveries.ts";
+import { readTimerOrder } from "./timer-order.ts";
 import { toTimerRecord } from "./to-timer-record.ts";
 
 /** {@link LaneStore} of one worker in process memory. */
@@ -47,20 +48,33 @@ function dueTimers(
   after: TimerPlace | undefined,
 ): TimerPage {
   const nowMs = db.nowMs();
-  const page = db.timers
+  const due = db.timers
     .rows()
-    .filter((row) => row.project === project && row.dueAtMs <= nowMs && shards.has(row.shard))
-    .filter((row) => after === undefined || compareDue(placeOf(row), after) > 0)
+    .filter((row) => row.project === project && row.dueAtMs <= nowMs && shards.has(row.shard));
+  const isUnread = (row: TimerRow) => after === undefined || compareDue(placeOf(row), after) > 0;
+  const instanceKey = ({ machineId, subject }: TimerRow) => keyOf(machineId, subject);
+  // Instances with a timer that an earlier page left out, and that must fire first.
+  const skipped = new Set(
+    due.filter((row) => !isUnread(row) && row.takenBy !== workerId).map(instanceKey),
+  );
+  const page = due
+    .filter(isUnread)
     .sort((first, second) => compareDue(placeOf(first), placeOf(second)))
     .slice(0, limit);
-  const timers = page.map((row) => {
+  const order = readTimerOrder(db);
+  const free = page.filter((row) => !order.waitsForEvent(row) && !skipped.has(instanceKey(row)));
+  const timers = free.map((row) => {
     if (row.takenBy === workerId) return toTimerRecord(row);
     const taken = { ...row, deliveries: row.deliveries + 1, takenBy: workerId };
     db.timers.put(keyOf(row.machineId, row.subject, row.ref), taken);
     return toTimerRecord(taken);
   });
   const last = page[limit - 1];
-  return { timers, cutAt: last && placeOf(last) };
+  return {
+    timers,
+    cutAt: last && placeOf(last),
+    ...(free.length < page.length ? { hasWaiting: true } : {}),
+  };
 }
 
 function placeOf({ dueAtMs, machineId, subject, ref }: TimerRow): TimerPlace {

@@ -4,6 +4,7 @@ import type { ShardFence } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { DeliveryRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
+import { readTimerOrder } from "./timer-order.ts";
 
 /** Deliveries of the shards held, in id order, with the envelopes as they were sent; of a shard that was lost, none. */
 export function readDeliveries(
@@ -15,6 +16,7 @@ export function readDeliveries(
   const fences = new Map(held.map((fence) => [fence.shard, fence]));
   const except = new Set(request.exceptIds);
   const isAsked = laneTest(request.lanes);
+  const order = readTimerOrder(db);
   return db.deliveries
     .rows()
     .filter(
@@ -26,7 +28,10 @@ export function readDeliveries(
     )
     .sort((first, second) => first.id - second.id)
     .slice(0, request.limit)
-    .map((row) => toRecord(db, row, fences.get(row.shard) as ShardFence));
+    .map((row) => ({
+      ...toRecord(db, row, fences.get(row.shard) as ShardFence),
+      ...(order.waitsForTimer(row) ? { waitsForTimer: true } : {}),
+    }));
 }
 
 function toRecord(db: MemoryDatabase, row: DeliveryRow, fence: ShardFence): DeliveryRecord {

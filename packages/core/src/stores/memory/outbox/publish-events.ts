@@ -50,19 +50,60 @@ export function insertStepEvents(
   );
 }
 
+/**
+ * Store a scheduled event that is due.
+ *
+ * @param storedAtMs - when it became due
+ */
+export function insertScheduledEvent(
+  db: MemoryDatabase,
+  event: OutgoingEvent,
+  direction: EventRow["direction"],
+  storedAtMs: number,
+): void {
+  insertEvent(db, event, direction, storedAtMs);
+}
+
+/** The lanes of the machines that would receive an event. */
+export function machineLanesOf(
+  db: MemoryDatabase,
+  { topic, envelope, text = encodeEnvelope(envelope) }: OutgoingEvent,
+): readonly { readonly sink: string; readonly subject: string }[] {
+  const event = { envelope: text, subject: eventKeyOf(db, topic, envelope, text) };
+  return consumersOf(db, topic, envelope.type)
+    .filter(({ kind }) => kind === "queue")
+    .map(({ sink, keyFrom }) => ({ sink, subject: deliveryKeyOf(event, keyFrom) }));
+}
+
+function consumersOf(db: MemoryDatabase, topic: string, type: string): readonly SubscriptionRow[] {
+  return directConsumer(db, topic, type) ?? takersOf(db.subscriptions.rows(), topic, type);
+}
+
+function eventKeyOf(db: MemoryDatabase, topic: string, envelope: Envelope, text: string): string {
+  return instanceKeyOf(text, db.topics.get(topic)?.keyFrom) ?? envelope.subject ?? "";
+}
+
+function deliveryKeyOf(
+  { subject, envelope }: Pick<EventRow, "subject" | "envelope">,
+  keyFrom: SubscriptionRow["keyFrom"],
+): string {
+  return keyFrom === undefined ? subject : (instanceKeyOf(envelope, keyFrom) ?? "");
+}
+
 function insertEvent(
   db: MemoryDatabase,
   { topic, envelope, text = encodeEnvelope(envelope), revision }: OutgoingEvent,
   direction: EventRow["direction"],
+  storedAtMs?: number,
 ): readonly SubscriptionRow[] {
   const { id, type } = envelope;
-  const takers = directConsumer(db, topic, type) ?? takersOf(db.subscriptions.rows(), topic, type);
+  const takers = consumersOf(db, topic, type);
   const row: EventRow = {
     seq: db.next("event"),
     atMs: db.nowMs(),
     id,
     type,
-    subject: instanceKeyOf(text, db.topics.get(topic)?.keyFrom) ?? envelope.subject ?? "",
+    subject: eventKeyOf(db, topic, envelope, text),
     topic,
     direction,
     revision,
@@ -71,7 +112,7 @@ function insertEvent(
   db.events.put(keyOf(row.seq), row);
   if (db.eventsById.get(id) === undefined) db.eventsById.put(id, row);
   if (takers.length === 0) db.untaken.put(keyOf(row.seq), row);
-  for (const taker of takers) insertDelivery(db, row, taker);
+  for (const taker of takers) insertDelivery(db, row, taker, storedAtMs);
   return takers;
 }
 
@@ -149,10 +190,11 @@ function insertDelivery(
   db: MemoryDatabase,
   event: EventRow,
   taker: Pick<SubscriptionRow, "project" | "sink" | "kind" | "keyFrom">,
+  storedAtMs = event.atMs,
 ): string {
   const { topic, type, envelope } = event;
   const { project, sink, kind, keyFrom } = taker;
-  const subject = keyFrom === undefined ? event.subject : (instanceKeyOf(envelope, keyFrom) ?? "");
+  const subject = deliveryKeyOf(event, keyFrom);
   const id = db.next("delivery");
   db.deliveries.put(keyOf(id), {
     id,
@@ -165,6 +207,7 @@ function insertDelivery(
     type,
     envelopeId: event.id,
     envelope,
+    storedAtMs,
     dueAtMs: db.nowMs(),
     deliveries: 0,
     attempts: 0,

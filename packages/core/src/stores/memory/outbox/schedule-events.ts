@@ -6,9 +6,9 @@ import {
   type ScheduleStore,
 } from "../../../ports/schedule-store.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
-import type { EventRow, ScheduledEventRow } from "../rows.ts";
+import type { DeliveryRow, EventRow, ScheduledEventRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
-import { insertEvents } from "./publish-events.ts";
+import { insertScheduledEvent, machineLanesOf } from "./publish-events.ts";
 
 /**
  * Have envelopes published later, all or none; one that waits under the same key is replaced.
@@ -29,6 +29,7 @@ export function scheduleEvents(
       db.scheduled.put(name, {
         ...{ topic, key, direction, seq: db.next("scheduled") },
         dueAtMs: deliverAt?.getTime() ?? db.nowMs() + (delayMs ?? 0),
+        setAtMs: db.nowMs(),
         subject: envelope.subject ?? "",
         envelope: encodeEnvelope(envelope),
       });
@@ -63,9 +64,29 @@ export function memoryScheduleStore(db: MemoryDatabase): ScheduleStore {
   };
 }
 
-function publish(db: MemoryDatabase, { topic, key, envelope, direction }: ScheduledEventRow): void {
+/** The machine lanes that a scheduled event will join, with the time that orders it against their timers. */
+export function lanesOfScheduled(
+  db: MemoryDatabase,
+  row: ScheduledEventRow,
+): readonly Pick<DeliveryRow, "sink" | "subject" | "storedAtMs">[] {
+  const lanes = machineLanesOf(db, { topic: row.topic, envelope: readEnvelope(row.envelope) });
+  return lanes.map((lane) => ({ ...lane, storedAtMs: storedAtMsOf(row) }));
+}
+
+/** A time that had already passed when the event was scheduled does not backdate it. */
+function storedAtMsOf({ dueAtMs, setAtMs }: ScheduledEventRow): number {
+  return Math.max(dueAtMs, setAtMs);
+}
+
+function publish(db: MemoryDatabase, row: ScheduledEventRow): void {
+  const { topic, key, envelope, direction } = row;
   db.scheduled.remove(keyOf(topic, key));
-  insertEvents(db, [{ topic, envelope: readEnvelope(envelope) }], direction);
+  insertScheduledEvent(
+    db,
+    { topic, envelope: readEnvelope(envelope) },
+    direction,
+    storedAtMsOf(row),
+  );
 }
 
 function byTime(first: ScheduledEventRow, second: ScheduledEventRow): number {

@@ -1,5 +1,6 @@
 import type { DeliveryRecord } from "../../../ports/records.ts";
 import type { TextRow } from "../statement.ts";
+import { waitsForTimer } from "../timers/timer-order.ts";
 import { toInstanceRecord } from "./load-work.ts";
 
 /** Of a delivery `d` and its event `e`. What is as a rule nothing is NULL: each other value is a string to be made in the worker. */
@@ -8,7 +9,8 @@ export const DELIVERY_COLUMNS = `
   CASE WHEN d.kind <> 'relay' THEN (
     SELECT r.event FROM sagascope.subscription r WHERE r.topic = d.topic AND r.type = e.type AND r.sink = d.sink) END,
   nullif(d.deliveries, 0), nullif(d.attempts, 0), nullif(d.errors::text, '[]'),
-  CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END`;
+  CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END,
+  ${waitsForTimer("d")}`;
 
 /** Of its instance `i`, behind those. */
 export const INSTANCE_COLUMNS =
@@ -28,7 +30,8 @@ const AT = {
   attempts: 10,
   errors: 11,
   dueInMs: 12,
-  instance: 13,
+  waitsForTimer: 13,
+  instance: 14,
 } as const;
 
 /** Whether there is a delivery in the row. */
@@ -57,6 +60,7 @@ export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[
     attempts: Number(row[AT.attempts] ?? 0),
     errors: errors ? JSON.parse(errors) : [],
     dueInMs: Math.max(0, Number(row[AT.dueInMs] ?? 0)),
+    ...(row[AT.waitsForTimer] === "t" ? { waitsForTimer: true } : {}),
     instance: row.length > AT.instance ? instanceOf(row) : undefined,
   };
 }

@@ -21,14 +21,33 @@ const DELIVERY_KEY =
   "CASE WHEN s.key_from IS NULL THEN e.subject ELSE coalesce(sagascope.event_key(e.envelope, s.key_from), '') END";
 
 /**
+ * A query for the consumers of events: project, shard, sink, kind and subject, then `columns` of the event `e`. A type that some
+ * route of a project takes goes to that route's machine; any other goes to the project's `*` subscription, if it has one. Relays on
+ * `*` get everything. A machine gets everything on its `directTopicOf`.
+ */
+export function consumersOf(events: string, columns: string): string {
+  return `
+    SELECT s.project, sagascope.shard_of(${DELIVERY_KEY}), s.sink, s.kind, ${DELIVERY_KEY}, ${columns}
+    FROM ${events} e
+    JOIN sagascope.subscription s ON s.topic = e.topic AND (
+      s.type = e.type
+      OR (s.type = '*' AND (s.kind = 'relay' OR NOT EXISTS (
+        SELECT 1 FROM sagascope.subscription r
+        WHERE r.topic = e.topic AND r.type = e.type AND r.project = s.project AND r.kind = 'queue'))))
+    UNION ALL
+    SELECT m.project, sagascope.shard_of(e.subject), m.machine_id, 'queue', e.subject, ${columns}
+    FROM ${events} e JOIN sagascope.machine m ON m.machine_id = substr(e.topic, 2)
+    WHERE starts_with(e.topic, '@')`;
+}
+
+/**
  * Table expressions that store envelopes (`arrived`), what subscribers have to do with them (`waiting`), and what is to be
- * numbered for feeds on their topics (`fed`), of which there may be none. A type that some route of a project takes goes to that
- * route's machine; any other goes to the project's `*` subscription, if it has one. Relays on `*` get everything. A machine gets
- * everything on its `directTopicOf`.
+ * numbered for feeds on their topics (`fed`), of which there may be none.
  *
  * @param source - where the envelopes come from and in which order, as `a`
+ * @param scheduledFor - when the stored event `e` became due, if it was scheduled
  */
-export function arrivalOf(source: string): string {
+export function arrivalOf(source: string, scheduledFor = "NULL::timestamptz"): string {
   return `arrived AS (
     INSERT INTO sagascope.event
       (id, source, type, subject, topic, correlation_id, causation_id, machine_id, machine_version, revision, direction, envelope)
@@ -37,18 +56,8 @@ export function arrivalOf(source: string): string {
     FROM ${source}
     RETURNING seq, recorded_at, type, subject, topic, envelope
   ), waiting AS (
-    INSERT INTO sagascope.delivery (project, shard, sink, kind, subject, topic, event_seq, event_at)
-    SELECT s.project, sagascope.shard_of(${DELIVERY_KEY}), s.sink, s.kind, ${DELIVERY_KEY}, e.topic, e.seq, e.recorded_at
-    FROM arrived e
-    JOIN sagascope.subscription s ON s.topic = e.topic AND (
-      s.type = e.type
-      OR (s.type = '*' AND (s.kind = 'relay' OR NOT EXISTS (
-        SELECT 1 FROM sagascope.subscription r
-        WHERE r.topic = e.topic AND r.type = e.type AND r.project = s.project AND r.kind = 'queue'))))
-    UNION ALL
-    SELECT m.project, sagascope.shard_of(e.subject), m.machine_id, 'queue', e.subject, e.topic, e.seq, e.recorded_at
-    FROM arrived e JOIN sagascope.machine m ON m.machine_id = substr(e.topic, 2)
-    WHERE starts_with(e.topic, '@')
+    INSERT INTO sagascope.delivery (project, shard, sink, kind, subject, topic, event_seq, event_at, scheduled_for)
+    ${consumersOf("arrived", `e.topic, e.seq, e.recorded_at, ${scheduledFor}`)}
     ORDER BY seq
     RETURNING project, event_seq
   ), numbered_later AS (

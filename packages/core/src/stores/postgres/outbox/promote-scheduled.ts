@@ -12,6 +12,11 @@ const NEXT_DUE = `
 /** One promoter at a time, by a statement of its own: the next one has a view of what this one committed. */
 const LEAD = "SELECT pg_try_advisory_xact_lock(727075, 1) AS leads";
 
+/** An insert cannot return columns of its source, so events are matched by position; `width_bucket` is a binary search. */
+const SCHEDULED_FOR = `
+  (SELECT array_agg(greatest(due_at, set_at) ORDER BY due_at, seq) FROM taken)
+    [width_bucket(e.seq, (SELECT array_agg(seq ORDER BY seq) FROM arrived))]`;
+
 /**
  * What somebody is replacing or cancelling is skipped, not waited for, and with it whatever is behind it of the same subject.
  * So is what was replaced since the statement began: what was set just before that replacement is not in its view.
@@ -34,7 +39,7 @@ const PROMOTE = `
     DELETE FROM sagascope.scheduled_event s USING ready r
     WHERE r.is_next AND s.topic = r.topic AND s.key = r.key
     RETURNING s.*
-  ), ${arrivalOf("(SELECT t.*, NULL::integer AS revision FROM taken t) a ORDER BY a.due_at, a.seq")}
+  ), ${arrivalOf("(SELECT t.*, NULL::integer AS revision FROM taken t) a ORDER BY a.due_at, a.seq", SCHEDULED_FOR)}
   SELECT (SELECT count(*) FROM looked_at)::int AS "lookedAt",
          (SELECT count(*) FROM arrived)::int AS promoted,
          (SELECT array_agg(DISTINCT project) FROM waiting) AS projects,

@@ -100,6 +100,7 @@ export async function readSubjectFacts(
     deliveries: row.deliveries.map(({ errors, type, ...delivery }) => ({
       ...delivery,
       type: type ?? undefined,
+      waitingTimer: delivery.waitingTimer ?? undefined,
       error: lastError(errors, redaction.of(delivery.machineId)),
     })),
   };

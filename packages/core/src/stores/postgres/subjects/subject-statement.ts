@@ -1,3 +1,4 @@
+import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 
 const INSTANCES_MAX = 200;
@@ -39,7 +40,7 @@ const LETTERS = `
 /** In the terms of `delivery_subject_idx`. */
 const DELIVERIES = `
   SELECT d.* FROM subjects s CROSS JOIN LATERAL (
-    SELECT d.sink AS "machineId", d.subject, d.attempts, d.errors,
+    SELECT d.sink AS "machineId", d.subject, d.attempts, d.errors, ${timerWaitingFor("d")} AS "waitingTimer",
            (SELECT e.type FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at) AS type
     FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(s.subject) AND d.subject = s.subject AND d.kind = 'queue'
     ORDER BY -d.id DESC LIMIT ${ROWS_MAX}) d`;

@@ -2,26 +2,39 @@ import type { TimerPage, TimerPlace } from "../../../ports/engine-store.ts";
 import type { TimerRecord } from "../../../ports/records.ts";
 import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
+import { UNPUBLISHED, waitsForEvent } from "./timer-order.ts";
 
 const TIMER_COLUMNS =
   "machine_id, subject, ref, revision, event, label, cause_event_id, cause_depth, traceparent, deliveries, attempts";
 
 const IN_ORDER = "due_at, machine_id, subject, ref";
 
+const CURSOR = "(coalesce($5::timestamptz, '-infinity'), $6::text, $7::text, $8::text)";
+
+/** The instance has a timer that an earlier page left out, and that must fire first. */
+const FOLLOWS_SKIPPED = `$5::timestamptz IS NOT NULL AND EXISTS (
+  SELECT FROM sagascope.timer e
+  WHERE e.machine_id = p.machine_id AND e.subject = p.subject
+    AND ((e.due_at, e.machine_id, e.subject, e.ref) <= ${CURSOR} AND e.taken_by IS DISTINCT FROM $4) IS TRUE)`;
+
 /**
+ * A timer that waits for earlier work of its instance is left out, and not counted as dispatched.
+ *
  * Those that this worker takes up are counted as handed out, once; a worker that comes back is another worker. What a commit is
  * about to end is skipped, so that nobody waits for the other. A page that is full tells its last row once more, as the place
  * to read on from, whoever that row belongs to.
  */
 const DUE_TIMERS = `
-  WITH page AS MATERIALIZED (
+  WITH ${UNPUBLISHED}, page AS MATERIALIZED (
     SELECT ${TIMER_COLUMNS}, due_at, taken_by FROM sagascope.timer
     WHERE project = $1 AND due_at <= ${NOW} AND shard = ANY ($2::smallint[])
       AND due_at >= coalesce($5::timestamptz, '-infinity')
-      AND (${IN_ORDER}) > (coalesce($5::timestamptz, '-infinity'), $6::text, $7::text, $8::text)
+      AND (${IN_ORDER}) > ${CURSOR}
     ORDER BY ${IN_ORDER} LIMIT $3
+  ), free AS MATERIALIZED (
+    SELECT * FROM page p WHERE (${waitsForEvent("p")} OR ${FOLLOWS_SKIPPED}) IS NOT TRUE
   ), fresh AS (
-    SELECT t.machine_id, t.subject, t.ref FROM page p
+    SELECT t.machine_id, t.subject, t.ref FROM free p
     JOIN sagascope.timer t
       ON t.machine_id = p.machine_id AND t.subject = p.subject AND t.ref = p.ref AND t.due_at = p.due_at
     WHERE t.taken_by IS DISTINCT FROM $4 FOR UPDATE OF t SKIP LOCKED
@@ -30,12 +43,15 @@ const DUE_TIMERS = `
     FROM fresh f WHERE t.machine_id = f.machine_id AND t.subject = f.subject AND t.ref = f.ref
     RETURNING t.*
   )
-  SELECT ${TIMER_COLUMNS}, "dueAt", "isPlace" FROM (
-    SELECT ${TIMER_COLUMNS}, due_at, due_at::text AS "dueAt", false AS "isPlace" FROM taken
+  SELECT ${TIMER_COLUMNS}, "dueAt", role FROM (
+    SELECT ${TIMER_COLUMNS}, due_at, due_at::text AS "dueAt", 'free' AS role FROM taken
     UNION ALL
-    SELECT ${TIMER_COLUMNS}, due_at, due_at::text AS "dueAt", false FROM page WHERE taken_by = $4
+    SELECT ${TIMER_COLUMNS}, due_at, due_at::text AS "dueAt", 'free' FROM free WHERE taken_by = $4
     UNION ALL
-    (SELECT ${TIMER_COLUMNS}, due_at, due_at::text AS "dueAt", true FROM page ORDER BY ${IN_ORDER} OFFSET $3::int - 1 LIMIT 1)
+    (SELECT ${TIMER_COLUMNS}, due_at, due_at::text AS "dueAt", 'last' FROM page ORDER BY ${IN_ORDER} OFFSET $3::int - 1 LIMIT 1)
+    UNION ALL
+    (SELECT ${TIMER_COLUMNS}, due_at, due_at::text AS "dueAt", 'some wait' FROM page
+     WHERE (SELECT count(*) FROM free) < (SELECT count(*) FROM page) LIMIT 1)
   ) due
   ORDER BY ${IN_ORDER}`;
 
@@ -62,7 +78,8 @@ interface Row {
 
 interface DueRow extends Row {
   readonly dueAt: string;
-  readonly isPlace: boolean;
+  /** A row that is not `free` only describes the page. */
+  readonly role: "free" | "last" | "some wait";
 }
 
 /** Timers that are due by the database's clock, soonest first, taken up by this worker. */
@@ -81,10 +98,11 @@ export async function dueTimers(
   ];
   const values = [project, shards, limit, workerId, ...place];
   const rows = await sql.query<DueRow>("read due timers", DUE_TIMERS, values);
-  const last = rows.find(({ isPlace }) => isPlace);
+  const last = rows.find(({ role }) => role === "last");
   return {
-    timers: rows.filter(({ isPlace }) => !isPlace).map(toTimer),
+    timers: rows.filter(({ role }) => role === "free").map(toTimer),
     cutAt: last && placeOf(last),
+    ...(rows.some(({ role }) => role === "some wait") ? { hasWaiting: true } : {}),
   };
 }
 

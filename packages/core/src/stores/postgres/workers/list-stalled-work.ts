@@ -1,4 +1,5 @@
 import type { Sql } from "../sql.ts";
+import { waitsForDelivery } from "../timers/timer-order.ts";
 import { heldBecause } from "./missing-versions.ts";
 
 /** Long enough for a lease to expire and for another worker to take over. */
@@ -8,7 +9,7 @@ const EXAMINED_MAX = 10_000;
 
 const CUTOFF = "statement_timestamp() - $1::int * interval '1 second'";
 
-/** Only the first delivery of a lane can be due: the others wait for it, for example during its retry delay. */
+/** Only the first delivery of a lane can be due: later deliveries and timers wait for it, for example during its retry delay. */
 const LIST = `
   WITH idle AS (
     SELECT l.project, array_agg(l.shard) AS shards
@@ -26,8 +27,10 @@ const LIST = `
        WHERE project = i.project AND shard = ANY (i.shards) ORDER BY shard, id LIMIT $2) d
      ORDER BY d.sink, d.subject, d.id)
     UNION ALL
-    (SELECT machine_id, subject, due_at FROM sagascope.timer
-     WHERE project = i.project AND shard = ANY (i.shards) AND due_at < ${CUTOFF} LIMIT $2)
+    (SELECT * FROM (
+       SELECT machine_id, subject, due_at FROM sagascope.timer
+       WHERE project = i.project AND shard = ANY (i.shards) AND due_at < ${CUTOFF} LIMIT $2) t
+     WHERE NOT ${waitsForDelivery("t")})
     UNION ALL
     (SELECT machine_id, subject, greatest(due_at, leased_until) FROM sagascope.effect e
      WHERE project = i.project AND shard = ANY (i.shards) AND status = 'pending' AND due_at < ${CUTOFF} AND NOT EXISTS (

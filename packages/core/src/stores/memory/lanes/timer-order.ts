@@ -1,0 +1,54 @@
+import type { MemoryDatabase } from "../memory-database.ts";
+import { lanesOfScheduled } from "../outbox/schedule-events.ts";
+import type { DeliveryRow, TimerRow } from "../rows.ts";
+import { keyOf } from "../table.ts";
+
+/** The order of each instance's timers and events, as the database is now. */
+export interface TimerOrder {
+  /** Its instance has a pending event from before it was due. */
+  waitsForEvent(timer: TimerRow): boolean;
+  /** Its instance has a timer that was due when it was stored, and that waits for no event further back in the lane. */
+  waitsForTimer(delivery: DeliveryRow): boolean;
+}
+
+export function readTimerOrder(db: MemoryDatabase): TimerOrder {
+  const nowMs = db.nowMs();
+  const due = db.timers.rows().filter(({ dueAtMs }) => dueAtMs <= nowMs);
+  if (due.length === 0) return { waitsForEvent: () => false, waitsForTimer: () => false };
+  const timersOf = byLane(due.map((timer) => ({ ...timer, sink: timer.machineId })));
+  const deliveriesOf = byLane(db.deliveries.rows().filter(({ kind }) => kind === "queue"));
+  const unpublishedOf = byLane(
+    db.scheduled
+      .rows()
+      .filter(({ dueAtMs }) => dueAtMs <= nowMs)
+      .flatMap((row) => lanesOfScheduled(db, row)),
+  );
+  return {
+    waitsForEvent: (timer) =>
+      deliveriesOf(timer.machineId, timer.subject).some((row) => precedes(row, timer)) ||
+      unpublishedOf(timer.machineId, timer.subject).some((row) => row.storedAtMs < timer.dueAtMs),
+    waitsForTimer: ({ kind, sink, subject, id }) =>
+      kind === "queue" &&
+      timersOf(sink, subject).some(
+        (timer) => !deliveriesOf(sink, subject).some((row) => row.id >= id && precedes(row, timer)),
+      ),
+  };
+}
+
+/** A simulated clock stands still, so the id identifies events that were stored before a timer without delay was set. */
+function precedes({ id, storedAtMs }: DeliveryRow, timer: TimerRow): boolean {
+  return storedAtMs < timer.dueAtMs || id <= timer.lastDeliveryId;
+}
+
+function byLane<Row extends { readonly sink: string; readonly subject: string }>(
+  rows: readonly Row[],
+): (sink: string, subject: string) => readonly Row[] {
+  const lanes = new Map<string, Row[]>();
+  for (const row of rows) {
+    const key = keyOf(row.sink, row.subject);
+    const lane = lanes.get(key) ?? [];
+    lane.push(row);
+    lanes.set(key, lane);
+  }
+  return (sink, subject) => lanes.get(keyOf(sink, subject)) ?? [];
+}
