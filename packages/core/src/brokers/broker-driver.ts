@@ -92,6 +92,11 @@ export interface BrokerSource {
   readonly leaseMs: number | undefined;
   /** Begin the leases of these anew. Absent where the broker asks for none. */
   renew?(arrivals: readonly Arrival[]): Promise<void>;
+  /**
+   * Resolves once the fetch in flight, if any, has pushed its messages or failed. A source with leases that can hold several
+   * messages of a subject needs it to keep their order when they are released.
+   */
+  fetched?(): Promise<void>;
   /** Whether the broker has nothing more to bring now. */
   isEmpty(): Promise<boolean>;
   /** Bring nothing more; what arrived can still be settled. */

@@ -4,7 +4,14 @@ import { eventually } from "../testing/fixtures/eventually.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import type { Broker, Capability } from "./broker.ts";
 import type { BrokerOptions } from "./broker-options.ts";
-import { consume, envelopeOf, newTopic, numberOf } from "./contract/contract-bench.ts";
+import {
+  consume,
+  envelopeOf,
+  firstDeliveries,
+  newTopic,
+  numberOf,
+  pausable,
+} from "./contract/contract-bench.ts";
 import { killedConsumerCase } from "./contract/killed-consumer.contract.ts";
 import {
   EACH,
@@ -62,6 +69,26 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
         open().away(false);
       }
     });
+  });
+
+  it("keeps a subject's order when its buffered messages go stale during an outage [ORD-03]", async () => {
+    const { options, pause } = pausable();
+    const [broker, topic] = [connect(options), newTopic()];
+    await broker.createTopics([topic]);
+    const numbers = Array.from({ length: EACH }, (_, n) => n);
+    for (const n of numbers) await publishSurely(broker, topic, "order-1", n);
+    const subscription = broker.subscribe(topic, { windowMax: 8 });
+    const first = await subscription.take(1);
+    open().away(true);
+    pause();
+    const seen = firstDeliveries(subscription, EACH, first.map(numberOf));
+    try {
+      await first[0]?.ack().catch(() => undefined);
+      await untilUnreachable(broker, newTopic());
+    } finally {
+      open().away(false);
+    }
+    expect(await seen).toEqual(numbers);
   });
 
   if (can.restarts === true) restartCases(connect, open);

@@ -19,6 +19,7 @@ function openScene(
     readonly logger?: Logger;
     /** Subject `late`: brought while the subscription ends. */
     readonly bringsWhilePausing?: boolean;
+    readonly fetched?: () => Promise<void>;
   } = {},
 ) {
   const told: string[] = [];
@@ -32,6 +33,7 @@ function openScene(
       inflow = given;
       return {
         leaseMs: LEASE_MS,
+        fetched: options.fetched,
         isEmpty: async () => true,
         pause: async () => {
           if (options.bringsWhilePausing) given.push([arrivalOf("late-1", "late")]);
@@ -103,6 +105,38 @@ describe("what all brokers share", () => {
     await eventually("both releases", async () => told.length === 2);
     expect(told).toEqual(["release a-2", "release a-1"]);
     expect(broker.held("t")).toBe(0);
+  });
+
+  it("releases a stale subject together with what a fetch in flight adds, and fetches nothing meanwhile [BRK-28]", async () => {
+    let land: () => void = () => undefined;
+    const fetch = new Promise<void>((resolve) => {
+      land = resolve;
+    });
+    const { broker, told, bring, pass, inflow } = openScene({ fetched: () => fetch });
+    const subscription = broker.subscribe("t");
+    bring(["a-1", "a"], ["a-2", "a"]);
+    pass(LEASE_MS / 2 + 1);
+    const next = subscription.take(10);
+    await turnOfTheLoop();
+    expect(inflow()?.room()).toBe(0);
+    bring(["a-3", "a"]);
+    land();
+    await eventually("room to fetch again", async () => inflow()?.room() !== 0);
+    expect(told).toEqual(["release a-3", "release a-2", "release a-1"]);
+    bring(["a-1", "a"]);
+    expect(ids(await next)).toEqual(["a-1"]);
+  });
+
+  it("does not trust a renewal that came after the lease ran out [BRK-28]", async () => {
+    const { broker, told, bring, pass, expireTimers } = openScene();
+    const subscription = broker.subscribe("t");
+    bring(["a-1", "a"]);
+    pass(LEASE_MS + 1);
+    expireTimers();
+    await turnOfTheLoop();
+    bring(["b-1", "b"]);
+    expect(ids(await subscription.take(10))).toEqual(["b-1"]);
+    await eventually("the release", async () => told.includes("release a-1"));
   });
 
   it("hands out what is younger [BRK-28]", async () => {

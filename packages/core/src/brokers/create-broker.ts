@@ -7,7 +7,7 @@ import { checkByteLimit } from "../kernel/parse-json.ts";
 import type { Broker, BrokerDelivery, SubscribeOptions } from "./broker.ts";
 import { addressName } from "./broker-address.ts";
 import type { BrokerDriver, ExistingDriver, OutgoingMessage } from "./broker-driver.ts";
-import type { BrokerClock, BrokerOptions } from "./broker-options.ts";
+import { BROKER_CLOCK, type BrokerClock, type BrokerOptions } from "./broker-options.ts";
 import { createConnectionWatch } from "./connection-watch.ts";
 import { BrokerAddressMissingError } from "./errors.ts";
 import { addressedMessage } from "./existing-endpoints.ts";
@@ -26,7 +26,7 @@ const DEFAULT_DRAIN_MS = 5_000;
 export function createBroker(
   driver: BrokerDriver,
   options: BrokerOptions = {},
-  clock: BrokerClock = SYSTEM,
+  clock: BrokerClock = (options as { [BROKER_CLOCK]?: BrokerClock })[BROKER_CLOCK] ?? SYSTEM,
 ): Broker {
   const { maxBytes = DEFAULT_MAX_BYTES } = options;
   checkByteLimit("maxBytes", maxBytes);

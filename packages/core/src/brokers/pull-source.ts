@@ -25,6 +25,7 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
   const lookers: ((isEmpty: boolean) => void)[] = [];
   let endWait: (() => void) | undefined;
   let failures = 0;
+  let turning: Promise<number | undefined> | undefined;
 
   const wait = (ms: number): Promise<void> =>
     new Promise((resolve) => {
@@ -66,7 +67,8 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
   const loop = async (): Promise<void> => {
     while (!signal.aborted) {
       const changed = inflow.changed();
-      const waitMs = await turn();
+      turning = turn();
+      const waitMs = await turning;
       if (lookers.length > 0) continue;
       if (waitMs !== undefined) await wait(waitMs);
       else await Promise.race([changed, wait(FULL_MS)]);
@@ -79,6 +81,7 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
   return {
     leaseMs: source.leaseMs,
     ...(source.renew === undefined ? {} : { renew: source.renew }),
+    fetched: async () => void (await turning),
     isEmpty: () =>
       new Promise((resolve) => {
         if (signal.aborted) return resolve(true);

@@ -56,6 +56,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const late: Promise<unknown>[] = [];
   /** Undecodable messages that are being stored. */
   const recording = new Set<Held>();
+  /** Stale lanes that are being released. Nothing is fetched meanwhile. */
+  const releasing = new Set<Promise<void>>();
   let isClosed = false;
   let ending: Promise<void> | undefined;
   let cancelRenewal: (() => void) | undefined;
@@ -70,7 +72,9 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
 
   const inflow: Inflow = {
     room: () =>
-      isClosed ? 0 : Math.max(0, windowMax - lanes.size() - inFlight.size - recording.size),
+      isClosed || releasing.size > 0
+        ? 0
+        : Math.max(0, windowMax - lanes.size() - inFlight.size - recording.size),
     push(arrivals) {
       for (const arrival of arrivals) {
         const held = toHeld(arrival, { maxBytes, decode: settings.decode }, clock.nowMs());
@@ -110,7 +114,9 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     );
     try {
       if (here.length > 0) await source.renew?.(here.map(({ arrival }) => arrival));
-      for (const held of here) held.renewedAtMs = startedMs;
+      // A lease that ran out may have passed to another consumer, and not every broker reports that.
+      const expiredBeforeMs = clock.nowMs() - (source.leaseMs ?? Infinity);
+      for (const held of here) if (held.renewedAtMs > expiredBeforeMs) held.renewedAtMs = startedMs;
       if (here.length > 0) renewing.worked();
       else renewing.end();
     } catch (error) {
@@ -127,10 +133,18 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   /** Handing it out now could mean that it is being handed out elsewhere, too: what of its lane is here goes back. */
   const isTooOld = (held: Held): boolean =>
     source.leaseMs !== undefined && clock.nowMs() - held.renewedAtMs > source.leaseMs / 2;
-  const giveLaneBack = (held: Held): void => {
-    const rest = lanes.removeWaiting((other) => other.lane === held.lane);
+  /** A fetch that overlapped the release would return later messages without the earlier ones, so the two take turns. */
+  const releaseLane = async (held: Held): Promise<void> => {
+    await source.fetched?.();
+    await releaseAll([held, ...lanes.removeWaiting((other) => other.lane === held.lane)]);
     lanes.free(held.lane);
-    void releaseAll([held, ...rest]);
+  };
+  const giveLaneBack = (held: Held): void => {
+    const released = releaseLane(held).finally(() => {
+      releasing.delete(released);
+      changes.notify();
+    });
+    releasing.add(released);
   };
 
   const record = async (held: Held): Promise<void> => {
@@ -224,11 +238,13 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     }
   };
 
+  const isBusy = (): boolean => recording.size + releasing.size > 0;
+
   /** Nothing can be handed out, and nothing more will come unless it is published or settled. */
   const hasNothing = async (): Promise<boolean> => {
-    if (recording.size > 0) return false;
+    if (isBusy()) return false;
     const isEmpty = await source.isEmpty();
-    return isEmpty && recording.size === 0;
+    return isEmpty && !isBusy();
   };
 
   const close = async (): Promise<void> => {
@@ -236,6 +252,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     isClosed = true;
     changes.notify();
     await ignoring(source.pause());
+    await Promise.all(releasing);
     await releaseAll(lanes.removeWaiting());
     if (inFlight.size + recording.size === 0) await end();
     else void drained().then(end);
@@ -271,7 +288,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
         }
         const late = handOutUpTo(max);
         if (late.length > 0) return late;
-        if (recording.size === 0) await close();
+        if (!isBusy()) await close();
         continue;
       }
       const nowMs = clock.nowMs();

@@ -1,8 +1,9 @@
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
+import { systemTimers } from "../../kernel/clock.ts";
 import { newId } from "../../kernel/ids.ts";
-import type { Broker, BrokerDelivery, SubscribeOptions } from "../broker.ts";
-import type { BrokerOptions } from "../broker-options.ts";
+import type { Broker, BrokerDelivery, BrokerSubscription, SubscribeOptions } from "../broker.ts";
+import { BROKER_CLOCK, type BrokerClock, type BrokerOptions } from "../broker-options.ts";
 
 /** A server that brokers connect to. */
 export interface BrokerUnderTest {
@@ -58,6 +59,33 @@ export async function consume(
     if (taken.length >= count) break;
   }
   return taken;
+}
+
+/** Options for a broker, and a way to make it find that it was paused for longer than any lease, without waiting. */
+export function pausable(): { readonly options: BrokerOptions; pause(): void } {
+  let pausedMs = 0;
+  const clock: BrokerClock = { nowMs: () => performance.now() + pausedMs, timers: systemTimers };
+  return {
+    options: { [BROKER_CLOCK]: clock } as BrokerOptions,
+    pause() {
+      pausedMs += 86_400_000;
+    },
+  };
+}
+
+/** Take and acknowledge until `count` different numbers were seen. @returns them in the order of their first delivery */
+export async function firstDeliveries(
+  subscription: BrokerSubscription,
+  count: number,
+  before: readonly number[] = [],
+): Promise<readonly number[]> {
+  const seen = new Set(before);
+  for await (const delivery of subscription) {
+    seen.add(numberOf(delivery));
+    await delivery.ack().catch(() => undefined); // it is redelivered
+    if (seen.size >= count) break;
+  }
+  return [...seen];
 }
 
 /** The first that a topic brings. */

@@ -1,6 +1,13 @@
 import { expect, it } from "vitest";
 import type { Broker, BrokerDelivery } from "../broker.ts";
-import { type ContractBench, consume, envelopeOf, numberOf } from "./contract-bench.ts";
+import {
+  type ContractBench,
+  consume,
+  envelopeOf,
+  firstDeliveries,
+  numberOf,
+  pausable,
+} from "./contract-bench.ts";
 
 /** Order of a subject, alone and in company. */
 export function orderCases(bench: ContractBench): void {
@@ -27,6 +34,21 @@ export function orderCases(bench: ContractBench): void {
     const next = subscription.take(10);
     await first?.nack();
     expect((await next).map(numberOf)).toEqual([1]);
+  });
+
+  it("keeps a subject's order after a pause that outlasts the leases of its buffered messages [ORD-03]", async () => {
+    const { options, pause } = pausable();
+    const broker = bench.connect(options);
+    const topic = await bench.topic();
+    const numbers = Array.from({ length: 12 }, (_, n) => n);
+    for (const n of numbers) await broker.publish(topic, envelopeOf("order-1", n));
+    const subscription = broker.subscribe(topic, { windowMax: 8 });
+    const first = await subscription.take(1);
+    pause();
+    await first[0]?.ack();
+    expect(await firstDeliveries(subscription, numbers.length, first.map(numberOf))).toEqual(
+      numbers,
+    );
   });
 
   it("never has a subject in two hands, whoever consumes [ORD-03]", async () => {

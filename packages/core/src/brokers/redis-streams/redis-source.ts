@@ -53,8 +53,13 @@ export function createRedisSource(inflow: Inflow, parts: RedisSourceParts): Brok
       turn += 1;
       const asked = share.map((_, at) => share[(at + turn) % share.length]).slice(0, max);
       const each = Math.max(1, Math.floor(max / Math.max(1, asked.length)));
-      const taken = await Promise.all(asked.map((shard) => shard?.take(each) ?? []));
-      return taken.flat();
+      const answers = await Promise.allSettled(asked.map((shard) => shard?.take(each) ?? []));
+      // A shard counts what it returned as held and never returns it again, so another shard's failure must not discard it.
+      const taken = answers.flatMap((one) => (one.status === "fulfilled" ? one.value : []));
+      const failure = answers.find((one) => one.status === "rejected");
+      if (failure === undefined) return taken;
+      if (taken.length > 0) inflow.push(taken);
+      throw failure.reason;
     } catch (error) {
       parts.onError(error);
       throw error;

@@ -11,7 +11,10 @@ export const TAKE = `
 local stream, group, me = KEYS[1], ARGV[1], ARGV[2]
 local lease, room, held = tonumber(ARGV[3]), tonumber(ARGV[4]), ARGV[5]
 local taken = {}
-local pending = redis.call('XPENDING', stream, group, '-', '+', room + 300)
+-- Far enough to pass every held entry: one that stayed unseen would be overtaken by the new entries read below.
+local _, commas = string.gsub(held, ',', ',')
+local pendingMax = room + commas + 300
+local pending = redis.call('XPENDING', stream, group, '-', '+', pendingMax)
 redis.call('XGROUP', 'CREATECONSUMER', stream, group, me) -- marks the group as in use, even on an empty stream
 for _, entry in ipairs(pending) do
   local id, owner, idle, times = entry[1], entry[2], entry[3], entry[4]
@@ -28,7 +31,7 @@ for _, entry in ipairs(pending) do
     end
   end
 end
-if #taken >= room then return taken end
+if #taken >= room or #pending == pendingMax then return taken end
 local answer = redis.call('XREADGROUP', 'GROUP', group, me, 'COUNT', room - #taken, 'STREAMS', stream, '>')
 if answer and answer[1] then
   for _, entry in ipairs(answer[1][2]) do
