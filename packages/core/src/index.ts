@@ -189,7 +189,7 @@ export {
 export { toWebhook, type WebhookOptions } from "./feeds/sinks/webhook/to-webhook.ts";
 export type { FeedCycleResult } from "./feeds/tally.ts";
 export type { DedupKey } from "./inbox/dedup-key.ts";
-export { type DurableCall, durableCall } from "./instances/actors/actor-services.ts";
+export { type DurableCall, durableCall } from "./instances/actors/remote-actors.ts";
 export type { ContextChange } from "./instances/context-diff.ts";
 export type { PlannedEffect, PlannedTimer, StepResult } from "./instances/step-result.ts";
 export { type Clock, systemClock } from "./kernel/clock.ts";

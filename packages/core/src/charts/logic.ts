@@ -39,6 +39,8 @@ export interface ActorCall {
   readonly parent?: number;
   /** Serial numbers by `systemId`. */
   readonly system?: Readonly<Record<string, number>>;
+  /** The ids of its parent and of the actors in `system`, by serial number. */
+  readonly ids?: Readonly<Record<number, string>>;
   /** Paths start at `input`, `params`, `context` or `event`. */
   readonly revive?: readonly Revival[];
   readonly hasNoInput?: true;

@@ -49,7 +49,8 @@ export function callService(
     control.onAbort = (error) => {
       if (error instanceof WorkerStoppingError) end({ kind: "failed", error });
     };
-    void ask(deps, effect, control).then(end);
+    const asked = ask(deps, effect, control);
+    void (deps.host === undefined ? asked : asked.then(deps.host.close)).then(end);
   });
 }
 
@@ -66,7 +67,6 @@ async function ask(
       effect.call.params,
       host as OpenHost,
     );
-    if (host !== undefined) await host.flush();
     return answerOf(machines, effect, output);
   } catch (error) {
     return { kind: "failed", error };

@@ -1,11 +1,15 @@
+import type { EffectOutcome } from "../dispatcher/batches/work.ts";
 import { DEPTH_EXTENSION } from "../dispatcher/planning/causation-depth.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
-import type { CallHost, FlatEvent } from "../instances/actors/call-host.ts";
+import { START_EVENT } from "../envelope/event-names.ts";
+import { actorExtensionsOf } from "../instances/actors/actor-extensions.ts";
+import type { CallHost } from "../instances/actors/call-host.ts";
+import type { MachineEvent, SentEvent } from "../instances/machine-events.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { IntakeStore } from "../ports/intake-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { ADDRESS_EXTENSION, directTopicOf } from "../projects/direct-topic.ts";
+import { directTopicOf } from "../projects/direct-topic.ts";
 import { outboundTopicOf } from "../projects/machine-names.ts";
 import type { CallControl } from "./call-control.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
@@ -19,11 +23,21 @@ export interface HostDependencies {
   readonly logger: Logger;
 }
 
-/** A host, and the wait for what was sent through it so far. */
+/** A host whose call is running. */
 export interface OpenHost extends CallHost {
-  /** @throws what kept an event from being stored */
-  flush(): Promise<void>;
+  /**
+   * End the call, and wait until what it sent is stored.
+   *
+   * @returns its outcome with those events, or the failure to store one
+   */
+  close(outcome: EffectOutcome): Promise<EffectOutcome>;
 }
+
+/** The result of a call may bring this many events along; see `stepInSendOrder`. */
+const SENT_MAX = 1_000;
+const WARNINGS_MAX = 1_000;
+/** Warnings describe code, not instances, so each logger prints each once. */
+const warned = new WeakMap<Logger, Set<string>>();
 
 /** The host of one call. What the call sends is stored as an ordinary envelope, so it is ordered, audited and can be replayed. */
 export function createCallHost(
@@ -31,24 +45,43 @@ export function createCallHost(
   effect: EffectRecord,
   control: CallControl,
 ): OpenHost {
-  const { machineId, subject, causeEventId: causationid, causeDepth, call } = effect;
+  const { machineId, subject, src: service, causeEventId: causationid, causeDepth, call } = effect;
+  const isCallback = call.actor?.kind === "callback";
+  const sent: SentEvent[] = [];
   let sending: Promise<void> = Promise.resolve();
   let failure: { readonly error: unknown } | undefined;
+  let hasEnded = false;
+  let checkLateSend: (() => void) | undefined;
+
+  const warn = (problem: string): void => {
+    const keys = warned.get(logger) ?? new Set();
+    const key = `${machineId}\0${service}\0${problem}`;
+    if (keys.has(key)) return;
+    if (keys.size >= WARNINGS_MAX) keys.clear();
+    warned.set(logger, keys.add(key));
+    logger.warn("a machine behaves differently from XState", {
+      machineId,
+      subject,
+      service,
+      problem,
+    });
+  };
 
   // Never throws: a callback sends from timers and listeners, where an exception would end the worker.
-  const store = (topic: string, event: FlatEvent, address?: string): void => {
+  const store = (topic: string, id: string, type: string, data: unknown, extensions = {}): void => {
+    if (hasEnded && !isCallback) {
+      warn(
+        `event '${type}' was sent after the function had returned, so it is lost if the worker stops first; return or await the promise that sends it, or use fromCallback()`,
+      );
+      checkLateSend?.();
+    }
     const write = async (): Promise<void> => {
-      const { type, ...data } = event;
       // A callback may send for ever, so its events start a new chain.
-      const depth = call.actor?.kind === "callback" ? 1 : causeDepth + 1;
+      const depth = isCallback ? 1 : causeDepth + 1;
       const envelope = createEnvelope({
-        ...{ id: env.newId(), time: env.clock.now(), source: `xsm/${machineId}` },
+        ...{ id, time: env.clock.now(), source: `xsm/${machineId}` },
         ...{ type, subject, data, causationid, machineid: machineId },
-        extensions: {
-          [DEPTH_EXTENSION]: depth,
-          [ADDRESS_EXTENSION]: address,
-          traceparent: call.traceparent,
-        },
+        extensions: { [DEPTH_EXTENSION]: depth, ...extensions, traceparent: call.traceparent },
       });
       await before;
       await whenAvailable(
@@ -62,28 +95,61 @@ export function createCallHost(
       logger.error("an event sent by a service could not be stored", {
         machineId,
         subject,
-        service: effect.src,
+        service,
         error,
       });
       return before;
     });
   };
 
+  /** Note an event that must stay ahead of the call's result. */
+  const withOrigin = (event: MachineEvent, id: string): MachineEvent => {
+    if (hasEnded || effect.kind !== "invoke" || !isDeliverable(event)) return event;
+    const noted = { ...event, origin: { serial: call.actor?.serial ?? 0, id } };
+    if (sent.length <= SENT_MAX) sent.push(noted);
+    return noted;
+  };
+
   return {
-    send: (event, { to, from }) =>
-      store(directTopicOf(machineId), event, from === undefined ? `${to}` : `${to} ${from}`),
+    send(event) {
+      const id = env.newId();
+      const extensions = actorExtensionsOf(withOrigin(event, id));
+      store(directTopicOf(machineId), id, event.type, event.payload, extensions);
+    },
     emit(event) {
       const lookup = env.machines.current(machineId);
-      if (lookup.kind === "found") store(outboundTopicOf(lookup.runtime.definition), event);
+      if (lookup.kind !== "found") return;
+      const { type, ...data } = event ?? {};
+      store(outboundTopicOf(lookup.runtime.definition), env.newId(), type, data);
     },
     keep(callback) {
       if (control.reason === undefined) callbacks.add(effect, callback);
       else callback.dispose();
     },
     findCallback: (serial) => callbacks.find(effect, serial),
-    async flush() {
+    sent: () => sent,
+    onLateSend(check) {
+      checkLateSend = check;
+    },
+    warn,
+    async close(outcome) {
+      hasEnded = true;
       await sending;
-      if (failure !== undefined && call.actor?.kind !== "callback") throw failure.error;
+      if (failure !== undefined) {
+        return isCallback || outcome.kind === "failed"
+          ? outcome
+          : { kind: "failed", error: failure.error };
+      }
+      if (sent.length <= SENT_MAX) return sent.length === 0 ? outcome : { ...outcome, sent };
+      warn(
+        `it sent more than ${SENT_MAX} events, so some may arrive after its result; use fromCallback()`,
+      );
+      return outcome;
     },
   };
+}
+
+/** The others become dead letters as envelopes. */
+function isDeliverable({ type }: MachineEvent): boolean {
+  return typeof type === "string" && !type.startsWith("xstate.") && type !== START_EVENT;
 }

@@ -1,5 +1,6 @@
 import { isReservedEventName } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import type { Revival } from "../kernel/stored-value.ts";
 import { ReservedEventError } from "./errors.ts";
 
 /** An event as a chart takes it. */
@@ -10,7 +11,16 @@ export interface MachineEvent {
   readonly address?: ActorAddress;
   /** Only for charts that defer events: the envelope that carried it. The chart does not see it. */
   readonly envelopeId?: string;
+  /** Only with an address: the parts of the payload that are not JSON. */
+  readonly revive?: readonly Revival[];
+  /** Only with an address: why its data could not be stored. It fails the step. */
+  readonly problem?: string;
+  /** Only with an address: the promise or callback that sent it before its result, and the id of its envelope. */
+  readonly origin?: { readonly serial: number; readonly id: string };
 }
+
+/** An event that a promise or callback sent before its result. */
+export type SentEvent = MachineEvent & Required<Pick<MachineEvent, "origin">>;
 
 /** Actors by serial number. */
 export interface ActorAddress {
@@ -35,6 +45,8 @@ export interface EngineEvent extends MachineEvent {
   readonly error?: ErrorFacts;
   /** What the service threw, which an XState machine receives as it is. */
   readonly thrown?: unknown;
+  /** What the service sent to an XState machine before this result. */
+  readonly sent?: readonly SentEvent[] | undefined;
 }
 
 /** The service behind the invoke `ref` has returned. */

@@ -1,6 +1,8 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { cloneJson } from "../kernel/to-json-value.ts";
+import { instanceIdOf } from "./actors/instance-id.ts";
+import { stepInSendOrder } from "./actors/sent-events.ts";
 import { stepTree } from "./actors/step-tree.ts";
 import type { TreeSnapshot } from "./actors/tree-snapshot.ts";
 import { stepCancelling } from "./cancel-saga.ts";
@@ -22,9 +24,14 @@ const PLANS_MAX = 200;
  * The first step of an instance: enter the initial states. `input` lands in `context.input` if the chart declares that
  * field, and is otherwise seen by no one. An XState machine receives it as its `input`.
  *
+ * @param subject - makes the `self.id` of an XState machine unique
  * @throws {StepFailedError} as `stepInstance` does
  */
-export function startInstance(machine: CompiledMachine, input?: JsonValue): StepResult {
+export function startInstance(
+  machine: CompiledMachine,
+  input?: JsonValue,
+  subject?: string,
+): StepResult {
   const { interpreter, initialContext, tree } = machine.internals;
   const memory = memoryOf(machine);
   const copy = input === undefined ? undefined : cloneJson(input);
@@ -33,7 +40,10 @@ export function startInstance(machine: CompiledMachine, input?: JsonValue): Step
     ...(copy === undefined ? {} : { input: copy }),
   };
   return naming(machine, event, () => {
-    if (tree !== undefined) return stepTree(machine, tree, undefined, event);
+    if (tree !== undefined) {
+      const id = subject === undefined ? undefined : instanceIdOf(machine.id, subject);
+      return stepTree(machine, tree, undefined, event, id);
+    }
     if (memory.start !== undefined) {
       const context = initialContext(copy) as JsonObject;
       return replay(machine, memory.start, { context, event });
@@ -60,6 +70,8 @@ export function stepInstance(
   snapshot: JsonValue,
   event: MachineEvent,
 ): StepResult {
+  if (machine.internals.tree !== undefined)
+    return stepInSendOrder(machine, snapshot, event, stepChart);
   return stepCancelling(machine, snapshot, event, stepChart) ?? stepChart(machine, snapshot, event);
 }
 

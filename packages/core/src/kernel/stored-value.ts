@@ -1,16 +1,41 @@
 import { SagascopeError } from "./errors.ts";
 import { type JsonObject, type JsonValue, MAX_JSON_DEPTH } from "./json.ts";
+import {
+  type ClassRestoring,
+  describeClass,
+  type KnownClasses,
+  readMember,
+  restoreClass,
+  restoredClassOf,
+  type StoredClass,
+} from "./stored-class.ts";
 import { cloneJson, setProperty } from "./to-json-value.ts";
 
 /** Keys and indexes from the root of a value down to one of its parts. */
 type ValuePath = readonly (string | number)[];
 
-/** A part that JSON cannot express, and how to get it back: its path, its kind, and for an actor its serial number. */
-export type Revival = readonly [
-  path: ValuePath,
-  kind: "undefined" | "date" | "bigint" | "number" | "bytes" | "error" | "actor",
-  serial?: number,
-];
+type PartKind = "undefined" | "date" | "bigint" | "number" | "bytes" | "error";
+
+/**
+ * A part that JSON cannot express, and how to get it back: its path, its kind, and for an actor its serial number. An `object` entry
+ * has its path among its facts.
+ */
+export type Revival =
+  | readonly [path: ValuePath, kind: PartKind | "actor", serial?: number]
+  | readonly [path: ValuePath, kind: "object", facts: ObjectFacts];
+
+/** The class of an object, or the earlier place that holds the same object. */
+interface ObjectFacts {
+  readonly path: ValuePath;
+  /** A number is the index of an earlier entry with the same class. */
+  readonly class?: StoredClass | number;
+  readonly sameAs?: ValuePath;
+}
+
+/** The previous release erases the part at the path of an unknown kind, but skips a path that leads nowhere. */
+const NOWHERE: ValuePath = ["", ""];
+/** What is kept of an HTTP response inside an error. Its other fields hold sockets and the request's credentials. */
+const RESPONSE_FIELDS = ["ok", "status", "statusCode", "statusText", "data"];
 
 /**
  * A value as plain JSON, which the console can show and redact, beside the list of parts that were something else. The list is
@@ -29,6 +54,15 @@ export interface StoreOptions {
   readonly isLenient?: boolean;
   /** The serial number of an actor reference; undefined for any other object. */
   readonly serialOf?: (value: object) => number | undefined;
+  /** Also record the class of each object, and which objects are the same. */
+  readonly classes?: KnownClasses;
+}
+
+/** What {@link reviveValue} needs for more than data. */
+export interface ReviveOptions {
+  readonly actorOf?: (serial: number, id: string) => unknown;
+  /** Without it, class instances come back as plain objects and errors as `Error`. */
+  readonly restoring?: ClassRestoring;
 }
 
 /** Something cannot be stored, so it would not survive a restart. Retrying does not help. */
@@ -41,6 +75,10 @@ export class NotDurableError extends SagascopeError {
 interface Walk extends StoreOptions {
   readonly path: (string | number)[];
   readonly revive: Revival[];
+  /** Where each object was first stored; undefined inside a repeated object. */
+  readonly places: Map<object, ValuePath> | undefined;
+  /** The errors that contain the current part. */
+  readonly errors: readonly object[];
 }
 
 /**
@@ -50,31 +88,75 @@ interface Walk extends StoreOptions {
  * @throws {NotDurableError} naming the path of a Map, Set, function, symbol, class instance or cycle
  */
 export function storeValue(value: unknown, options: StoreOptions): StoredValue {
-  const walk: Walk = { path: [], revive: [], ...options };
-  return { json: storePart(value, walk) ?? null, revive: walk.revive };
+  const places = options.classes && new Map();
+  const walk: Walk = { path: [], revive: [], places, errors: [], ...options };
+  const json = storePart(value, walk) ?? null;
+  return { json, revive: withSharedClasses(walk.revive) };
+}
+
+/** A list of rows would otherwise repeat the members of their class for each row. */
+function withSharedClasses(revive: readonly Revival[]): readonly Revival[] {
+  const firsts = new Map<string, number>();
+  return revive.map((revival, at) => {
+    const [path, kind, facts] = revival;
+    if (kind !== "object" || facts.class === undefined) return revival;
+    const text = JSON.stringify(facts.class);
+    const first = firsts.get(text);
+    if (first !== undefined) return [path, kind, { ...facts, class: first }];
+    firsts.set(text, at);
+    return revival;
+  });
 }
 
 /** A fresh copy of what {@link storeValue} was given. */
 export function reviveValue(
   json: JsonValue,
   revive: readonly Revival[] = [],
-  actorOf: (serial: number, id: string) => unknown = (_serial, id) => ({ id }),
+  { actorOf = (_serial, id) => ({ id }), restoring }: ReviveOptions = {},
 ): unknown {
   const holder: Record<string, unknown> = { root: cloneJson(json) };
-  for (const [path, kind, serial = -1] of revive) {
+  const replace = (path: ValuePath, revived: (stored: JsonValue) => unknown): void => {
     const keys = ["root", ...path];
     const last = String(keys.pop());
-    const parent = keys.reduce<unknown>(ownPart, holder);
-    if (typeof parent !== "object" || parent === null) continue; // masked, or edited by an operator
-    const stored = ownPart(parent, last) as JsonValue;
-    const revived = kind === "actor" ? actorOf(serial, idOf(stored)) : revivePart(kind, stored);
-    setProperty(parent as Record<string, JsonValue>, last, revived as JsonValue);
+    const parent = partAt(holder, keys);
+    if (!isObject(parent)) return; // masked, or edited by an operator
+    const part = revived(ownPart(parent, last) as JsonValue);
+    setProperty(parent as Record<string, JsonValue>, last, part as JsonValue);
+  };
+  const objects: ObjectFacts[] = [];
+  for (const [path, kind, detail] of revive) {
+    if (kind === "object") objects.push(detail);
+    else if (kind === "actor") replace(path, (stored) => actorOf(detail ?? -1, idOf(stored)));
+    else replace(path, (stored) => revivePart(kind, stored));
+  }
+  for (const { path, class: given, sameAs } of objects) {
+    const stored = typeof given === "number" ? classAt(revive, given) : given;
+    const part = partAt(holder.root, path);
+    if (!isObject(part)) continue;
+    if (stored && restoring && !restoredClassOf(part)) restoreClass(part, stored, restoring);
+    // An operator may have edited one of the two copies.
+    if (sameAs && JSON.stringify(partAt(json, path)) === JSON.stringify(partAt(json, sameAs))) {
+      replace(path, () => partAt(holder.root, sameAs));
+    }
   }
   return holder.root;
 }
 
+function classAt(revive: readonly Revival[], index: number): StoredClass | undefined {
+  const facts = revive[index]?.[2];
+  return typeof facts === "object" && typeof facts.class === "object" ? facts.class : undefined;
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === "object" && value !== null;
+}
+
+function partAt(root: unknown, path: ValuePath): unknown {
+  return path.reduce(ownPart, root);
+}
+
 function ownPart(parent: unknown, key: string | number): unknown {
-  const isOwn = typeof parent === "object" && parent !== null && Object.hasOwn(parent, key);
+  const isOwn = isObject(parent) && Object.hasOwn(parent, key);
   return isOwn ? (parent as Record<string, unknown>)[key] : undefined;
 }
 
@@ -82,7 +164,7 @@ function idOf(stored: JsonValue): string {
   return String(ownPart(stored, "id"));
 }
 
-function revivePart(kind: Exclude<Revival[1], "actor">, stored: JsonValue): unknown {
+function revivePart(kind: PartKind, stored: JsonValue): unknown {
   switch (kind) {
     case "undefined":
       return undefined;
@@ -101,6 +183,9 @@ function revivePart(kind: Exclude<Revival[1], "actor">, stored: JsonValue): unkn
 
 function reviveError({ name, message, ...fields }: JsonObject): Error {
   const error = Object.assign(new Error(String(message)), fields);
+  for (const key of name === "AggregateError" ? ["cause", "errors"] : ["cause"]) {
+    if (key in fields) Object.defineProperty(error, key, { enumerable: false });
+  }
   return Object.defineProperty(error, "name", { value: name, writable: true, configurable: true });
 }
 
@@ -111,7 +196,11 @@ function storePart(value: unknown, walk: Walk): JsonValue | undefined {
     case "boolean":
       return value;
     case "number":
-      return Number.isFinite(value) ? value + 0 : noted(walk, "number", String(value));
+      if (!Number.isFinite(value)) return noted(walk, "number", String(value));
+      // An envelope's reader turns a longer integer into a string.
+      return walk.classes && Math.abs(value) > Number.MAX_SAFE_INTEGER
+        ? noted(walk, "number", value)
+        : value + 0;
     case "bigint":
       return noted(walk, "bigint", value.toString());
     case "undefined":
@@ -128,15 +217,48 @@ function storeObject(value: object, walk: Walk): JsonValue | undefined {
     const start = { ...walk, path: walk.path.slice(0, 4) };
     return refuse(start, "cyclic or nested too deeply", "a flat copy");
   }
-  if (Array.isArray(value)) return Array.from(value, (part, at) => within(walk, at, part) ?? null);
   const serial = walk.serialOf?.(value);
   if (serial !== undefined) {
     walk.revive.push([[...walk.path], "actor", serial]);
     return { xstate$$type: 1, id: (value as { readonly id: string }).id };
   }
+  const sameAs = walk.places?.get(value);
+  if (sameAs === undefined) {
+    walk.places?.set(value, [...walk.path]);
+    return storeContent(value, walk);
+  }
+  const json = storeContent(value, { ...walk, places: undefined });
+  walk.revive.push([NOWHERE, "object", { path: [...walk.path], sameAs }]);
+  return json;
+}
+
+function storeContent(value: object, walk: Walk): JsonValue | undefined {
+  if (Array.isArray(value)) return Array.from(value, (part, at) => within(walk, at, part) ?? null);
+  const stored = restoredClassOf(value);
+  if (stored !== undefined) {
+    const json =
+      Object.hasOwn(value, "stack") && value instanceof Error
+        ? storeError(value, walk)
+        : storeFields(value, walk);
+    return withClass(walk, stored, json);
+  }
   const prototype = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) return storeInstance(value, walk);
-  return storeFields("_nodes" in value && "machine" in value ? snapshotData(value) : value, walk);
+  if ("_nodes" in value && "machine" in value) return storeFields(snapshotData(value), walk);
+  const json = storeFields(value, walk);
+  const hasOmitted = walk.isLenient && Object.keys(json).length < Object.keys(value).length;
+  return hasOmitted ? described(walk, value, json) : json;
+}
+
+function described(walk: Walk, value: object, json: JsonObject, isSummary = false): JsonObject {
+  return withClass(walk, walk.classes && describeClass(value, json, walk.classes, isSummary), json);
+}
+
+function withClass(walk: Walk, stored: StoredClass | undefined, json: JsonObject): JsonObject {
+  if (walk.classes !== undefined && stored !== undefined) {
+    walk.revive.push([NOWHERE, "object", { path: [...walk.path], class: stored }]);
+  }
+  return json;
 }
 
 /** The data of an XState snapshot, as `onSnapshot` events carry it. */
@@ -149,20 +271,31 @@ function storeInstance(value: object, walk: Walk): JsonValue | undefined {
   if (value instanceof Date) return noted(walk, "date", value.toJSON() ?? "Invalid Date");
   if (value instanceof Uint8Array)
     return noted(walk, "bytes", Buffer.from(value).toString("base64"));
-  if (value instanceof Error) return noted(walk, "error", errorData(value, walk));
+  if (value instanceof Error) return described(walk, value, storeError(value, walk));
   if (value instanceof Map) return refuse(walk, "a Map", "a plain object");
   if (value instanceof Set) return refuse(walk, "a Set", "an array");
   if (value instanceof ArrayBuffer || ArrayBuffer.isView(value)) {
     return refuse(walk, `an instance of ${value.constructor.name}`, "a Buffer or an array");
   }
-  if (!walk.isLenient) {
-    return refuse(walk, `an instance of ${value.constructor?.name}`, "a plain object");
-  }
   const { toJSON } = value as { readonly toJSON?: () => unknown };
-  const data = typeof toJSON === "function" ? toJSON.call(value) : withGetters(value);
-  return typeof data === "object" && data !== null && !Array.isArray(data)
-    ? storeFields(data, walk)
-    : storePart(data, walk);
+  const isSummary = typeof toJSON === "function";
+  const name = value.constructor?.name;
+  if (!walk.isLenient && (isSummary || !walk.classes?.isListed(Object.getPrototypeOf(value)))) {
+    return refuse(walk, `an instance of ${name}`, "a plain object");
+  }
+  const data = isSummary ? toJSON.call(value) : withGetters(value);
+  if (isObject(data) && !Array.isArray(data)) {
+    return described(walk, value, storeFields(data, walk), isSummary);
+  }
+  // A string or number has no prototype that could report `instanceof`.
+  if (walk.classes?.tested.has(name)) {
+    return refuse(
+      walk,
+      `an instance of ${name} that the machine tests with instanceof`,
+      "a plain field",
+    );
+  }
+  return storePart(data, walk);
 }
 
 /**
@@ -173,38 +306,57 @@ function withGetters(value: object): object {
   const fields: Record<string, JsonValue> = { ...value };
   let prototype = Object.getPrototypeOf(value);
   for (; prototype !== null; prototype = Object.getPrototypeOf(prototype)) {
-    for (const [key, { get }] of Object.entries(Object.getOwnPropertyDescriptors(prototype))) {
-      if (get === undefined || Object.hasOwn(fields, key)) continue;
-      const part = readGetter(value, key);
+    for (const [key, { get, value: shared }] of Object.entries(
+      Object.getOwnPropertyDescriptors(prototype),
+    )) {
+      // Libraries mark their classes with flags on the prototype, such as `isAxiosError`.
+      if ((get === undefined && typeof shared !== "boolean") || Object.hasOwn(fields, key))
+        continue;
+      const part = readMember(value, key);
       if (part !== undefined && Object(part) !== part) setProperty(fields, key, part as JsonValue);
     }
   }
   return fields;
 }
 
-/** A getter may throw in the object's present state; the machine may never read it, so that must not fail the call. */
-function readGetter(value: object, key: string): unknown {
-  try {
-    const part: unknown = Reflect.get(value, key);
-    if (part instanceof Promise) part.catch(() => undefined); // not stored, and no one else awaits it
-    return part;
-  } catch {
-    return undefined;
+/** Errors of HTTP clients hold sockets and whole requests: only fields that can be stored whole are kept. */
+function storeError(error: Error, outer: Walk): JsonObject {
+  const walk = { ...outer, isLenient: false, errors: [...outer.errors, error] };
+  const data: Record<string, JsonValue> = { name: error.name, message: error.message };
+  const fields = restoredClassOf(error) === undefined ? withGetters(error) : { ...error };
+  const hidden = ["cause", "errors"].map((key) => [key, ownPart(error, key)] as const);
+  for (const [key, field] of new Map([...Object.entries(fields), ...hidden])) {
+    if (field === undefined || walk.errors.includes(field)) continue;
+    const isResponse = (key === "response" || key === "cause") && isObject(field);
+    const json =
+      tryWithin(walk, key, field) ?? (isResponse ? storeResponse(key, field, walk) : undefined);
+    if (json !== undefined) setProperty(data, key, json);
   }
+  return noted(walk, "error", data);
 }
 
-/** Errors of HTTP clients hold sockets and whole requests: only fields that are plain data are kept. */
-function errorData(error: Error, { owner }: Walk): JsonObject {
-  const data: Record<string, JsonValue> = { name: error.name, message: error.message };
-  for (const [key, field] of Object.entries(error)) {
-    if (field === undefined || field instanceof Error) continue;
-    try {
-      setProperty(data, key, storeValue(field, { owner }).json);
-    } catch (refusal) {
-      if (!(refusal instanceof NotDurableError)) throw refusal;
-    }
+function storeResponse(key: string, response: object, outer: Walk): JsonObject | undefined {
+  const walk = { ...outer, path: [...outer.path, key] };
+  const data: Record<string, JsonValue> = {};
+  for (const name of RESPONSE_FIELDS) {
+    const field = readMember(response, name);
+    const json = field === undefined ? undefined : tryWithin(walk, name, field);
+    if (json !== undefined) data[name] = json;
   }
-  return data;
+  return Object.keys(data).length === 0 ? undefined : described(walk, response, data, true);
+}
+
+/** Undefined, and nothing recorded, if the part cannot be stored. */
+function tryWithin(walk: Walk, key: string, part: unknown): JsonValue | undefined {
+  const attempt: Walk = { ...walk, path: [...walk.path], revive: [], places: undefined };
+  try {
+    const json = within(attempt, key, part);
+    for (const revival of attempt.revive) walk.revive.push(revival);
+    return json;
+  } catch (refusal) {
+    if (refusal instanceof NotDurableError) return undefined;
+    throw refusal;
+  }
 }
 
 function storeFields(value: object, walk: Walk): JsonObject {
@@ -223,16 +375,20 @@ function within(walk: Walk, key: string | number, part: unknown): JsonValue | un
   return json;
 }
 
-function noted<Json>(walk: Walk, kind: Revival[1], json: Json): Json {
+function noted<Json>(walk: Walk, kind: PartKind, json: Json): Json {
   walk.revive.push([[...walk.path], kind]);
   return json;
 }
 
 function refuse({ owner, path }: Walk, found: string, alternative: string): never {
-  const place = path
+  throw new NotDurableError(
+    `${pathText(path) || "the value"} of ${owner} is ${found}, which cannot be stored; use ${alternative}`,
+  );
+}
+
+/** A path as it is written in code: `context.items[0].price`. */
+export function pathText(path: ValuePath): string {
+  return path
     .map((key, at) => (typeof key === "number" ? `[${key}]` : at === 0 ? key : `.${key}`))
     .join("");
-  throw new NotDurableError(
-    `${place || "the value"} of ${owner} is ${found}, which cannot be stored; use ${alternative}`,
-  );
 }

@@ -1,9 +1,6 @@
 /** No declared topic can start with it. The SQL that stores events has it too. */
 const PREFIX = "@";
 
-/** The extension that addresses an event to an actor inside an instance: `<to>` or `<to> <from>`, as serial numbers. */
-export const ADDRESS_EXTENSION = "sagascopeactor";
-
 /** The topic whose events go to one machine without a route, and to nothing else. Clients and callbacks write to it. */
 export function directTopicOf(machineId: string): string {
   return PREFIX + machineId;

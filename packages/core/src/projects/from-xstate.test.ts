@@ -21,7 +21,7 @@ import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
 import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
-import { durableCall } from "../instances/actors/actor-services.ts";
+import { durableCall } from "../instances/actors/remote-actors.ts";
 import { NonRetryableError } from "../kernel/non-retryable.ts";
 import { operate } from "../testing/fixtures/operate-instance.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
@@ -132,6 +132,38 @@ describe("what cannot be durable", () => {
     [{ id: "m" }, "needs the result of createMachine()"],
   ])("is refused at load with its path: %#", (machine, message) => {
     expect(() => fromXState(machine as never)).toThrow(message);
+  });
+
+  it("refuses a machine of XState 5.0, also as a child", () => {
+    const old = one({});
+    Reflect.deleteProperty(old, "getPersistedSnapshot"); // 5.0 leaves this method unbound
+    for (const machine of [old, one({ invoke: { src: old } })]) {
+      expect(() => fromXState(machine)).toThrow("the oldest supported version is 5.1.0");
+    }
+  });
+
+  it("refuses a reducer that was given a start()", () => {
+    const src = { ...fromTransition((n: number) => n + 1, 0), start: () => undefined };
+    expect(() => fromXState(one({ invoke: { src } }))).toThrow("custom actor logic with start()");
+  });
+
+  it("warns that the methods wrapped around a machine are not called", () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+    const kid = one({});
+    fromXState(one({ invoke: { src: { ...kid, start: () => undefined } } }));
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("are not called")]]);
+  });
+
+  it("refuses a bigint in the input of an instance, which would arrive as a string", async () => {
+    await expect(started(one({}), {}, { cents: 5n })).rejects.toThrow(
+      "input.cents is of type bigint, which is not JSON; send it as a string",
+    );
+  });
+
+  it("refuses classes that are not classes", () => {
+    expect(() => fromXState(one({}), { classes: [new Error()] } as never)).toThrow(
+      "classes must be an array of classes",
+    );
   });
 
   it("refuses a misspelt option", () => {

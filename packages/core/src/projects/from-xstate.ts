@@ -3,6 +3,7 @@ import { InvalidChartError } from "../charts/errors.ts";
 import { durableIdOf, loadMachine } from "../charts/xstate/load-machine.ts";
 import { actorLogicOf } from "../instances/actors/actor-services.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import { type AnyClass, KnownClasses } from "../kernel/stored-class.ts";
 import type { TypedMachine, XStateMachine, XStateTypes } from "./machine-types.ts";
 import type { MachineDefinition } from "./project.ts";
 
@@ -12,6 +13,8 @@ export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic"
   readonly id?: string;
   /** Types of events that `emit` computes with a function, so that AsyncAPI and the choreography can list them. */
   readonly emits?: readonly string[];
+  /** Classes whose instances the machine keeps in its context, so that `instanceof` and their methods work after a restart. */
+  readonly classes?: readonly AnyClass[];
   /** Earlier versions of the machine that still have running instances. */
   readonly previous?: readonly XStateMachine[];
   /** Receives what `log()` logs, after the commit; default `console.log`. */
@@ -21,6 +24,7 @@ export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic"
 const OPTIONS = Object.keys({
   id: true,
   emits: true,
+  classes: true,
   previous: true,
   logger: true,
   topic: true,
@@ -50,13 +54,16 @@ export function fromXState<Machine extends XStateMachine>(
   const {
     id = durableIdOf(machine),
     emits,
+    classes: listed = [],
     previous = [],
     logger = console.log,
     ...settings
   } = options;
+  requireClasses(listed);
+  const classes = new KnownClasses(listed);
   const versionOf = (given: XStateMachine) => {
     const version = given as AnyStateMachine;
-    const tree = loadMachine(version, { id, emits });
+    const tree = loadMachine(version, { id, emits, classes });
     const { delays } = version.implementations;
     return {
       chart: tree.chart,
@@ -74,8 +81,14 @@ export function fromXState<Machine extends XStateMachine>(
 function requireMachine(machine: unknown, path: string): void {
   const { implementations, root } = (machine ?? {}) as Partial<AnyStateMachine>;
   if (implementations !== undefined && root !== undefined) return;
-  const problem = "fromXState() needs the result of createMachine() of XState 5";
+  const problem = "fromXState() needs the result of createMachine() of XState 5.1.0 or newer";
   throw new InvalidChartError(undefined, [{ path, problem }]);
+}
+
+function requireClasses(classes: unknown): void {
+  const isClass = (one: unknown) => typeof one === "function" && one.prototype !== undefined;
+  if (Array.isArray(classes) && classes.every(isClass)) return;
+  throw new InvalidConfigError("classes", "must be an array of classes, such as [CardDeclined]");
 }
 
 function requireKnownOptions(options: XStateOptions): void {

@@ -6,7 +6,7 @@ export const PROMISE_RESOLVE = "xstate.promise.resolve";
 /** What a piece of actor logic was made with. */
 export type ActorKind = "machine" | "promise" | "callback" | "reducer" | "observable" | "custom";
 
-/** XState does not label its logic, so this goes by behaviour. It runs none of the user's code. */
+/** XState does not label its logic, so this goes by behaviour. It does not call the function that the logic was made from. */
 export function actorKindOf(logic: AnyActorLogic): ActorKind {
   if ("__xstatenode" in logic) return "machine";
   if (logic.start === undefined) return "reducer";
@@ -14,10 +14,30 @@ export function actorKindOf(logic: AnyActorLogic): ActorKind {
   const scope = { self: {} } as never;
   const initial = logic.getInitialSnapshot(scope, undefined);
   if ("_subscription" in initial) return "observable";
+  if ("context" in initial) return "custom"; // a reducer that was given a `start`
   try {
     const { status } = logic.transition(initial, { type: PROMISE_RESOLVE }, scope);
     return status === "done" ? "promise" : "callback";
   } catch {
     return "callback"; // it looks for the receivers of an actor that was never started
   }
+}
+
+/**
+ * Whether higher-order logic has replaced a method of a promise, callback or machine. XState's own methods are recognised by property
+ * names and strings, which minifiers keep; those of a machine are bound.
+ */
+export function isWrapped(logic: AnyActorLogic): boolean {
+  const { start, transition, getInitialSnapshot } = logic;
+  if ("__xstatenode" in logic) {
+    return [start, transition, getInitialSnapshot].some(
+      (own) => !/\[native code]/.test(String(own)),
+    );
+  }
+  const isOwn =
+    /\._relay\(/.test(String(start)) &&
+    /\binput:/.test(String(start)) &&
+    /status:\s*["'`]stopped/.test(String(transition)) &&
+    /status:\s*["'`]active/.test(String(getInitialSnapshot));
+  return !isOwn;
 }

@@ -26,7 +26,7 @@ function bindStructure(chart: Chart, current: LoadedMachine): LoadedMachine {
     throw refusal(chart, "it is a JSON chart, and this code is an XState machine");
   if (facts.hasInlineCode) throw refusal(chart, "its inline code belongs to that version only");
   const machine = createMachine(chart as never, current.original.implementations as never);
-  const rebuilt = loadMachine(machine, { id: chart.id });
+  const rebuilt = loadMachine(machine, { id: chart.id, classes: current.classes });
   const children = derivedFactsOf(rebuilt.chart)?.children ?? {};
   for (const [name, child] of Object.entries(facts.children)) {
     const now = children[name];

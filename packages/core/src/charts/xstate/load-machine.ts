@@ -1,5 +1,6 @@
 import { type AnyActorLogic, type AnyStateMachine, createMachine } from "xstate";
 import type { JsonObject } from "../../kernel/json.ts";
+import { KnownClasses } from "../../kernel/stored-class.ts";
 import { NotDurableError, reviveValue, storeValue } from "../../kernel/stored-value.ts";
 import { isBuiltinAction } from "../builtin-actions.ts";
 import type { Chart } from "../chart.ts";
@@ -8,7 +9,7 @@ import { DEAD_LETTER_TAG } from "../dead-letter-tag.ts";
 import { InvalidChartError } from "../errors.ts";
 import { matchesEvent } from "../matches-event.ts";
 import { parseChart } from "../parse-chart.ts";
-import { actorKindOf } from "./actor-kind.ts";
+import { actorKindOf, isWrapped } from "./actor-kind.ts";
 import { type Derivation, deriveState } from "./derive-states.ts";
 import { type DerivedEmit, type DerivedFacts, derivedFactsOf } from "./derived-facts.ts";
 import { type CodeCollector, sourceHashOf } from "./describe-code.ts";
@@ -21,9 +22,12 @@ import {
   qualified,
 } from "./loaded-machine.ts";
 import { afterTimersOf, markMachine, nodesOf } from "./mark-machine.ts";
+import { testedClassesOf } from "./tested-classes.ts";
 
 /** A macrostep longer than this is an endless loop, unless the machine sets `options.maxIterations`. */
 const ITERATIONS_MAX = 10_000;
+
+const WARNINGS_MAX = 100;
 
 const UNSUPPORTED = {
   observable: "an observable cannot be resumed after a restart; subscribe inside fromCallback()",
@@ -35,7 +39,11 @@ export interface LoadOptions {
   readonly id: string;
   /** Types of emitted events that cannot be read from the machine. */
   readonly emits?: readonly string[];
+  readonly classes?: KnownClasses;
 }
+
+/** What all machines of a tree share. */
+type Shared = Pick<LoadedMachine, "classes" | "warn">;
 
 /** The id under which a machine object is stored: its own, with `-` for characters that names cannot hold. */
 export function durableIdOf({ id }: Pick<AnyStateMachine, "id">): string {
@@ -48,7 +56,14 @@ export function durableIdOf({ id }: Pick<AnyStateMachine, "id">): string {
  * @throws {InvalidChartError} with the path of everything that is missing or cannot be durable
  */
 export function loadMachine(original: AnyStateMachine, options: LoadOptions): LoadedMachine {
-  const root = loadOne(original, "", options.id, []);
+  const { id, classes = new KnownClasses() } = options;
+  const warned = new Set<string>();
+  const warn = (problem: string): void => {
+    if (warned.size >= WARNINGS_MAX || warned.has(problem)) return;
+    warned.add(problem);
+    console.warn(`sagascope: machine '${id}' differs from XState: ${problem}`);
+  };
+  const root = loadOne(original, "", id, [], { classes, warn });
   const all = machinesOf(root);
   const below = all.slice(1);
   const sources = all.flatMap(({ actors }) => [...actors.values()]);
@@ -84,9 +99,17 @@ function loadOne(
   name: string,
   chartId: string,
   above: readonly LoadedMachine[],
+  { classes, warn }: Shared,
 ): LoadedMachine {
+  requireSupportedVersion(original, name || chartId);
   const problems = collectProblems();
-  const { machine, context } = copyOf(original, problems);
+  if (isWrapped(original)) {
+    warn(
+      `the methods that wrap '${name || chartId}' are not called; move their code into its actions and guards`,
+    );
+  }
+  for (const tested of testedClassesOf(original)) classes.tested.add(tested);
+  const { machine, context } = copyOf(original, problems, { classes, warn });
   const code: CodeCollector = {
     ...{ machineName: name, implementations: machine.implementations, problems },
     ...{ actions: namedActions(name, machine), inlineActors: new Map(), emits: [] },
@@ -116,7 +139,7 @@ function loadOne(
   const actors = new Map<string, ActorSource>();
   const loaded: LoadedMachine = {
     ...{ name, original, machine, chart, actors, actions: code.actions },
-    ...{ timers: afterTimersOf(machine), errorKeys: errorKeysOf(machine) },
+    ...{ timers: afterTimersOf(machine), errorKeys: errorKeysOf(machine), classes, warn },
   };
   const sources = [
     ...Object.entries(machine.implementations.actors).map(([key, logic]) => ({
@@ -130,17 +153,36 @@ function loadOne(
   return loaded;
 }
 
+/**
+ * Delayed actions of XState 5.0 call an actor method that no longer exists. A machine does not state its version, but 5.1 was the first to
+ * bind `getPersistedSnapshot`.
+ */
+function requireSupportedVersion(machine: AnyStateMachine, name: string): void {
+  const { getPersistedSnapshot } = machine;
+  const isBound =
+    Object.hasOwn(machine, "getPersistedSnapshot") ||
+    /\[native code]/.test(String(getPersistedSnapshot));
+  if (isBound) return;
+  const problem =
+    "it was made with XState 5.0 or older, and the oldest supported version is 5.1.0; run npm install xstate@5";
+  throw new InvalidChartError(name, [{ path: "", problem }]);
+}
+
 /** A context that is written as a value is copied for each instance, so that none can change another's. */
 function copyOf(
   original: AnyStateMachine,
   problems: ChartProblems,
+  { classes, warn }: Shared,
 ): { readonly machine: AnyStateMachine; readonly context: Chart["context"] } {
   const { config, implementations } = original;
   const options = { maxIterations: ITERATIONS_MAX, ...config.options };
   const stored =
-    typeof config.context === "function" ? undefined : storedContext(original, problems);
+    typeof config.context === "function" ? undefined : storedContext(original, problems, classes);
+  const restoring = { classes, report: (_loss: string, problem: string) => warn(problem) };
   const context =
-    stored === undefined ? config.context : () => reviveValue(stored.json, stored.revive);
+    stored === undefined
+      ? config.context
+      : () => (reviveValue(stored.json, stored.revive, { restoring }) as JsonObject).context;
   const machine = createMachine(
     { ...config, options, context } as never,
     {
@@ -148,16 +190,19 @@ function copyOf(
       actors: { ...implementations.actors },
     } as never,
   );
-  return { machine, context: (stored?.json ?? {}) as JsonObject };
+  return {
+    machine,
+    context: ((stored?.json as JsonObject | undefined)?.context ?? {}) as JsonObject,
+  };
 }
 
-function storedContext({ id, config }: AnyStateMachine, problems: ChartProblems) {
+function storedContext(
+  { id, config }: AnyStateMachine,
+  problems: ChartProblems,
+  classes: KnownClasses,
+) {
   try {
-    const { json, revive } = storeValue({ context: config.context ?? {} }, { owner: `'${id}'` });
-    return {
-      json: (json as JsonObject).context ?? {},
-      revive: revive.map(([path, ...rest]) => [path.slice(1), ...rest] as const),
-    };
+    return storeValue({ context: config.context ?? {} }, { owner: `'${id}'`, classes });
   } catch (error) {
     if (!(error instanceof NotDurableError)) throw error;
     problems.add("context", error.message);
@@ -215,6 +260,6 @@ function loadActor(
   const child = logic as AnyStateMachine;
   const loaded =
     line.find(({ original }) => original === child) ??
-    loadOne(child, name, durableIdOf(child), line);
+    loadOne(child, name, durableIdOf(child), line, parent);
   return { ...source, kind, loaded };
 }

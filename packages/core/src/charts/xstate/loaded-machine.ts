@@ -1,4 +1,5 @@
 import type { AnyActorLogic, AnyStateMachine } from "xstate";
+import type { KnownClasses } from "../../kernel/stored-class.ts";
 import type { Chart } from "../chart.ts";
 import type { TimerDeclaration } from "../state-transitions.ts";
 
@@ -19,6 +20,10 @@ export interface LoadedMachine {
   readonly timers: ReadonlyMap<string, TimerDeclaration>;
   /** Event keys under which it handles the failure of a child. */
   readonly errorKeys: readonly string[];
+  /** Shared by the whole tree. */
+  readonly classes: KnownClasses;
+  /** Prints a difference from XState that cannot fail a step, once per text. */
+  readonly warn: (problem: string) => void;
 }
 
 /** Actor logic that a machine can start. */

@@ -1,3 +1,4 @@
+import type { SentEvent } from "../../instances/machine-events.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type {
   CommandRecord,
@@ -68,6 +69,10 @@ export function workKey(work: Work): string {
 }
 
 /** What a service call came to, after the engine's own tries. */
-export type EffectOutcome =
+export type EffectOutcome = (
   | { readonly kind: "answered"; readonly output: JsonValue }
-  | { readonly kind: "failed"; readonly error: unknown };
+  | { readonly kind: "failed"; readonly error: unknown }
+) & {
+  /** What a promise or callback of an XState machine sent before it ended. */
+  readonly sent?: readonly SentEvent[];
+};

@@ -145,7 +145,7 @@ function matchesRounded({ work, envelope }: Understood, { type }: MachineEvent):
 function processedPlan(handling: Understood, event: MachineEvent, fingerprint: string): Plan {
   const { env, work, settlements, runtime, envelope } = handling;
   const { instance, delivery } = work;
-  const step = takeStep(runtime.compiled, instance, event);
+  const step = takeStep(runtime.compiled, instance, event, delivery.subject);
   if (event.type === CANCEL_EVENT && isIgnoredCancel(runtime, step)) {
     const where = step.states.join("', '");
     const error = new Error(

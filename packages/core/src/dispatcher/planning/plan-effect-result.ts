@@ -52,7 +52,8 @@ function answeredPlan(
 ): Plan {
   const { effect } = work;
   try {
-    const step = stepInstance(runtime.compiled, instance.snapshot, serviceDone(effect.ref, output));
+    const event = { ...serviceDone(effect.ref, output), ...sentOf(work) };
+    const step = stepInstance(runtime.compiled, instance.snapshot, event);
     const commit = buildStepCommit(
       env,
       runtime,
@@ -89,7 +90,8 @@ function failedPlan(
     ...(isNonRetryable(error) ? { nonRetryable: true } : {}),
   });
   try {
-    const event = effect.call.actor === undefined ? failed : { ...failed, thrown: error };
+    const event =
+      effect.call.actor === undefined ? failed : { ...failed, thrown: error, ...sentOf(work) };
     const step = stepInstance(runtime.compiled, instance.snapshot, event);
     const cause = { ...causeOf(effect, instance, `error.platform.${effect.ref}`), errors };
     const settlements: readonly Settlement[] = [
@@ -124,6 +126,10 @@ function unconfirmedOf({ ref, deaths }: EffectRecord, errors: readonly ErrorReco
   const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
   if (lost !== undefined) return { ref, message: lost.message };
   return deaths === 0 ? undefined : { ref, message: "a worker crashed during the call" };
+}
+
+function sentOf({ outcome: { sent } }: EffectResultWork) {
+  return sent === undefined ? {} : { sent };
 }
 
 /** A side-effect action moves nothing: it is done, or it is a letter. */

@@ -1,8 +1,9 @@
 import type { Envelope } from "../../envelope/envelope.ts";
 import { defaultEventName, isReservedEventName, START_EVENT } from "../../envelope/event-names.ts";
 import { toEvent } from "../../envelope/to-event.ts";
-import type { ActorAddress, MachineEvent } from "../../instances/machine-events.ts";
-import { ADDRESS_EXTENSION, machineOfTopic } from "../../projects/direct-topic.ts";
+import { readActorExtensions } from "../../instances/actors/actor-extensions.ts";
+import type { MachineEvent } from "../../instances/machine-events.ts";
+import { machineOfTopic } from "../../projects/direct-topic.ts";
 import { type MachineRuntime, takesEvent } from "../machine-runtime.ts";
 
 /** What an envelope says to a machine, or why it says nothing. */
@@ -32,11 +33,11 @@ export function toMachineEvent(
   let event: MachineEvent;
   try {
     event = { ...toEvent(envelope, isOrdinary(type, machine) ? "event" : type), type };
+    const addressed = isDirect ? readActorExtensions(envelope) : undefined;
+    if (addressed !== undefined) return { kind: "event", event: { ...event, ...addressed } };
   } catch (error) {
     return { kind: "corrupt", error };
   }
-  const address = isDirect ? addressOf(envelope) : undefined;
-  if (address !== undefined) return { kind: "event", event: { ...event, address } };
   if (!takesEvent(machine, type)) {
     return {
       kind: "unknown_event",
@@ -53,10 +54,4 @@ function isOrdinary(name: string, { compiled }: Pick<MachineRuntime, "compiled">
   return (
     name === "xstate.route" || !isReservedEventName(name.replace(/^(done|error|after)\./, "x."))
   );
-}
-
-function addressOf({ extensions }: Envelope): ActorAddress | undefined {
-  const [, to, from] = /^(\d+)(?: (\d+))?$/.exec(String(extensions[ADDRESS_EXTENSION])) ?? [];
-  if (to === undefined) return undefined;
-  return from === undefined ? { to: Number(to) } : { to: Number(to), from: Number(from) };
 }

@@ -1,6 +1,12 @@
 import type { ActorCall } from "../../charts/logic.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import { type Revival, reviveValue, storeValue } from "../../kernel/stored-value.ts";
+import {
+  type Revival,
+  type ReviveOptions,
+  reviveValue,
+  type StoreOptions,
+  storeValue,
+} from "../../kernel/stored-value.ts";
 
 /** The service behind every `log()` action. */
 export const LOG_ACTION = "xstate.log";
@@ -20,22 +26,27 @@ export function isCallback(call: { readonly actor?: ActorCall }): boolean {
  *
  * @throws {NotDurableError} if it holds a Map or Set, or is cyclic
  */
-export function packOutput(output: unknown, actor: string): JsonValue {
+export function packOutput(
+  output: unknown,
+  actor: string,
+  options: Pick<StoreOptions, "classes" | "serialOf">,
+): JsonValue {
   if (output === undefined) return null;
   const { json, revive } = storeValue(output, {
     owner: `the result of '${actor}'`,
     isLenient: true,
+    ...options,
   });
   const isPlain = revive.length === 0 && json !== null && !isPacked(json);
   return isPlain ? json : ({ [PACKED]: json, revive } as unknown as JsonObject);
 }
 
 /** What {@link packOutput} was given. */
-export function unpackOutput(output: JsonValue | undefined): unknown {
+export function unpackOutput(output: JsonValue | undefined, options: ReviveOptions): unknown {
   if (output === undefined || output === null) return undefined;
   if (!isPacked(output)) return reviveValue(output);
   const revive = Array.isArray(output.revive) ? (output.revive as unknown as Revival[]) : [];
-  return reviveValue(output[PACKED] ?? null, revive);
+  return reviveValue(output[PACKED] ?? null, revive, options);
 }
 
 function isPacked(value: JsonValue): value is JsonObject {

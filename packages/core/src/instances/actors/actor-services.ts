@@ -1,34 +1,32 @@
-import type { ActorCall, MachineLogic, ServiceCall } from "../../charts/logic.ts";
+import type { MachineLogic } from "../../charts/logic.ts";
+import { isWrapped } from "../../charts/xstate/actor-kind.ts";
 import {
   type ActorSource,
   type LoadedMachine,
   machinesOf,
   type PlainAction,
 } from "../../charts/xstate/loaded-machine.ts";
-import type { JsonObject } from "../../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { NotDurableError, reviveValue } from "../../kernel/stored-value.ts";
 import { withSignal } from "../../kernel/with-signal.ts";
 import { LOG_ACTION, packOutput, RECEIVE_ACTION } from "./actor-call.ts";
-import type { ActorService, CallHost, FlatEvent } from "./call-host.ts";
+import { type CallGuard, createCallGuard } from "./call-guard.ts";
+import type { ActorService, FlatEvent } from "./call-host.ts";
+import {
+  type CallScope,
+  referencesOf,
+  remoteActor,
+  remoteSerialOf,
+  sendEvent,
+} from "./remote-actors.ts";
+import { startWrapped } from "./run-wrapped.ts";
+import { watchWrites } from "./watch-writes.ts";
 
-/** What identifies one call of a promise, callback or action. */
-export type DurableCall = Pick<ServiceCall, "machineId" | "subject" | "idempotencyKey" | "attempt">;
+type Scope = CallScope & { readonly guard: CallGuard };
+type Task = (scope: Scope) => Promise<JsonValue | undefined>;
 
-type Call = Parameters<ActorService>[0];
-
-const CALL = Symbol.for("sagascope.call");
 /** A callback restarts within seconds of a failover; its events wait for that. */
 const RECEIVE_RETRIES = { maxAttempts: 30, delayMs: () => 1_000 };
-
-/**
- * The idempotency key, subject and attempt of the call that a `fromPromise`, `fromCallback` or action function is running in.
- *
- * @param self - the `self` among the function's arguments
- * @returns undefined when plain XState runs the machine
- */
-export function durableCall(self: object): DurableCall | undefined {
-  return (self as { readonly [CALL]?: DurableCall })[CALL];
-}
 
 /** The services and side-effect actions of a machine and its children. */
 export function actorLogicOf(
@@ -36,40 +34,75 @@ export function actorLogicOf(
   log: (...values: unknown[]) => void,
 ): Pick<MachineLogic, "services" | "actions" | "retries"> {
   const machines = machinesOf(tree);
+  const serviceOf =
+    (task: Task): ActorService =>
+    (call, _params, host) => {
+      const guard = createCallGuard(host);
+      return guard.run(() => task({ call, host, guard, classes: tree.classes }));
+    };
   const services = machines
     .flatMap(({ actors }) => [...actors.values()])
     .flatMap((source) => {
-      if (source.kind === "promise") return [[source.name, promiseService(source)]];
-      return source.kind === "callback" ? [[source.name, callbackService(source)]] : [];
+      if (source.kind === "promise") return [[source.name, serviceOf(promiseTask(source))]];
+      return source.kind === "callback" ? [[source.name, serviceOf(callbackTask(source))]] : [];
     });
   const actions = machines.flatMap(({ actions }) =>
-    [...actions].map(([name, action]) => [name, actionService(action)]),
+    [...actions].map(([name, action]) => [name, serviceOf(actionTask(name, action))]),
   );
   return {
     services: Object.fromEntries(services),
     actions: {
       ...Object.fromEntries(actions),
-      [LOG_ACTION]: logService(log),
-      [RECEIVE_ACTION]: receive,
+      [LOG_ACTION]: serviceOf(logTask(log)),
+      [RECEIVE_ACTION]: serviceOf(receive),
     },
     retries: { [RECEIVE_ACTION]: RECEIVE_RETRIES },
   };
 }
 
-function promiseService({ name, logic }: ActorSource): ActorService {
-  return async (call, _params, host) => {
-    const create = logic.config as (args: object) => unknown;
-    return packOutput(await create(withSignal(call, actorArguments(call, host))), name);
+function promiseTask(source: ActorSource): Task {
+  const create = source.logic.config as (args: object) => unknown;
+  const isPlain = !isWrapped(source.logic);
+  return async (scope) => {
+    const args = withSignal(scope.call, actorArguments(scope));
+    const findWrite = watchWrites({ input: args.input });
+    const output = await (isPlain ? create(args) : runWrappedPromise(source, scope, args));
+    warnOfWrite(scope, findWrite());
+    return packOutput(output, source.name, { classes: scope.classes, serialOf: remoteSerialOf });
   };
 }
 
-function callbackService({ logic }: ActorSource): ActorService {
-  return async (call, _params, host) => {
+function runWrappedPromise(
+  { name, logic }: ActorSource,
+  { call, host }: Scope,
+  args: ReturnType<typeof actorArguments>,
+): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const started = startWrapped(logic, args, { resolve, reject });
+    call.signal.addEventListener("abort", () => {
+      Promise.resolve().then(started.dispose).catch(reject);
+    });
+    if (started.hasDelegated || host.sent().length === 0) return;
+    // Nothing tells whether it ever will, and the call's timeout would go to `onError` as if the work had failed.
+    const problem = `start() of '${name}' sent an event instead of starting its promise; decide with a guard before the invoke, or use fromCallback()`;
+    queueMicrotask(() => reject(new NotDurableError(problem)));
+  });
+}
+
+function callbackTask({ logic }: ActorSource): Task {
+  const isPlain = !isWrapped(logic);
+  return async (scope) => {
+    const { host, call } = scope;
+    if (!isPlain) {
+      const reject = (error: unknown) => host.warn(`the logic around a callback failed: ${error}`);
+      host.keep(startWrapped(logic, actorArguments(scope), { resolve: () => undefined, reject }));
+      return undefined;
+    }
     const { serial: from, parent: to = 0 } = call.actor;
     const listeners = new Set<(event: FlatEvent) => void>();
     const dispose = (logic.config as (args: object) => unknown)({
-      ...actorArguments(call, host),
-      sendBack: (event: FlatEvent) => host.send(event, { to, from }),
+      ...actorArguments(scope),
+      sendBack: (event: FlatEvent) => sendEvent(scope, event, { to, from }),
       receive: (listener: (event: FlatEvent) => void) => void listeners.add(listener),
     });
     host.keep({
@@ -82,41 +115,84 @@ function callbackService({ logic }: ActorSource): ActorService {
   };
 }
 
-/** The context is frozen: in XState a change would stick, and here it would be lost without a word. */
-function actionService({ run, inline }: PlainAction): ActorService {
-  return async (call, _params, host) => {
-    const { context, event, params } = valuesOf(call, host);
+/** In XState a change to the context would last. Here the action runs to its end on a copy, and the lost change is a dead letter. */
+function actionTask(name: string, { run, inline }: PlainAction): Task {
+  return async (scope) => {
+    const { call, guard } = scope;
+    const { context, event, params } = valuesOf(scope);
     // Inline functions are named by their place in a list, which may have been reordered since.
     const found = inline?.list.get(call.actor.hash ?? "");
     const meant = call.actor.hash === inline?.hash ? run : (found ?? run);
-    await meant({ context: deepFreeze(context), event, ...references(call, host) }, params);
+    let findContextWrite: (() => string | undefined) | undefined;
+    const args = {
+      get context() {
+        findContextWrite ??= watchWrites({ context });
+        return context;
+      },
+      event,
+      ...referencesOf(scope),
+    };
+    const findWrite = watchWrites({ event, params });
+    await meant(args, params);
+    const path = findContextWrite?.();
+    if (path === undefined) warnOfWrite(scope, findWrite());
+    else
+      guard.fail(
+        `action '${name}' changed ${path}, which is read only in an action, so the change was lost; use assign()`,
+      );
+    if (findContextWrite !== undefined)
+      warnOfLateWrites(scope, context as Record<string, unknown>, findContextWrite);
     return undefined;
   };
 }
 
-function logService(log: (...values: unknown[]) => void): ActorService {
-  return async (call, _params, host) => {
-    const { label, value } = valuesOf(call, host).params as JsonObject;
+/** The value may be a part of the context in XState, or a copy that nothing reads again. */
+function warnOfWrite({ host }: Scope, path: string | undefined): void {
+  if (path === undefined) return;
+  host.warn(`${path} was changed in a copy, so the machine does not see the change; use assign()`);
+}
+
+/** Work that the action did not await may still write. */
+function warnOfLateWrites(
+  scope: Scope,
+  context: Record<string, unknown>,
+  findWrite: () => string | undefined,
+): void {
+  scope.host.onLateSend(() => warnOfWrite(scope, findWrite()));
+  for (const [key, stored] of Object.entries(context)) {
+    let value = stored;
+    const set = (written: unknown): void => {
+      value = written;
+      warnOfWrite(scope, `context.${key}`);
+    };
+    Reflect.defineProperty(context, key, { get: () => value, set });
+  }
+}
+
+function logTask(log: (...values: unknown[]) => void): Task {
+  return async (scope) => {
+    const { label, value } = valuesOf(scope).params as JsonObject;
     log(...(label ? [label, value] : [value]));
     return undefined;
   };
 }
 
-const receive: ActorService = async (call, _params, host) => {
-  const callback = host.findCallback(call.actor.serial);
-  if (callback === undefined) throw new Error(`callback '${call.actor.id}' is not running`);
-  callback.receive(valuesOf(call, host).event);
+const receive: Task = async (scope) => {
+  const { serial, id } = scope.call.actor;
+  const callback = scope.host.findCallback(serial);
+  if (callback === undefined) throw new Error(`callback '${id}' is not running`);
+  callback.receive(valuesOf(scope).event);
   return undefined;
 };
 
-function actorArguments(call: Call, host: CallHost) {
+function actorArguments(scope: Scope) {
+  const { call, host } = scope;
   const { machineId, subject, idempotencyKey, attempt, actor } = call;
-  const stored: JsonObject = actor.hasNoInput ? {} : { input: call.input };
-  const { input } = revive(stored, call, host);
+  const { input } = revive(scope, actor.hasNoInput ? {} : { input: call.input });
   return {
     input,
     emit: host.emit,
-    ...references(call, host),
+    ...referencesOf(scope),
     machineId,
     subject,
     idempotencyKey,
@@ -124,57 +200,23 @@ function actorArguments(call: Call, host: CallHost) {
   };
 }
 
-function valuesOf(call: Call, host: CallHost) {
+function valuesOf(scope: Scope) {
+  const { call } = scope;
   const stored = {
     context: call.context,
     event: call.event,
     params: call.params,
   } as unknown as JsonObject;
-  const { context, event, params } = revive(stored, call, host);
-  const { payload } = event as { readonly payload?: object };
-  return { context, params, event: { ...payload, type: call.actor.eventType ?? call.event.type } };
+  const { context, event, params } = revive(scope, stored);
+  const { payload = {} } = event as { readonly payload?: object };
+  const type = call.actor.eventType ?? call.event.type;
+  return { context, params, event: Object.assign(payload, { type }) };
 }
 
-function revive(stored: JsonObject, { actor }: Call, host: CallHost): Record<string, unknown> {
-  const actorOf = (serial: number, id: string) => remoteActor(serial, id, actor, host);
-  return reviveValue(stored, actor.revive, actorOf) as Record<string, unknown>;
-}
-
-function references({ actor, machineId, subject, idempotencyKey, attempt }: Call, host: CallHost) {
-  const all = Object.entries(actor.system ?? {}).map(
-    ([id, serial]) => [id, remoteActor(serial, id, actor, host)] as const,
-  );
-  const system = {
-    get: (id: string) => new Map(all).get(id),
-    getAll: () => Object.fromEntries(all),
-  };
-  const self = {
-    ...remoteActor(actor.serial, actor.id, actor, host),
-    system,
-    _parent:
-      actor.parent === undefined ? undefined : remoteActor(actor.parent, "parent", actor, host),
-    [CALL]: { machineId, subject, idempotencyKey, attempt },
-  };
-  return { self, system };
-}
-
-/** Outside a step an actor exists only in the database: it can be sent events, and not read. */
-function remoteActor(to: number, id: string, caller: ActorCall, host: CallHost) {
-  const address = caller.kind === "callback" ? { to, from: caller.serial } : { to };
-  const unreadable = (): never => {
-    throw new NotDurableError(
-      `actor '${id}' cannot be read from a promise, callback or side-effect action; pass what is needed as input or params`,
-    );
-  };
-  return Object.freeze({
-    id,
-    send: (event: FlatEvent) => host.send(event, address),
-    ...{ getSnapshot: unreadable, subscribe: unreadable, on: unreadable },
-  });
-}
-
-function deepFreeze<Value>(value: Value): Value {
-  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return value;
-  for (const part of Object.values(value)) deepFreeze(part);
-  return Object.freeze(value);
+function revive(scope: Scope, stored: JsonObject): Record<string, unknown> {
+  const { call, classes, guard } = scope;
+  return reviveValue(stored, call.actor.revive, {
+    actorOf: (serial, id) => remoteActor(scope, serial, id),
+    restoring: { classes, report: guard.report },
+  }) as Record<string, unknown>;
 }

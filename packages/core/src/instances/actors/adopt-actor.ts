@@ -3,8 +3,17 @@ import { PROMISE_RESOLVE } from "../../charts/xstate/actor-kind.ts";
 import type { ActorSource } from "../../charts/xstate/loaded-machine.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import { createStepRecord, type StepRecord } from "../step-record.ts";
+import { sessionIdOf } from "./instance-id.ts";
 import { executeAction, recordEmit, recordMessage } from "./record-work.ts";
-import { guarded, type LiveActor, nameOf, type TreeNode, type TreeRun } from "./tree-run.ts";
+import { reducerTransition } from "./reducer-logic.ts";
+import {
+  guarded,
+  type LiveActor,
+  nameOf,
+  type TreeNode,
+  type TreeRun,
+  warnOfLateEvent,
+} from "./tree-run.ts";
 import { foreignActor, treeScheduler } from "./tree-scheduler.ts";
 import { childRef, type StoredActor } from "./tree-snapshot.ts";
 
@@ -22,8 +31,7 @@ export function adoptActor(run: TreeRun, actor: LiveActor): void {
   const source = parent === undefined ? undefined : sourceOf(run, parent, actor);
   const stored = actor.options.snapshot as StoredActor | undefined;
   const serial = parent === undefined ? 0 : (stored?.serial ?? run.nextSerial++);
-  // Without an id XState uses a counter of the process.
-  if (actor.id === actor.sessionId) actor.id = actor._actorScope.id = `x:${serial}`;
+  identify(run, actor, serial);
   const loaded =
     parent === undefined ? run.root : source?.kind === "machine" ? source.loaded : undefined;
   const node: TreeNode = {
@@ -44,7 +52,18 @@ export function adoptActor(run: TreeRun, actor: LiveActor): void {
   const scope = actor._actorScope;
   const execute = scope.actionExecutor ?? olderExecutor(actor);
   scope.actionExecutor = (action) => executeAction(run, node, action as never, execute as never);
-  scope.emit = (event) => guarded(run, () => recordEmit(run, node, event));
+  scope.emit = (event) =>
+    run.isOver
+      ? warnOfLateEvent(run, event.type)
+      : guarded(run, () => recordEmit(run, node, event));
+}
+
+/** XState takes the session id, and the id of an actor without one, from a counter of the process. */
+function identify({ instanceId }: TreeRun, actor: LiveActor, serial: number): void {
+  const scope = actor._actorScope;
+  const sessionId = instanceId === undefined ? undefined : sessionIdOf(instanceId, serial);
+  if (actor.id === actor.sessionId) actor.id = scope.id = sessionId ?? `x:${serial}`;
+  if (sessionId !== undefined) actor.sessionId = scope.sessionId = sessionId;
 }
 
 /** `spawn` and `spawnChild` of XState 5.18 and earlier create actors of their own version, which have no action executor. */
@@ -77,7 +96,6 @@ function childRecord({ record }: TreeRun): StepRecord {
 }
 
 function adoptSystem(run: TreeRun, { system }: LiveActor): void {
-  let relays = 0;
   system.scheduler = treeScheduler(run);
   // Not `_relay` of XState, which would also report each event to the inspector.
   (system as unknown as { _relay: unknown })._relay = (
@@ -85,10 +103,11 @@ function adoptSystem(run: TreeRun, { system }: LiveActor): void {
     target: LiveActor,
     event: AnyEventObject,
   ): void => {
-    if (run.isRestoring || run.failure !== undefined) return;
+    if (run.isOver) warnOfLateEvent(run, event.type);
+    if (run.isOver || run.isRestoring || run.failure !== undefined) return;
     const sender = source === undefined ? undefined : run.nodes.get(source);
-    relays += 1;
-    if (relays > RELAYS_MAX) {
+    run.relays += 1;
+    if (run.relays > RELAYS_MAX) {
       const message = `Infinite loop detected: actors sent each other more than ${RELAYS_MAX} events`;
       run.failure = { error: new Error(message) };
     } else if (sender !== undefined && target.system !== undefined && target.system !== system) {
@@ -100,7 +119,9 @@ function adoptSystem(run: TreeRun, { system }: LiveActor): void {
 function logicOf(run: TreeRun, node: TreeNode): AnyActorLogic {
   const { loaded, source } = node;
   if (loaded !== undefined) return machineLogic(loaded.machine);
-  return source?.kind === "reducer" ? { ...source.logic, restoreSnapshot } : callLogic(run, node);
+  if (source?.kind !== "reducer") return callLogic(run, node);
+  const transition = reducerTransition(run, node, source.logic);
+  return { ...source.logic, transition, restoreSnapshot };
 }
 
 /** Values are filled in once the whole tree is restored, because they may refer to any actor of it. */

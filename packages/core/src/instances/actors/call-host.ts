@@ -1,6 +1,6 @@
 import type { ActorCall, ServiceCall } from "../../charts/logic.ts";
 import type { JsonValue } from "../../kernel/json.ts";
-import type { ActorAddress } from "../machine-events.ts";
+import type { MachineEvent, SentEvent } from "../machine-events.ts";
 
 /** An XState event: a type with fields beside it. */
 export interface FlatEvent {
@@ -16,7 +16,13 @@ export interface RunningCallback {
 /** What the worker offers to the code of an XState machine while a call runs. */
 export interface CallHost {
   /** Store an event for an actor of the instance. Events of one call arrive in order. */
-  send(event: FlatEvent, address: ActorAddress): void;
+  send(event: MachineEvent): void;
+  /** What a promise or callback has sent before its result. */
+  sent(): readonly SentEvent[];
+  /** Call `check` whenever the call sends an event after it has ended. */
+  onLateSend(check: () => void): void;
+  /** Log a difference from XState that does not fail the call. */
+  warn(problem: string): void;
   /** Publish an event on the machine's topic. */
   emit(event: FlatEvent): void;
   /** Keep a callback running under the call's lease. */

@@ -128,13 +128,17 @@ function isErrorHandled({ actor, parent }: TreeNode): boolean {
 function addressOf(run: TreeRun, { serial, actor, parent }: TreeNode) {
   const named = Object.entries(actor.system.getAll()).flatMap(([systemId, other]) => {
     const found = run.nodes.get(other as object);
-    return found === undefined ? [] : [[systemId, found.serial] as const];
+    return found === undefined ? [] : [[systemId, found] as const];
   });
+  const others = [...(parent === undefined ? [] : [parent]), ...named.map(([, node]) => node)];
+  const system = named.map(([systemId, node]) => [systemId, node.serial]);
+  const ids = others.map((node) => [node.serial, node.actor.id]);
   return {
     serial,
     id: actor.id,
     ...(parent === undefined ? {} : { parent: parent.serial }),
-    ...(named.length === 0 ? {} : { system: Object.fromEntries(named) }),
+    ...(named.length === 0 ? {} : { system: Object.fromEntries(system) }),
+    ...(ids.length === 0 ? {} : { ids: Object.fromEntries(ids) }),
   };
 }
 

@@ -47,12 +47,14 @@ export function standingCalls(
 
 /** The timers of a snapshot, each with its whole delay. A computed delay sees `event` in place of the one that set it. */
 export function standingTimers(
-  { machine, timers }: LoadedMachine,
+  { machine, timers, classes, warn }: LoadedMachine,
   snapshot: TreeSnapshot,
   active: readonly AnyStateNode[],
   event: object,
 ): readonly PlannedTimer[] {
-  const { context } = valuesOf(snapshot);
+  const { context } = valuesOf(snapshot, {
+    restoring: { classes, report: (_loss, problem) => warn(problem) },
+  });
   const delayOf = (key: string): unknown => {
     const delay = Number.isNaN(Number(key)) ? machine.implementations.delays[key] : Number(key);
     const ms = typeof delay === "function" ? delay({ context, event } as never, undefined) : delay;

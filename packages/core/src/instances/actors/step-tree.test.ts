@@ -73,7 +73,7 @@ function inSagascope(seed: number) {
     const service = (effect.kind === "action" ? logic.actions : logic.services)?.[
       effect.src
     ] as ActorService;
-    return service(JSON.parse(JSON.stringify(effect)), undefined, {} as never);
+    return service(JSON.parse(JSON.stringify(effect)), undefined, { onLateSend() {} } as never);
   };
   const commit = async (step: StepResult) => {
     snapshot = JSON.parse(JSON.stringify(step.snapshot));

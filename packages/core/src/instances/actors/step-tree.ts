@@ -8,8 +8,7 @@ import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import { PROMISE_RESOLVE } from "../../charts/xstate/actor-kind.ts";
 import type { LoadedMachine } from "../../charts/xstate/loaded-machine.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import { reviveValue } from "../../kernel/stored-value.ts";
-import { cloneJson } from "../../kernel/to-json-value.ts";
+import { NotDurableError, reviveValue } from "../../kernel/stored-value.ts";
 import { StepFailedError } from "../errors.ts";
 import { leafPaths, type StateNodeFacts } from "../leaf-paths.ts";
 import { chartEventName, type EngineEvent } from "../machine-events.ts";
@@ -20,11 +19,11 @@ import { ACTOR_REJECT, adoptActor } from "./adopt-actor.ts";
 import { plannedCall } from "./record-work.ts";
 import { storeTree } from "./store-tree.ts";
 import {
-  actorFinder,
   guarded,
   isLive,
   type LiveActor,
   nodeOf,
+  reviveOptionsOf,
   type TreeNode,
   type TreeRun,
 } from "./tree-run.ts";
@@ -36,6 +35,7 @@ import { DELAYED_EVENT, type TreeSnapshot, valuesOf } from "./tree-snapshot.ts";
  * Pure, as long as the machine's guards and assigns are.
  *
  * @param stored - undefined starts the machine, with the `input` of the event
+ * @param instanceId - of the instance that is started
  * @throws whatever fails the root machine, and `NotDurableError`
  */
 export function stepTree(
@@ -43,6 +43,7 @@ export function stepTree(
   tree: LoadedMachine,
   stored: TreeSnapshot | undefined,
   event: EngineEvent & { readonly input?: JsonValue },
+  instanceId = stored?.id,
 ): StepResult {
   const run: TreeRun = {
     root: tree,
@@ -52,10 +53,24 @@ export function stepTree(
     delayed: new Map(Object.entries(stored?.delayed ?? {})),
     nextSerial: stored?.actors ?? 1,
     isRestoring: stored !== undefined,
+    ...{ instanceId, relays: 0, isOver: false },
   };
+  try {
+    return runStep(run, stored, event);
+  } finally {
+    run.isOver = true;
+  }
+}
+
+function runStep(
+  run: TreeRun,
+  stored: TreeSnapshot | undefined,
+  event: EngineEvent & { readonly input?: JsonValue },
+): StepResult {
+  const { machine } = run.record;
   const onEvent = (inspected: InspectionEvent): void => inspect(run, inspected);
-  const actor = createActor(tree.machine, {
-    id: machine.id,
+  const actor = createActor(run.root.machine, {
+    id: run.instanceId ?? machine.id,
     inspect: onEvent,
     ...(stored === undefined ? { input: event.input } : { snapshot: stored as never }),
   });
@@ -84,7 +99,7 @@ function inspect(run: TreeRun, inspected: InspectionEvent): void {
 }
 
 function restoreValues(run: TreeRun): void {
-  const actorOf = actorFinder(run);
+  const options = reviveOptionsOf(run);
   for (const { actor, stored, children } of run.nodes.values()) {
     if (stored === undefined) continue;
     const snapshot = actor.getSnapshot();
@@ -95,7 +110,7 @@ function restoreValues(run: TreeRun): void {
     if (lost !== undefined) {
       throw new Error(`actor '${lost[1].src}' is running, and this version has no logic for it`);
     }
-    Object.assign(snapshot, valuesOf(stored, actorOf));
+    Object.assign(snapshot, valuesOf(stored, options));
   }
 }
 
@@ -106,18 +121,18 @@ function deliver(run: TreeRun, root: TreeNode, event: EngineEvent): TreeNode | u
     const call = runningCalls(run).find(({ ref }) => ref === actorId);
     call?.actor.send(
       event.error === undefined
-        ? { type: PROMISE_RESOLVE, data: unpackOutput(event.output) }
+        ? { type: PROMISE_RESOLVE, data: unpackOutput(event.output, reviveOptionsOf(run)) }
         : { type: ACTOR_REJECT, data: thrownOf(event) },
     );
     return call;
   }
   if (type.startsWith(DELAYED_EVENT)) deliverDelayed(run, type.slice(DELAYED_EVENT.length));
-  else if (address === undefined) root.actor.send(flatEvent(event));
+  else if (address === undefined) root.actor.send(flatEvent(run, event));
   else {
     const sender = address.from === undefined ? root : nodeOf(run, address.from);
     const receiver = nodeOf(run, address.to);
     if (sender && receiver && isLive(sender) && isLive(receiver))
-      receiver.actor.send(flatEvent(event));
+      receiver.actor.send(flatEvent(run, event));
   }
   return undefined;
 }
@@ -126,16 +141,17 @@ function deliverDelayed(run: TreeRun, ref: string): void {
   const delayed = run.delayed.get(ref);
   if (delayed === undefined) return;
   run.delayed.delete(ref);
-  const event = reviveValue(delayed.event, delayed.revive, actorFinder(run));
+  const event = reviveValue(delayed.event, delayed.revive, reviveOptionsOf(run));
   nodeOf(run, delayed.to)?.actor.send(event as AnyEventObject);
 }
 
 /** XState events have their fields beside `type`. Data with a `type` field of its own is also passed whole, as `payload`. */
-function flatEvent({ type, payload }: EngineEvent): AnyEventObject {
-  const fields = cloneJson(payload ?? {}) as JsonObject;
+function flatEvent(run: TreeRun, { type, payload, revive, problem }: EngineEvent): AnyEventObject {
+  if (problem !== undefined) throw new NotDurableError(problem);
+  const fields = reviveValue(payload ?? {}, revive, revive && reviveOptionsOf(run)) as JsonObject;
   if (typeof fields !== "object" || Array.isArray(fields)) return { type, payload: fields };
   const isShadowed = Object.hasOwn(fields, "type") && fields.type !== type;
-  return isShadowed ? { payload: fields, ...fields, type } : { ...fields, type };
+  return isShadowed ? { payload: fields, ...fields, type } : Object.assign(fields, { type });
 }
 
 function thrownOf(event: EngineEvent): unknown {

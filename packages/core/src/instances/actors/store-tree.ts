@@ -11,7 +11,8 @@ import type { StoredActor, StoredChild, TreeSnapshot } from "./tree-snapshot.ts"
  */
 export function storeTree(run: TreeRun, root: TreeNode): TreeSnapshot {
   const delayed = run.delayed.size === 0 ? {} : { delayed: Object.fromEntries(run.delayed) };
-  return Object.assign(storeActor(run, root), { actors: run.nextSerial }, delayed);
+  const id = run.instanceId === undefined ? {} : { id: run.instanceId };
+  return Object.assign(storeActor(run, root), id, { actors: run.nextSerial }, delayed);
 }
 
 function storeActor(run: TreeRun, node: TreeNode): StoredActor {

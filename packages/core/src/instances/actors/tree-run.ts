@@ -1,6 +1,11 @@
 import type { AnyActorLogic, AnyActorRef, AnyActorScope } from "xstate";
 import type { ActorSource, LoadedMachine } from "../../charts/xstate/loaded-machine.ts";
-import { type StoredValue, storeValue } from "../../kernel/stored-value.ts";
+import {
+  NotDurableError,
+  type ReviveOptions,
+  type StoredValue,
+  storeValue,
+} from "../../kernel/stored-value.ts";
 import type { StepRecord } from "../step-record.ts";
 import type { PlannedEffect } from "../step-result.ts";
 import type { StoredActor, StoredDelayed } from "./tree-snapshot.ts";
@@ -9,13 +14,14 @@ import type { StoredActor, StoredDelayed } from "./tree-snapshot.ts";
 export type LiveActor = AnyActorRef & {
   logic: AnyActorLogic;
   id: string;
+  sessionId: string;
   readonly src: string | AnyActorLogic;
   readonly options: { readonly snapshot?: unknown; readonly systemId?: string };
   readonly _parent?: LiveActor;
   readonly _syncSnapshot?: boolean;
   /** 1 while it runs. */
   readonly _processingStatus: number;
-  readonly _actorScope: AnyActorScope & { id: string };
+  readonly _actorScope: AnyActorScope & { id: string; sessionId: string };
   _send(event: object): void;
   _stop(): void;
 };
@@ -47,7 +53,13 @@ export interface TreeRun {
   readonly delayed: Map<string, StoredDelayed>;
   /** Side effects in order; an event for a callback is dropped if the callback stops in this step. */
   readonly actions: { readonly effect: PlannedEffect; readonly receiver?: TreeNode }[];
+  /** See `TreeSnapshot.id`. */
+  readonly instanceId: string | undefined;
   nextSerial: number;
+  /** How many events its actors have sent. */
+  relays: number;
+  /** The step has returned, so nothing that its actors still do is stored. */
+  isOver: boolean;
   /** Restored actors announce themselves as they start; nothing may react to that. */
   isRestoring: boolean;
   /** Fails the step. It is not thrown, because XState would pass it to a parent's `onError`. */
@@ -74,10 +86,20 @@ export function serialOf({ nodes }: TreeRun, actor: object): number | undefined 
   return nodes.get(actor)?.serial ?? (actor as { readonly [GONE]?: number })[GONE];
 }
 
-/** Finds the actors that stored values refer to. Call it after the tree is restored. */
-export function actorFinder({ nodes }: TreeRun): (serial: number, id: string) => object {
-  const bySerial = new Map([...nodes.values()].map(({ serial, actor }) => [serial, actor]));
-  return (serial, id) => bySerial.get(serial) ?? stoppedActor(serial, id);
+/** How stored values get their actors and classes back. Call it after the tree is restored. */
+export function reviveOptionsOf(run: TreeRun): ReviveOptions {
+  const { classes, warn } = run.root;
+  const bySerial = new Map([...run.nodes.values()].map(({ serial, actor }) => [serial, actor]));
+  return {
+    actorOf: (serial, id) => bySerial.get(serial) ?? stoppedActor(serial, id),
+    restoring: {
+      classes,
+      report(loss, problem) {
+        if (loss === "suspected" || run.isOver) warn(problem);
+        else run.failure ??= { error: new NotDurableError(problem) };
+      },
+    },
+  };
 }
 
 /**
@@ -91,7 +113,8 @@ export function storeIn(
   value: object,
   isLenient = false,
 ): StoredValue {
-  return storeValue(value, { owner, isLenient, serialOf: (part) => serialOf(run, part) });
+  const { classes } = run.root;
+  return storeValue(value, { owner, isLenient, classes, serialOf: (part) => serialOf(run, part) });
 }
 
 /** What error messages call an actor. */
@@ -103,6 +126,13 @@ export function nameOf(run: TreeRun, { source }: TreeNode): string {
 export function isLive({ actor, parent }: TreeNode): boolean {
   const isRunning = actor._processingStatus === 1 && actor.getSnapshot().status === "active";
   return isRunning && (parent === undefined || isLive(parent));
+}
+
+/** Report an event that guards, assigns or a reducer sent after their step. */
+export function warnOfLateEvent({ root }: TreeRun, type: string): void {
+  root.warn(
+    `event '${type}' was dropped, because a guard, assign or reducer sent it after its step had ended; send it from fromCallback() or fromPromise()`,
+  );
 }
 
 /** Run something of ours inside XState; what it throws fails the step. */

@@ -1,5 +1,5 @@
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import { type Revival, reviveValue } from "../../kernel/stored-value.ts";
+import { type Revival, type ReviveOptions, reviveValue } from "../../kernel/stored-value.ts";
 
 /** One actor as it is stored: XState's persisted snapshot, with what is needed to get its values back. */
 export interface StoredActor {
@@ -43,6 +43,12 @@ export interface StoredDelayed {
 
 /** The snapshot of an instance of an XState machine: its whole actor tree, so that one commit covers all of it. */
 export interface TreeSnapshot extends StoredActor {
+  /** See `instanceIdOf`. An instance that was started without one keeps the machine's id. */
+  readonly id?: string;
+  /** By the serial number of a running call: the envelope id of its last event that was handled. */
+  readonly lastSent?: Readonly<Record<number, string>>;
+  /** Ids of pending envelopes whose events were handled with a call's result. */
+  readonly handledEarly?: readonly string[];
   /** The next serial number. */
   readonly actors: number;
   /** By the ref of their timer. */
@@ -68,9 +74,9 @@ export function asTreeSnapshot(snapshot: JsonValue): TreeSnapshot | undefined {
 /** Fresh copies of an actor's context, output and error. */
 export function valuesOf(
   { context, output, error, revive }: StoredActor,
-  actorOf?: Parameters<typeof reviveValue>[2],
+  options?: ReviveOptions,
 ): ActorValues {
-  return reviveValue({ context, output, error } as JsonObject, revive, actorOf) as ActorValues;
+  return reviveValue({ context, output, error } as JsonObject, revive, options) as ActorValues;
 }
 
 /** Names an actor among the calls of its instance: the ids from the root down, such as `baking/tray-1`. */

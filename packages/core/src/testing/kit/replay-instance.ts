@@ -3,10 +3,11 @@ import { parseChart } from "../../charts/parse-chart.ts";
 import { takeStep } from "../../dispatcher/planning/take-step.ts";
 import { toMachineEvent } from "../../dispatcher/planning/to-machine-event.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
-import { DELAYED_EVENT } from "../../instances/actors/tree-snapshot.ts";
+import { asTreeSnapshot, DELAYED_EVENT } from "../../instances/actors/tree-snapshot.ts";
 import { type ContextChange, diffContext } from "../../instances/context-diff.ts";
 import {
   type EngineEvent,
+  type SentEvent,
   serviceDone,
   serviceFailed,
   timerFired,
@@ -65,7 +66,14 @@ export async function replayInstance(
         `'${recorded.event}' has no recorded event that caused it`,
       );
     }
-    const step = takeStep(machine, snapshot === undefined ? undefined : { snapshot }, event);
+    const sent = sentWith(engine, machine, recorded, snapshot);
+    const instance = snapshot === undefined ? undefined : { snapshot };
+    const step = takeStep(
+      machine,
+      instance,
+      sent.length === 0 ? event : ({ ...event, sent } as EngineEvent),
+      subject,
+    );
     snapshot = step.snapshot;
     steps.push({
       revision: recorded.revision,
@@ -103,27 +111,47 @@ function withoutStepCalls(snapshot: JsonValue): JsonValue {
 
 /** What led to a recorded step, as the engine gave it to the chart; undefined where it gave it nothing. */
 function eventOf(
-  { database }: MemoryEngine,
+  engine: MemoryEngine,
   machine: CompiledMachine,
   { causeKind, causeId, event }: HistoryWrite,
   effects: readonly EffectState[],
 ): EngineEvent | undefined {
   if (causeKind === "timer") return timerFired({ event: timerEventOf(machine, causeId, event) });
-  if (causeKind === "event") {
-    const found = database.events.rows().find(({ id }) => id === causeId);
-    if (found === undefined) return undefined;
-    const mapped = toMachineEvent(
-      readEnvelope(found.envelope),
-      event,
-      { machineId: machine.id, compiled: machine, eventKeys: ["*"] },
-      found.topic,
-    );
-    return mapped.kind === "event" ? mapped.event : undefined;
-  }
+  if (causeKind === "event") return storedEventOf(engine, machine, causeId, event);
   const effect = effects.find(({ id }) => id === causeId);
   if (causeKind !== "effect" || effect === undefined) return undefined;
   if (!event.startsWith(FAILED_CALL)) return serviceDone(effect.ref, effect.output);
   return serviceFailed(effect.ref, effect.errors.at(-1) ?? { name: "Error", message: "" });
+}
+
+/** The events that a recorded step handled ahead of their envelopes, with a call's result. */
+function sentWith(
+  engine: MemoryEngine,
+  machine: CompiledMachine,
+  recorded: HistoryWrite,
+  before: JsonValue = null,
+): readonly SentEvent[] {
+  const known = asTreeSnapshot(before)?.handledEarly ?? [];
+  const ids =
+    asTreeSnapshot(recorded.snapshot)?.handledEarly?.filter((id) => !known.includes(id)) ?? [];
+  return ids.flatMap((id) => (storedEventOf(engine, machine, id) as SentEvent | undefined) ?? []);
+}
+
+function storedEventOf(
+  { database }: MemoryEngine,
+  machine: CompiledMachine,
+  id: string,
+  name?: string,
+): EngineEvent | undefined {
+  const found = database.events.rows().find((row) => row.id === id);
+  if (found === undefined) return undefined;
+  const mapped = toMachineEvent(
+    readEnvelope(found.envelope),
+    name,
+    { machineId: machine.id, compiled: machine, eventKeys: ["*"] },
+    found.topic,
+  );
+  return mapped.kind === "event" ? mapped.event : undefined;
 }
 
 /** An `after` is sent under its own id; a delayed raise says its event in its label. */

@@ -1,0 +1,37 @@
+import type { LossReporter } from "../../kernel/stored-class.ts";
+import { NotDurableError } from "../../kernel/stored-value.ts";
+import type { CallHost } from "./call-host.ts";
+
+/** Reports where one call behaves differently from XState, even if the call's own code catches errors. */
+export interface CallGuard {
+  readonly report: LossReporter;
+  /** Fail the call once its code has ended. */
+  fail(problem: string): void;
+  /** @throws {NotDurableError} if the call differed, in place of its own result or error */
+  run<Result>(task: () => Result | Promise<Result>): Promise<Result>;
+}
+
+/** A missing field is only logged: calls mostly read the details of an error in order to log them. */
+export function createCallGuard(host: CallHost): CallGuard {
+  let failure: NotDurableError | undefined;
+  let hasEnded = false;
+  const fail = (problem: string): void => {
+    failure ??= new NotDurableError(problem);
+  };
+  return {
+    fail,
+    report(loss, problem) {
+      // After its call, a callback runs in timers and listeners, where an exception would end the worker.
+      if (loss !== "class" || hasEnded) return host.warn(problem);
+      fail(problem);
+      throw failure;
+    },
+    async run(task) {
+      const [outcome] = await Promise.allSettled([(async () => task())()]);
+      hasEnded = true;
+      if (failure !== undefined) throw failure;
+      if (outcome.status === "rejected") throw outcome.reason;
+      return outcome.value;
+    },
+  };
+}

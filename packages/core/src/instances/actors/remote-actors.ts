@@ -1,0 +1,99 @@
+import type { ServiceCall } from "../../charts/logic.ts";
+import type { KnownClasses } from "../../kernel/stored-class.ts";
+import { NotDurableError, storeValue } from "../../kernel/stored-value.ts";
+import type { ActorAddress } from "../machine-events.ts";
+import type { ActorService, CallHost, FlatEvent } from "./call-host.ts";
+import { instanceIdOf, sessionIdOf } from "./instance-id.ts";
+
+/** What identifies one call of a promise, callback or action. */
+export type DurableCall = Pick<ServiceCall, "machineId" | "subject" | "idempotencyKey" | "attempt">;
+
+/** One call, and what it reaches its instance through. */
+export interface CallScope {
+  readonly call: Parameters<ActorService>[0];
+  readonly host: CallHost;
+  readonly classes: KnownClasses;
+}
+
+const CALL = Symbol.for("sagascope.call");
+const SERIAL = Symbol("sagascope.serial");
+
+/**
+ * The idempotency key, subject and attempt of the call that a `fromPromise`, `fromCallback` or action function is running in.
+ *
+ * @param self - the `self` among the function's arguments
+ * @returns undefined when plain XState runs the machine
+ */
+export function durableCall(self: object): DurableCall | undefined {
+  return (self as { readonly [CALL]?: DurableCall })[CALL];
+}
+
+/** The `self` and `system` of a call. */
+export function referencesOf(scope: CallScope) {
+  const { actor, machineId, subject, idempotencyKey, attempt } = scope.call;
+  const actorAt = (serial: number, fallbackId: string) =>
+    remoteActor(scope, serial, actor.ids?.[serial] ?? fallbackId);
+  const all = Object.entries(actor.system ?? {}).map(
+    ([systemId, serial]) => [systemId, actorAt(serial, systemId)] as const,
+  );
+  const system = {
+    get: (id: string) => new Map(all).get(id),
+    getAll: () => Object.fromEntries(all),
+  };
+  const self = {
+    ...remoteActor(scope, actor.serial, actor.id),
+    system,
+    _parent: actor.parent === undefined ? undefined : actorAt(actor.parent, "parent"),
+    [CALL]: { machineId, subject, idempotencyKey, attempt },
+  };
+  return { self, system };
+}
+
+/** Outside a step an actor exists only in the database: it can be sent events, and not read. */
+export function remoteActor(scope: CallScope, to: number, id: string) {
+  const { actor: caller, machineId, subject } = scope.call;
+  const address = caller.kind === "callback" ? { to, from: caller.serial } : { to };
+  const unreadable = (): never => {
+    throw new NotDurableError(
+      `actor '${id}' cannot be read from a promise, callback or side-effect action; pass what is needed as input or params`,
+    );
+  };
+  return Object.freeze({
+    id,
+    sessionId: sessionIdOf(instanceIdOf(machineId, subject), to),
+    [SERIAL]: to,
+    send: (event: FlatEvent) => sendEvent(scope, event, address),
+    ...{ getSnapshot: unreadable, subscribe: unreadable, on: unreadable },
+  });
+}
+
+/** The serial number of a {@link remoteActor}; undefined for any other object. */
+export function remoteSerialOf(value: object): number | undefined {
+  return (value as { readonly [SERIAL]?: number })[SERIAL];
+}
+
+/** Never throws: an event that cannot be stored is sent without its data, and becomes a dead letter. */
+export function sendEvent(
+  { host, classes }: CallScope,
+  event: FlatEvent,
+  address: ActorAddress,
+): void {
+  const { type, ...data } = event ?? {};
+  try {
+    const owner = `event '${type}'`;
+    const { json, revive } = storeValue(data, {
+      owner,
+      isLenient: true,
+      classes,
+      serialOf: remoteSerialOf,
+    });
+    host.send({ type, payload: json, address, ...(revive.length === 0 ? {} : { revive }) });
+  } catch (error) {
+    host.send({
+      type,
+      payload: {},
+      address,
+      problem: error instanceof Error ? error.message : String(error),
+    });
+  }
+}

@@ -1,0 +1,72 @@
+import type { CompiledMachine } from "../../charts/compile-chart.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { joinSteps } from "../join-steps.ts";
+import type { EngineEvent, MachineEvent } from "../machine-events.ts";
+import type { StepResult } from "../step-result.ts";
+import type { StoredActor, TreeSnapshot } from "./tree-snapshot.ts";
+
+type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent) => StepResult;
+type Progress = Pick<TreeSnapshot, "lastSent" | "handledEarly">;
+
+/** No actor has this address, so the step changes nothing. */
+const NO_EVENT: MachineEvent = { type: "xstate.handled", address: { to: -1 } };
+
+/**
+ * A step that keeps what a call sent ahead of its result. The events are stored as envelopes, but the result enters the lane directly and
+ * can overtake them. It therefore brings them along: those not yet handled are handled first, and their envelopes are skipped later.
+ */
+export function stepInSendOrder(
+  machine: CompiledMachine,
+  snapshot: JsonValue,
+  event: EngineEvent,
+  step: Step,
+): StepResult {
+  const { lastSent = {}, handledEarly = [] } = snapshot as unknown as TreeSnapshot;
+  const { origin, sent = [] } = event;
+  if (origin !== undefined) {
+    const isHandled = handledEarly.includes(origin.id);
+    return withProgress(step(machine, snapshot, isHandled ? NO_EVENT : event), {
+      lastSent: isHandled ? lastSent : { ...lastSent, [origin.serial]: origin.id },
+      handledEarly: handledEarly.filter((id) => id !== origin.id),
+    });
+  }
+  const serial = sent[0]?.origin.serial ?? -1;
+  const pending = sent.slice(sent.findIndex((one) => one.origin.id === lastSent[serial]) + 1);
+  let result: StepResult | undefined;
+  for (const next of [...pending, event]) {
+    const current = result?.snapshot ?? snapshot;
+    // An event may have stopped the call, and another call may have started under its id.
+    if (next === event && result !== undefined && !isActive(current, serial)) break;
+    const taken = step(machine, current, next);
+    result = result === undefined ? taken : joinSteps(result, taken);
+  }
+  const all = result as StepResult;
+  const stoppedEffects = all.stoppedEffects.filter((ref) => ref !== event.actorId);
+  return withProgress(pending.length === 0 ? all : { ...all, stoppedEffects }, {
+    lastSent,
+    handledEarly: [...handledEarly, ...pending.map(({ origin }) => origin.id)],
+  });
+}
+
+function withProgress(
+  result: StepResult,
+  { lastSent = {}, handledEarly = [] }: Progress,
+): StepResult {
+  const running = Object.entries(lastSent).filter(([serial]) =>
+    isActive(result.snapshot, Number(serial)),
+  );
+  if (running.length === 0 && handledEarly.length === 0) return result;
+  const snapshot = {
+    ...(result.snapshot as JsonObject),
+    ...(running.length === 0 ? {} : { lastSent: Object.fromEntries(running) }),
+    ...(handledEarly.length === 0 ? {} : { handledEarly }),
+  };
+  return { ...result, snapshot };
+}
+
+function isActive(snapshot: JsonValue | StoredActor, serial: number): boolean {
+  const actor = snapshot as StoredActor;
+  if (actor.status !== "active") return false;
+  const children = Object.values(actor.children ?? {});
+  return actor.serial === serial || children.some((child) => isActive(child.snapshot, serial));
+}

@@ -1,0 +1,273 @@
+/** What JSON does not say about an error, a class instance, or an object with fields that were left out. */
+export interface StoredClass {
+  /** The names of its class and that class's ancestors, without `Error` and `Object`. Empty for a plain object. */
+  readonly names: readonly string[];
+  /** Its methods, and its getters whose values were not stored. */
+  readonly inherited?: readonly string[];
+  /** Its own fields that could not be stored. */
+  readonly omitted?: readonly string[];
+  /** The methods of the class cannot work on the stored data, which came from `toJSON` or lacks private state. */
+  readonly isSummary?: true;
+}
+
+/**
+ * Called when code uses a part of a value that was not restored. If it returns, the code continues without that part.
+ *
+ * - `class`: it used a method of an unknown class, or tested for that class.
+ * - `field`: it read a field that was left out.
+ * - `suspected`: it may have tested for an unknown class.
+ */
+export type LossReporter = (loss: "class" | "field" | "suspected", message: string) => void;
+
+/** What restoring the class of a value needs. */
+export interface ClassRestoring {
+  readonly classes: KnownClasses;
+  readonly report: LossReporter;
+}
+
+/** Any class. */
+export type AnyClass = abstract new (...args: never[]) => unknown;
+
+const BUILT_IN = [
+  AggregateError,
+  DOMException,
+  RangeError,
+  ReferenceError,
+  SyntaxError,
+  TypeError,
+  URIError,
+];
+const INSPECT = Symbol.for("nodejs.util.inspect.custom");
+/** Loggers, serializers and `await` probe any object for these. */
+const PROBED = new Set(["constructor", "toJSON", "then", "inspect", "cause", "errors"]);
+/** Such as the 25 codes of `DOMException`. */
+const CONSTANT = /^[A-Z_]+$/;
+/** Bounds what each instance adds to a snapshot. */
+const MEMBERS_MAX = 40;
+
+/** Restored objects, so that they are stored again with the class that they had. */
+const restored = new WeakMap<object, StoredClass>();
+/** Restored objects whose class this process has not seen. */
+const unresolved = new WeakMap<object, ClassRestoring & { readonly isError: boolean }>();
+let isErrorHookInstalled = false;
+
+/** The classes of one machine's values that this process can restore: those that were listed, and those it has stored since it started. */
+export class KnownClasses {
+  /** Names that follow `instanceof` in the machine's source. */
+  readonly tested = new Set<string>();
+  /** Null where two classes have the same names. */
+  readonly #prototypes = new Map<string, object | null>();
+  readonly #listed: ReadonlySet<object>;
+
+  constructor(listed: readonly AnyClass[] = []) {
+    this.#listed = new Set(listed.map(({ prototype }) => prototype));
+    for (const { prototype } of [...BUILT_IN, ...listed]) this.learn(prototype);
+  }
+
+  /** @returns the names under which {@link find} returns the prototype */
+  learn(prototype: object): readonly string[] {
+    const names = ancestryOf(prototype).map(nameOf);
+    const known = this.#prototypes.get(names.join());
+    this.#prototypes.set(
+      names.join(),
+      known === undefined || known === prototype ? prototype : null,
+    );
+    return names;
+  }
+
+  /** Null if the names are ambiguous, undefined if they are unknown. */
+  find(names: readonly string[]): object | null | undefined {
+    return this.#prototypes.get(names.join());
+  }
+
+  isListed(prototype: object): boolean {
+    return this.#listed.has(prototype);
+  }
+}
+
+/** The class that an object was restored with, if it was. Ask this before `instanceof`, which such an object may report. */
+export function restoredClassOf(value: object): StoredClass | undefined {
+  return restored.get(value);
+}
+
+/**
+ * Describe an object of which only `data` is stored.
+ *
+ * @returns undefined if JSON says everything about it
+ */
+export function describeClass(
+  value: object,
+  data: object,
+  classes: KnownClasses,
+  isSummary = false,
+): StoredClass | undefined {
+  const prototype: object | null = Object.getPrototypeOf(value);
+  const ancestry = ancestryOf(prototype);
+  const missing = (keys: readonly string[]) =>
+    [...new Set(keys)]
+      .filter((key) => !PROBED.has(key) && !CONSTANT.test(key) && !Object.hasOwn(data, key))
+      .filter((key) => readMember(value, key) !== undefined)
+      .slice(0, MEMBERS_MAX);
+  const members = ancestry.flatMap((one) => Object.getOwnPropertyNames(one));
+  const inherited = missing(members);
+  const omitted = missing(Object.keys(value));
+  if (ancestry.length === 0 && omitted.length === 0) return undefined;
+  return {
+    names: ancestry.length === 0 ? [] : classes.learn(prototype as object),
+    ...(inherited.length === 0 ? {} : { inherited }),
+    ...(omitted.length === 0 ? {} : { omitted }),
+    ...(isSummary || hasPrivateState(value, ancestry) ? { isSummary: true } : {}),
+  };
+}
+
+/** Give a revived object its class again. What cannot be restored is reported when it is used, and not before. */
+export function restoreClass(value: object, stored: StoredClass, restoring: ClassRestoring): void {
+  const { names, inherited = [], omitted = [], isSummary } = stored;
+  const prototype = restoring.classes.find(names);
+  const isError = value instanceof Error;
+  const label = names[0] || (isError ? "Error" : "object");
+  const omit = (key: string): void =>
+    defineMissing(value, key, () =>
+      restoring.report(
+        "field",
+        `'${key}' of a stored ${label} was not kept; copy the data that the machine needs into plain fields before returning, throwing or sending it`,
+      ),
+    );
+  restored.set(value, stored);
+  for (const key of omitted) omit(key);
+  if (names.length === 0) return;
+  if (prototype && !isSummary) {
+    adopt(value, prototype);
+    for (const key of inherited) if (readMember(value, key) === undefined) omit(key);
+    return;
+  }
+  Object.setPrototypeOf(value, standIn(value, stored, restoring));
+  if (prototype) return;
+  unresolved.set(value, { ...restoring, isError });
+  installErrorHook();
+}
+
+/** A class's own serializers may need private state, which the copy lacks; logging it must not throw. */
+function adopt(value: object, prototype: object): void {
+  for (const key of [INSPECT, "toJSON"]) {
+    if (key in prototype && !Object.hasOwn(value, key)) defineHidden(value, key, undefined);
+  }
+  Reflect.setPrototypeOf(value, prototype);
+}
+
+/** A getter may throw in the object's present state; the machine may never read it, so that must not fail the call. */
+export function readMember(value: object, key: string): unknown {
+  try {
+    const part: unknown = Reflect.get(value, key);
+    if (part instanceof Promise) part.catch(() => undefined); // not stored, and no one else awaits it
+    return part;
+  } catch {
+    return undefined;
+  }
+}
+
+function hasPrivateState(value: object, ancestry: readonly object[]): boolean {
+  if (ancestry.length === 0 || value instanceof Error) return false;
+  const isPrivate = ({ constructor: made }: object) => /this\.#|\[native code]/.test(String(made));
+  return Object.getOwnPropertySymbols(value).length > 0 || ancestry.some(isPrivate);
+}
+
+/** The prototype of an object whose class is unknown, or whose methods cannot be used. */
+function standIn(value: object, stored: StoredClass, { classes, report }: ClassRestoring): object {
+  const { names, inherited = [], isSummary } = stored;
+  const known = classes.find(names);
+  const isError = value instanceof Error;
+  const base = Object.create(Object.getPrototypeOf(value));
+  const advice = adviceFor(stored, known);
+  const memberAdvice = isSummary ? "read it inside the promise and return plain data" : advice;
+  const named = Object.defineProperty(() => {}, "name", { value: names[0] });
+  defineHidden(base, "constructor", known?.constructor ?? named);
+  for (const key of inherited) {
+    if (isError && key === "toString") continue;
+    const message = `'${key}' of a stored ${names[0]} was not restored; ${memberAdvice}`;
+    defineMissing(base, key, () => report(isSummary ? "field" : "class", message));
+  }
+  if (isError) return base;
+  defineHidden(base, INSPECT, () => ({ ...value }));
+  // `instanceof` reaches this trap without saying which class it tests for, and so do `for...in` and many libraries.
+  return new Proxy(base, {
+    getPrototypeOf() {
+      if (known) return known;
+      const tested = names.find((name) => classes.tested.has(name));
+      const message = `instanceof ${tested ?? names[0]} is false for a stored value whose class this worker does not know; ${advice}`;
+      report(tested === undefined ? "suspected" : "class", message);
+      return Object.prototype;
+    },
+  });
+}
+
+/**
+ * Make `instanceof` work on restored errors whose class is unknown. Only the class on its right side can tell `instanceof Error`, which
+ * is correct already, from `instanceof CardDeclined`, and every error class inherits this method. Other values get the default answer.
+ */
+function installErrorHook(): void {
+  if (isErrorHookInstalled) return;
+  isErrorHookInstalled = true;
+  const byDefault = Error[Symbol.hasInstance];
+  function hasInstance(this: AnyClass, value: unknown): boolean {
+    const restoring = unresolved.get(value as object);
+    return restoring === undefined
+      ? byDefault.call(this, value)
+      : restoring.isError && isInstanceByName(value as object, this.prototype, restoring);
+  }
+  defineHidden(Error, Symbol.hasInstance, hasInstance);
+}
+
+function isInstanceByName(value: object, prototype: object, restoring: ClassRestoring): boolean {
+  const stored = restored.get(value) as StoredClass;
+  const tested = ancestryOf(prototype).map(nameOf);
+  const own = stored.names.slice(stored.names.length - tested.length);
+  if (own.join() !== tested.join()) return false;
+  if (tested.length < stored.names.length) return true;
+  restoring.classes.learn(prototype);
+  if (restoring.classes.find(tested) === null) {
+    const message = `instanceof ${tested[0]} cannot be decided for a stored error; ${adviceFor(stored, null)}`;
+    restoring.report("class", message);
+  } else {
+    unresolved.delete(value);
+    adopt(value, prototype);
+  }
+  return true;
+}
+
+function adviceFor({ names: [name] }: StoredClass, known: object | null | undefined): string {
+  return known === null
+    ? `two classes are named '${name}', so rename one or test a field instead`
+    : `list the class in fromXState(machine, { classes: [${name}] }), or use a plain field instead`;
+}
+
+function ancestryOf(prototype: object | null): readonly object[] {
+  if (prototype === null || prototype === Object.prototype || prototype === Error.prototype)
+    return [];
+  return [prototype, ...ancestryOf(Object.getPrototypeOf(prototype))];
+}
+
+function nameOf(prototype: object): string {
+  return String((prototype.constructor as { readonly name?: unknown } | undefined)?.name ?? "");
+}
+
+/** Not enumerable, so that copying or serializing the object does not read it. */
+function defineMissing(target: object, key: string, onRead: () => void): void {
+  if (Object.hasOwn(target, key)) return;
+  Reflect.defineProperty(target, key, {
+    configurable: true,
+    get: onRead,
+    set(this: object, value: unknown) {
+      Reflect.defineProperty(this, key, {
+        value,
+        writable: true,
+        configurable: true,
+        enumerable: true,
+      });
+    },
+  });
+}
+
+function defineHidden(target: object, key: PropertyKey, value: unknown): void {
+  Reflect.defineProperty(target, key, { value, writable: true, configurable: true });
+}
