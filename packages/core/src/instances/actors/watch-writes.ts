@@ -1,8 +1,15 @@
 import { types } from "node:util";
 import { pathText } from "../../kernel/stored-value.ts";
 
-type Path = readonly (string | number)[];
-type Content = ReadonlyMap<string, unknown>;
+/** An object's content when the watch began, and where it was found. */
+interface Watched {
+  readonly value: object;
+  readonly content: Content;
+  readonly key: string;
+  readonly parent: Watched | undefined;
+}
+
+type Content = Readonly<Record<string, unknown>>;
 
 /**
  * Record the content of some values, to detect later changes. Freezing them instead would throw inside the code that writes, which
@@ -11,21 +18,22 @@ type Content = ReadonlyMap<string, unknown>;
  * @param values - by the name that starts their paths
  * @returns a function that gives the path of a change, if there is one
  */
-export function watchWrites(values: Readonly<Record<string, unknown>>): () => string | undefined {
-  const seen = new Map<object, { readonly path: Path; readonly content: Content }>();
-  const visit = (value: unknown, path: Path): void => {
-    if (typeof value !== "object" || value === null || seen.has(value)) return;
-    const content = contentOf(value);
-    seen.set(value, { path, content });
-    for (const [key, part] of content) {
-      if (typeof part === "object") visit(part, pathOf(value, path, key));
+export function watchWrites(values: Content): () => string | undefined {
+  const seen = new Map<object, Watched>();
+  const visit = (parts: Content, parent?: Watched): void => {
+    for (const key of Object.keys(parts)) {
+      const value = parts[key];
+      if (typeof value !== "object" || value === null || seen.has(value)) continue;
+      const watched = { value, content: { ...contentOf(value) }, key, parent };
+      seen.set(value, watched);
+      visit(watched.content, watched);
     }
   };
-  for (const [name, value] of Object.entries(values)) visit(value, [name]);
+  visit(values);
   return () => {
-    for (const [value, { path, content }] of seen) {
-      const key = changedKey(content, contentOf(value));
-      if (key !== undefined) return pathText(pathOf(value, path, key));
+    for (const watched of seen.values()) {
+      const key = changedKey(watched.content, contentOf(watched.value));
+      if (key !== undefined) return pathText(pathOf(watched, key));
     }
     return undefined;
   };
@@ -33,18 +41,20 @@ export function watchWrites(values: Readonly<Record<string, unknown>>): () => st
 
 /** Dates and bytes have one entry, under the empty key. */
 function contentOf(value: object): Content {
-  if (types.isDate(value)) return new Map([["", value.getTime()]]);
-  if (types.isUint8Array(value)) return new Map([["", Buffer.from(value).toString("latin1")]]);
-  return new Map(Object.entries(value));
+  if (Array.isArray(value) || value.constructor === Object) return value as Content;
+  if (types.isDate(value)) return { "": value.getTime() };
+  return types.isUint8Array(value)
+    ? { "": Buffer.from(value).toString("latin1") }
+    : (value as Content);
 }
 
-function pathOf(value: object, path: Path, key: string): Path {
-  if (key === "") return path;
-  return [...path, Array.isArray(value) ? Number(key) : key];
+function pathOf(parent: Watched | undefined, key: string): readonly (string | number)[] {
+  if (parent === undefined) return [key];
+  const above = pathOf(parent.parent, parent.key);
+  return key === "" ? above : [...above, Array.isArray(parent.value) ? Number(key) : key];
 }
 
 function changedKey(before: Content, after: Content): string | undefined {
-  for (const [key, part] of after) if (!Object.is(before.get(key), part)) return key;
-  for (const [key, part] of before) if (part !== undefined && !after.has(key)) return key;
-  return undefined;
+  const isChanged = (key: string): boolean => !Object.is(before[key], after[key]);
+  return Object.keys(after).find(isChanged) ?? Object.keys(before).find(isChanged);
 }
