@@ -18,11 +18,13 @@ import { feedsDelete, feedsList, feedsMove } from "./commands/feeds.ts";
 import { init } from "./commands/init.ts";
 import {
   instancesCancel,
+  instancesCompensate,
   instancesMigrate,
   instancesResume,
   instancesRewind,
   instancesSend,
   instancesSkip,
+  instancesTerminate,
 } from "./commands/instance-actions.ts";
 import { instancesList, instancesShow } from "./commands/instances.ts";
 import { instancesSelect } from "./commands/instances-select.ts";
@@ -63,6 +65,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "instances send": instancesSend,
   "instances resume": instancesResume,
   "instances skip": instancesSkip,
+  "instances compensate": instancesCompensate,
+  "instances terminate": instancesTerminate,
   "instances cancel": instancesCancel,
   "instances rewind": instancesRewind,
   "instances migrate": instancesMigrate,

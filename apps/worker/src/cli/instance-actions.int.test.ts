@@ -1,7 +1,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { assign, defineProject, type Engine } from "@sagascope/core";
+import {
+  assign,
+  type Client,
+  createClient,
+  defineProject,
+  type Engine,
+  sagaBuilder,
+} from "@sagascope/core";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
@@ -47,6 +54,23 @@ const machine = (chart: object) => ({
   },
 });
 
+/** What the services of the saga `trip` did. */
+const ledger: string[] = [];
+const logged = (name: string) => async () => void ledger.push(name);
+
+const trip = sagaBuilder<{ readonly fault?: string }, { type: "PAID" }>("trip")
+  .step("book", {
+    invoke: async ({ context: { input } }) => {
+      if (input.fault === "reset")
+        throw Object.assign(new Error("hang up"), { code: "ECONNRESET" });
+      return input.fault === "map" ? new Map() : "b-1";
+    },
+    compensate: logged("unbook"),
+  })
+  .step("mail", { invoke: logged("mail") })
+  .waitFor("payment", { event: "PAID" })
+  .machine();
+
 const project = defineProject({
   name: "post",
   topics: ["commands", { name: "events", onUnknown: "ignore" }],
@@ -56,6 +80,7 @@ const project = defineProject({
   ],
   machines: [
     machine(CHART),
+    trip,
     { chart: { id: "twin", initial: "a", states: { a: { on: { GO: "a" } } } }, logic: {} },
   ],
 });
@@ -64,24 +89,29 @@ const REAL = ["--no-dry-run", "--yes", "--reason", "a customer called"];
 
 let database: TestDatabase;
 let engine: Engine;
+let client: Client;
 let dir: string;
 
 beforeAll(async () => {
   database = await createTestDatabase();
   engine = await startTestEngine(database, project);
+  client = createClient({ databaseUrl: database.url });
   dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-cli-"));
 });
 afterAll(async () => {
+  await client.close();
   await engine.stop();
   await database.drop();
   rmSync(dir, { recursive: true });
 });
 
-async function run(...argv: string[]) {
+const run = (...argv: string[]) => cli("instances", ...argv);
+
+async function cli(...argv: string[]) {
   const stdout: string[] = [];
   const stderr: string[] = [];
   const code = await main({
-    argv: ["instances", ...argv],
+    argv,
     variables: { DATABASE_URL: database.url },
     cwd: dir,
     signal: new AbortController().signal,
@@ -195,6 +225,96 @@ describe("sagascope instances skip and resume", () => {
       state: "packed",
       context: { paid: "by hand", token: "***" },
     });
+  });
+});
+
+describe("a saga on the command line", () => {
+  const show = async (subject: string) =>
+    json((await run("show", "trip", subject, "--json")).stdout || "{}");
+  const start = async (subject: string, fault?: string) => {
+    ledger.length = 0;
+    await client.start("trip", subject, { fault });
+  };
+  const waiting = async (subject: string) => {
+    await start(subject);
+    await eventually("the wait", async () => (await show(subject)).state === "steps.payment");
+  };
+  const cancelled = (subject: string) =>
+    eventually("the end", async () => (await show(subject)).status === "cancelled");
+  const letterOf = (subject: string) =>
+    eventually("the dead letter", async () => {
+      const { rows } = await database.pool.query(
+        "SELECT id FROM sagascope.dead_letter WHERE subject = $1",
+        [subject],
+      );
+      return rows[0]?.id as string | undefined;
+    });
+
+  it("is cancelled with compensation, after a dry run that lists what is not compensated", async () => {
+    await waiting("t-1");
+    const { stdout } = await run("compensate", "t-1");
+    expect(stdout).toMatch(/compensation +compensates 'book'/);
+    expect(stdout).toMatch(/warning +step 'mail' has no compensation/);
+
+    expect(await run("compensate", "t-1", ...REAL)).toMatchObject({ code: 0 });
+    await cancelled("t-1");
+    expect(ledger).toEqual(["mail", "unbook"]);
+  });
+
+  it("is cancelled with compensation by a bulk job", async () => {
+    await waiting("t-2");
+    const selected = await run(
+      "select",
+      "compensate",
+      "--machine",
+      "trip",
+      "--subjects",
+      "t-2",
+      "--json",
+    );
+    const { id, hash } = json(selected.stdout);
+    const job = ["replay-job", "start", `${id}`, "--hash", `${hash}`, "--wait", "1m", "--json"];
+    const dryRun = json((await cli(...job)).stdout);
+    expect((await cli("replay-job", "show", `${dryRun.id}`, "--all")).stdout).toContain(
+      "1 of these: compensates 'book'; step 'mail' has no compensation, so its effect stays",
+    );
+    expect(ledger).toEqual(["mail"]);
+
+    expect(await cli(...job, ...REAL)).toMatchObject({ code: 0 });
+    await cancelled("t-2");
+    expect(ledger).toEqual(["mail", "unbook"]);
+  });
+
+  it.each(["terminate", "cancel"])(
+    "is ended by %s, which says that it does not compensate",
+    async (command) => {
+      await waiting(command);
+      expect((await run(command, command, ...REAL)).stdout).toContain(
+        "without compensation; to compensate, use 'sagascope instances compensate'",
+      );
+      expect([(await show(command)).status, ledger]).toEqual(["cancelled", ["mail"]]);
+    },
+  );
+
+  it("with an unstorable result shows the command that supplies it", async () => {
+    await start("Ann's trip", "map");
+    const id = await letterOf("Ann's trip");
+    expect((await cli("dlq", "show", id)).stdout).toContain(
+      String.raw`sagascope instances skip 'trip/Ann'\''s trip' --call book --output JSON`,
+    );
+    for (const again of [await cli("dlq", "replay", id), await run("resume", "Ann's trip")])
+      expect(again.stdout).toMatch(/warning +'book' has already succeeded/);
+  });
+
+  it("with an unknown outcome says that a replay compensates", async () => {
+    await start("t-3", "reset");
+    const id = await letterOf("t-3");
+    for (const argv of [
+      ["dlq", "show", id],
+      ["dlq", "replay", id],
+      ["replay-job", "preview", "--id", id],
+    ])
+      expect((await cli(...argv)).stdout).toContain("runs the step's compensation");
   });
 });
 

@@ -1,7 +1,15 @@
 import type { ReplayItemView, ReplayJobView } from "@sagascope/core/internal";
 import type { LetterSelection } from "@sagascope/core/postgres";
 import { plural } from "../services/plural.ts";
+import { terminationFields } from "./report-text.ts";
 import { fieldsText, tableText, timeText } from "./table-text.ts";
+
+/** Reasons whose replay does something other than retry failed work. */
+const REPLAY_NOTES = {
+  unknown_outcome: "each replay runs the step's compensation",
+  unstorable_result:
+    "these calls succeeded, and each replay calls the service again with the same idempotency key",
+};
 
 /** A frozen selection, for a person at a terminal. */
 export function selectionText(selection: LetterSelection): string {
@@ -14,6 +22,10 @@ export function selectionText(selection: LetterSelection): string {
     ...(left === ""
       ? []
       : [["left out", `${left}: from chart states; resume their instances instead`] as const]),
+    ...Object.entries(REPLAY_NOTES).flatMap(([reason, note]) => {
+      const count = selection.reasons?.[reason];
+      return count === undefined ? [] : [["note", `${count} ${reason}: ${note}`] as const];
+    }),
   ]);
 }
 
@@ -25,6 +37,7 @@ export function jobText(job: ReplayJobView): string {
     ...(job.machineId
       ? ([
           ["action", JSON.stringify(job.action)],
+          ...terminationFields(job.kind, "instances select compensate"),
           ["instances", `${job.letters} (machine ${job.machineId})`],
         ] as const)
       : ([["dead letters", `${job.letters}, across ${plural(job.subjects, "subject")}`]] as const)),
@@ -87,7 +100,15 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
   );
 }
 
+/** A job's items, and under them each distinct note in full, with the number of listed items that have it. */
 export function itemsText(items: readonly ReplayItemView[]): string {
+  const counts = new Map<string, number>();
+  for (const { notes } of items) if (notes) counts.set(notes, (counts.get(notes) ?? 0) + 1);
+  const lines = [...counts].map(([notes, count]) => `${count} of these: ${notes}`);
+  return [itemTableText(items), ...lines].join("\n");
+}
+
+function itemTableText(items: readonly ReplayItemView[]): string {
   if (items[0]?.letterId === "") {
     const rows = items.map(({ subject, state, outcome, why }) => [
       subject ?? "-",
@@ -103,7 +124,9 @@ export function itemsText(items: readonly ReplayItemView[]): string {
       item.letterId,
       item.subject ?? "-",
       item.state,
-      item.outcome ?? "-",
+      item.reason === "unknown_outcome" && item.outcome === "retrying"
+        ? "runs the compensation"
+        : (item.outcome ?? "-"),
       item.causeTitle ?? "-",
     ]),
     "every attempted replay succeeded",

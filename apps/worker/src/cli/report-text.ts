@@ -6,7 +6,18 @@ type Field = readonly [name: string, value: string];
 
 /** What a replay would do or did, for a person at a terminal. */
 export function reportText(kind: string, report: ReplayReport): string {
-  return fieldsText([...fieldsOf(kind, report), ...deliveryFields(report)]);
+  const isCompensation =
+    report.outcome === "retrying" && report.checks.some(({ name }) => name === "Compensation");
+  const outcome = isCompensation ? "runs the step's compensation" : report.outcome;
+  return fieldsText([...fieldsOf(kind, report, outcome), ...deliveryFields(report)]);
+}
+
+/** A note that the action `cancel` does not compensate, with the command that does; nothing for other actions. */
+export function terminationFields(kind: unknown, instead: string): readonly Field[] {
+  if (kind !== "cancel") return [];
+  return [
+    ["note", `this terminates without compensation; to compensate, use 'sagascope ${instead}'`],
+  ];
 }
 
 function deliveryFields({ delivery }: ReplayReport): readonly Field[] {
@@ -28,7 +39,7 @@ function deliveryFields({ delivery }: ReplayReport): readonly Field[] {
 export function instanceReportText(report: InstanceReport): string {
   const { fromRevision, versions, moved, ended, kept, resolves, timers, contextChanges } = report;
   return fieldsText([
-    ...fieldsOf(report.kind, report),
+    ...fieldsOf(report.kind, report, report.outcome),
     ...(fromRevision === undefined ? [] : [["back to", `revision ${fromRevision}`] as const]),
     ...(versions === undefined ? [] : [["version", `${versions.from} → ${versions.to}`] as const]),
     ...moved
@@ -41,6 +52,7 @@ export function instanceReportText(report: InstanceReport): string {
     ...kept.timers.map(({ label }) => ["keeps timer", label] as const),
     ...contextChanges.map((change) => ["context", changeText(change)] as const),
     ...resolves.map((id) => ["resolves", `dead letter ${id}`] as const),
+    ...terminationFields(report.kind, "instances compensate"),
   ]);
 }
 
@@ -55,8 +67,15 @@ function valueText(value: unknown): string {
   return text.length > VALUE_CHARS_MAX ? `${text.slice(0, VALUE_CHARS_MAX - 1)}…` : text;
 }
 
-function fieldsOf(kind: string, report: ReplayReport | InstanceReport): readonly Field[] {
-  const { before, after, outcome } = report;
+/** Passed checks that describe work after this step, which the rest of the report does not show. */
+const FOLLOW_UP_CHECKS: readonly string[] = ["Running call", "Compensation"];
+
+function fieldsOf(
+  kind: string,
+  report: ReplayReport | InstanceReport,
+  outcome: string,
+): readonly Field[] {
+  const { before, after } = report;
   const states = (list: readonly string[] | undefined) => list?.join(", ") ?? "-";
   return [
     [report.dryRun ? `${kind} (dry run)` : kind, outcome],
@@ -74,6 +93,9 @@ function fieldsOf(kind: string, report: ReplayReport | InstanceReport): readonly
           states(branch.states),
         ] as const,
     ),
+    ...report.checks
+      .filter(({ name, ok }) => ok && FOLLOW_UP_CHECKS.includes(name))
+      .map(({ name, detail }) => [name.toLowerCase(), detail] as const),
     ...report.warnings.map((warning) => ["warning", warning] as const),
     ...report.refusals.map((refusal) => ["refused", refusal] as const),
     ...(report.error === undefined ? [] : [["error", report.error.message] as const]),

@@ -35,15 +35,15 @@ export function maskLetter<Contents extends LetterContents>(
 }
 
 /** One error of a letter's chain, masked once more. */
-export function maskError<One extends Pick<ErrorRecord, "name" | "message" | "stack" | "causes">>(
-  error: One,
-  redactor: Redactor,
-): One {
-  const { name, message, stack, causes } = error;
+export function maskError<
+  One extends Pick<ErrorRecord, "name" | "message" | "code" | "stack" | "causes">,
+>(error: One, redactor: Redactor): One {
+  const { name, message, code, stack, causes } = error;
   return {
     ...error,
     name: redactor.redactText(name),
     message: redactor.redactText(message),
+    ...(code === undefined ? {} : { code: redactor.redactText(code) }),
     ...(stack === undefined ? {} : { stack: redactor.redactText(stack) }),
     ...(causes === undefined ? {} : { causes: causes.map((cause) => maskError(cause, redactor)) }),
   };

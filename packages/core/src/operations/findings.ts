@@ -1,3 +1,4 @@
+import type { LetterRecord } from "../ports/records.ts";
 import type { ReplayCheck } from "./replay-report.ts";
 
 /** One look: fine, worth a warning, or a refusal that `force` may or may not lift. */
@@ -15,6 +16,16 @@ export interface Findings {
 /** Say how one look came out. */
 export function finding(name: string, weight: Finding["weight"], detail: string): Finding {
   return { name, weight, detail, ok: weight === "fine" };
+}
+
+/** The warning for repeating a call whose dead letter says that it succeeded; nothing for any other. */
+export function repeatedSuccessFindings(
+  letter: LetterRecord | undefined,
+  src: string,
+): readonly Finding[] {
+  if (letter?.reason !== "unstorable_result") return [];
+  const detail = `'${src}' has already succeeded, and is called again with the same idempotency key: to avoid that, skip the call and supply its result`;
+  return [finding("Repeated call", "warning", detail)];
 }
 
 /** Sort what was found into what refuses and what warns. */

@@ -7,6 +7,7 @@ import type {
   LetterRecord,
 } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
+import { repeatedSuccessFindings, sumUp } from "./findings.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import {
   emptyReport,
@@ -53,8 +54,11 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Re
     const report = { ...base, refusals: [lookup.why] };
     return { report, commit: refusedCommit(command, letter, report) };
   }
+  const repeated = sumUp(repeatedSuccessFindings(letter, effect.src), false);
   const report: ReplayReport = {
     ...base,
+    checks: [...checks, ...repeated.checks],
+    warnings: repeated.warnings,
     outcome: "retrying",
     machineVersion: lookup.runtime.version,
     ...(instance === undefined

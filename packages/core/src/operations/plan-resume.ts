@@ -2,7 +2,7 @@ import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts
 import type { PlannedTimer } from "../instances/step-result.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import { instanceTarget } from "./command-request.ts";
-import { finding } from "./findings.ts";
+import { finding, repeatedSuccessFindings } from "./findings.ts";
 import type { ResumeAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
 import { branchesOf } from "./plan-effect-replay.ts";
@@ -56,15 +56,16 @@ export function planResume(
 
 function planCallAgain(situation: Resume, { call }: TargetOf<"call">): InstancePlan {
   const { command, instance, lookup } = situation;
+  const letter = situation.work.letters.find(({ effectId }) => effectId === call.id);
   const base = reportOf(situation, [
     ...commonFindings(situation),
     ...(call.kind === "action" ? [] : [activeFinding(situation)]),
     versionFinding(lookup),
     finding("Service call", "fine", `'${call.src}' had stopped retrying and is called again`),
+    ...repeatedSuccessFindings(letter, call.src),
   ]);
   if (base.refusals.length > 0 || lookup.kind === "missing") return refusedPlan(command, base);
   const { kind, src, ref, idempotencyKey } = call;
-  const letter = situation.work.letters.find(({ effectId }) => effectId === call.id);
   const report: InstanceReport = {
     ...base,
     outcome: "retrying",

@@ -26,7 +26,7 @@ export const SELECTION_PURPOSES = ["replay", "resolve", "archive", "restore", "a
 export type SelectionPurpose = (typeof SELECTION_PURPOSES)[number];
 
 /** The actions that a job can apply to many instances. */
-export const BULK_ACTIONS = ["send", "resume", "cancel", "migrate"] as const;
+export const BULK_ACTIONS = ["send", "resume", "cancel", "migrate", "compensate"] as const;
 export type BulkActionKind = (typeof BULK_ACTIONS)[number];
 
 /** What a job does to its dead letters or instances. */
@@ -50,6 +50,8 @@ export interface LetterSelection {
   readonly hash: string;
   /** Counts, by source, of matching dead letters that cannot be replayed in bulk. */
   readonly leftOut: Readonly<Record<string, number>>;
+  /** Counts of its dead letters by reason; absent if the selection was too large to scan. */
+  readonly reasons?: Readonly<Record<string, number>>;
 }
 
 /** How a selection is replayed. */

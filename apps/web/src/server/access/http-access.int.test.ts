@@ -48,13 +48,14 @@ const PROBES: Readonly<Record<string, Probe>> = {
       ["/result", 404],
       ["/start", 404],
       ["/events", 400],
+      ["/cancel", 404],
     ].map(([suffix, through]) => [
       `/api/v1/machines/[machine]/instances/[subject]${suffix}`,
       {
         url: `/api/v1/machines/x/instances/x${suffix}`,
         params: { machine: "x", subject: "x" },
         through,
-        ...(/start|events/.test(`${suffix}`) ? { body: "{}" } : {}),
+        ...(/start|events|cancel/.test(`${suffix}`) ? { body: "{}" } : {}),
       },
     ]),
   ),

@@ -46,6 +46,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "operations.send": ofInstance,
   "operations.resume": ofInstance,
   "operations.skip": ofInstance,
+  "operations.compensate": ofInstance,
   "operations.cancel": ofInstance,
   "operations.rewind": ofInstance,
   "operations.migrate": ofInstance,

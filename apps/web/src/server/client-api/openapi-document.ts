@@ -1,6 +1,7 @@
 import { z } from "zod";
 import {
   accepted,
+  cancelBody,
   INSTANCE_PATH,
   instanceResult,
   instanceState,
@@ -34,6 +35,13 @@ export function clientOpenApi(): object {
         post: write("startInstance", "Start an instance. Nothing happens if it exists.", startBody),
       },
       [`${path}/events`]: { post: write("sendEvent", "Send an event to an instance.", sendBody) },
+      [`${path}/cancel`]: {
+        post: write(
+          "cancelInstance",
+          "Cancel an instance: a saga compensates, and any other machine receives the event sagascope.cancel.",
+          cancelBody,
+        ),
+      },
       [`${path}/result`]: {
         get: read("getResult", "Wait until an instance has ended or is blocked.", instanceResult, [
           timeoutMs,

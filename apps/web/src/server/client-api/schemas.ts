@@ -16,16 +16,30 @@ export const startBody = z.strictObject({
   correlationId,
 });
 
+const id = z
+  .string()
+  .min(1)
+  .optional()
+  .describe("Another event with this id for this instance is a duplicate.");
+
 /** The body of a send. */
 export const sendBody = z.strictObject({
   event: z
     .looseObject({ type: z.string().min(1) })
     .describe("The event, with its fields beside its type."),
-  id: z
+  id,
+  correlationId,
+});
+
+/** The body of a cancel. */
+export const cancelBody = z.strictObject({
+  reason: z
     .string()
-    .min(1)
     .optional()
-    .describe("Another event with this id for this instance is a duplicate."),
+    .describe(
+      "A saga keeps it in context.cancellation; any other machine receives it with the event.",
+    ),
+  id,
   correlationId,
 });
 
@@ -34,7 +48,7 @@ export const resultQuery = z.strictObject({
   timeoutMs: z.coerce.number().int().min(0).max(HTTP_WAIT_MAX_MS).default(HTTP_WAIT_MAX_MS),
 });
 
-/** The answer to a start or send. */
+/** The answer to a start, send or cancel. */
 export const accepted = z.object({ accepted: z.literal(true) });
 
 /** The answer to a read. */

@@ -24,7 +24,10 @@ const booking = createMachine({
     waiting: {
       meta: { defer: ["LEAVE"] },
       invoke: { id: "visitor", src: guest },
-      on: { APPROVE: { target: "booked", actions: assign({ input: ({ event }) => event }) } },
+      on: {
+        APPROVE: { target: "booked", actions: assign({ input: ({ event }) => event }) },
+        "sagascope.cancel": { target: "booked", actions: assign({ input: ({ event }) => event }) },
+      },
     },
     staying: { on: { LEAVE: "booked", KNOCK: "booked" } },
     booked: { type: "final" },
@@ -39,12 +42,16 @@ let token: string;
 
 /** Routes a request as Next does, with its parameters decoded. */
 async function serve(url: URL | string, init?: RequestInit) {
-  const { serveGet, serveResult, serveSend, serveStart } = await import("./serve-client.ts");
+  const { serveCancel, serveGet, serveResult, serveSend, serveStart } = await import(
+    "./serve-client.ts"
+  );
   const [machine = "", , subject = "", action = ""] = new URL(url).pathname
     .split("/")
     .slice(4)
     .map(decodeURIComponent);
-  const handler = { start: serveStart, events: serveSend, result: serveResult }[action] ?? serveGet;
+  const handler =
+    { start: serveStart, events: serveSend, cancel: serveCancel, result: serveResult }[action] ??
+    serveGet;
   return handler(new Request(url, init), Promise.resolve({ machine, subject }));
 }
 
@@ -96,6 +103,15 @@ it("starts, reads, sends and awaits over HTTP, with secrets masked", async () =>
   expect(await result).toEqual({ type: "APPROVE", token: "***" });
 });
 
+it("cancels over HTTP, with the reason", async () => {
+  await client.start(booking, "called-off");
+  await client.cancel(booking, "called-off", { reason: "ill", id: "c-1", correlationId: "trip" });
+  expect(await client.result(booking, "called-off")).toEqual({
+    type: "sagascope.cancel",
+    reason: "ill",
+  });
+});
+
 it("keeps the digits of a 64-bit number", async () => {
   await post("long/start", '{"input":{"id":1234567890123456789}}');
   const { context } = await eventually("the instance", () => client.get("booking", "long"));
@@ -111,6 +127,7 @@ it("names what is wrong with a request", async () => {
     ["b/start", "{", "must be JSON"],
     ["b/start", '{"nights":2}', "nights"],
     ["b/events", '{"event":{}}', "event.type"],
+    ["b/cancel", '{"reason":5}', "reason"],
     ["%00/start", "{}", "subject"],
   ] as const) {
     const response = await post(path, body);

@@ -13,7 +13,7 @@ import { takeIngest } from "../limits/limits.ts";
 import { readRedaction, shown } from "../reads/redacted.ts";
 import { refusalOf, refuse } from "./client-refusal.ts";
 import { processClient } from "./process-client.ts";
-import { INSTANCE_PATH, resultQuery, sendBody, startBody } from "./schemas.ts";
+import { cancelBody, INSTANCE_PATH, resultQuery, sendBody, startBody } from "./schemas.ts";
 
 /** The decoded path parameters of the client API. */
 interface InstanceName {
@@ -53,6 +53,12 @@ export const answerSend: Answer = operation("/events", async (call) => {
   return ACCEPTED;
 });
 
+/** `POST …/cancel` */
+export const answerCancel: Answer = operation("/cancel", async (call) => {
+  await call.client.cancel(call.machine, call.subject, await bodyOf(call, cancelBody));
+  return ACCEPTED;
+});
+
 /** `GET …` */
 export const answerGet: Answer = operation("", async ({ client, machine, subject }) => {
   const [state, redactor] = await Promise.all([client.get(machine, subject), redactorOf(machine)]);
@@ -88,6 +94,7 @@ export const answerResult: Answer = operation(
 // The same handlers, for the routes in `app/api/v1`.
 export const serveStart: Serve = forNext(answerStart);
 export const serveSend: Serve = forNext(answerSend);
+export const serveCancel: Serve = forNext(answerCancel);
 export const serveGet: Serve = forNext(answerGet);
 export const serveResult: Serve = forNext(answerResult);
 

@@ -1,4 +1,10 @@
-import { answerGet, answerResult, answerSend, answerStart } from "../client-api/serve-client.ts";
+import {
+  answerCancel,
+  answerGet,
+  answerResult,
+  answerSend,
+  answerStart,
+} from "../client-api/serve-client.ts";
 import type { ApiRequest, JsonAnswer } from "../http/api-exchange.ts";
 import { answerEvents } from "../ingest/serve-events.ts";
 
@@ -8,13 +14,14 @@ export type DirectHandler = (request: ApiRequest) => Promise<JsonAnswer>;
 const SEGMENT = String.raw`([^/\\?#]+)`;
 const EVENTS = new RegExp(String.raw`^/api/events/${SEGMENT}(?:\?|$)`);
 const INSTANCE = new RegExp(
-  String.raw`^/api/v1/machines/${SEGMENT}/instances/${SEGMENT}(/start|/events|/result)?(?:\?|$)`,
+  String.raw`^/api/v1/machines/${SEGMENT}/instances/${SEGMENT}(/start|/events|/cancel|/result)?(?:\?|$)`,
 );
 
 const INSTANCE_HANDLERS = new Map([
   ["GET", answerGet],
   ["POST/start", answerStart],
   ["POST/events", answerSend],
+  ["POST/cancel", answerCancel],
   ["GET/result", answerResult],
 ]);
 

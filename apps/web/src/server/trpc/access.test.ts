@@ -106,6 +106,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "live.changes": "view",
   "machines.durations": "view",
   "machines.get": "view",
+  "operations.compensate": "operate",
   "operations.cancel": "operate",
   "operations.command": "view",
   "operations.migrate": "operate",

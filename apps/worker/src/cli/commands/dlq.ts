@@ -155,11 +155,63 @@ function letterText(letter: LetterView): string {
     ["captured", timeText(letter.capturedAt)],
     ["resolved", timeText(letter.resolvedAt)],
     ["original", letter.originalKept ? "kept, sealed" : "not kept"],
+    ...nextSteps(letter),
   ]);
-  const errors = letter.errors.map(
-    ({ attempt, name, message }) => `  ${attempt}. ${name}: ${message}`,
-  );
+  const errors = letter.errors.flatMap((error) => [
+    `  ${error.attempt}. ${errorText(error)}`,
+    ...(error.causes ?? []).map((cause) => `     caused by ${errorText(cause)}`),
+  ]);
   return [fields, "errors", ...errors, `envelope ${stringifyTagged(letter.envelope, 2)}`].join(
     "\n",
   );
+}
+
+function errorText({
+  name,
+  code,
+  message,
+}: Pick<LetterView["errors"][number], "name" | "code" | "message">): string {
+  return `${name}${code === undefined ? "" : ` [${code}]`}: ${message}`;
+}
+
+/** What to do about an open dead letter that is not a plain failure. */
+function nextSteps(letter: LetterView): readonly (readonly [string, string])[] {
+  const { id, reason, machineId, subject, callId, resolvedAt } = letter;
+  if (resolvedAt !== null) return [];
+  switch (reason) {
+    case "unstorable_result": {
+      const call = callId ? ` --call ${shellWord(callId)}` : "";
+      return [
+        [
+          "note",
+          "the call succeeded: supply its result. A replay calls the service again with the same idempotency key",
+        ],
+        [
+          "next",
+          `sagascope instances skip ${shellWord(`${machineId}/${subject}`)}${call} --output JSON`,
+        ],
+      ];
+    }
+    case "unknown_outcome":
+      return [
+        [
+          "note",
+          "a replay runs the step's compensation. If the call had no effect, resolve this instead",
+        ],
+        ["next", `sagascope dlq replay ${id}`],
+      ];
+    case "unused_event":
+      return [
+        [
+          "note",
+          "an instance that has ended cannot take this event: handle it manually, then resolve this",
+        ],
+      ];
+    default:
+      return [];
+  }
+}
+
+function shellWord(text: string): string {
+  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

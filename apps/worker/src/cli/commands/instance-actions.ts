@@ -81,9 +81,23 @@ export const instancesResume: Command = {
   },
 };
 
-/** `sagascope instances cancel` */
-export const instancesCancel: Command = {
-  summary: "Cancel an instance in its current state, with its calls and timers.",
+/** `sagascope instances compensate` */
+export const instancesCompensate: Command = {
+  summary:
+    "Cancel an instance with compensation: a saga lets running calls settle, then compensates in reverse.",
+  usage: `KEY ${CONSENT}`,
+  options: OPTIONS,
+  help: HELP,
+  run: async (invocation) => {
+    const { KEY } = argumentsOf(invocation.positionals, ["KEY"]);
+    await act(invocation, KEY, { kind: "compensate" });
+  },
+};
+
+/** `sagascope instances terminate` */
+export const instancesTerminate: Command = {
+  summary:
+    "End an instance at once, without compensation. To compensate, use instances compensate.",
   usage: `KEY ${CONSENT}`,
   options: OPTIONS,
   help: HELP,
@@ -91,6 +105,13 @@ export const instancesCancel: Command = {
     const { KEY } = argumentsOf(invocation.positionals, ["KEY"]);
     await act(invocation, KEY, { kind: "cancel" });
   },
+};
+
+/** `sagascope instances cancel` */
+export const instancesCancel: Command = {
+  ...instancesTerminate,
+  summary:
+    "Same as instances terminate: it does not compensate. To compensate, use instances compensate.",
 };
 
 /** `sagascope instances rewind` */

@@ -3,6 +3,7 @@ import { argumentsOf, oneOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
+import { terminationFields } from "../report-text.ts";
 import { fieldsText, timeText } from "../table-text.ts";
 import { mappingOf, readPayload } from "./instance-actions.ts";
 import { PHASES } from "./instances.ts";
@@ -16,6 +17,8 @@ const FILTER_HELP = {
   subjects: "only these, comma-separated",
 };
 
+const ACTIONS = ["send", "resume", "compensate", "terminate", "cancel", "migrate"] as const;
+
 /** The options that each action takes. */
 const ACTION_HELP = {
   send: {
@@ -24,6 +27,7 @@ const ACTION_HELP = {
     "payload-file": "send: read the payload from a file, or from stdin with -",
   },
   resume: { call: "resume: the call to retry, if several failed" },
+  compensate: {},
   cancel: {},
   migrate: {
     to: "migrate: the target version (default: the current one)",
@@ -40,9 +44,9 @@ const HELP: Readonly<Record<string, string>> = Object.assign(
 /** `sagascope instances select` */
 export const instancesSelect: Command = {
   summary:
-    "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start.",
+    "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start. cancel is the same as terminate: it does not compensate.",
   usage:
-    "send|resume|cancel|migrate --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
+    "send|resume|compensate|terminate|cancel|migrate --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
   options: {
     ...DOOR_OPTIONS,
     ...Object.fromEntries(Object.keys(HELP).map((name) => [name, { type: "string" as const }])),
@@ -59,16 +63,18 @@ export const instancesSelect: Command = {
 async function actionOf(invocation: Invocation): Promise<BulkAction> {
   const { options, positionals } = invocation;
   const { ACTION } = argumentsOf(positionals, ["ACTION"]);
-  const kind = oneOf("ACTION", ACTION, ["send", "resume", "cancel", "migrate"] as const);
+  const action = oneOf("ACTION", ACTION, ACTIONS);
+  const kind = action === "terminate" ? "cancel" : action;
   const foreign = Object.keys(HELP).find(
     (name) => options[name] !== undefined && !(name in FILTER_HELP) && !(name in ACTION_HELP[kind]),
   );
-  if (foreign !== undefined) throw new UsageError(`--${foreign} does not apply to ${kind}`);
+  if (foreign !== undefined) throw new UsageError(`--${foreign} does not apply to ${action}`);
   switch (kind) {
     case "send":
       return { kind, event: required(options, "event"), payload: await readPayload(invocation) };
     case "resume":
       return { kind, call: textOf(options, "call") };
+    case "compensate":
     case "cancel":
       return { kind };
     case "migrate":
@@ -115,6 +121,7 @@ function selectionText({
   return fieldsText([
     ["selection", id],
     ["action", JSON.stringify(action)],
+    ...terminationFields(action.kind, "instances select compensate"),
     [
       "instances",
       `${instances} (machine ${machineId})${instances === 0 ? "" : `: ${sample.join(", ")}${more}`}`,

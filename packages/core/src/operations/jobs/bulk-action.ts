@@ -11,6 +11,7 @@ export type BulkAction =
   | { readonly kind: "send"; readonly event: string; readonly payload?: JsonValue }
   | { readonly kind: "resume"; readonly call?: string }
   | { readonly kind: "cancel" }
+  | { readonly kind: "compensate" }
   | {
       readonly kind: "migrate";
       readonly version?: string;

@@ -16,6 +16,7 @@ const reason = z.string().trim().max(REASON_MAX);
 const action = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("send"), event: name, payload: z.unknown().optional() }),
   z.strictObject({ kind: z.literal("resume"), call: name.optional() }),
+  z.strictObject({ kind: z.literal("compensate") }),
   z.strictObject({ kind: z.literal("cancel") }),
   z.strictObject({
     kind: z.literal("migrate"),
@@ -39,7 +40,7 @@ const startInput = z.object({
   ratePerSecond: z.number().optional(),
 });
 
-/** Sending to, resuming, cancelling or migrating many instances. `replayJobs.get`, `list` and `items` read these jobs too. */
+/** Sending to, resuming, compensating, terminating or migrating many instances. `replayJobs.get`, `list` and `items` read these jobs too. */
 export const instanceJobsRouter = router({
   /** Freeze the instances that a filter finds, with the action. Nothing changes. */
   preview: protectedProcedure("operate")

@@ -60,7 +60,14 @@ export const operationsRouter = router({
       }),
     ),
 
-  /** End it where it stands. */
+  /** Cancel it with compensation. */
+  compensate: protectedProcedure("operate")
+    .input(orderInput)
+    .mutation(({ ctx, input: { ifRevision, ...order } }) =>
+      runInstanceCommand(ctx, ctx.actor, { ...order, action: { kind: "compensate", ifRevision } }),
+    ),
+
+  /** Terminate it in its current state, without compensation. */
   cancel: protectedProcedure("operate")
     .input(orderInput)
     .mutation(({ ctx, input: { ifRevision, ...order } }) =>

@@ -33,7 +33,8 @@ export function freezeSelection(
     .filter((row) => row.project === project && isFor(purpose, row))
     .filter((row) => isMeant(filter, row))
     .sort((one, other) => one.capturedAtMs - other.capturedAtMs || (one.id < other.id ? -1 : 1));
-  const items = itemsOf(found.filter(({ source }) => !isReplay || isReplayable(source)));
+  const selected = found.filter(({ source }) => !isReplay || isReplayable(source));
+  const items = itemsOf(selected);
   const hash = createHash("sha256").update(items.map(({ letterId }) => letterId).join("\n"));
   const selection = {
     id: newId(),
@@ -43,7 +44,11 @@ export function freezeSelection(
     subjects: new Set(items.map(({ subject }) => subject)).size,
     cutOffAt: db.clock.now(),
     hash: hash.digest("hex"),
-    leftOut: isReplay ? leftOutOf(found) : {},
+    leftOut: countsOf(
+      found.filter(({ source }) => isReplay && !isReplayable(source)),
+      "source",
+    ),
+    reasons: countsOf(selected, "reason"),
   };
   db.transaction(() => db.selections.put(selection.id, { ...selection, items }));
   return selection;
@@ -65,11 +70,12 @@ function itemsOf(letters: readonly LetterRow[]): readonly SelectionItem[] {
   });
 }
 
-function leftOutOf(letters: readonly LetterRow[]): Readonly<Record<string, number>> {
+function countsOf(
+  letters: readonly LetterRow[],
+  field: "source" | "reason",
+): Readonly<Record<string, number>> {
   const counts: Record<string, number> = {};
-  for (const { source } of letters) {
-    if (!isReplayable(source)) counts[source] = (counts[source] ?? 0) + 1;
-  }
+  for (const { [field]: value } of letters) counts[value] = (counts[value] ?? 0) + 1;
   return counts;
 }
 

@@ -18,7 +18,8 @@ const LIST_LETTERS = `
 const FIND_LETTER_VIEW = `
   SELECT ${SUMMARY_COLUMNS}, machine_version AS "machineVersion", structure_hash AS "structureHash", revision, states,
          envelope_id AS "envelopeId", correlation_id AS "correlationId", errors, envelope,
-         redacted_paths AS "redactedPaths", snapshot, sealed IS NOT NULL AS "originalKept"
+         redacted_paths AS "redactedPaths", snapshot, sealed IS NOT NULL AS "originalKept",
+         (SELECT e.ref FROM sagascope.effect e WHERE e.id = effect_id) AS "callId"
   FROM sagascope.dead_letter WHERE id = $1`;
 
 /** One row of a list of dead letters. */
@@ -57,6 +58,8 @@ export interface LetterView extends LetterSummary {
   readonly snapshot: JsonValue;
   /** The sealed original exists; it never leaves the server. */
   readonly originalKept: boolean;
+  /** The invoke id of its service call, if it has one. */
+  readonly callId?: string | null;
 }
 
 /** Dead letters in the order they were captured; open ones unless asked for all. */

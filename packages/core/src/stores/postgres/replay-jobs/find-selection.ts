@@ -31,6 +31,11 @@ const LIST_KINDS = `
   WHERE i.selection_no = $1
   GROUP BY l.fingerprint, l.consumer, l.source ORDER BY count(*) DESC, l.fingerprint, l.consumer LIMIT ${KINDS_MAX + 1}`;
 
+const COUNT_REASONS = `
+  SELECT l.reason, count(*)::int AS letters
+  FROM sagascope.letter_selection_item i JOIN sagascope.dead_letter l ON l.id = i.letter_id
+  WHERE i.selection_no = $1 GROUP BY l.reason`;
+
 /** Letters of one cause, machine and source. */
 export interface SelectionKind {
   readonly fingerprint: string;
@@ -75,8 +80,14 @@ export async function findSelection(sql: Sql, id: string): Promise<SelectionView
   if (selection.letters > DESCRIBED_MAX)
     return { ...selection, kinds: undefined, moreKinds: false };
   const kinds = await sql.query<SelectionKind>("describe selection", LIST_KINDS, [no]);
+  const reasons = await sql.query<{ readonly reason: string; readonly letters: number }>(
+    "count reasons of selection",
+    COUNT_REASONS,
+    [no],
+  );
   return {
     ...selection,
+    reasons: Object.fromEntries(reasons.map(({ reason, letters }) => [reason, letters])),
     kinds: await maskTexts(sql, kinds.slice(0, KINDS_MAX), "causeTitle"),
     moreKinds: kinds.length > KINDS_MAX,
   };

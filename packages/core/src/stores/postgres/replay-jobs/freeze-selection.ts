@@ -15,7 +15,7 @@ import { LONG_STATEMENT } from "./long-statement.ts";
  */
 const FREEZE = `
   WITH found AS MATERIALIZED (
-    SELECT id, subject, source, captured_at, CASE WHEN source = 'external' AND subject = '' THEN id END AS alone
+    SELECT id, subject, source, reason, captured_at, CASE WHEN source = 'external' AND subject = '' THEN id END AS alone
     FROM sagascope.dead_letter
     WHERE project = $2 AND captured_at <= statement_timestamp()
       AND CASE $13::text WHEN 'archive' THEN resolved_at IS NOT NULL AND archived_at IS NULL
@@ -26,7 +26,7 @@ const FREEZE = `
       AND ($9::timestamptz IS NULL OR captured_at >= $9) AND ($10::timestamptz IS NULL OR captured_at < $10)
       AND ($11::text[] IS NULL OR id = ANY ($11)) AND ($14::text[] IS NULL OR id <> ALL ($14))
   ), ranked AS MATERIALIZED (
-    SELECT id, row_number() OVER (ORDER BY captured_at, id)::int AS ordinal,
+    SELECT id, reason, row_number() OVER (ORDER BY captured_at, id)::int AS ordinal,
            dense_rank() OVER (ORDER BY subject, alone)::int AS lane,
            row_number() OVER (PARTITION BY subject, alone ORDER BY captured_at, id)::int AS turn
     FROM found WHERE source <> 'state' OR $13 <> 'replay'
@@ -44,7 +44,9 @@ const FREEZE = `
     INSERT INTO sagascope.letter_selection_item (selection_no, ordinal, letter_id, lane, turn)
     SELECT made.no, ranked.ordinal, ranked.id, ranked.lane, ranked.turn FROM made, ranked
   )
-  SELECT id, project, purpose, letters, subjects, cut_off_at AS "cutOffAt", hash, left_out AS "leftOut" FROM made`;
+  SELECT id, project, purpose, letters, subjects, cut_off_at AS "cutOffAt", hash, left_out AS "leftOut",
+         (SELECT coalesce(json_object_agg(reason, n), '{}') FROM (SELECT reason, count(*) AS n FROM ranked GROUP BY reason) r) AS reasons
+  FROM made`;
 
 /**
  * Freeze and summarize the dead letters that match a filter, by default for a replay; see `SelectionPurpose`.

@@ -31,11 +31,17 @@ const WHY_OF_INSTANCE = `
          WHERE d.subject = i.subject AND d.machine_id = c.target ->> 'machineId' AND d.last_seen_at >= c.requested_at
          ORDER BY d.last_seen_at LIMIT 1) END`;
 
+/** Of an item that succeeded: what is compensated, and every warning. */
+const NOTES = `
+  SELECT string_agg(k ->> 'detail', '; ') FROM json_array_elements(c.result -> 'checks') k
+  WHERE i.state = 'succeeded' AND (k ->> 'name' = 'Compensation' OR k ->> 'ok' = 'false')`;
+
 /** In the order of the selection. The failure is in the command's report or, for a retried service call, in the occurrence that followed. */
 const itemsText = (condition: string) => `
   SELECT i.ordinal, coalesce(i.letter_id, '') AS "letterId", coalesce(l.subject, i.subject) AS subject, l.consumer,
          coalesce(l.machine_id, CASE WHEN i.subject IS NOT NULL THEN (${MACHINE_OF_JOB}) END) AS "machineId",
          l.event_type AS "eventType", l.cause_title AS "causeTitle", i.state, i.outcome, i.command_id AS "commandId",
+         l.reason, (${NOTES}) AS notes,
          coalesce(c.result -> 'error' ->> 'message', c.result -> 'refusals' ->> 0, ${WHY_OF_INSTANCE}, (
            SELECT o.errors -> -1 ->> 'message' FROM sagascope.dead_letter_occurrence o
            WHERE i.outcome = 'dead_lettered' AND o.letter_id = i.letter_id AND o.at >= c.requested_at
@@ -116,6 +122,10 @@ export interface ReplayItemView {
   readonly commandId: string | null;
   /** Why it was refused or failed. */
   readonly why: string | null;
+  /** The dead letter's reason. */
+  readonly reason?: string | null;
+  /** Of an item that succeeded: what is compensated, and its warnings. */
+  readonly notes?: string | null;
 }
 
 /** Bulk jobs, newest first, optionally after a given job or for one selection. */
@@ -150,5 +160,5 @@ export async function listReplayItems(
     afterOrdinal,
     limit,
   ]);
-  return maskTexts(sql, items, "causeTitle", "why");
+  return maskTexts(sql, items, "causeTitle", "why", "notes");
 }

@@ -1,0 +1,8 @@
+import { type InstanceParams, serveCancel } from "@/server/client-api/serve-client.ts";
+
+export const dynamic = "force-dynamic";
+
+/** Cancels an instance, with compensation. */
+export function POST(request: Request, { params }: InstanceParams): Promise<Response> {
+  return serveCancel(request, params);
+}
