@@ -15,6 +15,7 @@ export function instancePage(page: Page) {
       page.goto(`/instances/${machine}/${subject}${query}`),
     visit: (link: string) => page.goto(link),
     title: page.getByRole("heading", { level: 1 }),
+    diagnosis: page.getByRole("region", { name: "Diagnosis" }),
     answers,
     chart,
     arrows: chart.locator("svg .arrow"),
@@ -47,7 +48,11 @@ export function instancePage(page: Page) {
       event: page.getByLabel("Event", { exact: true }),
       reason: page.getByLabel(/^Reason/),
       outcome: page.getByRole("region", { name: "Dry run" }),
-      doIt: page.getByRole("button", { name: /^(Send|Resume|Skip|Rewind|Cancel) the/ }),
+      compensate: page
+        .getByRole("dialog")
+        .locator("footer")
+        .getByRole("button", { name: "Cancel and compensate" }),
+      doIt: page.getByRole("button", { name: /^(Send|Resume|Skip|Rewind|Terminate) the/ }),
     },
     exportMenu: page.getByRole("button", { name: "Export the chart" }),
     saveAs: (kind: "SVG" | "PNG") => page.getByRole("menuitem", { name: `Save as ${kind}` }),

@@ -43,7 +43,7 @@ test.describe("one instance and its story", () => {
     const { dialog, outcome, reason, doIt, kind } = instance.actions;
     await expect(dialog).toBeVisible();
     await expect(page).toHaveURL(/[?&]act=send/);
-    await kind("Cancel").click();
+    await kind("Terminate").click();
     await expect(outcome).toContainText("Would succeed");
     await expect(doIt).toBeDisabled();
     await reason.focus();
@@ -51,7 +51,7 @@ test.describe("one instance and its story", () => {
     await expect(doIt).toBeEnabled();
     await doIt.focus();
     await page.keyboard.press("Enter");
-    await expect(outcome).toContainText("It ends in steps.charge.");
+    await expect(outcome).toContainText("It ends in steps.charge, without compensation.");
     await expect(outcome).toContainText("Done");
     await page.keyboard.press("Escape");
     await expect(dialog).toBeHidden();

@@ -90,7 +90,7 @@ test.describe("by keyboard alone", () => {
     const { dialog, outcome, reason, doIt } = instance.actions;
     await expect(dialog).toBeVisible();
     const what = page.getByRole("group", { name: "Action" });
-    await keys.press(what.getByRole("button", { name: "Cancel" }));
+    await keys.press(what.getByRole("button", { name: "Terminate" }));
     await expect(outcome).toContainText("Would succeed");
     await keys.write(reason, "the customer changed her mind");
     await keys.press(doIt);

@@ -41,6 +41,7 @@ export { csvText } from "./kernel/csv-text.ts";
 export { findBrokenRow } from "./operations/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/check-deploy.ts";
+export { hasAcceptedCancellation, isTerminated } from "./operations/diagnosis/cancellation.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { Diagnosis } from "./operations/diagnosis/diagnosis.ts";
 export {

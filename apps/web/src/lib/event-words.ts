@@ -1,5 +1,10 @@
 import { formatDuration } from "./format-duration.ts";
 
+/** The event of `client.cancel` and of "Cancel and compensate". */
+export const CANCEL_EVENT = "sagascope.cancel";
+/** The event that history records for "Terminate". */
+export const TERMINATE_EVENT = "operator.cancel";
+
 /**
  * A chart's event as people say it: `done.invoke.reserve` as `done.reserve`, `error.platform.charge` as `error.charge`,
  * `after.5000` as `after 5 s`, the empty one as `always`. The answer of a call that undoes, `done.invoke.compensate_charge`,
@@ -8,6 +13,8 @@ import { formatDuration } from "./format-duration.ts";
 export function eventWords(event: string): string {
   if (event === "") return "always";
   if (event === "sagascope.start") return "start";
+  if (event === CANCEL_EVENT) return "cancel request";
+  if (event === TERMINATE_EVENT) return "terminated";
   if (event.startsWith("done.state.")) return "done";
   if (event.startsWith("after.")) return afterWords(event);
   return event

@@ -6,16 +6,22 @@ const STATE_BY_PHASE: Readonly<Record<string, StateName>> = {
   completed: "done",
   compensated: "compensated",
   failed: "failed",
-  cancelled: "unreachable",
+  cancelled: "compensated",
+  cancelling: "compensating",
+  terminated: "unreachable",
+  outcomeUnknown: "dead",
 };
 
 const WORD_BY_PHASE: Readonly<Record<string, string>> = {
   running: "Active",
   completed: "Completed",
   cancelled: "Cancelled",
+  cancelling: "Cancelling",
+  terminated: "Terminated",
+  outcomeUnknown: "Outcome unknown",
 };
 
-/** How an instance is drawn: what needs a person goes before what it is doing. */
+/** How an instance is drawn, by its `phaseDetail` or else its phase: what needs a person goes before what it is doing. */
 export function stateOfPhase(phase: string, attention?: "stuck" | "overdue"): StateName {
   return attention ?? STATE_BY_PHASE[phase] ?? "rest";
 }

@@ -14,6 +14,8 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "asyncapi.import": "import a document",
   "asyncapi.public": "change document visibility",
   "audit.check": "verify the audit log",
+  cancel: "terminate",
+  compensate: "cancel and compensate",
   "feed forget": "delete a feed",
   "feed move": "move a feed",
   replay: "replay",

@@ -4,6 +4,7 @@ import {
   handOverWords,
   leftOutWords,
   outcomeLines,
+  reasonWarnings,
   titleWords,
 } from "./bulk-words.ts";
 
@@ -79,4 +80,15 @@ describe("words about a selection", () => {
       lines.findIndex(({ outcome }) => outcome === "refused"),
     );
   });
+});
+
+it("says that the replay of unknown outcomes runs compensations", () => {
+  const reasons = { unknown_outcome: 2 };
+  expect(reasonWarnings({ reasons })).toEqual([
+    expect.stringMatching(/^For 2 dead letters .* runs the step’s compensation/),
+  ]);
+  expect(outcomeLines({ outcomes: { retrying: 2 }, skipped: 0 }, reasons)).toMatchObject([
+    { label: "would run a compensation" },
+  ]);
+  expect(reasonWarnings({ reasons: { max_attempts: 2 } })).toEqual([]);
 });

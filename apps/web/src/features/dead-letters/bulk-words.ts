@@ -51,6 +51,22 @@ export function handOverWords(selection: {
   return "Dead letters of relays and feeds are delivered individually. The dry run does not contact the destination, so it cannot predict whether they are accepted. If a worker crashes during a delivery, or the result cannot be recorded immediately, that event may arrive twice with the same id.";
 }
 
+/** Warnings about selected dead letters whose replay is not a plain retry. */
+export function reasonWarnings({ reasons }: Pick<Selection, "reasons">): readonly string[] {
+  const warnings = {
+    unknown_outcome: "a replay runs the step’s compensation, and does not retry the call.",
+    unstorable_result:
+      "the call succeeded, and a replay calls the service again with the same idempotency key.",
+  };
+  return Object.entries(warnings).flatMap(([reason, warning]) => {
+    if (reasons === undefined) return `For any dead letter with the reason ${reason}, ${warning}`;
+    const count = reasons[reason];
+    return count === undefined
+      ? []
+      : `For ${formatPlural(count, "dead letter")} with the reason ${reason}, ${warning}`;
+  });
+}
+
 /** What the filter finds and a replay of many leaves alone, a line a source. */
 export function leftOutWords(leftOut: Readonly<Record<string, number>>): readonly string[] {
   return Object.entries(leftOut).map(
@@ -78,21 +94,28 @@ const OUTCOMES: Readonly<Record<string, { readonly label: string; readonly tone:
 };
 
 /** What a rehearsal has come to so far, the good news first. */
-export function outcomeLines({
-  outcomes,
-  skipped,
-}: Pick<Job, "outcomes" | "skipped">): OutcomeLine[] {
+export function outcomeLines(
+  { outcomes, skipped }: Pick<Job, "outcomes" | "skipped">,
+  reasons: Selection["reasons"] = {},
+): OutcomeLine[] {
   const order = Object.keys(OUTCOMES);
   const lines = Object.entries(outcomes)
     .map(([outcome, count]) => ({
       outcome,
       count,
       ...(OUTCOMES[outcome] ?? { label: outcome, tone: "plain" as const }),
+      ...(outcome === "retrying" &&
+        "unknown_outcome" in reasons && { label: compensationLabel(reasons) }),
     }))
     .sort((one, other) => order.indexOf(one.outcome) - order.indexOf(other.outcome));
   return skipped === 0
     ? lines
     : [...lines, { outcome: "skipped", label: "already resolved", count: skipped, tone: "faint" }];
+}
+
+function compensationLabel(reasons: NonNullable<Selection["reasons"]>): string {
+  const isMixed = Object.keys(reasons).length > 1;
+  return isMixed ? "would run a compensation or call a service again" : "would run a compensation";
 }
 
 /** Why the button cannot be pressed yet, as a short sentence; undefined if it can. */

@@ -20,12 +20,14 @@ export interface HistoryLine {
 /** A letter's history, the oldest first: captures, requests, and what only the audit knows. */
 export function historyLines(
   history: History,
-  letter: { readonly source: string; readonly sealKeyId: string | null },
+  letter: { readonly source: string; readonly reason?: string; readonly sealKeyId: string | null },
 ): HistoryLine[] {
   const known = new Set(history.commands.map(({ id }) => id));
   const lines = [
     ...history.occurrences.map((occurrence) => captureLine(occurrence, originalWords(letter))),
-    ...foldDryRuns(history.commands).map(commandLine),
+    ...foldDryRuns(history.commands).map((command) =>
+      commandLine(command, letter.reason === "unknown_outcome"),
+    ),
     ...history.audit
       .filter(({ commandId }) => commandId === null || !known.has(commandId))
       .map((row) => ({
@@ -93,7 +95,7 @@ function foldDryRuns(newestFirst: readonly Command[]): Folded[] {
 
 const GLYPHS: Readonly<Record<string, GlyphName>> = { resolve: "check", replay: "replay" };
 
-function commandLine(command: Folded): HistoryLine {
+function commandLine(command: Folded, compensates: boolean): HistoryLine {
   const { id, kind, dryRun, actor, reason, requestedAt, finishedAt } = command;
   return {
     id: `command ${id}`,
@@ -101,7 +103,7 @@ function commandLine(command: Folded): HistoryLine {
     glyph: dryRun ? "flask" : (GLYPHS[kind] ?? "audit"),
     isBad: false,
     actor,
-    text: `${whatWords(command)}: ${endWords(command)}`,
+    text: `${whatWords(command)}: ${endWords(command, compensates)}`,
     reason: reason ?? undefined,
   };
 }
@@ -130,10 +132,13 @@ const REAL_ENDS: Readonly<Record<string, string>> = {
   refused: "refused",
 };
 
-function endWords({ kind, status, outcome, dryRun }: Command): string {
+function endWords({ kind, status, outcome, dryRun }: Command, compensates: boolean): string {
   if (status === "waiting") return "waiting for a worker";
   if (status === "failed") return "failed";
   if (kind === "resolve" || kind === "put-back") return status === "done" ? "done" : status;
   if (status === "running" && outcome === null) return "in flight";
+  if (compensates && outcome === "retrying")
+    return dryRun ? "would run the compensation" : "compensating";
+  if (compensates && outcome === "processed") return "compensated";
   return (dryRun ? DRY_ENDS : REAL_ENDS)[outcome ?? ""] ?? outcome ?? status;
 }

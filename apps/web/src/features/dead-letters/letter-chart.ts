@@ -30,6 +30,7 @@ export interface LetterChart {
   }[];
   /** Steps before those, counted. */
   readonly earlier: History["earlier"];
+  readonly hasUnknownOutcome?: boolean;
   /** The state whose service gave up, and what it said. */
   readonly failedState: { readonly path: string; readonly text: string } | undefined;
 }
@@ -66,6 +67,7 @@ export function letterChartOf(
             },
           ]),
     ],
+    hasUnknownOutcome: letter.reason === "unknown_outcome",
     failedState: failedState(letter, graph),
   };
 }
@@ -103,7 +105,7 @@ function ancestors(path: string): string[] {
 
 function failedState(letter: Letter, graph: ChartGraph): LetterChart["failedState"] {
   const { call, errors, attempts } = letter;
-  if (call === undefined) return undefined;
+  if (call === undefined || letter.reason === "unstorable_result") return undefined;
   const state = graph.states.find(
     ({ path, invokes }) =>
       invokes.some(({ id }) => id === call.ref) &&

@@ -18,6 +18,7 @@ import { ArchiveButton } from "./components/archive-button.tsx";
 import { CauseCare } from "./components/cause-care.tsx";
 import { EnvelopeCard } from "./components/envelope-card.tsx";
 import { HistoryCard } from "./components/history-card.tsx";
+import { ReasonAdvice } from "./components/reason-advice.tsx";
 import { ReplayCard } from "./components/replay-card.tsx";
 import { ResumeCard } from "./components/resume-card.tsx";
 import { WhatWentWrong } from "./components/what-went-wrong.tsx";
@@ -60,6 +61,7 @@ function Shown(props: {
   return (
     <>
       <LetterTitle letter={letter} mayArchive={permissions?.includes("resolve") ?? false} />
+      <ReasonAdvice letter={letter} mayOperate={permissions?.includes("operate") ?? false} />
       <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_380px] wide:grid-cols-[minmax(0,1fr)_440px]">
         <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
           <WhatWentWrong letter={letter} />

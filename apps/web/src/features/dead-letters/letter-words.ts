@@ -9,6 +9,10 @@ const REASONS: Readonly<Record<string, string>> = {
   idempotency_mismatch: "the id was already used for different content",
   dead_letter_state: "entered a dead-letter state",
   imported: "another service dead-lettered it",
+  causation_depth: "the causation chain is too long",
+  unstorable_result: "the call succeeded, but its result cannot be stored",
+  unknown_outcome: "the step may have taken effect, and was not compensated",
+  unused_event: "the event was deferred and never used",
   missing_machine: "the machine is not registered",
 };
 
@@ -20,6 +24,9 @@ export function reasonWords(reason: string): string {
 const RESOLUTIONS: Readonly<Record<string, string>> = {
   replayed: "replayed",
   resolved: "without a replay",
+  compensated: "the step was compensated",
+  cancelled: "its instance was terminated",
+  skipped: "an operator supplied the result",
 };
 
 /** How a letter was resolved, in words. */
@@ -56,6 +63,11 @@ export function splitTitle(title: string): {
   const match = /^([A-Za-z_][\w.]*): (.+)$/s.exec(title);
   const text = match?.[2] ?? title;
   return { name: match?.[1], text: sentence(text) };
+}
+
+/** Whether a dead letter's work failed. Otherwise it reports an outcome, and has no failed attempts to show. */
+export function isFailedWork({ reason }: { readonly reason: string }): boolean {
+  return !["unstorable_result", "unknown_outcome", "unused_event"].includes(reason);
 }
 
 /** Whether a dead letter holds a broker's raw message instead of an envelope. */

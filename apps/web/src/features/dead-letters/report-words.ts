@@ -12,6 +12,8 @@ export function verdictOf(report: Report): Verdict {
   const { dryRun, outcome } = report;
   const say = (dry: string, real: string) => (dryRun ? dry : real);
   if (outcome === "processed" && report.delivery) return sentVerdict(dryRun, report.delivery);
+  if (runsCompensation(report) && (outcome === "retrying" || outcome === "processed"))
+    return compensationVerdict(report);
   switch (outcome) {
     case "processed":
       return {
@@ -76,6 +78,28 @@ export function verdictOf(report: Report): Verdict {
   }
 }
 
+/** Whether a replay is of an `unknown_outcome` dead letter: it calls the step's compensation, not the step. */
+export function runsCompensation({ checks }: Pick<Report, "checks">): boolean {
+  return checks.some(({ name }) => name === "Compensation");
+}
+
+function compensationVerdict(report: Report): Verdict {
+  if (report.outcome === "processed") {
+    return {
+      title: "Compensated",
+      detail: "The compensation succeeded. The dead letter is resolved.",
+      tone: "green",
+      glyph: "st-done",
+    };
+  }
+  return {
+    title: report.dryRun ? "Would run the compensation" : "Compensating",
+    detail: `${callWords(report)} ${report.dryRun ? "would be" : "is being"} called to undo the step. The step itself is not retried.`,
+    tone: "teal",
+    glyph: "call",
+  };
+}
+
 /** A broker confirms that it has a message, not that the other service handled it. */
 function sentVerdict(
   dryRun: boolean,
@@ -109,7 +133,7 @@ export function stateChangeOf(
   | undefined {
   const { before, after } = report;
   if (after === undefined) return undefined;
-  return { from: before?.states ?? [], to: after.states, isDone: after.status === "done" };
+  return { from: before?.states ?? [], to: after.states, isDone: after.status !== "active" };
 }
 
 /** The actions of every transition taken, each once, in order. */
@@ -151,8 +175,19 @@ export interface BranchLine {
 export function branchLines({
   branches,
   outcome,
-}: Pick<Report, "branches" | "outcome">): BranchLine[] {
+  checks = [],
+}: Pick<Report, "branches" | "outcome"> & Partial<Pick<Report, "checks">>): BranchLine[] {
   if (outcome !== "retrying") return [];
+  if (runsCompensation({ checks })) {
+    return [
+      {
+        when: "if it succeeds,",
+        states: [],
+        steps: ["the dead letter is resolved as compensated"],
+      },
+      { when: "if it fails,", states: [], steps: ["the dead letter stays open"] },
+    ];
+  }
   const lines = branches.map(({ when, states, status, publications, effects, transitions }) => ({
     when: whenWords(when, transitions[0]?.guard, branches),
     states,

@@ -77,6 +77,24 @@ describe("answersOf", () => {
     expect(afterwards).toMatch(/failed after/);
   });
 
+  it("promises no next step while a cancellation waits for a call", () => {
+    const moment = makeMoment({ phaseDetail: "cancelling", calls: [makeCall()] });
+    expect(read(moment)[2]).toBe("compensation, then cancelled | once its calls have settled");
+    expect(moment.reachability.possibleNext.flatMap(({ to }) => to)).not.toContain("charge");
+  });
+
+  it("does not say that a call failed whose result cannot be stored", () => {
+    const error = {
+      name: "Error",
+      message: "a Map",
+      code: "UNSTORABLE_RESULT",
+      at: at(11),
+      attempt: 1,
+    };
+    const calls = [makeCall({ status: "dead", errors: [error] })];
+    expect(read(makeMoment({ calls }))[3]).toContain("The call succeeded: supply its result.");
+  });
+
   it("says whom an idle instance waits for", () => {
     const [, , , way] = read(makeMoment({ states: ["idle"] }, [makeStep(1, { states: ["idle"] })]));
     expect(way).toMatch(/^waiting for START/);

@@ -3,7 +3,15 @@ import { eventWords, joinOr } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import type { Answer } from "@/ui/page-title.tsx";
 import { Countdown, Elapsed, Time } from "@/ui/time.tsx";
-import { type Call, callStateOf, lastErrorOf, type Moment, type Step } from "./instance.ts";
+import {
+  awaitsCancellation,
+  type Call,
+  callStateOf,
+  hasUnstorableResult,
+  lastErrorOf,
+  type Moment,
+  type Step,
+} from "./instance.ts";
 
 /** What a person wants to know of an order, in words: where, why, what next, what is in the way. */
 export function answersOf(moment: Moment, now: Date): Answer[] {
@@ -26,7 +34,12 @@ function whereItIs({ instance, states, step, isLive }: Moment): Answer {
       answer,
       detail: (
         <>
-          ended <Time at={instance.finishedAt} />, took {took}
+          {instance.phaseDetail === "terminated"
+            ? "terminated"
+            : instance.phase === "cancelled"
+              ? "cancelled"
+              : "ended"}{" "}
+          <Time at={instance.finishedAt} />, took {took}
         </>
       ),
     };
@@ -98,6 +111,12 @@ function whatMayCome({ reachability, isLive, instance }: Moment): Answer {
   const question = isLive ? "Possible next states" : "Possible next states at that step";
   const next = reachability.possibleNext;
   if (isLive && instance.status !== "active") return { question, answer: "none: it has finished" };
+  if (isLive && awaitsCancellation(instance))
+    return {
+      question,
+      answer: "compensation, then cancelled",
+      detail: "once its calls have settled",
+    };
   const targets = [...new Set(next.flatMap(({ to }) => to))];
   if (targets.length === 0) {
     return {
@@ -140,6 +159,13 @@ function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
   const error = lastErrorOf(call);
   const state = callStateOf(call, now);
   const said = error ? `last error: ${error}` : "no response yet";
+  if (hasUnstorableResult(call)) {
+    return {
+      answer: `the result of ${call.src} cannot be stored`,
+      detail: "The call succeeded: supply its result.",
+      tone: "red",
+    };
+  }
   if (state === "dead") {
     return {
       answer: `${call.src} failed after ${call.attempts} attempts`,

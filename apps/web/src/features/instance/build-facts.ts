@@ -25,6 +25,8 @@ export interface ChartFacts {
     readonly error?: string;
   }[];
   readonly letters: readonly string[];
+  /** A step may have taken effect, and has not been compensated. */
+  readonly hasUnknownOutcome?: boolean;
   readonly now: Date;
 }
 
@@ -47,6 +49,7 @@ export function buildFacts(moment: Moment, now: Date): ChartFacts {
       : timersThen(moment),
     effects: calls.flatMap((call) => effectFact(graph, call)),
     letters: isLive ? letterStates(moment) : [],
+    hasUnknownOutcome: instance.phaseDetail === "outcomeUnknown",
     now,
   };
 }

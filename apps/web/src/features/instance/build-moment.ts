@@ -1,6 +1,6 @@
-import { reachabilityOf } from "@sagascope/core/internal/charts";
+import { type Reachability, reachabilityOf } from "@sagascope/core/internal/charts";
 import type { Steps } from "@/trpc/story/use-steps.ts";
-import type { DrawnChart, Instance, Moment } from "./instance.ts";
+import { awaitsCancellation, type DrawnChart, type Instance, type Moment } from "./instance.ts";
 
 /**
  * Put together what is looked at: the instance as it is, or, with `revision`, as it was right after that step. A revision
@@ -18,6 +18,7 @@ export function buildMoment(
   const isLive = chosen === undefined || chosen.revision === newest?.revision;
   const step = isLive ? newest : chosen;
   const states = isLive ? instance.states : (step?.states ?? instance.states);
+  const reachability = reachabilityOf(drawn.chart, states);
   return {
     instance,
     drawn,
@@ -28,6 +29,18 @@ export function buildMoment(
     step,
     isLive,
     states,
-    reachability: reachabilityOf(drawn.chart, states),
+    reachability:
+      isLive && awaitsCancellation(instance) ? withoutLaterSteps(reachability) : reachability,
+  };
+}
+
+/** A cancelled saga starts no further step, although its stored chart says that a success leads to one. */
+function withoutLaterSteps(reachability: Reachability): Reachability {
+  return {
+    ...reachability,
+    possibleNext: reachability.possibleNext.filter(({ kind }) => kind !== "done"),
+    mayStillFail: reachability.mayStillFail.filter(
+      ({ isActive, state }) => isActive || !state.startsWith("steps."),
+    ),
   };
 }

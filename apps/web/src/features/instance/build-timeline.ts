@@ -1,4 +1,11 @@
-import { type Call, type CallState, callStateOf, type Moment, type Step } from "./instance.ts";
+import {
+  awaitsCancellation,
+  type Call,
+  type CallState,
+  callStateOf,
+  type Moment,
+  type Step,
+} from "./instance.ts";
 
 /** One line of the timeline. */
 export type TimelineEntry =
@@ -75,7 +82,7 @@ function callEntries(call: Call, now: Date): TimelineEntry[] {
     call,
     state: "failed" as const,
     attempt: error.attempt || index + 1,
-    error: error.message || error.name,
+    error: `${error.message || error.name}${error.code === undefined ? "" : ` [${error.code}]`}`,
     tookMs: undefined,
   }));
   if (state === "failed" || state === "dead") return failures;
@@ -97,7 +104,7 @@ function callEntries(call: Call, now: Date): TimelineEntry[] {
 
 /** What its chart says may come, the nearest timer first. */
 export function buildNext({ reachability, instance, isLive }: Moment): NextEntry[] {
-  if (!isLive || instance.status !== "active") return [];
+  if (!isLive || instance.status !== "active" || awaitsCancellation(instance)) return [];
   return reachability.possibleNext.map(({ id, event, to, guard, kind, from }) => ({
     id,
     event,

@@ -46,6 +46,16 @@ export function callStateOf(call: Call, now: Date): CallState {
   return call.leasedUntil !== null && call.leasedUntil > now ? "running" : "waiting";
 }
 
+/** Whether a call succeeded, and waits for an operator to supply the result that could not be stored. */
+export function hasUnstorableResult(call: Call): boolean {
+  return call.status === "dead" && call.errors.at(-1)?.code === "UNSTORABLE_RESULT";
+}
+
+/** Whether a saga has accepted a cancellation, and has not begun to compensate because a call is still open. */
+export function awaitsCancellation({ phase, phaseDetail }: Instance): boolean {
+  return phaseDetail === "cancelling" && phase === "running";
+}
+
 /** What the last try of a call threw. */
 export function lastErrorOf(call: Call): string | undefined {
   const error = call.errors.at(-1);

@@ -22,14 +22,14 @@ export const PHASES = [
   { value: "completed", label: "Completed" },
   { value: "compensated", label: "Compensated" },
   { value: "failed", label: "Failed" },
-  { value: "cancelled", label: "Cancelled" },
+  { value: "cancelled", label: "Cancelled or terminated" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["phase"]>>;
 
 /** How instances may stand, with their words. */
 export const STATUSES = [
   { value: "active", label: "In flight" },
   { value: "done", label: "Finished" },
-  { value: "cancelled", label: "Cancelled" },
+  { value: "cancelled", label: "Cancelled or terminated" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["status"]>>;
 
 /** How long ago they started, with the words for it. */

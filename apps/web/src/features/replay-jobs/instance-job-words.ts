@@ -5,7 +5,8 @@ type Job = RouterOutputs["replayJobs"]["get"];
 const VERBS: Readonly<Partial<Record<Job["kind"], string>>> = {
   send: "Send",
   resume: "Resume",
-  cancel: "Cancel",
+  compensate: "Cancel and compensate",
+  cancel: "Terminate",
   migrate: "Migrate",
 };
 
@@ -18,6 +19,7 @@ export function isOfInstances({ kind }: Pick<Job, "kind">): boolean {
 export function actionWords({ kind, action }: Pick<Job, "kind" | "action">): string {
   const verb = VERBS[kind] ?? kind;
   if (kind === "send") return `${verb} ${String(action?.event)}`;
+  if (kind === "cancel") return `${verb} without compensation`;
   if (kind !== "migrate") return verb;
   return `${verb} to ${action?.version === undefined ? "the current version" : `version ${String(action.version)}`}`;
 }

@@ -23,9 +23,15 @@ export function jobTitle({
   return `${kindWords({ kind, dryRun })} of ${formatPlural(letters, "dead letter")}`;
 }
 
+const BULK_NOUNS: Readonly<Partial<Record<Job["kind"], string>>> = {
+  compensate: "cancel and compensate",
+  cancel: "terminate",
+};
+
 /** What kind of job it is. */
 export function kindWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
-  if (isOfInstances({ kind })) return dryRun ? `Dry run: bulk ${kind}` : `Bulk ${kind}`;
+  const noun = BULK_NOUNS[kind] ?? kind;
+  if (isOfInstances({ kind })) return dryRun ? `Dry run: bulk ${noun}` : `Bulk ${noun}`;
   if (dryRun) return "Dry run";
   return kind === "resolve" ? "Resolution" : "Replay";
 }
@@ -147,11 +153,19 @@ const OUTCOMES: Readonly<Record<string, { readonly dry: string; readonly real: s
 
 /** How one letter of a job stands. */
 export function itemLook(
-  { state, outcome }: { readonly state: string; readonly outcome: string | null },
+  {
+    state,
+    outcome,
+    reason,
+  }: { readonly state: string; readonly outcome: string | null; readonly reason?: string | null },
   { kind, dryRun }: Pick<Job, "kind" | "dryRun">,
 ): { readonly label: string; readonly tone: Tone } {
   const look = ITEM_STATES[state] ?? { label: state, tone: "plain" as const };
   if (outcome === null) return look;
+  if (kind === "compensate" && outcome === "processed")
+    return { ...look, label: dryRun ? "would be cancelled" : "cancellation accepted" };
+  if (kind === "replay" && reason === "unknown_outcome" && state === "succeeded")
+    return { ...look, label: dryRun ? "would run the compensation" : "compensated" };
   if (isOfInstances({ kind }) && outcome === "processed")
     return { ...look, label: dryRun ? "would be applied" : "applied" };
   if (kind === "resolve" && outcome === "processed") return { ...look, label: "resolved" };
@@ -186,11 +200,12 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   failed: "No error was recorded; see the dead letter’s history.",
 };
 
-/** Why an item did not succeed: its error, or else what its status means. */
+/** Why an item did not succeed: its error, or else what its status means. For one that did, its notes. */
 export function itemDetails(item: {
   readonly state: string;
   readonly outcome: string | null;
   readonly why: string | null;
+  readonly notes?: string | null;
 }): string | undefined {
-  return item.why ?? EXPLANATIONS[item.outcome ?? ""] ?? EXPLANATIONS[item.state];
+  return item.why ?? item.notes ?? EXPLANATIONS[item.outcome ?? ""] ?? EXPLANATIONS[item.state];
 }

@@ -50,6 +50,7 @@ export function shownContext(snapshot: unknown, redactor: Redactor): Shown {
 export interface ShownError {
   readonly name: string;
   readonly message: string;
+  readonly code?: string;
   readonly at: Date | undefined;
   readonly attempt: number;
 }
@@ -60,6 +61,9 @@ export function shownErrors(errors: unknown, redactor: Redactor, context?: unkno
   return errors.map((error: Record<string, unknown>) => ({
     name: String(error.name ?? "Error"),
     message: redactor.redactErrorText(String(error.message ?? ""), context),
+    ...(typeof error.code === "string"
+      ? { code: redactor.redactErrorText(error.code, context) }
+      : {}),
     at: typeof error.at === "string" ? new Date(error.at) : undefined,
     attempt: Number(error.attempt ?? 0),
   }));

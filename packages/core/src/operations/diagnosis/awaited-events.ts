@@ -5,7 +5,8 @@ import { reachabilityOf } from "../../charts/reachability.ts";
 
 const graphs = new WeakMap<Chart, ChartGraph>();
 
-function graphOf(chart: Chart): ChartGraph {
+/** A chart's graph, cached. */
+export function graphOf(chart: Chart): ChartGraph {
   const graph = graphs.get(chart) ?? chartGraph(chart);
   graphs.set(chart, graph);
   return graph;

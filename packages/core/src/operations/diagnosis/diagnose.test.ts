@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseChart } from "../../charts/parse-chart.ts";
+import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { diagnose } from "./diagnose.ts";
 import type { CallFacts, InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -221,11 +222,11 @@ describe("diagnose", () => {
     );
   });
 
-  it("reports a producer that was cancelled as the cause", () => {
+  it("reports a producer that was terminated as the cause", () => {
     const cancelled = at("payment", "capturing", { status: "cancelled", phase: "cancelled" });
     expect(diagnosed([PAYING, cancelled]).diagnosis).toMatchObject({
       status: "blocked",
-      summary: `${WAITS} payment can no longer publish it: it was cancelled in capturing.`,
+      summary: `${WAITS} payment can no longer publish it: it was terminated in capturing.`,
     });
   });
 
@@ -310,5 +311,42 @@ describe("diagnose", () => {
       causes: [{ letterId: "letter-1" }],
     });
     expect(diagnosed([]).diagnosis).toBeUndefined();
+  });
+});
+
+describe("the diagnosis of a saga", () => {
+  const chart = parseChart(
+    sagaBuilder("payment")
+      .step("charge", { invoke: "capturePayment", compensate: "refund" })
+      .build(),
+  );
+  const saga = (state: string, rest: Partial<InstanceFacts>, letters: LetterFacts[] = []) =>
+    diagnosed([at("payment", state, { chart, ...rest })], { letters }).instances[0]?.diagnosis;
+  const CANCELLED = { status: "cancelled", phase: "cancelled" };
+
+  it("distinguishes a cancellation from a termination", () => {
+    expect([saga("failed", CANCELLED)?.summary, saga("steps.charge", CANCELLED)?.summary]).toEqual([
+      "payment was cancelled with compensation.",
+      "payment was terminated in steps.charge, without compensation.",
+    ]);
+  });
+
+  it("says that a cancellation waits for a running call", () => {
+    const calls = [{ ...DEAD, isDead: false, error: undefined }];
+    expect(saga("steps.charge", { calls, isCancelling: true })?.summary).toContain(
+      "is in flight. Its cancellation was requested: compensation starts once its calls have settled.",
+    );
+  });
+
+  it.each([
+    ["step 'charge' may have taken effect", "step 'charge' may have taken effect"],
+    ["503", "capturePayment may have taken effect, and its compensation failed (503)"],
+  ])("is blocked, not compensated, while an outcome is unknown: %s", (error, clause) => {
+    const letter = { ...LETTER, reason: "unknown_outcome", effectId: undefined, error };
+    expect(saga("failed", { status: "done", phase: "compensated" }, [letter])).toMatchObject({
+      status: "blocked",
+      summary: `payment ended in failed, but ${clause}. A replay of the dead letter runs the compensation.`,
+      causes: [{ letterId: LETTER.id }],
+    });
   });
 });

@@ -1,3 +1,5 @@
+import { graphOf } from "./awaited-events.ts";
+import { isTerminated } from "./cancellation.ts";
 import { type DiagnosedCause, type Diagnosis, statesText, toDiagnosis } from "./diagnosis.ts";
 import { type FollowedCause, followCauses } from "./follow-causes.ts";
 import { letterCause, withoutStep } from "./own-causes.ts";
@@ -47,7 +49,7 @@ function diagnoseInstance(facts: SubjectFacts, instance: InstanceFacts): Diagnos
   const found = followCauses(facts, instance);
   const live = found.filter(({ isDeadEnd }) => !isDeadEnd);
   const [first, ...others] = (live.length > 0 ? live : found.slice(0, 1)).map(withoutDetails);
-  if (first === undefined) return toDiagnosis([withoutCause(instance)]);
+  if (first === undefined) return toDiagnosis([withoutCause(facts, instance)]);
   const diagnosis = toDiagnosis([first, ...others]);
   // No producer is left. Say so, although a timer or an external event may still move it.
   const stranded = found.filter(({ isDeadEnd, status }) => isDeadEnd && status === "blocked");
@@ -61,22 +63,32 @@ function withoutDetails({ hops: _hops, isDeadEnd: _end, ...cause }: FollowedCaus
   return cause;
 }
 
-function withoutCause({
-  machineId,
-  subject,
-  status,
-  phase,
-  states,
-}: InstanceFacts): DiagnosedCause {
+function withoutCause(facts: SubjectFacts, instance: InstanceFacts): DiagnosedCause {
+  const { machineId, subject, status, states } = instance;
   const where = statesText(states);
   const at = { machineId, subject, root: `instance ${machineId}` };
   if (status === "active") {
     const text = `${machineId} is in ${where}, and the cause is unknown: it has no call or timer, and its chart names no event that can still arrive.`;
     return { ...at, status: "unknown", text };
   }
-  const how = status === "cancelled" ? "was cancelled" : phase === "failed" ? "failed" : "finished";
-  const undone = phase === "compensated" ? " after compensation" : "";
-  return { ...at, status: "finished", text: `${machineId} ${how} in ${where}${undone}.` };
+  const unknown = facts.letters.find(
+    (one) =>
+      one.reason === "unknown_outcome" && one.machineId === machineId && one.subject === subject,
+  );
+  if (unknown === undefined)
+    return { ...at, status: "finished", text: `${machineId} ${endText(instance)}.` };
+  const { clause, ...cause } = letterCause(unknown);
+  return { ...at, ...cause, text: `${machineId} ended in ${where}, but ${clause}.` };
+}
+
+function endText(instance: InstanceFacts): string {
+  const { chart, status, phase, states } = instance;
+  const where = statesText(states);
+  if (isTerminated(graphOf(chart), instance))
+    return `was terminated in ${where}, without compensation`;
+  if (status === "cancelled") return "was cancelled with compensation";
+  if (phase === "failed") return `failed in ${where}`;
+  return `finished in ${where}${phase === "compensated" ? " after compensation" : ""}`;
 }
 
 function looseLetter(letter: LetterFacts): DiagnosedCause {

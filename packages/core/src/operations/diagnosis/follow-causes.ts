@@ -1,5 +1,12 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
-import { awaitedEvents, canPublish, declaresType, initialStatesOf } from "./awaited-events.ts";
+import {
+  awaitedEvents,
+  canPublish,
+  declaresType,
+  graphOf,
+  initialStatesOf,
+} from "./awaited-events.ts";
+import { isTerminated } from "./cancellation.ts";
 import { type DiagnosedCause, type DiagnosisStatus, statesText } from "./diagnosis.ts";
 import { type OwnCause, ownCauses } from "./own-causes.ts";
 import type { InstanceFacts, Position, RouteFacts, SubjectFacts } from "./subject-facts.ts";
@@ -146,12 +153,22 @@ function fromOwn(facts: SubjectFacts, visit: Visit, own: OwnCause): FollowedCaus
     visit.wanted !== undefined
       ? `${name} ${status === "blocked" ? "cannot publish it" : "has not published it yet"}`
       : `${name} is ${status === "blocked" ? "blocked " : ""}in ${where}`;
-  return { ...causeOf(visit, status, `${lead}: ${clause}.`), ...rest };
+  return { ...causeOf(visit, status, `${lead}: ${clause}.${cancellationNote(visit)}`), ...rest };
+}
+
+function cancellationNote({ instance }: Visit): string {
+  if (!instance?.isCancelling) return "";
+  return instance.phase === "compensating"
+    ? " It is compensating because it was cancelled."
+    : " Its cancellation was requested: compensation starts once its calls have settled.";
 }
 
 function deadEnd(facts: SubjectFacts, visit: Visit, states: readonly string[]): FollowedCause {
   const { status = "active", phase = "" } = visit.instance ?? {};
-  const aborted = { cancelled: "was cancelled", failed: "failed" }[phase];
+  const terminated = visit.instance && isTerminated(graphOf(visit.instance.chart), visit.instance);
+  const aborted = { cancelled: terminated ? "was terminated" : "was cancelled", failed: "failed" }[
+    phase
+  ];
   const how = aborted ?? (status === "active" ? "is" : "finished");
   const text = `${nameOf(facts, visit)} can no longer publish it: it ${how} in ${statesText(states)}.`;
   const cause = {

@@ -49,11 +49,7 @@ export function ownCauses(
 }
 
 /** Reasons of dead letters whose work did not fail: their error says what happened instead. */
-const SELF_EXPLAINING: readonly unknown[] = [
-  "unknown_outcome",
-  "unstorable_result",
-  "unused_event",
-];
+const SELF_EXPLAINING: readonly unknown[] = ["unstorable_result", "unused_event"];
 
 /** A dead letter as a clause. */
 export function letterCause(letter: LetterFacts): OwnCause {
@@ -61,11 +57,21 @@ export function letterCause(letter: LetterFacts): OwnCause {
   const cause = { status: "blocked", root: `letter ${id}`, letterId: id } as const;
   if (SELF_EXPLAINING.includes(letter.reason)) return { ...cause, clause: error };
   const what = source === "effect" ? eventType.replace(/^(invoke|action)\./, "") : eventType;
+  if (letter.reason === "unknown_outcome")
+    return { ...cause, clause: unknownOutcomeClause(what, error) };
   const clause =
     source === "state"
       ? stateClause(letter)
       : `${source === "effect" ? what : `processing ${what || "a message"}`} ${failed(attempts, withoutStep(error))}`;
   return { ...cause, clause };
+}
+
+/** The engine's own error names the step. After a failed replay, the last error is that of the compensation. */
+function unknownOutcomeClause(src: string, error: string): string {
+  const what = error.startsWith("step '")
+    ? error
+    : `${src} may have taken effect, and its compensation failed (${error})`;
+  return `${what}. A replay of the dead letter runs the compensation`;
 }
 
 /** A dead letter of a chart: a timer that ran out of attempts, or a state tagged `dead-letter`. */

@@ -25,6 +25,8 @@ export interface InstanceFacts extends Position {
   readonly consumed: readonly string[] | undefined;
   /** Why the worker that owns it has no code for its version. */
   readonly heldBecause?: string | undefined;
+  /** It is an active saga that has accepted a cancellation. */
+  readonly isCancelling?: boolean | undefined;
 }
 
 /** A service call that has not returned. */

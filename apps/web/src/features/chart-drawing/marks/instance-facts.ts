@@ -4,6 +4,7 @@ import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
 export interface StepFact {
   readonly revision: number;
   readonly transitions: readonly {
+    readonly id?: string;
     readonly event: string;
     readonly from: string;
     readonly to: readonly string[];
@@ -65,6 +66,8 @@ export interface InstanceFacts {
   readonly effects?: readonly EffectFact[];
   /** Paths of states that a dead letter belongs to. */
   readonly letters?: readonly string[];
+  /** A step may have taken effect and has not been compensated, so the end is not marked as compensated. */
+  readonly hasUnknownOutcome?: boolean;
   /** The present; without it nothing is called overdue. */
   readonly now?: Date;
 }

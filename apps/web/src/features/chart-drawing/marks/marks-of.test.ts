@@ -128,6 +128,23 @@ describe("marksOf a saga that compensates", () => {
       compensating: "compensated",
       compensationFailed: "unreachable",
     });
+    expect(
+      stateNames({ history, status: "done", activeStates: ["failed"], hasUnknownOutcome: true }),
+    ).toMatchObject({ failed: "failed" });
+  });
+
+  it("draws no arrow to the next step when a cancellation led elsewhere", () => {
+    const [from, event] = ["steps.reserve", "done.invoke.reserve"];
+    const next = chartGraph(saga).transitions.find((one) => one.event === event)?.id ?? "";
+    const transitions = [{ id: `${next}|cancel`, from, event, to: ["compensating.reserve"] }];
+    const history = [
+      ...ORDER_42.slice(0, 3),
+      { ...step(3, from, event, "compensating.reserve"), transitions },
+    ];
+    const cancelled = marksIn(saga, facts({ history }));
+    expect(marks.transitions[next]).toBe("visited");
+    expect(cancelled.transitions[next]).not.toBe("visited");
+    expect(cancelled.states[from]?.mark).toBe("visited");
   });
 
   it("keeps the name of an end of one region while the others go on", () => {

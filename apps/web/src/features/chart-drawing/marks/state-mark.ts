@@ -85,7 +85,8 @@ function finalName(view: InstanceView, path: string): StateName {
   const state = view.index.state(path);
   if (state?.tags.includes("dead-letter")) return "dead";
   if (state?.name !== "failed") return "done";
-  return hasCompensated(view.index, view.steps) ? "compensated" : "failed";
+  const isUndone = hasCompensated(view.index, view.steps) && !view.facts.hasUnknownOutcome;
+  return isUndone ? "compensated" : "failed";
 }
 
 function isFailed(view: InstanceView, path: string): boolean {

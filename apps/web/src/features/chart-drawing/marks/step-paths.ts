@@ -44,6 +44,8 @@ export function readSteps(
   const broken = new Set<string>();
   for (const step of history) {
     const transitions = step.transitions.flatMap((one) => findTransition(index, one) ?? []);
+    // The state was left again, so an earlier failure is not its last exit.
+    for (const { from } of step.transitions.filter(isRedirected)) lastExit.delete(from);
     for (const transition of transitions) {
       if (step.failed) broken.add(transition.id);
       else {
@@ -60,6 +62,11 @@ export function readSteps(
   return { visits, lastExit, taken, broken };
 }
 
+/** A cancelled saga leaves its steps by transitions that its stored chart may lack. */
+function isRedirected({ id }: StepFact["transitions"][number]): boolean {
+  return id?.endsWith("|cancel") === true;
+}
+
 /** The transition of the chart that a step says it took. */
 export function findTransition(
   index: ChartIndex,
@@ -67,7 +74,7 @@ export function findTransition(
 ): GraphTransition | undefined {
   const candidates = index.from(step.from).filter(({ event }) => event === step.event);
   const exact = candidates.find(({ to }) => to.join(" ") === step.to.join(" "));
-  if (exact) return exact;
+  if (exact || isRedirected(step)) return exact;
   return (
     candidates.find(({ to }) =>
       to.some((target) => step.to.some((path) => path === target || path.startsWith(`${target}.`))),

@@ -74,8 +74,10 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
                           </button>
                         </Td>
                         <Td>
-                          <StateChip state={stateOfPhase(row.phase, row.attention?.kind)}>
-                            {wordOfPhase(row.phase, row.attention?.kind)}
+                          <StateChip
+                            state={stateOfPhase(row.phaseDetail ?? row.phase, row.attention?.kind)}
+                          >
+                            {wordOfPhase(row.phaseDetail ?? row.phase, row.attention?.kind)}
                           </StateChip>
                         </Td>
                         <Td className="mono">{row.states.join(", ")}</Td>

@@ -1,5 +1,6 @@
 import Link from "next/link";
 import type { ReactNode } from "react";
+import { errorText } from "@/lib/error-text.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
@@ -50,7 +51,7 @@ function Preview({ letter }: { readonly letter: Letter }) {
     <div className="min-h-0 flex-1 overflow-y-auto">
       <Pane>
         <p className="mono mb-1.5 text-12 font-strong break-words">
-          {error ? `${error.name}: ${error.message}` : reasonWords(letter.reason)}
+          {error ? errorText(error) : reasonWords(letter.reason)}
         </p>
         <KeyValues entries={factsOf(letter)} />
       </Pane>

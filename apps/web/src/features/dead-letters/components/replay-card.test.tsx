@@ -61,6 +61,25 @@ afterEach(cleanup);
 vi.setConfig({ testTimeout: 60_000 }); // a slow machine is no failure
 
 describe("ReplayCard", () => {
+  it("says that the replay of an unknown outcome compensates, and does not retry", async () => {
+    const checks = [{ name: "Compensation", ok: true, detail: "the call succeeded late" }];
+    const effects = [{ kind: "action", src: "refund", ref: "compensate_charge" }];
+    drawWithAnswers(
+      <ReplayCard
+        letter={{ ...LETTER, reason: "unknown_outcome" }}
+        permissions={RESPONDER}
+        roleName="responder"
+      />,
+      {
+        "deadLetters.dryRun": () =>
+          answer({ report: report({ outcome: "retrying", checks, effects }) }),
+      },
+    );
+    await screen.findByText("Would run the compensation");
+    expect(screen.getByRole("button", { name: "Run the compensation" })).toBeDefined();
+    expect(document.body.textContent).not.toContain("same idempotency key");
+  });
+
   it("shows where an imported message would go without predicting its handler, and puts it back", async () => {
     const delivery = {
       ...{ kind: "replay" as const, destination: "queue 'billing'", consumers: 2, bytes: 14 },

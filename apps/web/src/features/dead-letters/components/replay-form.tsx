@@ -36,6 +36,33 @@ const IMPORTED_HINTS = {
   "put-back": "Returns the message to its dead-letter queue. The source must be paused.",
 } satisfies Record<Way, string>;
 
+interface ReplayLook {
+  readonly kind: "danger" | "plain";
+  readonly label: string;
+  readonly hint: string;
+}
+
+const REPLAY: ReplayLook = {
+  kind: "danger",
+  label: "Replay 1 dead letter",
+  hint: "Replays the original bytes with the same id; a second replay has no effect.",
+};
+
+const REPLAY_BY_REASON: Readonly<Record<string, ReplayLook>> = {
+  unknown_outcome: {
+    kind: "danger",
+    label: "Run the compensation",
+    hint: "Its success resolves the dead letter.",
+  },
+  // Not the main action: that is to supply the result.
+  unstorable_result: {
+    kind: "plain",
+    label: "Call the service again",
+    hint: "Uses the same idempotency key.",
+  },
+  unused_event: { ...REPLAY, hint: "Delivers the event to the instance again." },
+};
+
 /** A reason, and the button that cannot be taken back. Enter never confirms. */
 export function ReplayForm(props: {
   readonly letter: Letter;
@@ -52,6 +79,7 @@ export function ReplayForm(props: {
   const resolve = useMutation(trpc.deadLetters.resolve.mutationOptions());
   const putBack = useMutation(trpc.deadLetters.putBack.mutationOptions());
   const isImported = letter.source === "external";
+  const look = REPLAY_BY_REASON[letter.reason] ?? REPLAY;
   const [asked, setAsked] = useState(way); // what was had done last, whatever is looked at since
   const last = { replay, resolve, "put-back": putBack }[asked];
   const answer = useCommand(letter.id, last.data);
@@ -90,12 +118,12 @@ export function ReplayForm(props: {
           <div className="mt-2.5 flex items-center gap-2.5 max-narrow:flex-wrap">
             {way === "replay" ? (
               <Button
-                kind="danger"
+                kind={look.kind}
                 glyph="replay"
                 disabled={obstacle !== undefined}
                 onClick={start}
               >
-                Replay 1 dead letter
+                {look.label}
               </Button>
             ) : (
               <Button glyph="check" disabled={obstacle !== undefined} onClick={start}>
@@ -105,9 +133,7 @@ export function ReplayForm(props: {
             <span className="text-12 leading-4 text-ink-3">
               {obstacle ??
                 (isImported ? IMPORTED_HINTS[way] : undefined) ??
-                (way === "replay"
-                  ? "Replays the original bytes with the same id; a second replay has no effect."
-                  : "Nothing is sent. The dead letter is closed.")}
+                (way === "replay" ? look.hint : "Nothing is sent. The dead letter is closed.")}
             </span>
           </div>
         </>

@@ -13,6 +13,7 @@ import {
   branchLines,
   changeWords,
   type Report,
+  runsCompensation,
   stateChangeOf,
 } from "../report-words.ts";
 import { DeliveryView } from "./delivery-view.tsx";
@@ -96,7 +97,11 @@ function factsOf(report: Report): (readonly [string, ReactNode])[] {
             <span key="e">
               <Mono>{effects.map(({ src }) => src).join(", ")}</Mono>{" "}
               <span className="text-ink-3">
-                {retries ? "under the same idempotency key" : "after the commit"}
+                {runsCompensation(report)
+                  ? "to compensate the step"
+                  : retries
+                    ? "under the same idempotency key"
+                    : "after the commit"}
               </span>
             </span>,
           ] as const,

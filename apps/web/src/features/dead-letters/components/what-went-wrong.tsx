@@ -1,5 +1,7 @@
 import Link from "next/link";
 import { useState } from "react";
+import { cx } from "@/lib/cx.ts";
+import { errorText } from "@/lib/error-text.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -8,7 +10,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
-import { reasonWords } from "../letter-words.ts";
+import { isFailedWork, reasonWords } from "../letter-words.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 type LetterError = Letter["errors"][number];
@@ -41,20 +43,23 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
           {shareWords(openOfCause)} this cause
         </Link>
       </CardHeader>
-      <div className="grid gap-x-5 gap-y-3 px-3.5 py-3 narrow:grid-cols-[minmax(0,1fr)_214px]">
+      <div
+        className={cx(
+          "grid gap-x-5 gap-y-3 px-3.5 py-3",
+          isFailedWork(letter) && "narrow:grid-cols-[minmax(0,1fr)_214px]",
+        )}
+      >
         <div className="min-w-0">
           <p className="mono text-13 font-medium break-words">
-            {last ? `${last.name}: ${last.message}` : reasonWords(reason)}
+            {last ? errorText(last) : reasonWords(reason)}
           </p>
           {last?.causes && (
             <ol aria-label="Caused by" className="mt-1 text-12">
-              {last.causes.map(({ name, message }, depth) => (
+              {last.causes.map((cause, depth) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: redaction can make two causes equal
                 <li key={depth} className="break-words">
                   <span className="text-ink-3">caused by</span>{" "}
-                  <span className="mono">
-                    {name}: {message}
-                  </span>
+                  <span className="mono">{errorText(cause)}</span>
                 </li>
               ))}
             </ol>
@@ -62,7 +67,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
           {last && <ErrorOrigin error={last} letter={letter} />}
           <EarlierErrors errors={errors} />
         </div>
-        <Attempts letter={letter} />
+        {isFailedWork(letter) && <Attempts letter={letter} />}
       </div>
     </Card>
   );
@@ -117,7 +122,7 @@ function EarlierErrors({ errors }: { readonly errors: readonly LetterError[] }) 
   const texts = errors
     .slice(0, -1)
     .filter(({ message, name }) => message !== last?.message || name !== last.name)
-    .map(({ name, message }) => `${name}: ${message}`);
+    .map(errorText);
   const distinct = [...new Set(texts)].reverse();
   if (distinct.length === 0) return null;
   return (

@@ -29,7 +29,7 @@ export function ActButton(props: {
   const kind = readActionKind(url.get(PARAM));
   const open = () =>
     url.set({ [PARAM]: likelyAction({ ...moment, isLive: pastRevision === undefined }) });
-  const close = () => url.set({ [PARAM]: undefined });
+  const close = () => url.set({ [PARAM]: undefined, call: undefined });
   useKeys([{ keys: "a", label: "act on the instance", group: "Instance", run: open }]);
   const mayOperate = me.data?.permissions.includes("operate");
   return (
@@ -41,6 +41,7 @@ export function ActButton(props: {
         <ActionDialog
           moment={moment}
           pastRevision={pastRevision}
+          call={url.get("call")}
           kind={kind}
           onKind={(next) => url.set({ [PARAM]: next })}
           onClose={close}
@@ -75,8 +76,8 @@ function NotAllowed(props: { readonly roleName: string; readonly onClose: () => 
       <DialogHeader title="You may not act on instances" onClose={props.onClose} />
       <p className="px-5 py-4">
         Your role, {props.roleName}, is not allowed to. Sending events, resuming, skipping,
-        cancelling, rewinding and migrating require the operate permission. Ask someone who manages
-        users.
+        cancelling, terminating, rewinding and migrating require the operate permission. Ask someone
+        who manages users.
       </p>
     </Dialog>
   );

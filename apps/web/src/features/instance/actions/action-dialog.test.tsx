@@ -105,10 +105,10 @@ describe("ActionDialog", () => {
     await payForReal();
     const outcome = within(screen.getByRole("region", { name: "Dry run" }));
     await outcome.findByText("Waiting for a worker.");
-    fireEvent.click(button("Cancel"));
+    fireEvent.click(button("Terminate"));
     await settle();
     expect(outcome.getByText("Waiting for a worker.")).toBeDefined();
-    expect(button("Cancel the instance").disabled).toBe(true);
+    expect(button("Terminate the instance").disabled).toBe(true);
     expect(screen.getByText("In progress.")).toBeDefined();
   });
 

@@ -27,6 +27,8 @@ interface ActionDialogProps {
   readonly moment: Moment;
   /** The past step that the page shows: the preselected target of a rewind. */
   readonly pastRevision?: number | undefined;
+  /** The preselected call of a skip. */
+  readonly call?: string | undefined;
   readonly kind: ActionKind;
   readonly onKind: (kind: ActionKind) => void;
   readonly onClose: () => void;
@@ -64,6 +66,7 @@ export function ActionDialog(props: ActionDialogProps) {
 function ActionBody({
   moment,
   pastRevision,
+  call = "",
   kind,
   onKind,
   onClose,
@@ -71,6 +74,7 @@ function ActionBody({
 }: ActionDialogProps) {
   const [form, setForm] = useState<ActionForm>({
     ...EMPTY_FORM,
+    call,
     revision: String(pastRevision ?? ""),
   });
   const [reason, setReason] = useState("");

@@ -4,7 +4,7 @@ import { eventWords } from "@/lib/event-words.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
-import type { Moment } from "../instance.ts";
+import { hasUnstorableResult, type Moment } from "../instance.ts";
 import { type ActionKind, failuresOf, openCalls } from "./action-kinds.ts";
 import type { ActionForm } from "./action-order.ts";
 import { eventChoices } from "./event-choices.ts";
@@ -27,8 +27,10 @@ export function ActionFields({ kind, ...props }: FieldsProps & { readonly kind: 
       return <ResumeFields {...props} />;
     case "skip":
       return <SkipFields {...props} />;
+    case "compensate":
+      return null;
     case "cancel":
-      return <CancelFields {...props} />;
+      return <TerminateFields {...props} />;
     case "rewind":
       return <RewindFields {...props} />;
     case "migrate":
@@ -135,10 +137,14 @@ function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
         onChange={(event) => onChange({ call: event.target.value })}
       >
         {calls.length > 1 && <option value="">Choose a call</option>}
-        {calls.map(({ id, ref, src, status }) => (
-          <option key={id} value={calls.length > 1 ? ref : ""}>
-            {src}
-            {status === "dead" ? ", failed" : ", in flight"}
+        {calls.map((call) => (
+          <option key={call.id} value={calls.length > 1 ? call.ref : ""}>
+            {call.src}
+            {hasUnstorableResult(call)
+              ? ", succeeded"
+              : call.status === "dead"
+                ? ", failed"
+                : ", in flight"}
           </option>
         ))}
       </Choice>
@@ -155,14 +161,14 @@ function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
   );
 }
 
-function CancelFields({ moment }: FieldsProps) {
+function TerminateFields({ moment }: FieldsProps) {
   const { calls, timers } = moment.instance;
   const open = calls.filter(({ status }) => status === "pending").length;
   return (
     <p className="text-12 text-ink-2">
       {open === 0 && timers.length === 0
         ? "No service calls or timers are running."
-        : `${open} open ${open === 1 ? "call" : "calls"} and ${timers.length} ${timers.length === 1 ? "timer" : "timers"} will be cancelled.`}
+        : `${open} open ${open === 1 ? "call" : "calls"} and ${timers.length} ${timers.length === 1 ? "timer" : "timers"} will be cancelled.${open > 0 ? " A running call may still take effect." : ""}`}
     </p>
   );
 }

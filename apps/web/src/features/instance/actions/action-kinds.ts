@@ -1,8 +1,15 @@
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
-import { type Instance, lastErrorOf, type Moment } from "../instance.ts";
+import { hasUnstorableResult, type Instance, lastErrorOf, type Moment } from "../instance.ts";
 
 /** What an operator can do to an instance. */
-export type ActionKind = "send" | "resume" | "skip" | "cancel" | "rewind" | "migrate";
+export type ActionKind =
+  | "send"
+  | "resume"
+  | "skip"
+  | "compensate"
+  | "cancel"
+  | "rewind"
+  | "migrate";
 
 interface ActionLook {
   /** Short, for the choice of actions. */
@@ -34,12 +41,19 @@ export const ACTIONS = {
     verb: "Skip the call",
     means: "The chart continues as if the service had returned this result.",
   },
-  cancel: {
-    label: "Cancel",
-    glyph: "x",
-    verb: "Cancel the instance",
+  compensate: {
+    label: "Cancel and compensate",
+    glyph: "st-compensated",
+    verb: "Cancel and compensate",
     means:
-      "Stops the instance in its current state. Nothing is compensated, and it accepts no more events.",
+      "A saga lets its running calls settle, compensates in reverse and ends as cancelled. Any other machine receives the event sagascope.cancel.",
+  },
+  cancel: {
+    label: "Terminate",
+    glyph: "x",
+    verb: "Terminate the instance",
+    means:
+      "Stops the instance at once, in its current state. Nothing is compensated, and it accepts no more events.",
   },
   rewind: {
     label: "Rewind",
@@ -83,10 +97,14 @@ export function failuresOf(instance: Pick<Instance, "calls" | "letters">): reado
     .filter(({ kind, status }) => kind === "invoke" && status === "dead")
     .map((call) => ({
       value: `call:${call.ref}`,
-      words: `${call.src} failed: ${lastErrorOf(call) ?? "no error is recorded"}`,
+      words: hasUnstorableResult(call)
+        ? `${call.src} succeeded, but its result was not stored`
+        : `${call.src} failed: ${lastErrorOf(call) ?? "no error is recorded"}`,
     }));
   const letters = instance.letters
-    .filter(({ own, resolvedAt }) => own && resolvedAt === null)
+    .filter(
+      ({ own, resolvedAt, reason }) => own && resolvedAt === null && reason !== "unknown_outcome",
+    )
     .map(({ id, title }) => ({ value: `letter:${id}`, words: `dead letter: ${title}` }));
   return [...calls, ...letters];
 }
@@ -97,5 +115,6 @@ export function likelyAction({
   isLive,
 }: Pick<Moment, "instance" | "isLive">): ActionKind {
   if (!isLive) return "rewind";
+  if (openCalls(instance).some(hasUnstorableResult)) return "skip";
   return openCalls(instance).some(({ status }) => status === "dead") ? "resume" : "send";
 }

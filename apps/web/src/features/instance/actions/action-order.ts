@@ -50,6 +50,7 @@ export function readForm(kind: ActionKind, form: ActionForm): ReadForm {
       return order({ kind, ...failureOf(form.failure) });
     case "skip":
       return readSkip(form);
+    case "compensate":
     case "cancel":
       return order({ kind });
     case "rewind":

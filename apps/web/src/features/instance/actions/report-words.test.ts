@@ -51,8 +51,12 @@ describe("verdictOf", () => {
       detail: "From a to b, and is done.",
     });
     expect(verdictOf(report({ ...move, dryRun: false })).title).toBe("Done");
-    const ended = { ...move, after: { states: ["a"], status: "cancelled" as const } };
-    expect(verdictOf(report(ended)).detail).toBe("It ends in a.");
+    const ended = {
+      ...move,
+      kind: "cancel" as const,
+      after: { states: ["a"], status: "cancelled" as const },
+    };
+    expect(verdictOf(report(ended)).detail).toBe("It ends in a, without compensation.");
   });
 
   it("gives the reason of a refusal", () => {

@@ -72,11 +72,14 @@ export function verdictOf(report: ActionReport): Verdict {
   }
 }
 
-function movementWords({ before, after }: ActionReport): string {
+function movementWords({ kind, checks, before, after }: ActionReport): string {
   if (after === undefined) return "The instance stays as it is.";
   const from = before?.states.join(", ") ?? "nowhere";
   const to = after.states.join(", ");
-  if (after.status === "cancelled") return `It ends in ${from}.`;
+  if (kind === "cancel") return `It ends in ${from}, without compensation.`;
+  if (after.status === "cancelled") return `From ${from} to ${to}, and ends as cancelled.`;
+  if (kind === "compensate" && checks.some(({ name }) => name === "Running call"))
+    return `It stays in ${to} until its calls have settled, then compensates.`;
   const end = after.status === "done" ? ", and is done" : "";
   return from === to ? `It stays in ${to}${end}.` : `From ${from} to ${to}${end}.`;
 }

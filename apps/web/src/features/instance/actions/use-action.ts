@@ -48,6 +48,8 @@ export function useAction({ machineId, subject }: InstanceKey): ActionDoor {
           return operations.resume.mutate({ ...whom, ...withoutKind(order) });
         case "skip":
           return operations.skip.mutate({ ...whom, ...withoutKind(order) });
+        case "compensate":
+          return operations.compensate.mutate(whom);
         case "cancel":
           return operations.cancel.mutate(whom);
         case "rewind":

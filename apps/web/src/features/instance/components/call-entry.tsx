@@ -114,7 +114,7 @@ function CallWords({ entry: { call, state, attempt, error } }: { readonly entry:
       </>
     );
   }
-  if (state === "cancelled") return <>cancelled, its state was left{late}</>;
+  if (state === "cancelled") return <>cancelled before it returned{late}</>;
   return (
     <>
       succeeded{attempt > 1 && ` on attempt ${attempt}`}

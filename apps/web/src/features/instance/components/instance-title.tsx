@@ -19,7 +19,8 @@ export function InstanceTitle(props: {
 }) {
   const { moment, now, renderPreview } = props;
   const { instance } = moment;
-  const { machineId, subject, version, phase, attention, startedAt, correlationId } = instance;
+  const { machineId, subject, version, phase, phaseDetail, attention, startedAt, correlationId } =
+    instance;
   return (
     <PageTitle
       title={subject}
@@ -49,8 +50,8 @@ export function InstanceTitle(props: {
       <Chip mono>
         {machineId} v{version}
       </Chip>
-      <StateChip state={stateOfPhase(phase, attention?.kind)}>
-        {wordOfPhase(phase, attention?.kind)}
+      <StateChip state={stateOfPhase(phaseDetail ?? phase, attention?.kind)}>
+        {wordOfPhase(phaseDetail ?? phase, attention?.kind)}
       </StateChip>
     </PageTitle>
   );

@@ -45,3 +45,19 @@ it("says that the first step enters its state", () => {
   const words = draw({ event: "sagascope.start", transitions: [], states: ["idle"] });
   expect(words).toContain("start → idle");
 });
+
+it.each<[string, Partial<Step>]>([
+  ["terminated in reserve, without compensation", { event: "operator.cancel", phase: "cancelled" }],
+  [
+    "cancel request stays in reserve",
+    {
+      event: "sagascope.cancel",
+      transitions: [
+        { id: "t", event: "sagascope.cancel", from: "", to: [], actions: ["sagaCancel"] },
+      ],
+    },
+  ],
+  ["ended as cancelled", { event: "done.invoke.compensate_reserve", phase: "cancelled" }],
+])("distinguishes a cancellation from a termination: %s", (words, step) => {
+  expect(draw({ revision: 2, ...step })).toContain(words);
+});

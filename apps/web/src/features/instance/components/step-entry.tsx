@@ -1,7 +1,7 @@
 import Link from "next/link";
 import { cutWords } from "@/lib/cut-words.ts";
 import { cx } from "@/lib/cx.ts";
-import { eventWords } from "@/lib/event-words.ts";
+import { CANCEL_EVENT, eventWords, TERMINATE_EVENT } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -94,7 +94,10 @@ function publishedWords({ published: { length }, morePublished }: Step): string 
 
 /** From the state that was left to those that are active then; a step without a transition stayed. */
 function wayOf(step: Step): string {
-  const [first] = step.transitions;
+  if (step.event === TERMINATE_EVENT)
+    return `in ${step.states.join(" and ")}, without compensation`;
+  // A saga accepts a cancellation at its root, which names no state.
+  const first = step.transitions.find(({ from }) => from !== "" || step.event !== CANCEL_EVENT);
   // A child machine's states carry its name, and are not among the instance's own.
   if (step.entered.length === 0 && first?.to.length)
     return `${first.from} → ${first.to.join(" and ")}`;
@@ -102,7 +105,7 @@ function wayOf(step: Step): string {
   const to = step.states.map((path) => relativePath(path, from)).join(" and ");
   if (step.withoutEffect === "deferred") return `deferred in ${to}`;
   if (step.withoutEffect === "ignored") return `had no effect in ${to}`;
-  if (step.transitions.length === 0 && step.revision > 1) return `stays in ${to}`;
+  if (first === undefined && step.revision > 1) return `stays in ${to}`;
   return from ? `${from.split(".").at(-1)} → ${to}` : `→ ${to}`;
 }
 
@@ -111,6 +114,7 @@ function factsOf(step: Step, afterMs: number | undefined): string {
   const published = step.published.length + step.morePublished;
   return [
     `step ${step.revision}${step.causeType ? `, from ${step.causeType}` : ""}`,
+    step.phase === "cancelled" && step.event !== TERMINATE_EVENT && "ended as cancelled",
     afterMs !== undefined && `${formatDuration(afterMs)} later`,
     changed > 0 && `${formatPlural(changed, "field")} changed`,
     published > 0 && `${formatPlural(published, "envelope")} published`,

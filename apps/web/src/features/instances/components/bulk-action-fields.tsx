@@ -11,14 +11,17 @@ const KINDS = [
   { value: "resume", label: "Resume" },
   { value: "send", label: "Send" },
   { value: "migrate", label: "Migrate" },
-  { value: "cancel", label: "Cancel" },
+  { value: "compensate", label: "Cancel and compensate" },
+  { value: "cancel", label: "Terminate" },
 ] as const;
 
 const EFFECTS = {
   resume: "Retries the failed step of each active or failed instance.",
   send: "Sends one event to each active instance.",
   migrate: "Moves each active instance to another version of the chart.",
-  cancel: "Ends each active instance without compensation.",
+  compensate:
+    "Each active saga lets its running calls settle, then compensates in reverse. Other machines receive the event sagascope.cancel.",
+  cancel: "Ends each active instance at once, without compensation.",
 } as const satisfies Record<BulkForm["kind"], string>;
 
 /** The choice of a bulk action, and its parameters. */
@@ -40,13 +43,14 @@ export function BulkActionFields(props: {
   });
   return (
     <>
-      <Segmented
-        fill
-        label="Action"
-        value={form.kind}
-        options={KINDS}
-        onChange={(kind) => onChange({ ...form, kind })}
-      />
+      <div className="overflow-x-auto">
+        <Segmented
+          label="Action"
+          value={form.kind}
+          options={KINDS}
+          onChange={(kind) => onChange({ ...form, kind })}
+        />
+      </div>
       <p className="text-12 text-ink-2">{EFFECTS[form.kind]}</p>
       {form.kind === "send" && (
         <>

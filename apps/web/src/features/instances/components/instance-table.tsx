@@ -102,7 +102,7 @@ function InstanceCell(props: {
   readonly className: string | undefined;
 }): ReactNode {
   const { id, row, className } = props;
-  const { phase, attention, states } = row;
+  const { phase, phaseDetail, attention, states } = row;
   switch (id) {
     case "machine":
       return (
@@ -113,8 +113,8 @@ function InstanceCell(props: {
     case "is":
       return (
         <Td>
-          <StateChip state={stateOfPhase(phase, attention?.kind)}>
-            {wordOfPhase(phase, attention?.kind)}
+          <StateChip state={stateOfPhase(phaseDetail ?? phase, attention?.kind)}>
+            {wordOfPhase(phaseDetail ?? phase, attention?.kind)}
           </StateChip>
         </Td>
       );

@@ -42,7 +42,7 @@ export function InstancePreview(key: { readonly machineId: string; readonly subj
 }
 
 function Head({ instance }: { readonly instance: Instance }) {
-  const { subject, machineId, version, phase, attention, startedAt } = instance;
+  const { subject, machineId, version, phase, phaseDetail, attention, startedAt } = instance;
   return (
     <div className="flex items-start gap-2">
       <div className="min-w-0 flex-1">
@@ -51,8 +51,8 @@ function Head({ instance }: { readonly instance: Instance }) {
           {machineId} v{version}, started <Time at={startedAt} />
         </span>
       </div>
-      <StateChip state={stateOfPhase(phase, attention?.kind)}>
-        {wordOfPhase(phase, attention?.kind)}
+      <StateChip state={stateOfPhase(phaseDetail ?? phase, attention?.kind)}>
+        {wordOfPhase(phaseDetail ?? phase, attention?.kind)}
       </StateChip>
     </div>
   );

@@ -6,12 +6,13 @@ import { z } from "zod";
 const errorSchema = z.object({
   name: z.string().catch("Error"),
   message: z.string().catch(""),
+  code: z.string().optional().catch(undefined),
   at: z.coerce.date().optional().catch(undefined),
   attempt: z.number().int().catch(0),
   source: z.string().optional().catch(undefined),
   stack: z.string().optional().catch(undefined),
   causes: z
-    .array(z.object({ name: z.string(), message: z.string() }))
+    .array(z.object({ name: z.string(), message: z.string(), code: z.string().optional() }))
     .optional()
     .catch(undefined),
 });

@@ -1,6 +1,7 @@
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
+import { type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
 
 /** What a row is made from. */
 export const rowSelect = {
@@ -28,6 +29,7 @@ export interface InstanceRow {
   readonly revision: number;
   readonly status: string;
   readonly phase: string;
+  readonly phaseDetail?: PhaseDetail | undefined;
   readonly states: readonly string[];
   readonly correlationId: string;
   readonly startedAt: Date;
@@ -66,7 +68,7 @@ export async function describeInstances(
       take: rowsMax,
     }),
     prisma.deadLetter.groupBy({
-      by: ["machineId", "subject"],
+      by: ["machineId", "subject", "reason"],
       where: {
         ...own,
         // Implied by `own`, but PostgreSQL 15 may scan the whole index for an OR of lists.
@@ -87,6 +89,8 @@ export async function describeInstances(
       other.machineId === row.machineId && other.subject === row.subject;
     const ownEffects = effects.filter(isOwn);
     const ownTimers = timers.filter(isOwn);
+    const ownLetters = letters.filter(isOwn);
+    const hasUnknownOutcome = ownLetters.some(({ reason }) => reason === "unknown_outcome");
     const graph = graphs.get(row.chartId);
     const { timeBudgetMs } = row.machineVersion;
     const facts = { ...row, timeBudgetMs, effects: ownEffects, timers: ownTimers };
@@ -96,7 +100,8 @@ export async function describeInstances(
       version: machineVersion.version,
       finishedAt: finishedAt ?? undefined,
       attention: graph && attentionOf(facts, graph, now),
-      openLetters: letters.find(isOwn)?._count._all ?? 0,
+      phaseDetail: phaseDetailOf(row, graph, hasUnknownOutcome),
+      openLetters: ownLetters.reduce((sum, { _count }) => sum + _count._all, 0),
       nextDueAt: earliest([...ownTimers, ...ownEffects.filter((call) => isWaiting(call, now))]),
     };
   });

@@ -9,6 +9,7 @@ import { type CallView, listCalls } from "./list-calls.ts";
 import { listChildMachines } from "./list-child-machines.ts";
 import { type LetterView, listLetters } from "./list-letters.ts";
 import { listWaiting, type WaitingRow } from "./list-waiting.ts";
+import { claimsCompensation, type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
 
 /** A timer that runs. */
 export interface TimerView {
@@ -35,6 +36,7 @@ export interface InstanceView {
   readonly revision: number;
   readonly status: string;
   readonly phase: string;
+  readonly phaseDetail?: PhaseDetail | undefined;
   readonly states: readonly string[];
   readonly correlationId: string;
   readonly startedAt: Date;
@@ -120,6 +122,7 @@ export async function getInstance(
     structureHash: machineVersion.structureHash,
     newerVersion: newerVersion(row, present),
     context: shownContext(snapshot, redaction.of(machineId)),
+    phaseDetail: phaseDetailOf(row, graph, await hasUnknownOutcome(prisma, row)),
     attention: graph && attentionOf(facts, graph, readAt),
     heldBecause: await findHeldBecause(prisma, row),
     deferred: deferredEventsOf(snapshot as JsonValue).map(({ type }) => type),
@@ -134,6 +137,16 @@ export async function getInstance(
     moreWaiting: waiting.more,
     chain: { envelopes, envelopesMax: CHAIN_COUNTED_MAX },
   };
+}
+
+async function hasUnknownOutcome(
+  prisma: PrismaClient,
+  instance: Pick<InstanceView, "machineId" | "subject" | "phase">,
+): Promise<boolean> {
+  if (!claimsCompensation(instance)) return false;
+  const { machineId, subject } = instance;
+  const where = { machineId, subject, reason: "unknown_outcome", resolvedAt: null };
+  return (await prisma.deadLetter.count({ where, take: 1 })) > 0;
 }
 
 const HELD = `SELECT ${heldBecause("i")} AS why FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;

@@ -10,6 +10,7 @@ export interface CallView {
   readonly kind: string;
   readonly src: string;
   readonly status: string;
+  /** Counted across the retries of a saga step, as the service sees them. So are the attempts in `errors` and `late`. */
   readonly attempts: number;
   readonly createdAt: Date;
   readonly startedAt: Date | null;
@@ -64,17 +65,20 @@ export async function listCalls(
       kind: row.kind,
       src: row.src,
       status: row.status,
-      attempts: row.attempts,
+      attempts: row.attempts + earlierAttemptsOf(row.call),
       createdAt: row.createdAt,
       startedAt: row.startedAt,
       finishedAt: row.finishedAt,
       dueAt: row.dueAt,
       leasedUntil: row.leasedUntil,
       leasedBy: row.leasedBy,
-      errors: shownErrors(row.errors, redactor, contextOf(row.call)),
+      errors: shownErrors(row.errors, redactor, contextOf(row.call)).map((error, at) => ({
+        ...error,
+        attempt: (error.attempt || at + 1) + earlierAttemptsOf(row.call),
+      })),
       idempotencyKey: row.idempotencyKey,
       output: row.status === "done" ? shown(row.output, redactor) : undefined,
-      late: lateOf(row.late, redactor, contextOf(row.call)),
+      late: lateOf(row.late, redactor, row.call),
     })),
   };
 }
@@ -83,14 +87,19 @@ function contextOf(call: unknown): unknown {
   return (call as { readonly context?: unknown } | null)?.context;
 }
 
-function lateOf(late: unknown, redactor: Redactor, context: unknown): LateResult | undefined {
+function earlierAttemptsOf(call: unknown): number {
+  return (call as { readonly earlierAttempts?: number } | null)?.earlierAttempts ?? 0;
+}
+
+function lateOf(late: unknown, redactor: Redactor, call: unknown): LateResult | undefined {
   if (late === null || typeof late !== "object") return undefined;
   const { at, output, error, attempt } = late as Readonly<Record<string, unknown>>;
-  const [said] = error === undefined ? [] : shownErrors([{ message: error }], redactor, context);
+  const [said] =
+    error === undefined ? [] : shownErrors([{ message: error }], redactor, contextOf(call));
   return {
     at: typeof at === "string" ? new Date(at) : undefined,
     output: output === undefined ? undefined : shown(output, redactor),
     error: said?.message,
-    attempt: typeof attempt === "number" ? attempt : undefined,
+    attempt: typeof attempt === "number" ? attempt + earlierAttemptsOf(call) : undefined,
   };
 }

@@ -7,6 +7,7 @@ export interface LetterView {
   readonly id: string;
   /** What its last error said; else its cause. */
   readonly title: string;
+  readonly reason?: string;
   readonly eventType: string;
   readonly consumer: string;
   readonly subject: string;
@@ -34,6 +35,7 @@ export async function listLetters(
       id: true,
       causeTitle: true,
       errors: true,
+      reason: true,
       eventType: true,
       consumer: true,
       machineId: true,

@@ -11,7 +11,7 @@ export interface SearchHit {
   /** Exactly what was typed, or what was meant by it. */
   readonly exact: boolean;
   readonly at: Date | undefined;
-  /** An instance's phase, which decides its glyph. */
+  /** An instance's phase or `PhaseDetail`, which decides its glyph. */
   readonly phase?: string;
   /** Why a subject or an instance needs attention. */
   readonly attention?: "letters" | "stuck" | "overdue";

@@ -26,7 +26,7 @@ export function subjectHit({
     href: paths.subject(subject),
     exact,
     at: first?.startedAt,
-    phase: first?.phase,
+    phase: first?.phaseDetail ?? first?.phase,
     attention: openLetters > 0 ? "letters" : first?.attention?.kind,
   };
 }
@@ -41,7 +41,7 @@ export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
     href: paths.instance(row.machineId, row.subject),
     exact,
     at: row.startedAt,
-    phase: row.phase,
+    phase: row.phaseDetail ?? row.phase,
     attention: row.openLetters > 0 ? "letters" : row.attention?.kind,
   }));
 }

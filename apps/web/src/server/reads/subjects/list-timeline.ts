@@ -1,6 +1,6 @@
 import type { DisplayRedaction } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
-import { triggerWords } from "@/lib/event-words.ts";
+import { TERMINATE_EVENT, triggerWords } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
@@ -73,7 +73,7 @@ async function listSteps(prisma: PrismaClient, where: Own): Promise<TimelineEntr
     at,
     actor: machineId,
     title: `→ ${states.join(", ")}`,
-    detail: `${triggerWords(event)}${causeKind === "command" ? ", by an operator" : ""}`,
+    detail: `${event === TERMINATE_EVENT ? "terminated without compensation" : triggerWords(event)}${causeKind === "command" ? ", by an operator" : ""}`,
     href: paths.instance(machineId, where.subject, { rev: revision }),
   }));
 }

@@ -3,6 +3,8 @@ import { parseChart } from "../../../charts/parse-chart.ts";
 import { errorLineOf } from "../../../dead-letters/error-line.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import { graphOf } from "../../../operations/diagnosis/awaited-events.ts";
+import { hasAcceptedCancellation } from "../../../operations/diagnosis/cancellation.ts";
 import type {
   CallFacts,
   DeliveryFacts,
@@ -41,8 +43,11 @@ interface Version {
 }
 
 interface Row extends Pick<SubjectFacts, "events" | "observers"> {
-  readonly instances: readonly (Stored<Omit<InstanceFacts, "chart" | "version" | "calls">> & {
+  readonly instances: readonly (Stored<
+    Omit<InstanceFacts, "chart" | "version" | "calls" | "isCancelling">
+  > & {
     readonly chartId: number;
+    readonly snapshot: unknown;
     readonly calls: readonly (WithErrors<CallFacts> & { readonly call: unknown })[];
   })[];
   readonly letters: readonly (WithErrors<LetterFacts> & { readonly title: string })[];
@@ -72,7 +77,7 @@ export async function readSubjectFacts(
       const chart = versions.get(chartId)?.chart;
       return chart === undefined ? [] : { ...machine, chart, topic: topic ?? undefined };
     }),
-    instances: row.instances.flatMap(({ chartId, ...instance }) => {
+    instances: row.instances.flatMap(({ chartId, snapshot, ...instance }) => {
       const version = versions.get(chartId);
       if (version === undefined) return [];
       return {
@@ -82,6 +87,7 @@ export async function readSubjectFacts(
         updatedAt: new Date(instance.updatedAt),
         consumed: instance.consumed ?? undefined,
         heldBecause: instance.heldBecause ?? undefined,
+        isCancelling: hasAcceptedCancellation(graphOf(version.chart), snapshot) || undefined,
         calls: instance.calls.map(({ errors, call, ...rest }) => ({
           ...rest,
           error: lastError(errors, redaction.of(instance.machineId), call),

@@ -20,10 +20,14 @@ const CALLS = `
 const STEPS = `
   FROM sagascope.history h WHERE h.machine_id = i.machine_id AND h.subject = i.subject`;
 
+/** The snapshot is returned only if it may hold a cancellation. */
 const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
          ${list(CALLS)} AS calls, ${heldBecause("i")} AS "heldBecause",
+         (SELECT s.snapshot FROM sagascope.instance s
+          WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
+            AND s.snapshot::text LIKE '%"cancellation"%') AS snapshot,
          ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
          CASE WHEN i.status = 'active' AND i.revision <= ${EVENTS_MAX} AND EXISTS (SELECT ${STEPS} AND h.revision = 1)

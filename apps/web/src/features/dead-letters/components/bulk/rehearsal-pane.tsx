@@ -11,7 +11,13 @@ import { Distribution } from "@/ui/meter.tsx";
 import { Note } from "@/ui/note.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Time } from "@/ui/time.tsx";
-import { handOverWords, type Job, outcomeLines, type Selection } from "../../bulk-words.ts";
+import {
+  handOverWords,
+  type Job,
+  outcomeLines,
+  reasonWarnings,
+  type Selection,
+} from "../../bulk-words.ts";
 import { ImportedNote } from "./imported-note.tsx";
 
 const WHYS_SHOWN = 5;
@@ -50,12 +56,17 @@ export function RehearsalPane(props: {
         </Note>
       )}
       {rehearsal ? (
-        <Outcomes job={rehearsal} />
+        <Outcomes job={rehearsal} reasons={selection.reasons} />
       ) : (
         <p className="text-12 text-ink-3">
           {selection.letters === 0 ? "The selection is empty." : "Waiting for a worker…"}
         </p>
       )}
+      {reasonWarnings(selection).map((warning) => (
+        <Note key={warning} kind={selection.reasons ? "warn" : "info"} className="mt-3">
+          {warning}
+        </Note>
+      ))}
       <Note kind="info" className="mt-3">
         Only these dead letters are replayed, and the replay calls your services. Any that another
         user replays first are skipped.
@@ -70,8 +81,8 @@ export function RehearsalPane(props: {
   );
 }
 
-function Outcomes({ job }: { readonly job: Job }) {
-  const lines = outcomeLines(job);
+function Outcomes({ job, reasons }: { readonly job: Job } & Pick<Selection, "reasons">) {
+  const lines = outcomeLines(job, reasons);
   const ended = endedOf(job);
   const failed = job.failed + job.held + job.skipped;
   return (

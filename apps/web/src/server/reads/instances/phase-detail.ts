@@ -1,0 +1,31 @@
+import { hasAcceptedCancellation, isTerminated } from "@sagascope/core/internal";
+import type { ChartGraph } from "@sagascope/core/internal/charts";
+
+/** Shown in place of a phase that would mislead. */
+export type PhaseDetail = "cancelling" | "terminated" | "outcomeUnknown";
+
+interface PhaseFacts {
+  readonly status: string;
+  readonly phase: string;
+  readonly states: readonly string[];
+  /** Lists do not read it. */
+  readonly snapshot?: unknown;
+}
+
+/** Whether a phase says that everything was undone, which an open `unknown_outcome` dead letter contradicts. */
+export function claimsCompensation({ phase }: Pick<PhaseFacts, "phase">): boolean {
+  return phase === "compensated" || phase === "cancelled";
+}
+
+/** Undefined if the phase needs no correction. */
+export function phaseDetailOf(
+  instance: PhaseFacts,
+  graph: ChartGraph | undefined,
+  hasUnknownOutcome: boolean,
+): PhaseDetail | undefined {
+  if (graph && isTerminated(graph, instance)) return "terminated";
+  if (hasUnknownOutcome && claimsCompensation(instance)) return "outcomeUnknown";
+  const isCancelling =
+    graph && instance.status === "active" && hasAcceptedCancellation(graph, instance.snapshot);
+  return isCancelling ? "cancelling" : undefined;
+}

@@ -1,0 +1,113 @@
+import {
+  type Client,
+  createClient,
+  defineProject,
+  type Engine,
+  RetryPolicy,
+  sagaBuilder,
+} from "@sagascope/core";
+import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
+import { callerAs } from "../../trpc/testing/caller-as.ts";
+
+let answerSlowCall = () => {};
+const slowAnswer = new Promise<void>((resolve) => {
+  answerSlowCall = resolve;
+});
+
+const order = sagaBuilder<string, { type: "PAID" }>("order")
+  .step("charge", {
+    invoke: async ({ context: { input } }) => {
+      if (input === "reset") throw Object.assign(new Error("hang up"), { code: "ECONNRESET" });
+      if (input === "slow") await slowAnswer;
+    },
+    compensate: async () => {},
+    retry: new RetryPolicy({ maxAttempts: 2, baseMs: 1 }),
+  })
+  .waitFor("payment", { event: "PAID" })
+  .machine();
+
+let database: WebTestDatabase;
+let engine: Engine;
+let client: Client;
+
+beforeAll(async () => {
+  database = await openTestDatabase();
+  engine = await startTestEngine(database, defineProject({ name: "shop", machines: [order] }));
+  client = createClient({ databaseUrl: database.url });
+});
+afterAll(async () => {
+  answerSlowCall();
+  await client.close();
+  await engine.stop();
+  await database.drop();
+});
+
+const api = () => callerAs("responder", database);
+const keyOf = (subject: string) => ({ machineId: "order", subject });
+const REAL = { dryRun: false, reason: "the customer called" };
+
+const reached = (subject: string, state: string) =>
+  eventually(
+    `${subject} in ${state}`,
+    async () =>
+      (await client.get("order", subject)) &&
+      (await api().instances.get(keyOf(subject))).states.join() === state,
+  );
+
+/** What the instance's page, the list and the diagnosis say. */
+async function shown(subject: string) {
+  const { phase, phaseDetail } = await api().instances.get(keyOf(subject));
+  const [row] = (await api().instances.list({ filter: { q: subject } })).rows;
+  const { diagnosis } = await api().subjects.diagnosis({ subject });
+  return [phaseDetail ?? phase, row?.phaseDetail ?? row?.phase, diagnosis?.summary];
+}
+
+it("shows a cancellation that waits for a call, and then the saga as cancelled", async () => {
+  await client.start("order", "slow", "slow");
+  await reached("slow", "steps.charge");
+  await api().operations.compensate({ ...keyOf("slow"), ...REAL });
+  await eventually("the cancellation", async () => (await shown("slow"))[0] === "cancelling");
+  expect((await shown("slow"))[2]).toContain("Its cancellation was requested");
+
+  answerSlowCall();
+  await reached("slow", "failed");
+  expect(await shown("slow")).toEqual([
+    "cancelled",
+    "cancelled",
+    "order was cancelled with compensation.",
+  ]);
+});
+
+it("shows a terminated saga as not compensated", async () => {
+  await client.start("order", "quick", "quick");
+  await reached("quick", "steps.payment");
+  await api().operations.cancel({ ...keyOf("quick"), ...REAL });
+  await eventually(
+    "the end",
+    async () => (await client.get("order", "quick"))?.status === "cancelled",
+  );
+  expect(await shown("quick")).toEqual([
+    "terminated",
+    "terminated",
+    "order was terminated in steps.payment, without compensation.",
+  ]);
+});
+
+it("shows a saga as compensated only once its unknown outcome is, with each attempt and its code", async () => {
+  await client.start("order", "reset", "reset");
+  await reached("reset", "failed");
+  expect(await shown("reset")).toEqual([
+    "outcomeUnknown",
+    "outcomeUnknown",
+    expect.stringContaining("may have taken effect"),
+  ]);
+  const { calls, letters } = await api().instances.get(keyOf("reset"));
+  expect(calls).toMatchObject(
+    [1, 2].map((attempt) => ({ attempts: attempt, errors: [{ attempt, code: "ECONNRESET" }] })),
+  );
+
+  await api().deadLetters.replay({ id: letters[0]?.id ?? "", reason: "the card was charged" });
+  await eventually("the compensation", async () => (await shown("reset"))[0] === "compensated");
+});

@@ -1,0 +1,30 @@
+import type { ChartGraph } from "../../charts/graph.ts";
+
+interface Standing {
+  readonly status: string;
+  readonly states: readonly string[];
+}
+
+/**
+ * Whether an operator ended an instance without compensation. A saga that was cancelled with compensation has the same status, but
+ * it has reached its final state `failed`, where an instance that was still active cannot be.
+ */
+export function isTerminated(graph: ChartGraph, { status, states }: Standing): boolean {
+  return status === "cancelled" && !(states.join() === "failed" && hasSagaShape(graph));
+}
+
+/** Whether a saga has accepted a cancellation. Unlike `isCancelling`, this needs only the stored chart, not its code. */
+export function hasAcceptedCancellation(graph: ChartGraph, snapshot: unknown): boolean {
+  const stored = snapshot as
+    | { readonly context?: { readonly cancellation?: { readonly step?: unknown } } }
+    | null
+    | undefined;
+  return typeof stored?.context?.cancellation?.step === "string" && hasSagaShape(graph);
+}
+
+function hasSagaShape({ states }: ChartGraph): boolean {
+  return (
+    states.some(({ path }) => path === "steps") &&
+    states.some(({ path, kind }) => path === "failed" && kind === "final")
+  );
+}
