@@ -1,9 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { assign, createMachine } from "xstate";
+import { createEnvelope } from "../envelope/create-envelope.ts";
+import { defineProject } from "../projects/define-project.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { sagaBench } from "../testing/fixtures/saga-bench.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 
 const HOUR_MS = 3_600_000;
@@ -95,6 +98,31 @@ describe("cancelling a saga", () => {
 
     expect(order.log).toEqual(["reserve", "release"]);
     expect(await order.reported()).toEqual([expect.stringMatching(/^unused_event: event 'PAID'/)]);
+  });
+
+  it("can be requested by an event whose route names sagascope.cancel", async () => {
+    const saga = sagaBuilder("order").waitFor("payment", { event: "PAID" }).machine();
+    const route = {
+      topic: "shop",
+      type: "order.withdrawn",
+      machine: "order",
+      event: "sagascope.cancel",
+    };
+    const engine = createMemoryEngine(
+      defineProject({
+        name: "shop",
+        machines: [saga],
+        topics: ["shop", "events"],
+        routes: [route],
+      }),
+    );
+    await engine.client.start(saga, "o-1");
+    await engine.publish(
+      "shop",
+      createEnvelope({ type: route.type, source: "/web", subject: "o-1" }),
+    );
+
+    await expect(engine.client.result(saga, "o-1")).rejects.toMatchObject({ reason: "cancelled" });
   });
 
   it("again, or after it has compensated, changes nothing", async () => {

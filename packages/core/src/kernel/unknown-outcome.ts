@@ -32,11 +32,13 @@ export function isOutcomeUnknown(error: unknown): boolean {
   }
 }
 
-function isLostAnswer({ name, code, status, statusCode, response }: Failure): boolean {
+function isLostAnswer(failure: Failure): boolean {
+  const { name, code, status, statusCode, response } = failure;
   if (code === "UND_ERR_CONNECT_TIMEOUT") return false;
   return (
     LOST_ANSWER_CODE.test(String(code)) ||
-    LOST_ANSWER_NAME.test(String(name)) ||
+    // Many SDKs leave `name` at "Error" in their error classes.
+    [name, failure.constructor?.name].some((text) => LOST_ANSWER_NAME.test(String(text))) ||
     GATEWAY_STATUSES.includes(status ?? statusCode ?? response?.status)
   );
 }

@@ -228,7 +228,9 @@ function resolved(effect: EffectRecord): readonly Settlement[] {
   }
   // A late success of the step meanwhile keeps the dead letter open.
   const { occurrences } = call.replays;
-  return [{ kind: "letter-resolved", letterId: replay.letterId, resolution: "compensated", occurrences }];
+  return [
+    { kind: "letter-resolved", letterId: replay.letterId, resolution: "compensated", occurrences },
+  ];
 }
 
 /** The operator's command that had the call tried again ends with it. */

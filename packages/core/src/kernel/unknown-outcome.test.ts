@@ -1,0 +1,38 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect, it } from "vitest";
+import { isOutcomeUnknown } from "./unknown-outcome.ts";
+
+it("distinguishes a request that fetch could not send from one whose answer was lost", async () => {
+  const aborted = new AbortController();
+  const server = createServer((request) => {
+    if (request.url === "/reset") request.socket.destroy();
+    else aborted.abort();
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const isUnknown = (path: string, signal?: AbortSignal) =>
+    fetch(url + path, { method: "POST", signal }).catch(isOutcomeUnknown);
+
+  const lost = [await isUnknown("/reset"), await isUnknown("/hang", aborted.signal)];
+  server.closeAllConnections();
+  await once(server.close(), "close");
+
+  expect([...lost, await isUnknown("/refused")]).toEqual([true, true, false]);
+});
+
+class ProviderConnectionError extends Error {}
+
+it.each([
+  [new ProviderConnectionError(), true],
+  [{ response: { status: 504 } }, true],
+  [{ statusCode: 503 }, false],
+  [{ name: "ConnectTimeoutError", code: "UND_ERR_CONNECT_TIMEOUT" }, false],
+  [{ outcomeUnknown: true }, true],
+  [{ outcomeUnknown: false, cause: { code: "ECONNRESET" } }, false],
+  [new TypeError("x is undefined"), false],
+  [null, false],
+])("classifies %o as unknown: %s", (error, isUnknown) => {
+  expect(isOutcomeUnknown(error)).toBe(isUnknown);
+});
