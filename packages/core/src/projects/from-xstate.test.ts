@@ -13,6 +13,7 @@ import {
   fromTransition,
   log,
   not,
+  raise,
   sendTo,
   setup,
   spawnChild,
@@ -134,8 +135,17 @@ describe("what cannot be durable", () => {
     expect(() => fromXState(machine as never)).toThrow(message);
   });
 
-  it("refuses a machine of XState 5.0, also as a child", () => {
-    const old = one({});
+  it("warns of a machine of XState 5.0 that has no delayed action", () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+    const old = one({ entry: raise({ type: "GO" }) });
+    Reflect.deleteProperty(old, "getPersistedSnapshot");
+    fromXState(old);
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("supported version is 5.1.0")]]);
+    warn.mockRestore();
+  });
+
+  it("refuses a machine of XState 5.0 with a delayed action, also as a child", () => {
+    const old = one({ entry: raise({ type: "GO" }, { delay: 5 }) });
     Reflect.deleteProperty(old, "getPersistedSnapshot"); // 5.0 leaves this method unbound
     for (const machine of [old, one({ invoke: { src: old } })]) {
       expect(() => fromXState(machine)).toThrow("the oldest supported version is 5.1.0");

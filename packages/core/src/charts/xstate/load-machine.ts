@@ -13,6 +13,7 @@ import { actorKindOf, isWrapped } from "./actor-kind.ts";
 import { type Derivation, deriveState } from "./derive-states.ts";
 import { type DerivedEmit, type DerivedFacts, derivedFactsOf } from "./derived-facts.ts";
 import { type CodeCollector, sourceHashOf } from "./describe-code.ts";
+import { hasDelayedAction, testedClassesOf } from "./inspect-code.ts";
 import {
   type ActorSource,
   INLINE,
@@ -22,7 +23,6 @@ import {
   qualified,
 } from "./loaded-machine.ts";
 import { afterTimersOf, markMachine, nodesOf } from "./mark-machine.ts";
-import { testedClassesOf } from "./tested-classes.ts";
 
 /** A macrostep longer than this is an endless loop, unless the machine sets `options.maxIterations`. */
 const ITERATIONS_MAX = 10_000;
@@ -101,7 +101,7 @@ function loadOne(
   above: readonly LoadedMachine[],
   { classes, warn }: Shared,
 ): LoadedMachine {
-  requireSupportedVersion(original, name || chartId);
+  checkVersion(original, name || chartId, warn);
   const problems = collectProblems();
   if (isWrapped(original)) {
     warn(
@@ -155,9 +155,9 @@ function loadOne(
 
 /**
  * Delayed actions of XState 5.0 call an actor method that no longer exists. A machine does not state its version, but 5.1 was the first to
- * bind `getPersistedSnapshot`.
+ * bind `getPersistedSnapshot`. Release 0.2 ran the other machines of 5.0, so they get a warning.
  */
-function requireSupportedVersion(machine: AnyStateMachine, name: string): void {
+function checkVersion(machine: AnyStateMachine, name: string, warn: Shared["warn"]): void {
   const { getPersistedSnapshot } = machine;
   const isBound =
     Object.hasOwn(machine, "getPersistedSnapshot") ||
@@ -165,7 +165,8 @@ function requireSupportedVersion(machine: AnyStateMachine, name: string): void {
   if (isBound) return;
   const problem =
     "it was made with XState 5.0 or older, and the oldest supported version is 5.1.0; run npm install xstate@5";
-  throw new InvalidChartError(name, [{ path: "", problem }]);
+  if (hasDelayedAction(machine)) throw new InvalidChartError(name, [{ path: "", problem }]);
+  warn(problem);
 }
 
 /** A context that is written as a value is copied for each instance, so that none can change another's. */
