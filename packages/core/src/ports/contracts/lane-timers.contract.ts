@@ -139,6 +139,18 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await due()).toEqual(["before"]);
     });
 
+    it("wait for their instance's scheduled event behind a large unpublished backlog", async () => {
+      const { under } = bench();
+      await set("r", 30_000);
+      const other = { topic: "events", envelope: placed("order.placed", "o-2"), delayMs: 0 };
+      await under.schedule([
+        ...Array.from({ length: 1_000 }, () => other),
+        { topic: "events", envelope: placed(), delayMs: 10_000 },
+      ]);
+      await under.passTime(40_000);
+      expect(await due()).toEqual([]);
+    });
+
     it("do not overtake a timer of their instance that an earlier page left out", async () => {
       const { under, stores, shards, deliver } = bench();
       const earlier = await deliver("o-1");
