@@ -11,6 +11,7 @@ describe("parseEnv", () => {
     expect(parseEnv({})).toMatchObject({
       databaseUrl: undefined,
       port: 4280,
+      leases: { leaseMs: 10_000, effectLeaseMs: 15_000, heartbeatMs: 2_500 },
       host: "127.0.0.1",
       dataDir: ".sagascope",
       otlpEndpoint: undefined,
@@ -46,6 +47,20 @@ describe("parseEnv", () => {
     expect(parseEnv({ SAGASCOPE_CALLS_MAX: "" }).pace).toEqual({});
   });
 
+  it("shortens the heartbeat with the lease, and refuses one that would let leases expire", () => {
+    const short = { SAGASCOPE_LEASE_MS: "2000" };
+    expect(parseEnv(short).leases).toEqual({
+      leaseMs: 2_000,
+      effectLeaseMs: 3_000,
+      heartbeatMs: 500,
+    });
+    expect(parseEnv({ SAGASCOPE_LEASE_MS: "30000" }).leases.heartbeatMs).toBe(2_500);
+    expect(parseEnv({ ...short, SAGASCOPE_HEARTBEAT_MS: "100" }).leases.heartbeatMs).toBe(100);
+    expect(() => parseEnv({ ...short, SAGASCOPE_HEARTBEAT_MS: "501" })).toThrow(
+      "SAGASCOPE_HEARTBEAT_MS: must be at most 500, a quarter of SAGASCOPE_LEASE_MS, got '501'",
+    );
+  });
+
   it.each([
     ["SAGASCOPE_CALLS_MAX", 1, 10_000],
     ["SAGASCOPE_HELD_MAX", 1, 100_000],
@@ -54,6 +69,8 @@ describe("parseEnv", () => {
     ["SAGASCOPE_SWEEP_MS", 10, 60_000],
     ["SAGASCOPE_STOP_MS", 0, 600_000],
     ["SAGASCOPE_SESSION_GRACE_MS", 0, 600_000],
+    ["SAGASCOPE_LEASE_MS", 1_000, 30_000],
+    ["SAGASCOPE_HEARTBEAT_MS", 50, 2_500],
   ])("keeps %s within its bounds, which the page of settings names", (name, min, max) => {
     for (const value of [String(min - 1), String(max + 1), "1.5", "many", "1e2"]) {
       expect(() => parseEnv({ [name]: value })).toThrow(
@@ -62,7 +79,7 @@ describe("parseEnv", () => {
     }
     for (const value of [min, max]) parseEnv({ [name]: String(value) });
     const row = PAGE.split("\n").find((line) => line.startsWith(`| \`${name}\` |`));
-    expect(row).toContain(`${min} to ${max.toLocaleString("en-US")}`);
+    expect(row).toContain([min, max].map((bound) => bound.toLocaleString("en-US")).join(" to "));
   });
 
   it("reads nothing that the page of settings does not name", () => {

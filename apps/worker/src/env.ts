@@ -4,6 +4,10 @@ import { z } from "zod";
 import { UsageError } from "./cli/errors.ts";
 
 const DEFAULT_PORT = 4280;
+const DEFAULT_LEASE_MS = 10_000;
+const HEARTBEAT_MAX_MS = 2_500;
+/** A worker keeps its leases although it misses a few heartbeats. */
+const HEARTBEATS_PER_LEASE = 4;
 
 const optionalText = z
   .string()
@@ -55,6 +59,10 @@ const schema = z.object({
   SAGASCOPE_TOKEN: optionalText,
   /** Keys that dead letters' originals are sealed with. */
   SAGASCOPE_SEAL_KEYS: optionalText,
+  /** How long a worker may be silent before others take over its work. */
+  SAGASCOPE_LEASE_MS: optionalCount(1_000, 30_000),
+  /** How often a worker renews its leases and checks for dead workers. */
+  SAGASCOPE_HEARTBEAT_MS: optionalCount(50, HEARTBEAT_MAX_MS),
   /** How long a worker whose database session broke may take to come back before others take over its work. */
   SAGASCOPE_SESSION_GRACE_MS: optionalCount(0, 600_000),
   /** Service calls that a worker has under way at once. */
@@ -117,6 +125,7 @@ export interface Env {
   readonly token: string | undefined;
   readonly sealKeys: string | undefined;
   readonly sessionGraceMs: number | undefined;
+  readonly leases: WorkerLeases;
   readonly pace: WorkerPace;
   readonly rollbackMs?: number;
   readonly healthPort?: number;
@@ -139,6 +148,15 @@ export interface WorkerPace {
   readonly batchesMax?: number;
   readonly sweepMs?: number;
   readonly stopMs?: number;
+}
+
+/** How long a worker's leases last, and how often it renews them. */
+export interface WorkerLeases {
+  /** For its shards, and for its own registration. */
+  readonly leaseMs: number;
+  /** For its service calls. */
+  readonly effectLeaseMs: number;
+  readonly heartbeatMs: number;
 }
 
 /** The variables that are read. */
@@ -166,6 +184,7 @@ export function parseEnv(variables: Readonly<Record<string, string | undefined>>
     token: data.SAGASCOPE_TOKEN,
     sealKeys: data.SAGASCOPE_SEAL_KEYS,
     sessionGraceMs: data.SAGASCOPE_SESSION_GRACE_MS,
+    leases: planLeases(data.SAGASCOPE_LEASE_MS ?? DEFAULT_LEASE_MS, data.SAGASCOPE_HEARTBEAT_MS),
     pace: withoutAbsent({
       callsMax: data.SAGASCOPE_CALLS_MAX,
       heldMax: data.SAGASCOPE_HELD_MAX,
@@ -192,6 +211,20 @@ export function parseEnv(variables: Readonly<Record<string, string | undefined>>
     otlpProtocol: data.OTEL_EXPORTER_OTLP_TRACES_PROTOCOL ?? data.OTEL_EXPORTER_OTLP_PROTOCOL,
     alertHosts: listOf(data.SAGASCOPE_ALERT_HOSTS),
     debug: data.SAGASCOPE_DEBUG !== undefined,
+  };
+}
+
+function planLeases(leaseMs: number, heartbeatMs: number | undefined): WorkerLeases {
+  const heartbeatMaxMs = Math.min(HEARTBEAT_MAX_MS, Math.floor(leaseMs / HEARTBEATS_PER_LEASE));
+  if (heartbeatMs !== undefined && heartbeatMs > heartbeatMaxMs) {
+    throw new UsageError(
+      `environment variable SAGASCOPE_HEARTBEAT_MS: must be at most ${heartbeatMaxMs}, a quarter of SAGASCOPE_LEASE_MS, got '${heartbeatMs}'`,
+    );
+  }
+  return {
+    leaseMs,
+    effectLeaseMs: Math.round(1.5 * leaseMs),
+    heartbeatMs: heartbeatMs ?? heartbeatMaxMs,
   };
 }
 

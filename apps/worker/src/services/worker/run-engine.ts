@@ -33,8 +33,7 @@ import { logDeadLetters } from "./log-dead-letters.ts";
 import { readProcessFacts } from "./process-facts.ts";
 import { aborted, atMost, unlessAborted } from "./waits.ts";
 
-const SHARD_LEASE_MS = 10_000;
-const EFFECT_LEASE_MS = 15_000;
+const SESSION_SWEEP_MS = 10_000;
 /** For each shutdown step that the engine's own deadline does not cover. */
 const CLEANUP_MS = 2_000;
 
@@ -65,7 +64,7 @@ export async function runEngine(context: WorkerContext, isReconnect: boolean): P
   const onError = (error: Error) => logger.warn("an idle database connection broke", { error });
   const pools = openEnginePools(env.databaseUrl, onError, { pin });
   const sql = fromPgPool(pools.work);
-  const sweeps = setInterval(() => void sweepSessions(pools, logger), SHARD_LEASE_MS);
+  const sweeps = setInterval(() => void sweepSessions(pools, logger), SESSION_SWEEP_MS);
   let registration: Registration | undefined;
   try {
     await unlessAborted(signal, prepare(context, pools));
@@ -120,6 +119,7 @@ function assemble(
   pools: EnginePools,
   { charts }: Registration,
 ) {
+  const { leaseMs, effectLeaseMs, heartbeatMs } = env.leases;
   const facts = readProcessFacts();
   const workerId = `${facts.host}:${facts.pid}:${randomUUID().slice(0, 8)}`;
   const stores = postgresEngineStores({
@@ -127,15 +127,15 @@ function assemble(
     connectionString: directUrlOf(env),
     project: project.name,
     workerId,
-    leaseMs: SHARD_LEASE_MS,
+    leaseMs,
     sessionGraceMs: env.sessionGraceMs,
-    effectLeaseMs: EFFECT_LEASE_MS,
+    effectLeaseMs,
     logger,
   });
   const feeds = postgresFeedStores(fromPgPool(pools.feeds, { prepared: true }), {
     project: project.name,
     workerId,
-    workerLeaseMs: SHARD_LEASE_MS,
+    workerLeaseMs: leaseMs,
   });
   const retention = {
     store: postgresRetentionStore(fromPgPool(pools.work)),
@@ -144,6 +144,7 @@ function assemble(
   const engine = createEngine({
     ...{ project, charts, stores, feeds, keys, logger, retention },
     ...enginePace(env.pace),
+    timings: { balanceMs: heartbeatMs, effectLeaseMs },
     ...facts,
     onResult: logDeadLetters(logger),
   });

@@ -4,6 +4,8 @@ import { fileURLToPath } from "node:url";
 import { BUNDLED_CLI, findBundled, SOURCE_CLI } from "../../../cli/testing/bundled-programs.ts";
 
 const CRASH_PROJECT = new URL("./crash-project.ts", import.meta.url);
+/** A killed worker is noticed at once. The lease keeps its length, so that a worker on a busy machine is not taken for dead. */
+const QUICK_TAKEOVER = { SAGASCOPE_HEARTBEAT_MS: "200", SAGASCOPE_SESSION_GRACE_MS: "0" };
 
 /** A real worker in a process of its own. */
 export interface WorkerProcess {
@@ -32,6 +34,7 @@ export function startWorker(
   const child = spawn(execPath, [bundled ? BUNDLED_CLI : SOURCE_CLI, "worker"], {
     env: {
       ...env,
+      ...QUICK_TAKEOVER,
       ...settings,
       DATABASE_URL: databaseUrl,
       SAGASCOPE_PROJECT: bundled ?? fileURLToPath(project),
