@@ -1,8 +1,5 @@
 import type { Page } from "@playwright/test";
-import {
-  asyncapiExamples,
-  EXAMPLES_MISSING,
-} from "../../packages/core/src/testing/fixtures/asyncapi-examples.ts";
+import { asyncapiExamples } from "../../packages/core/src/testing/fixtures/asyncapi-examples.ts";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import type { House } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
@@ -118,14 +115,9 @@ test.describe("the official viewer", () => {
 
   // Unit tests read and render every example; the browser shows a sample, and all of them in a soak run.
   const examples = asyncapiExamples().filter((_example, at) => at % sized(7, 1) === 0);
-  if (examples.length === 0) test.skip(EXAMPLES_MISSING, () => {});
   for (const { file, text } of examples) {
     const title = /^ {2}title: *['"]?(.*?)['"]?$/m.exec(text)?.[1] ?? "";
-    test(`shows the official example ${file} without an error`, async ({
-      asyncapi,
-      page,
-      house,
-    }) => {
+    test(`shows the example ${file} without an error`, async ({ asyncapi, page, house }) => {
       const problems = watch(page, house);
       await asyncapi.import(text, file);
       await expect(asyncapi.title).toHaveText(title);

@@ -1,28 +1,25 @@
 import { describe, expect, it } from "vitest";
-import { asyncapiExamples, EXAMPLES_MISSING } from "../testing/fixtures/asyncapi-examples.ts";
+import { asyncapiExamples } from "../testing/fixtures/asyncapi-examples.ts";
 import { documentText, parseDocumentText } from "./document-text.ts";
 import { InvalidDocumentError } from "./errors.ts";
 import { readForeignDocument } from "./foreign-document.ts";
 import { outlineOf } from "./outline.ts";
 
 const SIMPLE = "asyncapi: 3.0.0\ninfo: {title: Mail, version: '1'}\nchannels: {}\n";
+const REMOTE_REFERENCE = /\$ref["']?:\s+(?:>-\s+)?["']?https?:/g;
 
 describe("readForeignDocument", () => {
-  if (asyncapiExamples().length === 0) it.skip(EXAMPLES_MISSING);
-  it.each(asyncapiExamples())(
-    "reads the official example $file and takes it apart",
-    async (each) => {
-      const { document, notFetched } = await readForeignDocument(each.text);
-      const { title, messages, channels } = outlineOf(document);
+  it.each(asyncapiExamples())("reads the example $file and takes it apart", async (each) => {
+    const { document, notFetched } = await readForeignDocument(each.text);
+    const { title, messages, channels } = outlineOf(document);
 
-      expect(title).not.toBe("");
-      expect(channels.length).toBeGreaterThan(0);
-      expect(messages.length).toBeGreaterThan(0);
-      expect(notFetched.length).toBe(each.file.startsWith("adeo") ? 2 : 0);
-      expect(JSON.stringify(document)).not.toMatch(/"\$ref":"[^#]/);
-      expect(parseDocumentText(documentText(document, "yaml"))).toEqual(document);
-    },
-  );
+    expect(title).not.toBe("");
+    expect(channels.length).toBeGreaterThan(0);
+    expect(messages.length).toBeGreaterThan(0);
+    expect(notFetched.length).toBe(each.text.match(REMOTE_REFERENCE)?.length ?? 0);
+    expect(JSON.stringify(document)).not.toMatch(/"\$ref":"[^#]/);
+    expect(parseDocumentText(documentText(document, "yaml"))).toEqual(document);
+  });
 
   it("says where a document is wrong", async () => {
     const reading = readForeignDocument(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseChart } from "../../charts/parse-chart.ts";
-import { asyncapiExamples, EXAMPLES_MISSING } from "../../testing/fixtures/asyncapi-examples.ts";
+import { asyncapiExamples } from "../../testing/fixtures/asyncapi-examples.ts";
 import { asyncapiDocument } from "../asyncapi-document.ts";
 import { readForeignDocument } from "../foreign-document.ts";
 import { outlineOf } from "../outline.ts";
@@ -69,9 +69,8 @@ describe("docsSite", () => {
     expect([...both.keys()].filter((path) => path.endsWith(".html"))).toHaveLength(3);
   });
 
-  if (asyncapiExamples().length === 0) it.skip(EXAMPLES_MISSING);
   it.each(asyncapiExamples())(
-    "shows every message of the official example $file",
+    "shows every message of the example $file",
     async ({ text, file }) => {
       const { document: read } = await readForeignDocument(text, async () => []);
       const page = docsSite([{ kind: "import", name: file, document: read }]).get(
