@@ -148,7 +148,10 @@ module.exports = {
       name: "web-feature-folders-private",
       severity: "error",
       comment: "only files directly in features/<name>/ may be imported from outside",
-      from: { path: "^apps/web/src/", pathNot: `^apps/web/src/features/|${SPECIMEN}` },
+      from: {
+        path: "^apps/web/src/",
+        pathNot: `^apps/web/src/features/|${SPECIMEN}|^apps/web/src/app/.*${TESTS}`,
+      },
       to: { path: "^apps/web/src/features/[^/]+/[^/]+/" },
     },
     {

@@ -10,10 +10,12 @@ const MARKUP = [
   "<script>window.__pwned=1</script>",
   '"><img src=x onerror="window.__pwned=1">',
   "<svg/onload=window.__pwned=1>",
+  "</script><script>window.__pwned=1</script>",
   "{{constructor.constructor('window.__pwned=1')()}}",
 ];
 /** A part of each, as JSON shows it. */
 const SHOWN = "window.__pwned=1";
+const LISTS = ["/", "/instances?q=markup", "/conversations", "/choreography", "/audit", "/pipes"];
 const SEED = 99;
 const REQUESTS = sized(60, 400);
 const NAMES = {
@@ -21,7 +23,7 @@ const NAMES = {
   subjects: ["grammar-1", "grammar-2", "<b>grammar</b>", "'; --"],
 };
 
-test.describe.configure({ timeout: 1_200_000 }); // hundreds of pages
+test.describe.configure({ timeout: 1_200_000 }); // a soak run opens hundreds of pages
 
 /** What a page says if something of an event runs, or is more than text. */
 function watch(page: Page): { expectText(place: string): Promise<void> } {
@@ -63,17 +65,17 @@ async function send(house: House, headers: Readonly<Record<string, string>>, bod
 
 const segment = encodeURIComponent;
 
-test("an instance, a letter and an envelope show what an event held as text", async ({
-  page,
-  till,
-  database,
-}) => {
+test("every page shows the markup in an event as text", async ({ page, till, database }) => {
   const { expectText } = watch(page);
   for (const [at, markup] of sized([MARKUP.join("")], MARKUP).entries()) {
     const subject = `markup-${at}${markup}`;
     const details = { ...orderDetails(), customer: markup };
     const placed = tillEvent("shop.order.place", subject, details);
-    const unknown = tillEvent(`shop.${at}.unknown`, subject, { [markup]: markup, list: [markup] });
+    const unknown = {
+      ...tillEvent(`shop.${at}.${markup}`, subject, { [markup]: markup, list: [markup] }),
+      id: `id-${at}${markup}`,
+      correlationid: `c-${at}${markup}`,
+    };
     await till.postEvent(placed);
     await till.postEvent(unknown);
     const ids = [placed.id, unknown.id];
@@ -101,11 +103,23 @@ test("an instance, a letter and an envelope show what an event held as text", as
       await expect(dock).toContainText(SHOWN);
       await expectText("the envelope");
     }
+    for (const place of [
+      ...LISTS,
+      `/search?q=${segment(subject)}`,
+      `/subjects/${segment(subject)}`,
+    ]) {
+      await open(page, place);
+      await expectText(place);
+    }
+    await open(page, "/dead-letters");
+    await expect(page.getByText(`markup-${at}`).first()).toBeVisible();
+    await expectText("/dead-letters");
     await database.closeLettersOf(ids);
   }
 });
 
-test("whatever hostile requests lead to is text wherever it is opened", async ({
+// `hostile-input.slow.test.tsx` renders the dead letters and envelopes of such requests.
+test("the server answers hostile requests, and shows the instances that they start as text", async ({
   page,
   house,
   database,
@@ -126,19 +140,8 @@ test("whatever hostile requests lead to is text wherever it is opened", async ({
     await expect
       .poll(async () => (await database.becameOf(taken)).waiting, { timeout: 120_000 })
       .toBe(0);
-    const { letters, instances, events } = await database.becameOf(taken);
+    const { letters, instances } = await database.becameOf(taken);
     expect(letters.length).toBeGreaterThan(REQUESTS / 40);
-    for (const id of letters) {
-      await open(page, `/dead-letters/${segment(id)}`);
-      await expect(page.getByRole("region", { name: "Envelope" })).toBeVisible();
-      await expectText(`letter ${id}`);
-    }
-    for (const { id, correlationId } of events) {
-      await open(page, `/conversations/${segment(correlationId)}?event=${segment(id)}`);
-      const dock = page.getByRole("region", { name: "Envelope" });
-      await expect(dock).not.toContainText("Loading");
-      await expectText(`envelope ${id}`);
-    }
     for (const { machine, subject } of instances) {
       await open(page, `/instances/${segment(machine)}/${segment(subject)}`);
       await expectText(`instance ${subject}`);

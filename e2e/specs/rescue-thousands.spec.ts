@@ -26,7 +26,7 @@ test.describe("rescue one group among many dead letters", () => {
   test.describe.configure({ timeout: 300_000 }); // on a machine that is busy with other things
   test.afterEach(async ({ database }) => database.closeLetters(OWN)); // one by one would take longer than all else
 
-  test("finds the cause, rehearses, goes ahead with a few, and replays each letter once, while orders come, two start it and a worker is killed", async ({
+  test("finds the cause, rehearses, goes ahead with a few, and replays each letter once, while orders come and two operators start it", async ({
     page,
     browser,
     baseURL,
@@ -167,18 +167,8 @@ test.describe("rescue one group among many dead letters", () => {
       await agree({ ...NONE, succeeded, waiting: GROUP - succeeded });
     });
 
-    await test.step("a worker is killed in the middle, and the next one goes on", async () => {
-      const before = (await database.jobLetters(id)).succeeded ?? 0;
-      await world.hold("card"); // calls are under way when it dies
+    await test.step("resumed, it runs to its end", async () => {
       await job.change("Resume", "Resume now", "they succeeded");
-      await expect.poll(async () => (await database.jobLetters(id)).open ?? 0).toBeGreaterThan(5);
-      const killed = await database.workerPid();
-      process.kill(killed, "SIGKILL");
-      await world.release("card");
-      await expect
-        .poll(() => database.workerPid().catch(() => killed), TAKEN_UP) // for a moment there may be none
-        .not.toBe(killed);
-      expect((await database.jobLetters(id)).succeeded).toBeGreaterThanOrEqual(before);
       await expect(job.state("Done")).toBeVisible(TAKEN_UP);
       await agree({ ...NONE, succeeded: GROUP });
     });

@@ -97,6 +97,7 @@ describe("an alert of a real worker", () => {
     const pidOf = (owner: string | undefined) => Number(owner?.split(":")[1]);
     expect(pidOf(first?.owner)).not.toBe(heir.pid);
     process.kill(pidOf(first?.owner), "SIGKILL");
+    await scene.rows("UPDATE sagascope.alert_watch SET leased_until = NULL"); // ends the lease, instead of waiting 15 s
     await scene.send("entry", "ledger-1", { n: 1 }); // the heir works
 
     await scene.rows(

@@ -1,5 +1,5 @@
 import { EventEmitter, once } from "node:events";
-import { eventually } from "@sagascope/core/testing";
+import { eventually, sized } from "@sagascope/core/testing";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 
@@ -70,7 +70,7 @@ async function expectAllInOrder(): Promise<void> {
   expect(await scene.rows("SELECT 1 FROM sagascope.dead_letter")).toEqual([]);
 }
 
-describe.each([2, 4])("%i workers at once", (count) => {
+describe.each(sized([4], [2, 4]))("%i workers at once", (count) => {
   it("share the subjects and keep each one's events in order, none lost or doubled, although one dies [LEA-03][ORD-01][DSP-07]", async () => {
     const workers = await Promise.all(Array.from({ length: count }, () => scene.startWorker()));
     await shared(count);

@@ -64,7 +64,7 @@ const isShared = async (processes: number) => {
   return isFair && all.reduce((sum, one) => sum + one, 0) === 4;
 };
 
-it("shares a feed's partitions among processes, and a killed one's share among the rest, with nothing lost and each subject in order [LIM-18][RLY-25]", async () => {
+it("shares a feed's partitions among processes, and a killed one's share among the rest, with nothing lost and each subject in order [LIM-18][RLY-25][LEA-18]", async () => {
   await startOne();
   await eventually("one process to lead all", () => isShared(1));
   await Promise.all([startOne(), startOne()]);
@@ -85,9 +85,24 @@ it("shares a feed's partitions among processes, and a killed one's share among t
     const own = firsts().filter((id) => id.startsWith(`s${s}.`));
     expect(own).toEqual(Array.from({ length: 8 }, (_event, n) => `s${s}.${n + 1}`));
   }
+  expect(arrived().length - firsts().length).toBeGreaterThan(0);
   expect(arrived().length - firsts().length).toBeLessThanOrEqual(2 * BATCH); // what it led
   const used = new Set(services.calls.map(({ service }) => service));
   expect(used.size).toBe(3);
+});
+
+it("passes the feed on when its leader is asked to stop [LEA-18]", async () => {
+  services.onCall = () => undefined;
+  const stopped = await startOne();
+  await eventually("one process to lead all", () => isShared(1));
+  const next = await startOne();
+  stopped.terminate();
+  expect(await stopped.ended).toBe(0);
+  await publish(100, 1);
+
+  const isLate = (id: string) => id.endsWith(".100");
+  await eventually("the events to arrive", async () => firsts().filter(isLate).length === SUBJECTS);
+  expect([...(await shares()).keys()]).toEqual([next.pid]);
 });
 
 it("leaves out an event that kills each process that hands it on, and goes on behind it [DLQ-19]", async () => {

@@ -1,16 +1,30 @@
 // @vitest-environment node
-import { HttpEventRefusedError } from "@sagascope/core";
+import { type Envelope, HttpEventRefusedError } from "@sagascope/core";
 import { isReservedEventName } from "@sagascope/core/internal";
 import type { HostileKind } from "@sagascope/core/testing";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
+import { EnvelopeDock } from "@/features/conversation/components/envelope-dock.tsx";
+import { LetterPage } from "@/features/dead-letters/letter-page.tsx";
+import { IngestRefusedError } from "@/server/ingest/errors.ts";
 import {
   dispatchHostile,
   HOSTILE_COUNT,
   type HostileAnswer,
   takeHostile,
-} from "../testing/hostile-flow.ts";
-import { IngestRefusedError } from "./errors.ts";
+} from "@/server/testing/hostile-flow.ts";
+import { readEnvelope, readLetter } from "@/server/testing/hostile-reads.ts";
+import { dangersIn, drawStill } from "@/trpc/testing/draw-still.tsx";
 
+vi.mock("next/navigation", () => ({
+  useRouter: () => ({ push: () => {} }),
+  usePathname: () => "/dead-letters",
+  useSearchParams: () => new URLSearchParams(),
+}));
+
+const ADMIN = {
+  role: "admin",
+  permissions: ["view", "replay", "resolve", "dryRun", "unseal", "administer"],
+};
 const MESSAGE_CHARS_MAX = 2_000; // a refusal must not hand back a megabyte
 
 /** What each kind of request may be answered with, and at least once is. */
@@ -30,12 +44,14 @@ const ENDS =
   /^(processed|duplicate|dead_lettered:(corrupt|max_attempts|unknown_event|idempotency_mismatch))$/;
 
 describe("thousands of hostile requests", () => {
-  it("are each taken, or refused with a status, a message and the field at fault; what is taken is planned to an end [SEC-01]", {
-    timeout: 1_800_000,
+  it("are each refused with a status, a message and the field at fault, or processed and shown as text [SEC-01]", {
+    timeout: 7_200_000,
   }, async () => {
     const statuses = new Map<HostileKind, Set<number>>();
     const ends = new Map<string, number>();
     const counts = { asked: 0, taken: 0 };
+    const envelopePages = createPageCheck();
+    const letterPages = createPageCheck();
     for await (const answers of takeHostile()) {
       for (const answer of answers) {
         const { kind } = answer.request;
@@ -43,12 +59,16 @@ describe("thousands of hostile requests", () => {
       }
       const taken = answers.flatMap((answer) => answer.taken);
       expect(taken.filter(({ type }) => isReservedEventName(type))).toEqual([]);
-      const { ordered, waiting } = await dispatchHostile(taken);
+      const { ordered, waiting, letters } = await dispatchHostile(taken);
       expect({ dispatched: ordered.length, waiting }).toEqual({
         dispatched: taken.length,
         waiting: [],
       });
       for (const [, end] of ordered) ends.set(end, (ends.get(end) ?? 0) + 1);
+      for (const envelope of taken) {
+        envelopePages.check(await renderEnvelope(envelope, envelopePages.counts.shown), envelope);
+      }
+      for (const letter of letters) letterPages.check(await renderLetter(letter), letter);
       counts.asked += answers.length;
       counts.taken += taken.length;
     }
@@ -60,6 +80,11 @@ describe("thousands of hostile requests", () => {
     expect(counts.taken).toBeGreaterThan(HOSTILE_COUNT / 10);
     expect(ends.get("processed")).toBeGreaterThan(HOSTILE_COUNT / 50);
     expect(ends.get("dead_lettered:max_attempts")).toBeGreaterThan(HOSTILE_COUNT / 200);
+    expect(letterPages.counts.shown).toBeGreaterThan(HOSTILE_COUNT / 20);
+    // The markup is shown as text, not left out.
+    for (const { shown, withMarkup } of [envelopePages.counts, letterPages.counts]) {
+      expect(withMarkup).toBeGreaterThan(shown / 10);
+    }
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
     expect(Object.keys(Object.prototype)).toEqual([]);
   });
@@ -77,4 +102,34 @@ function statusOf({ request, taken, error }: HostileAnswer): number {
     throw new Error(`request ${request.index} (${request.kind})`, { cause: error });
   }
   return error.status;
+}
+
+function createPageCheck() {
+  const counts = { shown: 0, withMarkup: 0 };
+  return {
+    counts,
+    check(html: string, input: unknown): void {
+      expect(html).not.toMatch(/Loading the (envelope|dead letter)/);
+      expect(dangersIn(html), JSON.stringify(input).slice(0, 2_000)).toEqual([]);
+      counts.shown += 1;
+      if (html.includes("__pwned")) counts.withMarkup += 1;
+    },
+  };
+}
+
+async function renderEnvelope(envelope: Envelope, position: number): Promise<string> {
+  const view = await readEnvelope(envelope, position);
+  const { id, correlationId } = view;
+  return drawStill(
+    <EnvelopeDock id={id} correlationId={correlationId} deeds={[]} />,
+    (cache, trpc) => cache.setQueryData(trpc.envelopes.get.queryKey({ id }), view as never),
+  );
+}
+
+async function renderLetter(state: Parameters<typeof readLetter>[0]): Promise<string> {
+  const letter = await readLetter(state);
+  return drawStill(<LetterPage id={letter.id} renderChart={() => null} />, (cache, trpc) => {
+    cache.setQueryData(trpc.deadLetters.get.queryKey({ id: letter.id }), letter as never);
+    cache.setQueryData(trpc.session.me.queryKey(), ADMIN as never);
+  });
 }
