@@ -2,6 +2,7 @@ import os from "node:os";
 import path from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { IS_SOAK } from "./packages/core/src/testing/fixtures/soak.ts";
+import { selectTier, TIER } from "./scripts/vitest/test-tier.ts";
 
 const NEVER = [
   "**/node_modules/**",
@@ -17,14 +18,20 @@ const SETUP = "scripts/vitest/file-setup.ts";
  * Test files share a process and its loaded modules: loading them again for each file takes longer than the tests. Timeouts only
  * catch tests that hang; a busy machine must not fail them.
  */
-function project(test: TestProjectInlineConfiguration["test"]): TestProjectInlineConfiguration {
+function project({
+  include = [],
+  exclude = [INT],
+  ...test
+}: NonNullable<TestProjectInlineConfiguration["test"]>): TestProjectInlineConfiguration {
+  const files = selectTier(include, TIER);
   return {
     resolve: { alias: { "@": path.resolve("apps/web/src") } },
     test: {
       isolate: false,
       maxConcurrency: 12, // concurrent tests mostly wait for a broker
       setupFiles: [SETUP],
-      exclude: [INT, ...NEVER],
+      include: files.include,
+      exclude: [...exclude, ...files.exclude, ...NEVER],
       testTimeout: 60_000,
       ...test,
     },
@@ -47,7 +54,7 @@ export default defineConfig({
       project({
         name: "int",
         include: [INT],
-        exclude: NEVER,
+        exclude: [],
         globalSetup: ["scripts/vitest/postgres-setup.ts"],
         testTimeout: 180_000,
         hookTimeout: 180_000,

@@ -3,7 +3,10 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
-import { HOUSE_VARIABLES, type House, ROOT } from "./fixtures/house.ts";
+import { request } from "@playwright/test";
+import { TIER } from "../scripts/vitest/test-tier.ts";
+import { adminSession, HOUSE_VARIABLES, type House, ROOT } from "./fixtures/house.ts";
+import { ADMIN } from "./fixtures/people.ts";
 
 const START = path.join(ROOT, "scripts/start.mjs");
 /** Given by npm to `npm start`, where it makes the house go down with its parent, however that ends. */
@@ -28,7 +31,9 @@ export default async function setUp(): Promise<() => Promise<void>> {
   };
   try {
     const ready = await untilReady(child);
-    tell({ ...ready, dataDir, ingestToken: readToken(dataDir) });
+    const house = { ...ready, dataDir, ingestToken: readToken(dataDir) };
+    tell(house);
+    if (TIER === "slow") await createAdmin(house);
   } catch (error) {
     await tearDown();
     throw error;
@@ -43,6 +48,21 @@ function untilReady(child: ChildProcess): Promise<Pick<House, "url" | "welcomeUr
     if (child.stdout === null) return reject(new Error("the house has no output"));
     createInterface({ input: child.stdout }).once("line", (line) => resolve(JSON.parse(line)));
   });
+}
+
+/** Leave behind what `first-start.spec.ts` does: the first admin, and their saved session. */
+async function createAdmin({ url, welcomeUrl, dataDir }: House): Promise<void> {
+  const api = await request.newContext({
+    baseURL: url,
+    extraHTTPHeaders: { origin: url },
+    failOnStatusCode: true,
+  });
+  const token = new URL(welcomeUrl).searchParams.get("token");
+  await api.post("/api/trpc/welcome.createAdmin", { data: { json: { token, ...ADMIN } } });
+  const { email, password } = ADMIN;
+  await api.post("/api/auth/sign-in/email", { data: { email, password } });
+  await api.storageState({ path: adminSession(dataDir) });
+  await api.dispose();
 }
 
 function readToken(dataDir: string): string {

@@ -1,5 +1,6 @@
 import { defineConfig } from "@playwright/test";
 import { IS_SOAK } from "../packages/core/src/testing/fixtures/soak.ts";
+import { selectTier, TIER } from "../scripts/vitest/test-tier.ts";
 import { adminSession } from "./fixtures/house.ts";
 
 /** Chromium as root in a small machine, and without calling home. */
@@ -15,6 +16,11 @@ const CHROMIUM_ARGS = [
 
 /** Set by the global setup, before the workers read this. */
 const { SAGASCOPE_E2E_URL, SAGASCOPE_E2E_DATA = "" } = process.env;
+
+const files = selectTier(["**/*.spec.ts"], TIER);
+/** Creates the admin and saves the session. The slow tier leaves that to the global setup. */
+const firstStart =
+  TIER === "slow" ? [] : [{ name: "first start", testMatch: "first-start.spec.ts" }];
 
 /** One house for all specs, brought up by the global setup; `npm test` finds the browser. */
 export default defineConfig({
@@ -35,11 +41,12 @@ export default defineConfig({
     screenshot: "only-on-failure", // tracing slows every test; rerun a failure with `--trace on`
   },
   projects: [
-    { name: "first start", testMatch: "first-start.spec.ts" },
+    ...firstStart,
     {
       name: "journeys",
-      testIgnore: ["first-start.spec.ts", ...(IS_SOAK ? [] : ["*.soak.spec.ts"])],
-      dependencies: ["first start"], // which makes the admin, and keeps the session
+      testMatch: files.include,
+      testIgnore: ["first-start.spec.ts", ...files.exclude, ...(IS_SOAK ? [] : ["*.soak.spec.ts"])],
+      dependencies: firstStart.map(({ name }) => name),
       use: { storageState: adminSession(SAGASCOPE_E2E_DATA) },
     },
   ],

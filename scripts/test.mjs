@@ -1,6 +1,7 @@
-// `npm test`: unit, web, integration and browser tests, with a JSON report a suite in .reports/. The last line counts.
-//   npm test                     everything
+// `npm test`: unit, component, integration and browser tests, with a JSON report per suite and tier in .reports/. The last line counts.
+//   npm test                     the quick tier: every test file without `.slow` in its name
 //   npm test -- int              one or several of: unit, int, e2e, sql (the part of int that depends on the PostgreSQL version)
+//   … --tier slow                the other files; `npm run test:full` names both tiers
 //   … --soak                     full-size soak, hostile-input and property tests: `npm run test:soak`
 //   … --suffix pg15              report files of another name: int-pg15.json
 //   … --no-skips                 a skipped test is a failure; so it is wherever CI is set
@@ -13,6 +14,7 @@ const { parseArgs } = await import("node:util");
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
+    tier: { type: "string", multiple: true, default: ["quick"] },
     soak: { type: "boolean" },
     suffix: { type: "string" },
     "no-skips": { type: "boolean", default: Boolean(process.env.CI) },
@@ -24,6 +26,7 @@ ensurePrismaClient();
 
 const { runSuites } = await import("./steps/run-suites.mjs");
 const totals = await runSuites(positionals, {
+  tiers: values.tier,
   suffix: values.suffix ? `-${values.suffix}` : "",
   noSkips: values["no-skips"],
 });

@@ -13,6 +13,7 @@ import { subjectPage } from "../pages/subject-page.ts";
 import type { Folder, Running } from "./folder.ts";
 
 const REASON = "we accept pounds now";
+const SEND_BLOCK = 'js title="send.mjs"';
 
 /** Pack the checkout into a folder, where the tutorial expects the tarball. */
 export function packInto(folder: Folder): Promise<string> {
@@ -30,10 +31,9 @@ export async function followTutorial(
   browser: Browser,
   adapt: (script: string) => string = (script) => script,
 ): Promise<Running> {
-  const text = readFileSync(path.join(ROOT, "docs/tutorial.md"), "utf8");
-  const blocks = [...text.matchAll(/^```(.+)\n([\s\S]+?)^```/gm)];
+  const blocks = readBlocks();
   const next = (kind = "sh") => {
-    const [, info, body = ""] = blocks.shift() ?? [];
+    const { info, body = "" } = blocks.shift() ?? {};
     expect(info).toBe(kind);
     return adapt(body);
   };
@@ -51,7 +51,7 @@ export async function followTutorial(
   ];
 
   await test.step("send events with the CloudEvents SDK and find the instance", async () => {
-    folder.write("send.mjs", next('js title="send.mjs"'));
+    folder.write("send.mjs", next(SEND_BLOCK));
     expect(await folder.run(next())).toBe("booking-1 202\nbooking-2 202");
     await expect(async () => {
       await page.keyboard.press("Escape");
@@ -111,6 +111,25 @@ export async function followTutorial(
     "",
   );
   return dev;
+}
+
+/**
+ * Do only the tutorial's setup: install, init, save `send.mjs`, start `sagascope dev` and create the admin.
+ *
+ * @returns `sagascope dev`, still running
+ */
+export async function startTutorialProject(folder: Folder, browser: Browser): Promise<Running> {
+  const blocks = readBlocks();
+  await folder.run(blocks[0]?.body ?? "");
+  folder.write("send.mjs", blocks.find(({ info }) => info === SEND_BLOCK)?.body ?? "");
+  const dev = folder.start("npx sagascope dev");
+  await (await signUp(browser, dev)).close();
+  return dev;
+}
+
+function readBlocks() {
+  const text = readFileSync(path.join(ROOT, "docs/tutorial.md"), "utf8");
+  return [...text.matchAll(/^```(.+)\n([\s\S]+?)^```/gm)].map(([, info, body]) => ({ info, body }));
 }
 
 /** Open the one-time link that a command prints, and create the first admin. */

@@ -19,16 +19,13 @@ export async function prepareChromium() {
   return installed === undefined ? missing() : { kind: "found", path: installed };
 }
 
-/** The titles of all browser tests. */
-export async function listBrowserTests(playwright) {
-  const { stdout } = await runQuietly(process.execPath, [
-    playwright,
-    "test",
-    "--config",
-    "e2e",
-    "--list",
-    "--reporter=json",
-  ]);
+/** The titles of the browser tests that would run with these variables. */
+export async function listBrowserTests(playwright, env) {
+  const { stdout } = await runQuietly(
+    process.execPath,
+    [playwright, "test", "--config", "e2e", "--list", "--reporter=json"],
+    env,
+  );
   return JSON.parse(stdout).suites.flatMap((suite) => titlesIn(suite, []));
 }
 

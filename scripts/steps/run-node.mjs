@@ -1,14 +1,19 @@
 import { spawn } from "node:child_process";
 import { ROOT } from "./paths.mjs";
 
-/** Run a Node program from the root, its output shown; resolves to its exit code. */
+/**
+ * Run a Node program from the root, its output shown; resolves to its exit code. It gets pipes instead of the terminal, so that
+ * programs that run at the same time do not redraw each other's lines.
+ */
 export function runNode(args, env = {}) {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, args, {
       cwd: ROOT,
-      stdio: ["ignore", "inherit", "inherit"],
+      stdio: ["ignore", "pipe", "pipe"],
       env: { ...process.env, ...env },
     });
+    child.stdout.pipe(process.stdout);
+    child.stderr.pipe(process.stderr);
     child.once("exit", (code) => resolve(code ?? 1));
   });
 }

@@ -29,64 +29,87 @@ const VERSION_DEPENDENT = [
 ];
 
 const SUITES = {
-  unit: (report) =>
-    runVitest(report, [
+  unit: (run) =>
+    runVitest(run, [
       "--project=unit",
       "--project=web",
       `--maxWorkers=${os.availableParallelism()}`,
     ]),
-  int: (report) => runVitest(report, ["--project=int"]),
+  int: (run) => runVitest(run, ["--project=int"]),
   e2e: runPlaywright,
   // Two files at a time stay within a default server's 100 connections.
-  sql: (report) => runVitest(report, ["--project=int", "--maxWorkers=2", ...VERSION_DEPENDENT]),
+  sql: (run) => runVitest(run, ["--project=int", "--maxWorkers=2", ...VERSION_DEPENDENT]),
 };
 const DEFAULT_SUITES = ["unit", "int", "e2e"];
+const TIERS = ["quick", "slow"];
 
 /**
  * Run the named suites, or the default ones, and count the results.
  *
+ * @param options.tiers - run one after the other; see `scripts/vitest/test-tier.ts`
  * @param options.suffix - added to the names of the report files
  * @param options.noSkips - whether a skipped test counts as a failed one
  */
-export async function runSuites(names, { suffix, noSkips }) {
-  const unknown = names.filter((name) => !(name in SUITES));
-  if (unknown.length > 0) throw new Error(`suite '${unknown[0]}' does not exist`);
+export async function runSuites(names, { tiers, suffix, noSkips }) {
+  requireKnown("suite", names, Object.keys(SUITES));
+  requireKnown("tier", tiers, TIERS);
   mkdirSync(fromRoot(".reports"), { recursive: true });
+  const suites = names.length > 0 ? names : DEFAULT_SUITES;
+  // The browser tests run one at a time and often wait, so the other suites run beside them.
+  const queues = [suites.filter((name) => name === "e2e"), suites.filter((name) => name !== "e2e")];
   let totals = NOTHING;
-  for (const name of names.length > 0 ? names : DEFAULT_SUITES) {
-    const report = fromRoot(`.reports/${name}${suffix}.json`);
-    rmSync(report, { force: true }); // an old one must not count for a run that wrote none
-    totals = addTotals(totals, await SUITES[name](report));
+  for (const tier of tiers) {
+    const counts = await Promise.all(queues.map((queue) => runInTurn(queue, tier, suffix)));
+    totals = counts.reduce(addTotals, totals);
   }
   if (!noSkips || totals.skipped === 0) return totals;
   console.error(`sagascope: ${totals.skipped} tests were skipped, which counts as failed here`);
   return { ...totals, failed: totals.failed + totals.skipped, skipped: 0 };
 }
 
-async function runVitest(report, selection) {
-  const code = await runNode([
-    VITEST,
-    "run",
-    ...selection,
-    "--passWithNoTests",
-    "--reporter=default",
-    "--reporter=json",
-    `--outputFile.json=${report}`,
-  ]);
+function requireKnown(kind, names, known) {
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown === undefined) return;
+  throw new Error(`${kind} '${unknown}' does not exist; use one of: ${known.join(", ")}`);
+}
+
+async function runInTurn(names, tier, suffix) {
+  let totals = NOTHING;
+  for (const name of names) {
+    const report = fromRoot(`.reports/${name}-${tier}${suffix}.json`);
+    rmSync(report, { force: true }); // an old one must not count for a run that wrote none
+    totals = addTotals(totals, await SUITES[name]({ report, env: { SAGASCOPE_TEST_TIER: tier } }));
+  }
+  return totals;
+}
+
+async function runVitest({ report, env }, selection) {
+  const code = await runNode(
+    [
+      VITEST,
+      "run",
+      ...selection,
+      "--passWithNoTests",
+      "--reporter=default",
+      "--reporter=json",
+      `--outputFile.json=${report}`,
+    ],
+    env,
+  );
   return conclude(code, report, countVitest, listVitestFailures, listVitestSkips);
 }
 
-async function runPlaywright(report) {
+async function runPlaywright({ report, env }) {
   const chromium = await prepareChromium();
   if (chromium.kind === "missing") {
-    const titles = await listBrowserTests(PLAYWRIGHT);
+    const titles = await listBrowserTests(PLAYWRIGHT, env);
     for (const title of titles) console.log(`skipped: ${title}`);
     console.error(`sagascope: no browser tests: ${chromium.advice}`);
     return { ...NOTHING, skipped: titles.length };
   }
-  const env = { CHROMIUM_PATH: chromium.path, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
+  const browserEnv = { ...env, CHROMIUM_PATH: chromium.path, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
   const args = ["test", "--config", "e2e", "--pass-with-no-tests", "--reporter=list,json"];
-  const code = await runNode([PLAYWRIGHT, ...args], env);
+  const code = await runNode([PLAYWRIGHT, ...args], browserEnv);
   return conclude(code, report, countPlaywright, listPlaywrightFailures, listPlaywrightSkips);
 }
 

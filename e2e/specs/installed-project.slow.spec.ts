@@ -1,0 +1,46 @@
+import { test } from "@playwright/test";
+import { runComposeFile } from "../installed/deployment.ts";
+import { createFolder, type Folder, freePort, type Running } from "../installed/folder.ts";
+import { checkEntryPoints } from "../installed/library.ts";
+import { checkProjectEnvironment } from "../installed/reloading.ts";
+import { packInto, startTutorialProject } from "../installed/tutorial.ts";
+import { checkXStateMachine } from "../installed/xstate.ts";
+
+test.describe("a project that has installed the packed product", () => {
+  test.describe.configure({ mode: "serial", timeout: 600_000 });
+  let folder: Folder;
+  let dev: Running;
+  let port: string;
+
+  test.beforeAll(async ({ browser }) => {
+    test.setTimeout(600_000);
+    port = await freePort();
+    folder = createFolder({ PORT: port });
+    folder.write(".npmrc", "ignore-scripts=true\n");
+    await packInto(folder);
+    dev = await startTutorialProject(folder, browser);
+  });
+  test.afterAll(() => folder.remove());
+
+  test("works from ESM and CommonJS, and passes a strict tsc", async () => {
+    const subpaths = ["", "/brokers", "/outbox", "/postgres", "/testing", "/core"];
+    await checkEntryPoints(
+      folder,
+      subpaths.map((subpath) => `sagascope${subpath}`),
+    );
+  });
+
+  test("runs an XState machine through the HTTP API, and shows its child and its hold", ({
+    browser,
+  }) => checkXStateMachine(folder, browser, `http://localhost:${port}`));
+
+  test("runs the project in its folder, with its .env and tsconfig paths", () =>
+    checkProjectEnvironment(folder, dev));
+
+  test("runs the production compose file's migration, console and two workers", async ({
+    browser,
+  }) => {
+    await folder.run("node_modules/.bin/sagascope init --docker");
+    await runComposeFile(folder, { cwd: folder.dir }, browser);
+  });
+});
