@@ -15,11 +15,19 @@ export interface Timers {
 /** The clock of this machine. What decides by time across processes uses the database's clock instead. */
 export const systemClock: Clock = { now: () => new Date() };
 
+/** About 25 days. `setTimeout` fires at once if it is given more. */
+const DELAY_MAX_MS = 2 ** 31 - 1;
+
 /** The timers of this process. They do not keep it alive on their own. */
 export const systemTimers: Timers = {
   after(delayMs, run) {
-    const timer = setTimeout(run, delayMs);
-    timer.unref();
+    let timer: ReturnType<typeof setTimeout>;
+    const wait = (leftMs: number): void => {
+      const next = leftMs > DELAY_MAX_MS ? () => wait(leftMs - DELAY_MAX_MS) : run;
+      timer = setTimeout(next, Math.min(leftMs, DELAY_MAX_MS));
+      timer.unref();
+    };
+    wait(delayMs);
     return () => clearTimeout(timer);
   },
 };
