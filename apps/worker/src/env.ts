@@ -97,10 +97,7 @@ const schema = z.object({
   SAGASCOPE_KEEP_OPERATIONS: optionalAge,
   /** Where spans are sent by OTLP over HTTP, as OpenTelemetry names it; not set: nowhere. */
   OTEL_EXPORTER_OTLP_ENDPOINT: optionalText.refine(isHttpUrl, "must be an http:// or https:// URL"),
-  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: optionalText.refine(
-    isHttpUrl,
-    "must be an http:// or https:// URL",
-  ),
+  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: optionalText,
   OTEL_EXPORTER_OTLP_PROTOCOL: optionalText,
   OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: optionalText,
   OTEL_SDK_DISABLED: optionalText,
@@ -163,7 +160,10 @@ export interface WorkerLeases {
 export const VARIABLES: readonly string[] = Object.keys(schema.shape);
 
 /** @throws {UsageError} naming the first variable that cannot be used */
-export function parseEnv(variables: Readonly<Record<string, string | undefined>>): Env {
+export function parseEnv(
+  variables: Readonly<Record<string, string | undefined>>,
+  warn?: (text: string) => void,
+): Env {
   const parsed = schema.safeParse(withFiles(withOwnDatabase(variables)));
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
@@ -172,6 +172,11 @@ export function parseEnv(variables: Readonly<Record<string, string | undefined>>
     throw new UsageError(`environment variable ${name}: ${issue?.message}${advice}`);
   }
   const { data } = parsed;
+  // Other programs share this variable, and gRPC exporters accept a bare host:port.
+  if (!isHttpUrl(data.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT)) {
+    warn?.("ignoring OTEL_EXPORTER_OTLP_TRACES_ENDPOINT, which is not an http:// or https:// URL");
+    data.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT = undefined;
+  }
   return {
     databaseUrl: data.DATABASE_URL,
     directDatabaseUrl: data.SAGASCOPE_DIRECT_DATABASE_URL,
@@ -300,6 +305,7 @@ export function isHttpUrl(text: string | undefined): boolean {
   return text === undefined || (URL.canParse(text) && /^https?:/.test(text));
 }
 
-function isPostgresUrl(text: string | undefined): boolean {
+/** True for an unset variable too. */
+export function isPostgresUrl(text: string | undefined): boolean {
   return text === undefined || (URL.canParse(text) && /^postgres(ql)?:/.test(text));
 }

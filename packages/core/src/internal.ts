@@ -62,6 +62,7 @@ export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-
 export { type BrokerUse, brokersOf, brokerUsesOf } from "./projects/intake.ts";
 export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
 export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
+export { projectWarningsOf } from "./projects/project-warnings.ts";
 export { createDisplayRedaction, type DisplayRedaction } from "./projects/redaction-rules.ts";
 export { fieldKeyOf } from "./projects/searchable-fields.ts";
 export { startAlertWatch } from "./runtime/alert-watch.ts";

@@ -23,8 +23,11 @@ describe("parseEnv", () => {
     },
   );
 
-  it("takes an address with a path and a port", () => {
+  it("accepts a port, and ignores a path", () => {
     const url = "https://saga.example.com:8443/";
     expect(parseEnv({ ...NEEDED, SAGASCOPE_PUBLIC_URL: url }).SAGASCOPE_PUBLIC_URL).toBe(url);
+    expect(parseEnv({ ...NEEDED, SAGASCOPE_PUBLIC_URL: `${url}sagas` }).SAGASCOPE_PUBLIC_URL).toBe(
+      "https://saga.example.com:8443",
+    );
   });
 });

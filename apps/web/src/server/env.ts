@@ -12,11 +12,11 @@ const webAddress = z.url({ protocol: /^https?$/, error: "must begin with http://
 
 const postgresUrl = z.string().regex(/^postgres(ql)?:\/\//, "must be a postgresql:// URL");
 
-/** Next.js fixes the base path at build time, and the console ships prebuilt. */
-const rootAddress = webAddress.refine(
-  (url) => !/^https?:/.test(url) || !URL.canParse(url) || new URL(url).pathname === "/",
-  "must not have a path: give the console its own host name or port",
-);
+/** Next.js fixes the base path at build time, and the console ships prebuilt, so a path is ignored. The CLI warns about it. */
+const rootAddress = webAddress.transform((text) => {
+  const { origin, pathname } = new URL(text);
+  return pathname === "/" ? text : origin;
+});
 
 const schema = z
   .object({

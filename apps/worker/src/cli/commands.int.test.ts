@@ -346,15 +346,18 @@ it.each([
   "asyncapi list",
   "migrate",
 ])(
-  "refuses '%s' while SAGASCOPE_CONSOLE is set, instead of using another database",
+  "runs '%s' while SAGASCOPE_CONSOLE is set only on an explicit database, with a warning",
   async (command) => {
-    const run = (SAGASCOPE_CONSOLE: string) =>
-      runHere({ DATABASE_URL: database.url, SAGASCOPE_CONSOLE }, command.split(" "), dir);
-    expect(await run("http://127.0.0.1:1")).toEqual({
+    const SAGASCOPE_CONSOLE = "http://127.0.0.1:1";
+    const run = (variables: Record<string, string>) => runHere(variables, command.split(" "), dir);
+    expect(await run({ SAGASCOPE_CONSOLE })).toEqual({
       code: 2,
       stdout: "",
       stderr: expect.stringContaining("SAGASCOPE_CONSOLE is set"),
     });
-    expect(await run("")).toMatchObject({ code: 0 });
+    expect(await run({ SAGASCOPE_CONSOLE, DATABASE_URL: database.url })).toMatchObject({
+      code: 0,
+      stderr: expect.stringMatching(/warning: SAGASCOPE_CONSOLE is set.*using DATABASE_URL/),
+    });
   },
 );

@@ -6,6 +6,9 @@ import { UsageError } from "./errors.ts";
 
 type Place = Pick<Invocation, "env" | "cwd">;
 
+/** In order of precedence. */
+const DATABASE_VARIABLES = ["SAGASCOPE_DATABASE_URL", "DATABASE_URL", "DATABASE_URL_FILE"];
+
 /** The database that a command works on: DATABASE_URL, or the embedded one of the house that is up in this folder. */
 export function findDatabaseUrl({ env, cwd }: Place): string | undefined {
   if (env.databaseUrl !== undefined) return env.databaseUrl;
@@ -20,14 +23,24 @@ export function getDatabaseUrl(place: Place): string {
   throw new UsageError("no database: set DATABASE_URL, or start Sagascope first");
 }
 
+/** What a command needs to choose its database. */
+export type DatabaseInvocation = Place & Pick<Invocation, "envFileNames" | "variables" | "output">;
+
 /**
- * For commands that cannot go through a console. The local database may not be that console's, so they do not fall back to it.
+ * For commands that cannot go through a console. A database that the environment names is used with a warning. The local stack's, or
+ * one from `.env`, is unlikely to be that console's.
  *
- * @throws {UsageError} if SAGASCOPE_CONSOLE is set
+ * @throws {UsageError} if SAGASCOPE_CONSOLE is set and the environment names no database
  */
-export function requireNoConsole({ env }: Place): void {
+export function checkIgnoredConsole(invocation: DatabaseInvocation): void {
+  const { env, variables, envFileNames = [], output } = invocation;
   if (env.askedConsole === undefined) return;
-  throw new UsageError(
-    "SAGASCOPE_CONSOLE is set, but this command only works directly on a database: run it with SAGASCOPE_CONSOLE= (empty) and that console's DATABASE_URL",
-  );
+  const name = DATABASE_VARIABLES.find((each) => variables[each]) ?? "DATABASE_URL";
+  const problem = "SAGASCOPE_CONSOLE is set, but this command only works directly on a database";
+  if (env.databaseUrl === undefined || envFileNames.includes(name)) {
+    throw new UsageError(
+      `${problem}: run it with that console's ${name}, or with SAGASCOPE_CONSOLE= (empty)`,
+    );
+  }
+  output.note(`sagascope: warning: ${problem}; using ${name}`);
 }

@@ -1,45 +1,51 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "dotenv";
-import { CONSOLE_SECRET_SETTINGS, SECRET_SETTINGS } from "../env.ts";
-import { UsageError } from "./errors.ts";
+import { CONSOLE_SECRET_SETTINGS, isPostgresUrl, SECRET_SETTINGS } from "../env.ts";
 
 /**
  * The variables that `.env` in a folder adds to an environment. The environment wins, also where one sets a secret and the
- * other its `_FILE` form.
+ * other its `_FILE` form. The file often belongs to an application, so what cannot be read or decoded is skipped.
  *
- * @throws {UsageError} if the file exists but cannot be read or decoded; the message holds no value
+ * @param warn - receives a message for each such problem; it never holds a value
  */
 export function readEnvFile(
   folder: string,
   environment: Readonly<Record<string, string | undefined>>,
+  warn: (text: string) => void,
 ): Record<string, string> {
   const file = path.join(folder, ".env");
   const overridden = [...SECRET_SETTINGS, ...CONSOLE_SECRET_SETTINGS]
     .map((name) => [name, `${name}_FILE`])
     .filter((names) => names.some((name) => environment[name]))
     .flat();
-  const added = Object.entries(parse(readText(file))).filter(
+  const added = Object.entries(parse(readText(file, warn))).filter(
     ([name]) => environment[name] === undefined && !overridden.includes(name),
   );
-  const [garbled] = added.find(([, value]) => value.includes("\uFFFD")) ?? [];
-  if (garbled !== undefined) {
-    throw new UsageError(
-      `'${file}': the value of ${garbled} is not valid UTF-8; save the file as UTF-8`,
-    );
+  const variables = Object.fromEntries(added);
+  for (const [name] of added.filter(([, value]) => value.includes("\uFFFD"))) {
+    warn(`'${file}': ignoring ${name}, whose value is not valid UTF-8; save the file as UTF-8`);
+    delete variables[name];
   }
-  return Object.fromEntries(added);
+  const hasOwnDatabase = environment.SAGASCOPE_DATABASE_URL || variables.SAGASCOPE_DATABASE_URL;
+  if (hasOwnDatabase || isPostgresUrl(variables.DATABASE_URL || undefined)) return variables;
+  warn(
+    `'${file}': ignoring DATABASE_URL, which is not a postgresql:// URL; set SAGASCOPE_DATABASE_URL to choose a database`,
+  );
+  // The project's code still needs its own DATABASE_URL.
+  return { ...variables, SAGASCOPE_DATABASE_URL: "embedded" };
 }
 
-function readText(file: string): string {
+function readText(file: string, warn: (text: string) => void): string {
   try {
     const bytes = readFileSync(file);
     return new TextDecoder(encodingOf(bytes)).decode(bytes);
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     // A folder named .env is usually a Python virtual environment.
-    if (code === "ENOENT" || code === "EISDIR") return "";
-    throw new UsageError(`'${file}' cannot be read (${code})`, { cause });
+    if (code !== "ENOENT" && code !== "EISDIR")
+      warn(`ignoring '${file}', which cannot be read (${code})`);
+    return "";
   }
 }
 

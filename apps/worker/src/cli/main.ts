@@ -61,13 +61,14 @@ async function runCommand(
   const { name, command, rest } = findCommand(commands, host.argv);
   const { values, positionals } = parse(rest, command);
   if (values.help === true) return host.print(commandText(name, command));
-  const fromFile = command.ignoresEnv ? {} : readEnvFile(host.cwd, host.variables);
+  const warn = (text: string) => host.warn(`sagascope: warning: ${text}`);
+  const fromFile = command.ignoresEnv ? {} : readEnvFile(host.cwd, host.variables, warn);
   const variables = { ...host.variables, ...fromFile };
   host.setVariables?.(fromFile);
   await command.run({
     options: values,
     positionals,
-    env: parseEnv(command.ignoresEnv ? {} : variables),
+    env: parseEnv(command.ignoresEnv ? {} : variables, warn),
     variables,
     envFileNames: Object.keys(fromFile),
     cwd: host.cwd,

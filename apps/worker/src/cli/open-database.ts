@@ -1,8 +1,7 @@
 import { sqlStateOf } from "@sagascope/core/internal";
 import { fromPgPool, openPool, type SqlPool } from "@sagascope/core/postgres";
 import { checkDatabase } from "../services/up/check-database.ts";
-import type { Invocation } from "./command.ts";
-import { getDatabaseUrl, requireNoConsole } from "./database-url.ts";
+import { checkIgnoredConsole, type DatabaseInvocation, getDatabaseUrl } from "./database-url.ts";
 import { UsageError } from "./errors.ts";
 
 /** SQLSTATEs of a database that nobody migrated: no such table, no such schema. */
@@ -17,10 +16,10 @@ const NO_SUCH_DATABASE = "3D000";
  * @throws {CannotStartError} if it does not answer
  */
 export async function withDatabase<Result>(
-  invocation: Pick<Invocation, "env" | "cwd">,
+  invocation: DatabaseInvocation,
   use: (sql: SqlPool) => Promise<Result>,
 ): Promise<Result> {
-  requireNoConsole(invocation);
+  checkIgnoredConsole(invocation);
   const databaseUrl = getDatabaseUrl(invocation);
   await checkDatabase(databaseUrl).catch(blameCaller);
   const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli" });

@@ -1,14 +1,16 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { parseEnv } from "../env.ts";
 import { readEnvFile } from "./env-file.ts";
 import { main } from "./main.ts";
 import { readPublicUrl } from "./public-url.ts";
 
+const warn = vi.fn();
 let cwd: string;
 beforeEach(() => {
+  warn.mockClear();
   cwd = mkdtempSync(path.join(os.tmpdir(), "sagascope-folder-"));
 });
 afterEach(() => rmSync(cwd, { recursive: true }));
@@ -37,22 +39,54 @@ describe(".env", () => {
     ["UTF-16BE", Buffer.from(`\uFEFF${TEXT}`, "utf16le").swap16()],
   ])("is read with %s", (_name, content) => {
     write(".env", content);
-    expect(readEnvFile(cwd, {})).toEqual({ CITY: "Zürich", KEY: "a#b=c" });
+    expect(readEnvFile(cwd, {}, warn)).toEqual({ CITY: "Zürich", KEY: "a#b=c" });
   });
 
-  it("is rejected if a value would be garbled", () => {
+  it("loses a garbled value, with a warning", () => {
     write(".env", Buffer.from(TEXT, "latin1"));
-    expect(() => readEnvFile(cwd, {})).toThrow("the value of CITY is not valid UTF-8");
+    expect(readEnvFile(cwd, {}, warn)).toEqual({ KEY: "a#b=c" });
+    expect(warn).toHaveBeenCalledWith(
+      expect.stringContaining("CITY, whose value is not valid UTF-8"),
+    );
+  });
+
+  it("is ignored with a warning if it cannot be read", () => {
+    symlinkSync(".env", path.join(cwd, ".env"));
+    expect(readEnvFile(cwd, {}, warn)).toEqual({});
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("cannot be read (ELOOP)"));
+  });
+
+  it.each(["DATABASE_URL=mysql://app", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT=collector:4317"])(
+    "does not stop a command with another program's %s",
+    async (line) => {
+      write(".env", line);
+      write(
+        "chart.json",
+        JSON.stringify({ id: "a", initial: "b", states: { b: { type: "final" } } }),
+      );
+      expect(await run("chart", "check", "chart.json")).toEqual({
+        code: 0,
+        output: expect.stringContaining(`ignoring ${line.split("=")[0]}`),
+      });
+    },
+  );
+
+  it("does not choose the database of a command that is meant for a console", async () => {
+    write(".env", "DATABASE_URL=postgres://127.0.0.1:1/app\nSAGASCOPE_CONSOLE=http://127.0.0.1:1");
+    expect(await run("migrate")).toEqual({
+      code: 2,
+      output: expect.stringContaining("SAGASCOPE_CONSOLE is set"),
+    });
   });
 
   it("does not override the environment, in either form of a secret", () => {
     write(".env", "A=file\nB=file\nDATABASE_URL=postgres://file");
-    expect(readEnvFile(cwd, { A: "", DATABASE_URL_FILE: "/secret" })).toEqual({ B: "file" });
+    expect(readEnvFile(cwd, { A: "", DATABASE_URL_FILE: "/secret" }, warn)).toEqual({ B: "file" });
   });
 
   it("is ignored if it is a folder", () => {
     write(".env/pyvenv.cfg", "");
-    expect(readEnvFile(cwd, {})).toEqual({});
+    expect(readEnvFile(cwd, {}, warn)).toEqual({});
   });
 
   it("may name the application's database as well as Sagascope's", () => {
@@ -88,16 +122,14 @@ describe("sagascope init", () => {
 });
 
 describe("the console's settings", () => {
-  it.each(["up", "dev", "console"])("stop '%s' if the public URL has a path", async (command) => {
-    write(".env", "SAGASCOPE_PUBLIC_URL=https://tools.example.com/sagas");
-    expect(await run(command)).toEqual({
-      code: 2,
-      output: expect.stringMatching(/must not have a path, got '\/sagas'.*its own host name/),
-    });
-  });
-
-  it("allow a trailing slash on the public URL", () => {
-    expect(readPublicUrl({ SAGASCOPE_PUBLIC_URL: "https://a.example/" })).toBe("https://a.example");
+  it("ignore the public URL's path with a warning, and its trailing slash without one", () => {
+    const output = { note: warn, result: vi.fn() };
+    for (const url of ["https://a.example/", "https://a.example/sagas"]) {
+      expect(readPublicUrl({ variables: { SAGASCOPE_PUBLIC_URL: url }, output })).toBe(
+        "https://a.example",
+      );
+    }
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/path '\/sagas'.*its own host name/)]]);
   });
 
   it("must include a session secret", async () => {

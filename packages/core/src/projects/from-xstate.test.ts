@@ -22,7 +22,9 @@ import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
 import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
+import { durableCall } from "../instances/actors/actor-services.ts";
 import { durableCall } from "../instances/actors/remote-actors.ts";
+import { silentLogger } from "../kernel/logger.ts";
 import { NonRetryableError } from "../kernel/non-retryable.ts";
 import { operate } from "../testing/fixtures/operate-instance.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
@@ -526,16 +528,19 @@ describe("operators", () => {
 });
 
 describe("a project", () => {
-  it("refuses a bare machine object, and a policy for a service that does not exist", () => {
+  it("refuses a bare machine object, and warns about a policy for a service that does not exist", () => {
     const machine = one({ invoke: { src: "pay" } }).provide({
       actors: { pay: fromPromise(async () => 1) },
     });
     expect(() => defineProject({ name: "p", machines: [machine as never] })).toThrow(
       "wrap it in fromXState()",
     );
-    expect(() =>
-      defineProject({ name: "p", machines: [fromXState(machine, { services: { pya: {} } })] }),
-    ).toThrow("is not a service or action of the machine, whose services are: 'pay'");
+    const machines = [fromXState(machine, { services: { pay: {}, pya: {} } })];
+    const logger = { ...silentLogger, warn: vi.fn() };
+    createMemoryEngine(defineProject({ name: "p", machines }), { logger });
+    expect(logger.warn.mock.calls).toEqual([
+      [expect.stringMatching(/policy for 'pya' has no effect.*its services: 'pay'/)],
+    ]);
   });
 
   it("starts an instance by its default route, and by no other event", async () => {

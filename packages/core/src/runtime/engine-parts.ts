@@ -19,6 +19,7 @@ import { dataChecksOf, declaredChecksOf } from "../projects/data-schemas.ts";
 import type { Project } from "../projects/define-project.ts";
 import { mayStartOf } from "../projects/instance-starts.ts";
 import type { RelayDefinition } from "../projects/project.ts";
+import { projectWarningsOf } from "../projects/project-warnings.ts";
 import { createFarSides } from "./far-sides.ts";
 import { createProjectSources, type ProjectSources } from "./project-sources.ts";
 
@@ -91,6 +92,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   for (const problem of project.machines.flatMap(({ logic }) => logic.warnings ?? [])) {
     logger.warn("a saga has an option that is ignored", { problem });
   }
+  for (const warning of projectWarningsOf(project)) logger.warn(warning);
   const prepareCharts = (ids: readonly number[]) => catalog.prepare(ids);
   const { lanes, commands, charts } = stores;
   const { feeds, timers = systemTimers } = options;

@@ -22,7 +22,7 @@ export const consoleCommand: Command = {
     const settings = {
       port: portOf(options, "port") ?? env.port,
       host: textOf(options, "host") ?? env.host,
-      publicUrl: readPublicUrl(variables),
+      publicUrl: readPublicUrl(invocation),
       databaseUrl: getDatabaseUrl(invocation),
       directDatabaseUrl: env.directDatabaseUrl,
       cwd,

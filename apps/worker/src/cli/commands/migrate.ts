@@ -1,5 +1,5 @@
 import type { Command } from "../command.ts";
-import { getDatabaseUrl, requireNoConsole } from "../database-url.ts";
+import { checkIgnoredConsole, getDatabaseUrl } from "../database-url.ts";
 
 /** `sagascope migrate` */
 export const migrate: Command = {
@@ -9,7 +9,7 @@ export const migrate: Command = {
   run: async (invocation) => {
     const { checkDatabase } = await import("../../services/up/check-database.ts");
     const { migrate: applyMigrations } = await import("@sagascope/database/migrate");
-    requireNoConsole(invocation);
+    checkIgnoredConsole(invocation);
     const databaseUrl = invocation.env.directDatabaseUrl ?? getDatabaseUrl(invocation);
     await checkDatabase(databaseUrl);
     const applied = await applyMigrations(databaseUrl, undefined, {

@@ -17,10 +17,13 @@ export const projectCheck: Command = {
     const { options, positionals, env, cwd, output } = invocation;
     argumentsOf(positionals, []);
     const file = locateProject({ named: textOf(options, "project") ?? env.project, cwd });
-    const { checkDeploy, listVersionsInUse } = await import("@sagascope/core/internal");
+    const { checkDeploy, listVersionsInUse, projectWarningsOf } = await import(
+      "@sagascope/core/internal"
+    );
     const { checkProject } = await import("../../services/worker/check-project.ts");
     const { withDatabase } = await import("../open-database.ts");
     const project = await checkProject(file);
+    for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
     const inUse = await withDatabase(invocation, (sql) => listVersionsInUse(sql, project.name));
     const versions = checkDeploy(project, inUse);
     const held = versions.filter(({ problem }) => problem !== undefined);

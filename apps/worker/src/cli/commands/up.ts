@@ -85,7 +85,8 @@ async function runStack(
 }
 
 /** @throws {UsageError} if there is no project file, or the port or public URL is invalid */
-function readSettings({ options, env, cwd, variables, envFileNames }: Invocation): HouseSettings {
+function readSettings(invocation: Invocation): HouseSettings {
+  const { options, env, cwd, variables, envFileNames } = invocation;
   const named = textOf(options, "project") ?? env.project;
   const project = locateProject({ named, cwd, root: IS_CHECKOUT ? ROOT : undefined });
   const isExample = project === path.join(ROOT, EXAMPLE_PROJECT);
@@ -101,7 +102,7 @@ function readSettings({ options, env, cwd, variables, envFileNames }: Invocation
     sealKeys: env.sealKeys,
     authSecret: env.authSecret,
     consoleUrl: env.consoleUrl,
-    publicUrl: readPublicUrl(variables),
+    publicUrl: readPublicUrl(invocation),
     variables,
     envFileNames,
   };

@@ -2,6 +2,7 @@ import { isHttpUrl } from "../../env.ts";
 import { currentActor } from "../actor.ts";
 import { textOf } from "../arguments.ts";
 import type { Invocation } from "../command.ts";
+import type { DatabaseInvocation } from "../database-url.ts";
 import { UsageError } from "../errors.ts";
 import type { OperatorDoor } from "./operator-door.ts";
 
@@ -18,7 +19,7 @@ export const DOOR_HELP = {
  * @throws {UsageError} if the address is no URL, there is no token, or there is no database
  */
 export async function withDoor<Result>(
-  invocation: Pick<Invocation, "env" | "cwd" | "options">,
+  invocation: DatabaseInvocation & Pick<Invocation, "options">,
   use: (door: OperatorDoor) => Promise<Result>,
 ): Promise<Result> {
   const { env, options } = invocation;

@@ -1,0 +1,21 @@
+import { machineIdOf } from "./machine-names.ts";
+import type { MachineDefinition, ProjectDefinition } from "./project.ts";
+
+/** Likely mistakes that do not stop a project from loading, one sentence each. */
+export function projectWarningsOf({ machines }: ProjectDefinition): readonly string[] {
+  return machines.flatMap(unusedPoliciesOf);
+}
+
+function unusedPoliciesOf(machine: MachineDefinition): readonly string[] {
+  const { services = {}, previous = [] } = machine;
+  const known = [machine, ...previous].flatMap(({ logic }) =>
+    Object.keys({ ...logic?.services, ...logic?.actions }),
+  );
+  const names = Object.keys(machine.logic?.services ?? {}).map((name) => `'${name}'`);
+  return Object.keys(services)
+    .filter((name) => !known.includes(name))
+    .map(
+      (name) =>
+        `the policy for '${name}' has no effect: machine '${machineIdOf(machine)}' has no such service or action (its services: ${names.join(", ") || "none"})`,
+    );
+}
