@@ -179,7 +179,7 @@ module.exports = {
     tsPreCompilationDeps: true,
     tsConfig: { fileName: "tsconfig.json" },
     doNotFollow: { path: "node_modules|prisma/generated" },
-    exclude: { path: "\\.d\\.ts$|/\\.next/|/\\.tmp/" },
+    exclude: { path: "\\.d\\.ts$|/\\.next/|/\\.tmp/|^scripts/compatibility/programs/" },
     enhancedResolveOptions: {
       exportsFields: ["exports"],
       conditionNames: ["import", "types"],

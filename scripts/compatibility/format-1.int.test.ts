@@ -1,7 +1,4 @@
-import { readFileSync } from "node:fs";
-import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
 import {
   startWorker,
   type WorkerProcess,
@@ -11,27 +8,23 @@ import {
   machineDocumentOf,
   systemDocumentOf,
 } from "../../packages/core/src/projects/project-documents.ts";
-import {
-  createTestDatabase,
-  type TestDatabase,
-} from "../../packages/core/src/testing/fixtures/test-database.ts";
+import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
 import { eventually, publish } from "../../packages/core/src/testing/fixtures/test-engine.ts";
-import { migrate } from "../../prisma/src/migrate.ts";
-import { checkSchema } from "../../prisma/src/schema/check-schema.ts";
 import project from "./format-1/project.ts";
+import {
+  expectLosslessMigration,
+  restoreDatabase,
+  runCommand,
+  SETTINGS,
+} from "./released-database.ts";
 
-const SETTINGS = { SAGASCOPE_SEAL_KEYS: `k1:${Buffer.alloc(32).toString("base64")}` };
 const SOON = { timeout: 50_000 };
 
 let database: TestDatabase;
 let worker: WorkerProcess | undefined;
 
 beforeAll(async () => {
-  database = await createTestDatabase({ migrated: false });
-  const client = new pg.Client(database.url); // the dump changes its session's settings
-  await client.connect();
-  await client.query(readFileSync(new URL("format-1/database.sql", import.meta.url), "utf8"));
-  await client.end();
+  database = await restoreDatabase("format-1");
 });
 afterAll(async () => {
   await worker?.kill();
@@ -43,23 +36,11 @@ const rows = async (text: string) => (await database.pool.query(text)).rows;
 const snapshotOf = async (subject: string) =>
   (await rows(`SELECT snapshot FROM sagascope.instance WHERE subject = '${subject}'`))[0].snapshot;
 
-async function cli(...argv: string[]) {
-  const run = await runHere({ ...SETTINGS, DATABASE_URL: database.url }, [...argv, "--json"]);
-  expect(run.code, run.stderr).toBe(0);
-  return JSON.parse(run.stdout);
-}
+const cli = (...argv: string[]) => runCommand(database, argv);
 
 describe("a database in format 1", () => {
   it("migrates to the current schema with every stored value unchanged", async () => {
-    const reads = await rows(`
-      SELECT format('SELECT ROW(%s)::text FROM sagascope.%I ORDER BY 1', string_agg(quote_ident(column_name), ','), table_name) AS text
-      FROM information_schema.columns WHERE table_schema = 'sagascope' AND table_name <> '_prisma_migrations' GROUP BY table_name`);
-    const readAll = () => Promise.all(reads.map(({ text }) => rows(text)));
-    const before = await readAll();
-    expect(before.flat().length).toBeGreaterThan(100);
-    await migrate(database.url); // also fails if a released migration was edited
-    expect(await checkSchema(database.pool)).toEqual([]);
-    expect(await readAll()).toEqual(before);
+    await expectLosslessMigration(database);
   });
 
   it("finishes the running saga under the stored idempotency key, repeating no finished step", async () => {

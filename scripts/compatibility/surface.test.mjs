@@ -1,11 +1,11 @@
 // surface.txt lists the released public names. Lines are added with a release and never removed.
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import ts from "typescript";
 import { expect, it } from "vitest";
 import { appRouter } from "../../apps/web/src/server/trpc/router.ts";
 import { COMMANDS } from "../../apps/worker/src/cli/commands.ts";
 import { fromRoot } from "../steps/paths.mjs";
+import { listPublicExports } from "./exports.mjs";
 
 const RELEASED = readFileSync(new URL("surface.txt", import.meta.url), "utf8")
   .trim()
@@ -35,22 +35,8 @@ const CURRENT = {
       "apps/worker/src/env.ts",
       "examples/fulfilment/traffic/main.ts",
     ].flatMap((file) => readFileSync(fromRoot(file), "utf8").match(/SAGASCOPE_[A-Z_]+/g)),
-  export: exportedNames,
+  export: () => listPublicExports().map(({ entryPoint, name }) => `${entryPoint} ${name}`),
 };
-
-/** Asks the compiler, since types are part of the promise. */
-function exportedNames() {
-  const options = { module: ts.ModuleKind.Preserve, noResolve: true, noLib: true, types: [] };
-  return [...new Set(released("export").map((line) => line.split(" ")[0]))].flatMap((name) => {
-    const file = ts.resolveModuleName(name, fromRoot("any.ts"), options, ts.sys).resolvedModule
-      .resolvedFileName;
-    const hasStar = readFileSync(file, "utf8").includes("export *");
-    const program = ts.createProgram([file], { ...options, noResolve: !hasStar });
-    const checker = program.getTypeChecker();
-    const module = checker.getSymbolAtLocation(program.getSourceFile(file));
-    return checker.getExportsOfModule(module).map((symbol) => `${name} ${symbol.name}`);
-  });
-}
 
 it.each([...new Set(RELEASED.map((line) => line.split(" ")[0]))])(
   "every released %s still exists",

@@ -19,6 +19,7 @@ export function writeApiReference(program, guides) {
       const rows = checker
         .getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)))
         .filter((symbol) => name !== "sagascope/postgres" || words.has(symbol.name))
+        .filter((symbol) => !symbol.declarations.some(ts.getJSDocDeprecatedTag))
         .toSorted((one, other) => one.name.localeCompare(other.name, "en"))
         .flatMap((symbol) => describeExport(checker, symbol));
       return [`## \`${name}\`\n`, "| Export | Description |", "|---|---|", ...rows, ""].join("\n");

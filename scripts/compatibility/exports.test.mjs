@@ -1,0 +1,71 @@
+// Every public export is permanent, so these tests keep names from becoming public by accident.
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { compile } from "../package/compile.mjs";
+import { fromRoot } from "../steps/paths.mjs";
+import { listPublicExports } from "./exports.mjs";
+
+const EXPORTS = listPublicExports();
+const RELEASED = new Set(
+  readFileSync(new URL("surface.txt", import.meta.url), "utf8").split(/\r?\n/),
+);
+const ADDED = EXPORTS.filter(
+  ({ entryPoint, name }) => !RELEASED.has(`export ${entryPoint} ${name}`),
+);
+
+/** The API reference covers all that these export. */
+const MAIN_ENTRY_POINTS = ["sagascope", "sagascope/brokers", "sagascope/outbox"];
+const IMPORT = /\{([^{}]*)\} (?:from |= await import\(\s*)"(@sagascope\/core[^"]*)"/g;
+
+function readFiles(folder, pattern) {
+  return readdirSync(fromRoot(folder), { recursive: true })
+    .filter((file) => pattern.test(file))
+    .map((file) => [path.join(folder, file), readFileSync(fromRoot(folder, file), "utf8")]);
+}
+
+it("a new public export is documented; anything else belongs in @sagascope/core/internal", () => {
+  const code = readFiles("docs", /\.md$/).flatMap(([, text]) => text.match(/```.*?```|`[^`]+`/gs));
+  const documented = new Set([
+    ...code.join(" ").match(/(?<![\w.])\w+/g),
+    ...EXPORTS.filter(({ entryPoint }) => MAIN_ENTRY_POINTS.includes(entryPoint)).map(
+      ({ name }) => name,
+    ),
+  ]);
+  expect(ADDED.filter(({ name, isInternal }) => isInternal || !documented.has(name))).toEqual([]);
+});
+
+it("the console and the CLI import released internals from @sagascope/core/internal", () => {
+  const internals = EXPORTS.filter(({ isInternal }) => isInternal).map(
+    ({ entryPoint, name }) => `${entryPoint} ${name}`,
+  );
+  expect(internals).toEqual(
+    expect.arrayContaining(["@sagascope/core csvText", "@sagascope/core/json-text parseExact"]),
+  );
+  const imports = ["apps/web/src", "apps/worker/src", "prisma/src"]
+    .flatMap((folder) => readFiles(folder, /(?<!\.test)\.tsx?$/))
+    .flatMap(([file, text]) =>
+      [...text.matchAll(IMPORT)].flatMap(([, names, entryPoint]) =>
+        names.match(/\w+/g).map((name) => ({ file, imported: `${entryPoint} ${name}` })),
+      ),
+    );
+  expect(imports.length).toBeGreaterThan(0);
+  expect(imports.filter(({ imported }) => internals.includes(imported))).toEqual([]);
+});
+
+it("the package's declarations keep released internals, with their marks", () => {
+  const dist = mkdtempSync(path.join(os.tmpdir(), "sagascope-declarations-"));
+  onTestFinished(() => rmSync(dist, { recursive: true }));
+  const marks = {
+    "kernel/odd-keys": /@internal\s+\*\/\s+export declare const oddKeys/,
+    "choreography/deprecated": /@deprecated Internal. \*\/\s+choreographyOf/,
+  };
+  compile(
+    dist,
+    Object.keys(marks).map((file) => `./dist/packages/core/src/${file}.cjs`),
+  );
+  for (const [file, mark] of Object.entries(marks)) {
+    expect(readFileSync(path.join(dist, `packages/core/src/${file}.d.cts`), "utf8")).toMatch(mark);
+  }
+});

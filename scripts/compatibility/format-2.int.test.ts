@@ -1,0 +1,182 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import {
+  startWorker,
+  type WorkerProcess,
+} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
+import { parseChart } from "../../packages/core/src/charts/parse-chart.ts";
+import { structureHashOf } from "../../packages/core/src/charts/structure-hash.ts";
+import type { Client } from "../../packages/core/src/client/client.ts";
+import { createClient } from "../../packages/core/src/stores/create-client.ts";
+import { listHistory } from "../../packages/core/src/stores/postgres/instances/list-history.ts";
+import { fromPgPool } from "../../packages/core/src/stores/postgres/sql.ts";
+import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
+import project from "./format-2/project.ts";
+import {
+  expectLosslessMigration,
+  restoreDatabase,
+  runCommand,
+  SETTINGS,
+} from "./released-database.ts";
+
+const SOON = { timeout: 50_000 };
+const OLD_LEDGER = new URL("format-2/ledger.txt", import.meta.url);
+
+let database: TestDatabase;
+let client: Client;
+let ledger: string;
+let worker: WorkerProcess | undefined;
+
+beforeAll(async () => {
+  database = await restoreDatabase("format-2");
+  client = createClient({ databaseUrl: database.url });
+  ledger = path.join(mkdtempSync(path.join(os.tmpdir(), "sagascope-ledger-")), "ledger.txt");
+  writeFileSync(ledger, "");
+});
+afterAll(async () => {
+  await worker?.kill();
+  await client.close();
+  await database.drop();
+  rmSync(path.dirname(ledger), { recursive: true });
+});
+
+const rows = async (text: string) => (await database.pool.query(text)).rows;
+const cli = (...argv: string[]) => runCommand(database, argv);
+const resultOf = (machine: string, subject: string) =>
+  client.result(machine, subject, { timeoutMs: SOON.timeout });
+
+/** A subject's calls since the upgrade, as `<service> <idempotency key>`. */
+function callsOf(subject: string, file: string | URL = ledger): string[] {
+  const lines = readFileSync(file, "utf8").split(/\r?\n/);
+  return lines
+    .filter((line) => line.startsWith(`${subject} `))
+    .map((line) => line.slice(subject.length + 1));
+}
+
+const lastCallOfRelease = (subject: string) => callsOf(subject, OLD_LEDGER).at(-1);
+
+describe("a database in format 2", () => {
+  it("migrates to the current schema with every stored value unchanged", async () => {
+    await expectLosslessMigration(database);
+  });
+
+  it("holds charts whose structure hashes are those of the charts that its project builds now", async () => {
+    const built = project.machines
+      .flatMap((machine) => [machine, ...(machine.previous ?? [])])
+      .map(({ chart }) => parseChart(chart))
+      .map((chart) => `${chart.id} ${structureHashOf(chart)}`);
+    const stored = await rows(
+      "SELECT machine_id || ' ' || structure_hash AS text FROM sagascope.machine_version",
+    );
+    expect(built.toSorted()).toEqual(stored.map(({ text }) => text).toSorted());
+  });
+
+  it("reports the held instance, and finishes it with the code of its own version", async () => {
+    await expect(client.result("rental", "held", { timeoutMs: 1 })).rejects.toThrow(
+      "'inspect' is not in logic.services",
+    );
+    worker = startWorker(database.url, "", new URL("format-2/project.ts", import.meta.url), {
+      ...SETTINGS,
+      TRAVEL_LEDGER: ledger,
+    });
+    await worker.started;
+    expect(await resultOf("rental", "held")).toMatchObject({
+      inspect: "inspect after the upgrade",
+    });
+    expect(await rows("SELECT 1 FROM sagascope.machine_version")).toHaveLength(6);
+  });
+
+  it("repeats a saga's interrupted call under its idempotency key, and no finished step", async () => {
+    expect(await resultOf("order", "calling")).toMatchObject({
+      reserve: "reserve before the upgrade",
+      charge: "charge after the upgrade",
+    });
+    expect(callsOf("calling")).toEqual([
+      lastCallOfRelease("calling"),
+      "ship order/calling/ship/3",
+      "notify order/calling/notify/4",
+    ]);
+  });
+
+  it("continues a saga between two attempts of a step", async () => {
+    await resultOf("order", "retrying");
+    expect(callsOf("retrying")).toEqual([
+      // The key of the first attempt, or the one that the release would give the second.
+      expect.toBeOneOf([lastCallOfRelease("retrying"), "charge order/retrying/charge/4"]),
+      "ship order/retrying/ship/5",
+      "notify order/retrying/notify/6",
+    ]);
+  });
+
+  it("continues a service policy's retries under the same idempotency key", async () => {
+    await resultOf("order", "policy-retrying");
+    expect(callsOf("policy-retrying")).toEqual([
+      lastCallOfRelease("policy-retrying"),
+      "notify order/policy-retrying/notify/4",
+    ]);
+  });
+
+  it("gives a waiting saga the event that arrived early", async () => {
+    await client.send("trip", "waiting", { type: "APPROVE", by: "late" });
+    expect(await resultOf("trip", "waiting")).toMatchObject({
+      approval: { by: "late" },
+      payment: { by: "early" },
+    });
+    expect(callsOf("waiting").toSorted()).toEqual([
+      "flight trip/waiting/flight/3",
+      "hotel trip/waiting/hotel/3",
+    ]);
+  });
+
+  it("repeats only the unfinished branch of a parallel stage, under its idempotency key", async () => {
+    expect(await resultOf("trip", "parallel")).toMatchObject({
+      flight: "flight before the upgrade",
+      hotel: "hotel after the upgrade",
+    });
+    expect(callsOf("parallel")).toEqual([lastCallOfRelease("parallel")]);
+  });
+
+  it("finishes a compensation under its idempotency key, then compensates the step before", async () => {
+    await expect(resultOf("order", "compensating")).rejects.toMatchObject({ reason: "failed" });
+    expect(callsOf("compensating")).toEqual([
+      lastCallOfRelease("compensating"),
+      "release order/compensating/compensate_reserve/5",
+    ]);
+  });
+
+  it("continues an XState actor tree with its children's state and its dates and bigints", async () => {
+    await expect
+      .poll(() => client.get("kitchen", "kitchen-1"), SOON)
+      .toMatchObject({ value: "served" });
+    await client.send("kitchen", "kitchen-1", { type: "ORDER" });
+    expect(await resultOf("kitchen", "kitchen-1")).toEqual({
+      openedIn: 1970,
+      tips: "18446744073709551617",
+      table: 7,
+      orders: 2,
+    });
+    expect(callsOf("kitchen-1")).toEqual([lastCallOfRelease("kitchen-1")]);
+  });
+
+  it("applies deferred events in order, and restores patched history before and after them", async () => {
+    expect(await rows("SELECT 1 FROM sagascope.history WHERE patch_depth > 0")).toHaveLength(5);
+    await client.send("cart", "cart-1", { type: "unlock" });
+    await expect
+      .poll(() => client.get("cart", "cart-1"), SOON)
+      .toMatchObject({ context: { items: [..."abcd"] } });
+    const history = await listHistory(fromPgPool(database.pool), "cart", "cart-1");
+    const contexts = history.map(({ snapshot }) => snapshot.context);
+    expect([...new Set(contexts.map(({ terms }) => terms))]).toEqual(["terms ".repeat(400)]);
+    const items = contexts.map(({ items }) => items.join(""));
+    expect([...items.slice(0, 6), items.at(-1)]).toEqual(["", "a", "ab", "ab", "ab", "ab", "abcd"]);
+  });
+
+  it("replays the imported dead letter byte for byte, and has gained no other", async () => {
+    const { dead_letters: letters } = await cli("dlq", "list");
+    expect(letters).toHaveLength(1);
+    await cli("dlq", "replay", letters[0].id, "--no-dry-run", "--yes", "--reason", "new card");
+    expect(callsOf("billing")).toEqual([`replay ff00fe tenant,acme sequence,${2n ** 60n}`]);
+  });
+});

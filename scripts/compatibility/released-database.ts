@@ -1,0 +1,44 @@
+import { readFileSync } from "node:fs";
+import pg from "pg";
+import { expect } from "vitest";
+import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../packages/core/src/testing/fixtures/test-database.ts";
+import { migrate } from "../../prisma/src/migrate.ts";
+import { checkSchema } from "../../prisma/src/schema/check-schema.ts";
+
+/** The seal key with which the releases wrote their databases. */
+export const SETTINGS = { SAGASCOPE_SEAL_KEYS: `k1:${Buffer.alloc(32).toString("base64")}` };
+
+/** Load the dump in a format's folder into a new database. */
+export async function restoreDatabase(format: string): Promise<TestDatabase> {
+  const database = await createTestDatabase({ migrated: false });
+  const client = new pg.Client(database.url); // the dump changes its session's settings
+  await client.connect();
+  await client.query(readFileSync(new URL(`${format}/database.sql`, import.meta.url), "utf8"));
+  await client.end();
+  return database;
+}
+
+/** Migrate to the current schema, and assert that every stored value is unchanged. */
+export async function expectLosslessMigration({ pool, url }: TestDatabase): Promise<void> {
+  const reads = await pool.query(`
+    SELECT format('SELECT ROW(%s)::text FROM sagascope.%I ORDER BY 1', string_agg(quote_ident(column_name), ','), table_name) AS text
+    FROM information_schema.columns WHERE table_schema = 'sagascope' AND table_name <> '_prisma_migrations' GROUP BY table_name`);
+  const readAll = () =>
+    Promise.all(reads.rows.map(async ({ text }) => (await pool.query(text)).rows));
+  const before = await readAll();
+  expect(before.flat().length).toBeGreaterThan(100);
+  await migrate(url); // also fails if a released migration was edited
+  expect(await checkSchema(pool)).toEqual([]);
+  expect(await readAll()).toEqual(before);
+}
+
+/** Run a command that must succeed, and parse its result. */
+export async function runCommand({ url }: TestDatabase, argv: readonly string[]): Promise<unknown> {
+  const run = await runHere({ ...SETTINGS, DATABASE_URL: url }, [...argv, "--json"]);
+  expect(run.code, run.stderr).toBe(0);
+  return JSON.parse(run.stdout);
+}
