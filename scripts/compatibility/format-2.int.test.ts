@@ -57,6 +57,7 @@ function callsOf(subject: string, file: string | URL = ledger): string[] {
 
 const lastCallOfRelease = (subject: string) => callsOf(subject, OLD_LEDGER).at(-1);
 
+// Calls that the release had not made yet must get the keys that it gives them when it continues this database.
 describe("a database in format 2", () => {
   it("migrates to the current schema with every stored value unchanged", async () => {
     await expectLosslessMigration(database);
@@ -100,11 +101,10 @@ describe("a database in format 2", () => {
     ]);
   });
 
-  it("continues a saga between two attempts of a step", async () => {
+  it("continues a saga between two attempts of a step, with the key that the release gives the next attempt", async () => {
     await resultOf("order", "retrying");
     expect(callsOf("retrying")).toEqual([
-      // The key of the first attempt, or the one that the release would give the second.
-      expect.toBeOneOf([lastCallOfRelease("retrying"), "charge order/retrying/charge/4"]),
+      "charge order/retrying/charge/4",
       "ship order/retrying/ship/5",
       "notify order/retrying/notify/6",
     ]);

@@ -22,7 +22,6 @@ import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
 import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
-import { durableCall } from "../instances/actors/actor-services.ts";
 import { durableCall } from "../instances/actors/remote-actors.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import { NonRetryableError } from "../kernel/non-retryable.ts";
@@ -539,7 +538,10 @@ describe("a project", () => {
     const logger = { ...silentLogger, warn: vi.fn() };
     createMemoryEngine(defineProject({ name: "p", machines }), { logger });
     expect(logger.warn.mock.calls).toEqual([
-      [expect.stringMatching(/policy for 'pya' has no effect.*its services: 'pay'/)],
+      [
+        expect.any(String),
+        { problem: expect.stringMatching(/policy for 'pya' has no effect.*its services: 'pay'/) },
+      ],
     ]);
   });
 

@@ -3,7 +3,10 @@ import type { MachineDefinition, ProjectDefinition } from "./project.ts";
 
 /** Likely mistakes that do not stop a project from loading, one sentence each. */
 export function projectWarningsOf({ machines }: ProjectDefinition): readonly string[] {
-  return machines.flatMap(unusedPoliciesOf);
+  return machines.flatMap((machine) => [
+    ...(machine.logic.warnings ?? []),
+    ...unusedPoliciesOf(machine),
+  ]);
 }
 
 function unusedPoliciesOf(machine: MachineDefinition): readonly string[] {

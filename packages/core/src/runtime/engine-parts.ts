@@ -89,10 +89,9 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
     retryDelayMs: (attempts) => backoffMs(attempts, random),
   };
   warnOfCircles(project, logger);
-  for (const problem of project.machines.flatMap(({ logic }) => logic.warnings ?? [])) {
-    logger.warn("a saga has an option that is ignored", { problem });
+  for (const problem of projectWarningsOf(project)) {
+    logger.warn("a machine has an option that is ignored", { problem });
   }
-  for (const warning of projectWarningsOf(project)) logger.warn(warning);
   const prepareCharts = (ids: readonly number[]) => catalog.prepare(ids);
   const { lanes, commands, charts } = stores;
   const { feeds, timers = systemTimers } = options;
