@@ -198,9 +198,31 @@ describe("a compensable step that the saga gives up on", () => {
     expect([bank.charges.size, await bench.reported()]).toEqual([0, []]);
   });
 
+  it("is compensated with a new key after a late success whose result cannot be stored", async () => {
+    const keys: string[] = [];
+    const compensate = async (call: { idempotencyKey: string }) =>
+      void keys.push(call.idempotencyKey);
+    const bench = sagaBench((clock) => {
+      const invoke = () => clock.sleep(3_000).then(() => new Map());
+      return sagaBuilder("order")
+        .step("charge", { invoke, compensate, timeoutMs: 1_000 })
+        .machine();
+    });
+    await bench.client.start("order", "o-1");
+    await bench.advance(2_000);
+    await bench.replay();
+    await bench.advance(MINUTE_MS);
+
+    expect(await bench.replay()).toMatchObject({
+      warnings: [expect.stringContaining("succeeded late with a result that cannot be stored")],
+    });
+    expect([new Set(keys).size, await bench.reported()]).toEqual([2, []]);
+  });
+
   it("stays reported when it takes effect while its compensation is being replayed", async () => {
     const bank = fakeBank("late");
-    const compensate = (call: ServiceCall) => bank.refund(call).then(() => bench.clock.sleep(5_000));
+    const compensate = (call: ServiceCall) =>
+      bank.refund(call).then(() => bench.clock.sleep(5_000));
     const bench: SagaBench = await run(bank, { timeoutMs: 1_000, compensate }, 2_000);
     await bench.replay();
     await bench.advance(MINUTE_MS);

@@ -35,7 +35,11 @@ function lateOf(
   const at = env.clock.now().toISOString();
   if (outcome.kind === "answered") return { at, output: outcome.output };
   const { name, message } = effectError(env, effect, outcome.error);
-  return { at, error: `${name}: ${message}` };
+  return {
+    at,
+    error: `${name}: ${message}`,
+    ...(hasReturned(outcome) ? { hasReturned: true } : {}),
+  };
 }
 
 /** The same, for who does not wait: a failure is logged. */

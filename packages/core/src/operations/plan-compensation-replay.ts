@@ -90,13 +90,18 @@ function obstacles(
 
 function resultOf({ call, compensation: { step, src } }: Undoing): Finding {
   const what = `the call with idempotency key '${call.idempotencyKey}'`;
-  return call.lateOutput === undefined
-    ? finding(
-        "Compensation",
-        "warning",
-        `${what} has not returned a result, so '${src}' runs without context.results.${step}: check first whether the call took effect`,
-      )
-    : finding("Compensation", "fine", `${what} succeeded late, and '${src}' receives its result`);
+  const without = `so '${src}' runs without context.results.${step}`;
+  if (call.lateOutput !== undefined) {
+    return finding(
+      "Compensation",
+      "fine",
+      `${what} succeeded late, and '${src}' receives its result`,
+    );
+  }
+  const detail = call.hasSucceededLate
+    ? `${what} succeeded late with a result that cannot be stored, ${without}`
+    : `${what} has not returned a result, ${without}: check first whether the call took effect`;
+  return finding("Compensation", "warning", detail);
 }
 
 function compensationCall(
@@ -107,8 +112,8 @@ function compensationCall(
   const { machineId, subject, revision, lateOutput, causeEventId, causeDepth } = call;
   const { context } = call.call;
   const results = { ...(context.results as JsonObject), [step]: lateOutput ?? null };
-  // A compensation that ran before the call took effect did nothing, so the one after the late result needs another key.
-  const purpose = `${ref}/${lateOutput === undefined ? "unconfirmed" : "late"}`;
+  // A compensation that ran before the call took effect did nothing, so the one after the late success needs another key.
+  const purpose = `${ref}/${call.hasSucceededLate ? "late" : "unconfirmed"}`;
   return {
     revision: letter.revision ?? revision,
     ref: `${ref}#${command.id}`,

@@ -1,11 +1,15 @@
-import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 import type { EarlierCall } from "./records.ts";
 
 /** The first result among the late outcomes that calls have recorded, which may also be errors. */
-export function lateOutputOf(recorded: readonly JsonValue[]): Pick<EarlierCall, "lateOutput"> {
-  const answer = recorded
+export function lateOutputOf(
+  recorded: readonly JsonValue[],
+): Pick<EarlierCall, "lateOutput" | "hasSucceededLate"> {
+  const outcomes = recorded
     .filter(isJsonObject)
     .flatMap((late) => [late, ...(Array.isArray(late.more) ? late.more : [])])
-    .find((late): late is JsonObject => isJsonObject(late) && "output" in late);
-  return answer === undefined ? {} : { lateOutput: answer.output };
+    .filter(isJsonObject);
+  const answer = outcomes.find((late) => "output" in late);
+  if (answer !== undefined) return { lateOutput: answer.output, hasSucceededLate: true };
+  return outcomes.some((late) => late.hasReturned) ? { hasSucceededLate: true } : {};
 }

@@ -148,6 +148,8 @@ export interface EarlierCall extends EffectRecord {
   readonly wasOver: boolean;
   /** What a call with its idempotency key returned after the instance had stopped waiting for it. */
   readonly lateOutput?: JsonValue;
+  /** Such a call returned, even if its result could not be stored. */
+  readonly hasSucceededLate?: true;
 }
 
 /** Everything that an instance waits for, and what is open about it. */
