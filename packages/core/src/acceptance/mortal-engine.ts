@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
 import {
@@ -20,11 +21,28 @@ export interface MortalEngine {
   dieAt(death: Death): void;
 }
 
+/** The stores of a worker that can die. */
+export interface Mortality {
+  wrapStores(stores: EngineStores): EngineStores;
+  /** Settles when the work is done or the worker is dead. @returns whether it is alive */
+  live(work: Promise<unknown>): Promise<boolean>;
+  dieAt(death: Death): void;
+  die(): void;
+  /** Settles when no call of a store is in flight, including those that the worker does not await. */
+  idle(): Promise<void>;
+}
+
 type StoreCall = (...args: never[]) => Promise<unknown>;
 
-const WRAPPED = ["lanes", "effects", "commands", "workers"] as const;
+const WRAPPED = ["lanes", "effects", "commands", "workers", "charts"] as const;
 
 export function createMortalEngine(project: Project, options: MemoryEngineOptions): MortalEngine {
+  const { wrapStores, live, dieAt } = createMortality();
+  const engine = createMemoryEngine(project, { ...options, wrapStores });
+  return { engine, live: (work) => live(work(engine)), dieAt };
+}
+
+export function createMortality(): Mortality {
   let calls = 0;
   let death: Death | undefined;
   let die: () => void = () => undefined;
@@ -32,6 +50,7 @@ export function createMortalEngine(project: Project, options: MemoryEngineOption
     die = () => resolve(false);
   });
   let isDead = false;
+  const inFlight = new Set<Promise<unknown>>();
 
   const end = (): Promise<never> => {
     isDead = true;
@@ -46,23 +65,27 @@ export function createMortalEngine(project: Project, options: MemoryEngineOption
       calls += 1;
       const isLast = death !== undefined && calls >= death.atCall;
       if (isLast && death?.isCarriedOut === false) return end();
-      const answer = await call(...args);
+      const pending = Promise.resolve(call(...args));
+      inFlight.add(pending);
+      const answer = await pending.finally(() => inFlight.delete(pending));
       return isLast || isDead ? end() : answer;
     };
 
-  const engine = createMemoryEngine(project, {
-    ...options,
-    wrapStores: (stores) => {
+  return {
+    wrapStores(stores) {
       const wrapped = WRAPPED.map((name) => [name, everyCall(stores[name], mortal)]);
       return { ...stores, ...Object.fromEntries(wrapped) } as EngineStores;
     },
-  });
-
-  return {
-    engine,
-    live: (work) => Promise.race([work(engine).then(() => !isDead), died]),
+    live: (work) => Promise.race([work.then(() => !isDead), died]),
     dieAt({ atCall, isCarriedOut }) {
       death = { atCall: calls + atCall, isCarriedOut };
+    },
+    die: () => void end(),
+    async idle() {
+      do {
+        await Promise.allSettled(inFlight);
+        await setImmediate();
+      } while (inFlight.size > 0);
     },
   };
 }

@@ -146,7 +146,8 @@ export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
   };
 }
 
-function createRoundContext(
+/** The state that lasts from one round to the next. */
+export function createRoundContext(
   options: OnceRunnerOptions,
   notify: RoundContext["notify"],
 ): RoundContext {

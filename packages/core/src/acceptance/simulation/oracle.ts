@@ -1,0 +1,306 @@
+import type { SagaContext } from "../../sagas/saga-types.ts";
+import { stepNameOf } from "./project.ts";
+import type { Entry, Request } from "./providers.ts";
+import { type Message, type Stage, TICK_MS } from "./scenario.ts";
+import type { Report, Run } from "./simulate.ts";
+
+/** A failure is logged at most once per minute. */
+const LOG_THROTTLE_TICKS = 60_000 / TICK_MS;
+
+/** One order: what the product reports, and what the providers and consumers saw. */
+interface Case extends Report, Pick<Run, "requests" | "published" | "log" | "healthyTicks"> {
+  readonly context: SagaContext<unknown, Record<string, { readonly id: string } | undefined>>;
+}
+
+/** Yields what contradicts it. */
+type Rule = (one: Case) => Iterable<string>;
+
+const BEFORE_OPERATOR: readonly Rule[] = [everyEffectIsAccountedFor, resultsAreTrue, noFalseAlarm];
+const AFTER_OPERATOR: readonly Rule[] = [
+  nothingIsLeftToDo,
+  everyEffectIsAccountedFor,
+  resultsAreTrue,
+  stepsTakeEffectOnce,
+  stepsRunInOrder,
+  everyEventIsHandledOrDeadLettered,
+  deadlinesDecideWaits,
+  cancelStopsTheSaga,
+  failuresAreVisible,
+];
+
+/** Compare the ledgers with what the product reports. Each line begins with the rule that is broken. */
+export function findViolations(run: Run): readonly string[] {
+  const apply = (rules: readonly Rule[], when: string) => (report: Report) =>
+    rules.flatMap((rule) =>
+      [...rule(caseOf(run, report))].map(
+        (what) => `${rule.name}: ${report.order.subject}, ${when}: ${what}`,
+      ),
+    );
+  return [
+    ...run.log
+      .filter(({ level }) => level === "error")
+      .map((line) => `log: ${JSON.stringify(line)}`),
+    ...run.beforeOperator.flatMap(apply(BEFORE_OPERATOR, "before the operator")),
+    ...run.afterOperator.flatMap(apply(AFTER_OPERATOR, "after the operator")),
+  ];
+}
+
+/** The faults and outcomes that occurred, so that a test can require each of them. */
+export function listSituations(run: Run): readonly string[] {
+  const cases = run.afterOperator.map((report) => caseOf(run, report));
+  return [
+    ...run.scenario.outages.map(({ kind }) => kind),
+    ...run.requests.flatMap(({ behaviour, timing, isCompensation }) =>
+      [behaviour, timing].map((fault) => `${isCompensation ? "compensation" : "step"} ${fault}`),
+    ),
+    ...run.beforeOperator.flatMap(({ result, letters }) => [
+      result,
+      ...letters.map(({ reason }) => reason),
+    ]),
+    ...cases.flatMap((one) => [
+      ...(isUneventful(one) ? ["uneventful order"] : []),
+      ...one.entries
+        .filter((entry) => entry.followsCompensation && entry.isUndone)
+        .map(() => "compensated again"),
+      ...enteredWaits(one).flatMap(({ messages: [first], enteredTick, deadlineTick }) => {
+        if (first === undefined) return [];
+        if (first.tick < enteredTick) return ["early event"];
+        const isUnattended = !one.healthyTicks.some(
+          (tick) => (tick - first.tick) * (tick - deadlineTick) <= 0,
+        );
+        const timing = first.tick < deadlineTick ? "timely event" : "late event";
+        return [isUnattended ? `${timing} in an outage` : timing];
+      }),
+    ]),
+  ];
+}
+
+function caseOf(run: Run, report: Report): Case {
+  const { order, state } = report;
+  return {
+    ...run,
+    ...report,
+    context: { results: {}, ...(state?.context as object) } as Case["context"],
+    requests: run.requests.filter((request) => request.order === order),
+    published: run.published.filter(({ subject }) => subject === order.subject),
+  };
+}
+
+function* everyEffectIsAccountedFor({ entries, result, context, letters }: Case): Iterable<string> {
+  const isBlocked = letters.some(({ reason }) =>
+    ["unstorable_result", "dead_letter_state"].includes(reason),
+  );
+  for (const entry of entries.filter((one) => !one.isUndone && !isUnknowable(one))) {
+    const { id, step, request } = entry;
+    const isResult = context.results[step.name]?.id === id;
+    const isNamed = letters.some(({ envelopeId, eventType }) =>
+      request === undefined ? envelopeId === id : stepNameOf(eventType) === step.name,
+    );
+    const isKept = isResult && result === "completed";
+    const isPending = isBlocked && (isResult || !request || step.compensation === "alsoOnFailure");
+    if (isKept || step.compensation === "none" || isNamed || isPending) continue;
+    yield `${id} stays at the ${step.provider} without a dead letter, and the result is '${result}'`;
+  }
+}
+
+/** It took effect after its compensation ran, and no worker learned of it in time to store that. No engine can report it. */
+function isUnknowable({ followsCompensation, request }: Entry): boolean {
+  return (
+    followsCompensation && !(request && isReceived(request) && request.answer?.error === undefined)
+  );
+}
+
+function isReceived({ answer, caller }: Request): boolean {
+  return answer !== undefined && answer.tick !== caller.endTick;
+}
+
+function* resultsAreTrue({ order, entries, result, context }: Case): Iterable<string> {
+  for (const { name } of order.saga.stages.flatMap(({ steps }) => steps)) {
+    const entry = entries.find(({ id }) => id === context.results[name]?.id);
+    if (result === "completed" && entry?.isUndone !== false)
+      yield `completed without the effect of ${name}`;
+    if (name in context.results && entry === undefined) yield `no ledger has the result of ${name}`;
+    if (context.compensated?.includes(name) && entry?.isUndone === false)
+      yield `${name} is not compensated`;
+  }
+}
+
+function* noFalseAlarm(one: Case): Iterable<string> {
+  if (!isUneventful(one)) return;
+  const { error } = one.context;
+  for (const { step, attempt } of one.requests.filter(({ isCompensation }) => !isCompensation)) {
+    if (attempt > step.attempts) yield `${step.name} had attempt ${attempt}`;
+    if (error?.step === step.name && error.reason === "timeout") yield `${step.name} timed out`;
+  }
+  for (const { source, reason } of one.letters)
+    if (source !== "envelope") yield `dead letter '${reason}'`;
+}
+
+/** A worker ran throughout, and each request promptly succeeded or, for a step, was refused. */
+function isUneventful({ order, requests, published, healthyTicks, result }: Case): boolean {
+  const endTick = Math.max(...published.map(({ tick }) => tick));
+  const ticks = healthyTicks.filter((tick) => tick >= order.startTick && tick <= endTick);
+  const isClear = ({ behaviour, timing, isCompensation }: Request) =>
+    timing === "prompt" &&
+    (behaviour === "succeeds" ||
+      (!isCompensation && ["fails", "throwsObject"].includes(behaviour)));
+  return (
+    result !== "timeout" &&
+    ticks.length === endTick - order.startTick + 1 &&
+    requests.every(isClear)
+  );
+}
+
+/** With this, `everyEffectIsAccountedFor` demands that the ledgers match the outcome, except for payments in dead letters. */
+function* nothingIsLeftToDo({ result, letters }: Case): Iterable<string> {
+  if (!["completed", "failed", "cancelled"].includes(result)) yield `the result is '${result}'`;
+  for (const { source, reason } of letters)
+    if (source !== "envelope") yield `dead letter '${reason}' is open`;
+}
+
+/** With `keyPerAttempt`, the other rules demand that each further effect is reported and then compensated. */
+function* stepsTakeEffectOnce({ entries }: Case): Iterable<string> {
+  const steps = entries
+    .filter(({ request, step }) => request && !step.keyPerAttempt)
+    .map(({ step }) => step);
+  for (const [at, step] of steps.entries())
+    if (steps.indexOf(step) < at) yield `${step.name} took effect again`;
+}
+
+function* stepsRunInOrder(one: Case): Iterable<string> {
+  const { order, requests, context } = one;
+  const { stages } = order.saga;
+  for (const { step, tick } of requests.filter(({ isCompensation }) => !isCompensation)) {
+    const at = stages.findIndex(({ steps }) => steps.includes(step));
+    if (at > 0 && tick < completedTick(one, stages[at - 1])) yield `${step.name} began too early`;
+  }
+  const names = stages.flatMap(({ steps }) => steps.map(({ name }) => name)).reverse();
+  const inReverse = names.filter((name) => context.compensated?.includes(name));
+  if (`${inReverse}` !== `${context.compensated}`) yield `compensated ${context.compensated}`;
+}
+
+/** When the saga announced the last result of a stage; infinite if one is missing. */
+function completedTick({ order, published }: Case, stage: Stage | undefined): number {
+  const ticks = (stage?.steps ?? []).map(
+    ({ name }) =>
+      published.find(({ type }) => type === `${order.saga.name}.${name}.completed`)?.tick,
+  );
+  return Math.max(...ticks.map((tick) => tick ?? Number.POSITIVE_INFINITY));
+}
+
+function* everyEventIsHandledOrDeadLettered({
+  order,
+  context,
+  letters,
+  result,
+}: Case): Iterable<string> {
+  const { results, error } = context;
+  for (const { id, kind, wait } of order.messages) {
+    const isFirst = order.messages.find((other) => other.wait === wait)?.id === id;
+    const isHandled =
+      kind === "cancel"
+        ? result !== "completed"
+        : results[wait]?.id === id ||
+          (isFirst && error?.step === wait && error.reason === "rejected");
+    const count = letters.filter(({ envelopeId }) => envelopeId === id).length;
+    // While a failed compensation has stopped the saga, any event is a dead letter, even a cancellation or a redelivery.
+    const countMax =
+      result === "completed" ? 1 : order.messages.filter((other) => other.id === id).length;
+    const isMoot = kind === "cancel" && result === "failed";
+    if (count <= countMax && (isMoot || isHandled === (count === 0))) continue;
+    yield `${kind} event ${id} was ${isHandled ? "" : "not "}handled and has ${count} dead letters`;
+  }
+}
+
+/** The first message that was stored before the deadline decides a wait, whenever a worker gets to it. */
+function* deadlinesDecideWaits(one: Case): Iterable<string> {
+  const { results, error } = one.context;
+  for (const { name, messages, deadlineTick } of enteredWaits(one)) {
+    const first = messages.find(({ tick }) => tick < deadlineTick);
+    const expected = first
+      ? { paid: first.id, declined: "rejected", cancel: "cancelled" }[first.kind]
+      : "timeout";
+    const actual = results[name]?.id ?? error?.reason;
+    if (actual !== expected) yield `${name} ended with ${actual} instead of ${expected}`;
+  }
+}
+
+interface Wait {
+  readonly name: string;
+  readonly messages: readonly Message[];
+  readonly enteredTick: number;
+  readonly deadlineTick: number;
+}
+
+function enteredWaits(one: Case): readonly Wait[] {
+  const { saga, messages } = one.order;
+  const cancelledAt = saga.stages.findIndex(({ name }) => name === one.context.cancellation?.step);
+  return saga.stages.flatMap(
+    ({ kind, name, steps: [{ timeoutMs = Number.POSITIVE_INFINITY }] }, at) => {
+      const enteredTick = completedTick(one, saga.stages[at - 1]);
+      if (
+        kind !== "wait" ||
+        !Number.isFinite(enteredTick) ||
+        (cancelledAt >= 0 && cancelledAt < at)
+      )
+        return [];
+      const own = messages.filter(({ wait = name }) => wait === name);
+      return [
+        { name, messages: own, enteredTick, deadlineTick: enteredTick + timeoutMs / TICK_MS },
+      ];
+    },
+  );
+}
+
+/** A worker that takes over a running call repeats it, which is not a new attempt. */
+function* cancelStopsTheSaga({
+  order,
+  requests,
+  healthyTicks,
+  context,
+  result,
+  published,
+}: Case): Iterable<string> {
+  if ((result === "cancelled") !== (context.cancellation !== undefined))
+    yield `the result is '${result}'`;
+  const cancel = order.messages.find(({ kind }) => kind === "cancel");
+  const seenTick = cancel && healthyTicks.find((tick) => tick >= cancel.tick);
+  if (seenTick === undefined) return;
+  const calls = requests.filter(({ isCompensation }) => !isCompensation);
+  for (const { step, attempt, tick } of calls.filter((call) => call.tick > seenTick)) {
+    if (
+      calls.some((call) => call.step === step && call.attempt === attempt && call.tick <= seenTick)
+    )
+      continue;
+    yield `attempt ${attempt} of ${step.name} began at tick ${tick}, after the cancellation at ${cancel?.tick}`;
+  }
+  const isLate = ({ type, tick }: Case["published"][number]) =>
+    type.endsWith(".completed") && tick > seenTick;
+  if (result !== "cancelled" && published.some(isLate))
+    yield `it continued, and the result is '${result}'`;
+}
+
+function* failuresAreVisible({ order, requests, log, context: { error } }: Case): Iterable<string> {
+  for (const { step, answer } of requests.filter(isReceived)) {
+    if (answer?.error === undefined || answer.isLate) continue;
+    const isLogged = log.some(
+      (line) =>
+        line.machineId === order.saga.name &&
+        stepNameOf(line.service ?? "") === step.name &&
+        line.error?.message === answer.error &&
+        line.tick <= answer.tick &&
+        line.tick > answer.tick - LOG_THROTTLE_TICKS,
+    );
+    if (!isLogged) yield `'${answer.error}' of ${step.name} is not in the log`;
+  }
+  if (error?.reason !== "error") return;
+  const last = requests.findLast(
+    ({ step, isCompensation }) => step.name === error.step && !isCompensation,
+  );
+  const message = last?.answer?.isLate === false ? last.answer.error : "did not answer";
+  if (message === undefined || !error.message.includes(message)) {
+    yield `${error.step} failed with '${error.message}' instead of '${message}'`;
+  }
+  if (last && last.attempt < last.step.attempts)
+    yield `${error.step} failed after attempt ${last.attempt}`;
+}

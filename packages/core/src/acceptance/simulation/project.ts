@@ -1,0 +1,80 @@
+import type { Service } from "../../charts/logic.ts";
+import { defineProject, type Project } from "../../projects/define-project.ts";
+import type { MachineDefinition } from "../../projects/project.ts";
+import { RetryPolicy } from "../../sagas/retry-policy.ts";
+import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { type Saga, type Step, TICK_MS } from "./scenario.ts";
+
+export const PROJECT = "shop";
+
+export interface Release {
+  readonly version: number;
+  /** Without it, instances of earlier versions are held. */
+  readonly listsPrevious: boolean;
+}
+
+type ServiceOf = (step: Step, isCompensation: boolean) => Service;
+
+export function buildProject(
+  sagas: readonly Saga[],
+  release: Release,
+  serviceOf: ServiceOf,
+): Project {
+  const machines = sagas.map((saga) => ({
+    ...buildMachine(saga, release.version, serviceOf),
+    previous: Array.from({ length: release.listsPrevious ? release.version : 0 }, (_, version) =>
+      buildMachine(saga, version, serviceOf),
+    ),
+  }));
+  return defineProject({ name: PROJECT, machines });
+}
+
+/** The step behind the name of a service, or behind the event type of a dead letter of its call. */
+export function stepNameOf(service: string): string {
+  return service.replace(/^invoke\.|compensate_|_v\d+$/g, "");
+}
+
+/** Each version renames the service of the last call, so that no version can run on the code of another. */
+function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): MachineDefinition {
+  const builder = sagaBuilder(saga.name, { version: `${version}.0.0` });
+  const renamed = saga.stages.findLast(({ kind }) => kind !== "wait")?.steps[0];
+  const services: Record<string, Service> = {};
+  const named = (name: string, service: Service): string => {
+    services[name] = service;
+    return name;
+  };
+  const compensationOf = (step: Step) =>
+    step.compensation === "none"
+      ? {}
+      : {
+          compensate: named(`compensate_${step.name}`, serviceOf(step, true)),
+          compensateRetry: retryOf(step.compensationAttempts),
+        };
+  const callOf = (step: Step) => ({
+    invoke: named(
+      step === renamed ? `${step.name}_v${version}` : step.name,
+      serviceOf(step, false),
+    ),
+    timeoutMs: step.timeoutMs,
+    retry: retryOf(step.attempts),
+    keyPerAttempt: step.keyPerAttempt,
+    ...compensationOf(step),
+    compensateOnFailure: (step.compensation === "alsoOnFailure") as false,
+  });
+  for (const { kind, name, steps } of saga.stages) {
+    const [first] = steps;
+    if (kind === "step") builder.step(name, callOf(first));
+    else if (kind === "parallel") {
+      builder.parallel(name, Object.fromEntries(steps.map((step) => [step.name, callOf(step)])));
+    } else {
+      const events = { event: `${name}_paid`, rejectEvent: `${name}_declined` };
+      builder.waitFor(name, { ...events, timeoutMs: first.timeoutMs, ...compensationOf(first) });
+    }
+  }
+  return builder.machine({ services });
+}
+
+function retryOf(maxAttempts: number): RetryPolicy | undefined {
+  if (maxAttempts === 1) return undefined;
+  return new RetryPolicy({ maxAttempts, baseMs: 0.7 * TICK_MS, jitter: "none" });
+}

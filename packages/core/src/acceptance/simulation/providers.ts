@@ -1,0 +1,172 @@
+import type { ServiceCall } from "../../charts/logic.ts";
+import type { Timers } from "../../kernel/clock.ts";
+import {
+  createDice,
+  DELAY_TICKS_MAX,
+  type Order,
+  type Provider,
+  type Step,
+  TICK_MS,
+} from "./scenario.ts";
+
+/** Whether a request takes effect, and what its caller gets. */
+export const BEHAVIOURS = {
+  succeeds: { takesEffect: true, answer: "result" },
+  returnsUnstorable: { takesEffect: true, answer: "cycle" },
+  losesAnswer: { takesEffect: true, answer: "error", code: "ECONNRESET" },
+  hangsAfterEffect: { takesEffect: true, answer: "none" },
+  hangs: { takesEffect: false, answer: "none" },
+  fails: { takesEffect: false, answer: "error", code: "DECLINED" },
+  throwsObject: { takesEffect: false, answer: "object", code: "E42" },
+} as const;
+
+type Behaviour = keyof typeof BEHAVIOURS;
+
+const FAULTS = (Object.keys(BEHAVIOURS) as Behaviour[]).filter((name) => name !== "succeeds");
+
+/** A worker, as the providers know it. */
+export interface Caller {
+  /** The tick in which it crashed or stopped. */
+  endTick?: number;
+}
+
+export interface Request {
+  readonly order: Order;
+  readonly step: Step;
+  readonly isCompensation: boolean;
+  readonly key: string;
+  readonly attempt: number;
+  readonly tick: number;
+  readonly caller: Caller;
+  readonly behaviour: Behaviour;
+  readonly timing: "prompt" | "lateAnswer" | "lateEffect";
+  /** Absent if no answer reached the caller. `isLate`: the call's signal was aborted by then. */
+  answer?: { readonly tick: number; readonly error?: string; readonly isLate: boolean };
+}
+
+/** A charge, reservation, shipment or incoming payment. */
+export interface Entry {
+  /** The request's idempotency key, or the id of the payment's event. */
+  readonly id: string;
+  readonly order: Order;
+  readonly step: Step;
+  readonly request?: Request;
+  /** A compensation had looked for it before it existed. */
+  readonly followsCompensation: boolean;
+  isUndone: boolean;
+}
+
+/** A bank, a warehouse and a courier. Each applies an idempotency key once. */
+export interface Providers {
+  call(
+    caller: Caller,
+    order: Order,
+    step: Step,
+    isCompensation: boolean,
+    call: ServiceCall,
+  ): Promise<unknown>;
+  receivePayment(order: Order, step: Step, id: string): void;
+  /** From now on every request succeeds promptly. */
+  recover(): void;
+  readonly requests: readonly Request[];
+  /** A copy of all ledgers. */
+  entries(): readonly Entry[];
+}
+
+export function createProviders(seed: number, timers: Timers, tickNow: () => number): Providers {
+  const ledgers: Record<Provider, Map<string, Entry>> = {
+    bank: new Map(),
+    warehouse: new Map(),
+    courier: new Map(),
+  };
+  const compensationKeys = new Set<string>();
+  const compensatedIds = new Set<string>();
+  const requests: Request[] = [];
+  let hasRecovered = false;
+
+  const book = (order: Order, step: Step, id: string, request?: Request): void => {
+    const ledger = ledgers[step.provider];
+    const followsCompensation = compensatedIds.has(id);
+    if (!ledger.has(id))
+      ledger.set(id, { id, order, step, request, followsCompensation, isUndone: false });
+  };
+
+  const undo = (step: Step, { idempotencyKey, stepIdempotencyKey = "", context }: ServiceCall) => {
+    if (compensationKeys.has(idempotencyKey)) return;
+    compensationKeys.add(idempotencyKey);
+    const results = context.results as Record<string, { id: string } | null>;
+    const id = results[step.name]?.id ?? stepIdempotencyKey;
+    compensatedIds.add(id);
+    const entry = ledgers[step.provider].get(id);
+    if (entry !== undefined) entry.isUndone = true;
+  };
+
+  /** Independent of the order in which different steps are called. Half of the faults persist for three requests. */
+  const drawBehaviour = (order: Order, step: Step, isCompensation: boolean) => {
+    const seeds = [seed, order.subject, step.name, isCompensation];
+    const earlier = requests.filter(
+      (one) => one.order === order && one.step === step && one.isCompensation === isCompensation,
+    ).length;
+    const dice = createDice(
+      ...seeds,
+      createDice(...seeds).chance(0.5) ? Math.floor(earlier / 3) : earlier,
+    );
+    const isFaulty = !hasRecovered && dice.chance(order.faultRate);
+    const isSlow = !hasRecovered && order.isSlow && !isCompensation;
+    const drawn = isFaulty ? dice.pick(["prompt", "prompt", "lateAnswer", "lateEffect"]) : "prompt";
+    const timing = isSlow ? "lateEffect" : drawn;
+    const fails = isFaulty && (drawn === "prompt" || dice.chance(0.5));
+    const behaviour = fails ? dice.pick(FAULTS) : "succeeds";
+    const delayTicks = timing === "prompt" ? 0 : dice.int(isSlow ? 4 : 1, DELAY_TICKS_MAX);
+    return { behaviour, timing, delayTicks, obeysSignal: dice.chance(0.25) } as const;
+  };
+
+  const after = (ticks: number, run: () => void) =>
+    ticks === 0 ? run() : void timers.after(ticks * TICK_MS, run);
+
+  return {
+    call: (caller, order, step, isCompensation, call) =>
+      new Promise((resolve, reject) => {
+        if (caller.endTick !== undefined) return;
+        const { idempotencyKey: key, attempt, signal } = call;
+        const { behaviour, timing, delayTicks, obeysSignal } = drawBehaviour(
+          order,
+          step,
+          isCompensation,
+        );
+        const request: Request = {
+          ...{ order, step, isCompensation, key, attempt, caller, behaviour, timing },
+          tick: tickNow(),
+        };
+        requests.push(request);
+        const does = BEHAVIOURS[behaviour];
+        // Aborting a request does not keep the provider from applying it.
+        if (obeysSignal) signal.addEventListener("abort", () => reject(signal.reason));
+        after(timing === "lateEffect" ? delayTicks : 0, () => {
+          if (!does.takesEffect) return;
+          if (isCompensation) undo(step, call);
+          else book(order, step, key, request);
+        });
+        after(delayTicks, () => {
+          const hasLeft = caller.endTick !== undefined || (obeysSignal && signal.aborted);
+          if (does.answer === "none" || hasLeft) return;
+          const error =
+            "code" in does
+              ? { code: does.code, message: `${step.provider} ${behaviour}` }
+              : undefined;
+          request.answer = { tick: tickNow(), error: error?.message, isLate: signal.aborted };
+          const result: Record<string, unknown> = { id: key };
+          if (does.answer === "cycle") result.self = result;
+          if (error === undefined) resolve(result);
+          else reject(does.answer === "object" ? error : Object.assign(new Error(), error));
+        });
+      }),
+    receivePayment: book,
+    recover() {
+      hasRecovered = true;
+    },
+    requests,
+    entries: () =>
+      Object.values(ledgers).flatMap((ledger) => [...ledger.values()].map((one) => ({ ...one }))),
+  };
+}

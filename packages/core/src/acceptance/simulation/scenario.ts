@@ -1,0 +1,191 @@
+import { seededDraw } from "../../sagas/seeded-draw.ts";
+import type { Death } from "../mortal-engine.ts";
+
+/** Everything happens on a tick. Deadlines fall halfway between two, so nothing ties with one. */
+export const TICK_MS = 10_000;
+/** No delay of a provider and no timeout is longer. */
+export const DELAY_TICKS_MAX = 7;
+const START_TICK_MAX = 70;
+const SAGAS = 8;
+const ORDERS = 200;
+const COMPENSATIONS = [
+  "afterSuccess",
+  "alsoOnFailure",
+  "afterSuccess",
+  "alsoOnFailure",
+  "afterSuccess",
+  "none",
+  "afterSuccess",
+];
+
+export type Provider = "bank" | "warehouse" | "courier";
+
+/** A call of a provider, or the wait for a payment. */
+export interface Step {
+  readonly name: string;
+  readonly provider: Provider;
+  readonly timeoutMs: number | undefined;
+  readonly attempts: number;
+  readonly keyPerAttempt: boolean;
+  readonly compensation: "none" | "afterSuccess" | "alsoOnFailure";
+  readonly compensationAttempts: number;
+}
+
+export interface Stage {
+  readonly name: string;
+  readonly kind: "step" | "parallel" | "wait";
+  readonly steps: readonly [Step, ...Step[]];
+}
+
+export interface Saga {
+  readonly name: string;
+  readonly stages: readonly Stage[];
+}
+
+/** What a customer sends. A redelivery repeats the id. */
+export type Message = { readonly tick: number; readonly id: string } & (
+  | { readonly kind: "paid" | "declined"; readonly wait: string }
+  | { readonly kind: "cancel"; readonly wait?: undefined }
+);
+
+export interface Order {
+  readonly subject: string;
+  readonly saga: Saga;
+  readonly startTick: number;
+  /** The share of its requests that a provider does not answer promptly and successfully. */
+  readonly faultRate: number;
+  /** Every request of a step takes effect late, so that compensations overtake them. */
+  readonly isSlow: boolean;
+  /** An operator acts on its dead letters at once, while requests may still be in flight. */
+  readonly isWatched: boolean;
+  /** In the order of sending. */
+  readonly messages: readonly Message[];
+}
+
+/** Ends the worker. After a `deploy` or `hold`, the next one runs a new version; a `hold` lacks the code of the earlier ones. */
+export interface Outage {
+  readonly kind: "crash" | "stop" | "deploy" | "hold";
+  readonly tick: number;
+  readonly restartTick: number;
+  /** Of a crash. If the worker makes fewer calls in that tick, it dies after them. */
+  readonly death: Death;
+}
+
+export interface Scenario {
+  readonly seed: number;
+  readonly sagas: readonly Saga[];
+  readonly orders: readonly Order[];
+  readonly outages: readonly Outage[];
+  /** Nothing above happens later. */
+  readonly lastTick: number;
+}
+
+export interface Dice {
+  /** Both bounds are included. */
+  int(min: number, max: number): number;
+  chance(probability: number): boolean;
+  pick<const Item>(items: readonly Item[]): Item;
+}
+
+/** Random choices that follow from their seeds alone. */
+export function createDice(...seeds: readonly unknown[]): Dice {
+  let throws = 0;
+  const next = () => seededDraw(++throws, ...seeds);
+  const int = (min: number, max: number) => min + Math.floor(next() * (max - min + 1));
+  return {
+    int,
+    chance: (probability) => next() < probability,
+    pick: (items) => items[int(0, items.length - 1)] as never,
+  };
+}
+
+export function buildScenario(seed: number): Scenario {
+  const dice = createDice(seed);
+  const sagas = times(SAGAS, (at) => buildSaga(dice, at));
+  const orders = times(ORDERS, (at) => buildOrder(dice, `o-${at}`, dice.pick(sagas)));
+  const outages = buildOutages(dice);
+  const lastTick = Math.max(
+    START_TICK_MAX,
+    ...outages.map(({ restartTick }) => restartTick),
+    ...orders.flatMap(({ messages }) => messages.map(({ tick }) => tick)),
+  );
+  return { seed, sagas, orders, outages, lastTick };
+}
+
+/** Compensations and attempts take turns, because a few random sagas could all lack one of them. */
+function buildSaga(dice: Dice, index: number): Saga {
+  let turn = index - 1;
+  const stages = times(dice.int(2, 4), (at): Stage => {
+    const kind = dice.pick(at === 0 ? ["step", "parallel"] : ["step", "parallel", "wait", "wait"]);
+    const step = (provider: Provider, stepName = `${provider}${at}`): Step => ({
+      name: stepName,
+      provider,
+      timeoutMs: dice.chance(0.75)
+        ? (dice.int(1, kind === "wait" ? 4 : 2) + 0.5) * TICK_MS
+        : undefined,
+      compensation: COMPENSATIONS[++turn % COMPENSATIONS.length] as Step["compensation"],
+      attempts: turn % 5 >= 3 ? dice.int(2, 3) : 1,
+      keyPerAttempt: dice.chance(0.25),
+      compensationAttempts: dice.int(1, 2),
+    });
+    if (kind === "parallel") {
+      return {
+        kind,
+        name: `both${at}`,
+        steps: [step("bank"), step(dice.pick(["warehouse", "courier"]))],
+      };
+    }
+    const only =
+      kind === "wait"
+        ? step("bank", `payment${at}`)
+        : step(dice.pick(["bank", "warehouse", "courier"]));
+    return { kind, name: only.name, steps: [only] };
+  });
+  return { name: `saga${index}`, stages };
+}
+
+function buildOrder(dice: Dice, subject: string, saga: Saga): Order {
+  const startTick = dice.int(0, START_TICK_MAX);
+  const messages: Message[] = [];
+  const header = () => ({ id: `${subject}-m${messages.length}`, tick: startTick + dice.int(0, 8) });
+  for (const { name: wait, steps } of saga.stages.filter(({ kind }) => kind === "wait")) {
+    const count = dice.pick([steps[0].timeoutMs === undefined ? 1 : 0, 1, 1, 1, 2]);
+    times(count, () =>
+      messages.push({ ...header(), wait, kind: dice.chance(0.85) ? "paid" : "declined" }),
+    );
+  }
+  if (dice.chance(0.25)) messages.push({ ...header(), kind: "cancel" });
+  const redelivered = messages
+    .filter(() => dice.chance(0.2))
+    .map((message) => ({ ...message, tick: message.tick + dice.int(0, 4) }));
+  return {
+    ...{ subject, saga, startTick, faultRate: dice.pick([0, 0.3, 0.5, 0.7]) },
+    isSlow: dice.chance(0.2),
+    isWatched: dice.chance(0.4),
+    messages: [...messages, ...redelivered].sort((first, second) => first.tick - second.tick),
+  };
+}
+
+/** The deploy ends the hold. In each of two crash loops, further workers die while they take over. */
+function buildOutages(dice: Dice): readonly Outage[] {
+  const kinds: Outage["kind"][] = ["hold", "deploy"];
+  for (const kind of ["crash", "crash", "stop"] as const)
+    kinds.splice(dice.int(0, kinds.length), 0, kind);
+  let restartTick = 0;
+  return kinds.flatMap((kind) =>
+    times(kind === "crash" ? 3 : 1, (at) => {
+      const tick = restartTick + (at === 0 ? dice.pick([2, 10, 15, 20]) : 0);
+      restartTick = tick + (at === 0 ? dice.int(1, 5) : 2);
+      return {
+        kind,
+        tick,
+        restartTick,
+        death: { atCall: dice.int(1, 30), isCarriedOut: dice.chance(0.5) },
+      };
+    }),
+  );
+}
+
+function times<Item>(count: number, make: (at: number) => Item): Item[] {
+  return Array.from({ length: count }, (_, at) => make(at));
+}

@@ -1,0 +1,45 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { sized } from "../../testing/fixtures/soak.ts";
+import { findViolations, listSituations } from "./oracle.ts";
+import { BEHAVIOURS } from "./providers.ts";
+import { buildScenario } from "./scenario.ts";
+import { type Backend, simulate } from "./simulate.ts";
+
+/** Each must occur, or the rules could hold for lack of cases. */
+const SITUATIONS = [
+  ...[...Object.keys(BEHAVIOURS), "lateAnswer", "lateEffect"].flatMap((fault) => [
+    `step ${fault}`,
+    `compensation ${fault}`,
+  ]),
+  ...["crash", "stop", "deploy", "hold"],
+  ...["completed", "failed", "cancelled", "stuck", "uneventful order", "compensated again"],
+  ...["unknown_outcome", "unstorable_result", "dead_letter_state", "unused_event", "instance_done"],
+  ...[
+    "early event",
+    "timely event",
+    "late event",
+    "timely event in an outage",
+    "late event in an outage",
+  ],
+];
+
+/** Random sagas against providers that keep their own ledgers. Call it inside a `describe` named after the stores. */
+export function simulationContract(scenarios: number, openBackend: () => Promise<Backend>): void {
+  it(
+    "what the product reports matches the ledgers of the bank, warehouse and courier",
+    async () => {
+      const occurred = new Set<string>();
+      await fc.assert(
+        fc.asyncProperty(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
+          const run = await simulate(buildScenario(seed), await openBackend());
+          expect(findViolations(run)).toEqual([]);
+          for (const situation of listSituations(run)) occurred.add(situation);
+        }),
+        { numRuns: scenarios },
+      );
+      expect(SITUATIONS.filter((situation) => !occurred.has(situation))).toEqual([]);
+    },
+    sized(300_000, 3_600_000),
+  );
+}

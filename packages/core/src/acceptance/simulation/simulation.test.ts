@@ -1,0 +1,37 @@
+import { describe } from "vitest";
+import { memoryInspection } from "../../stores/memory/inspection/memory-inspection.ts";
+import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
+import { memoryEngineStores } from "../../stores/memory/memory-engine-stores.ts";
+import { requestCommand } from "../../stores/memory/operations/request-command.ts";
+import { registerProject } from "../../stores/memory/projects/register-project.ts";
+import { sized } from "../../testing/fixtures/soak.ts";
+import { manualClock } from "../../testing/kit/manual-clock.ts";
+import { createMemoryClient } from "../../testing/kit/memory-client.ts";
+import { PROJECT } from "./project.ts";
+import { simulationContract } from "./simulation.contract.ts";
+
+describe("random sagas in memory", () => {
+  simulationContract(sized(1, 100), async () => {
+    const clock = manualClock();
+    const database = createMemoryDatabase({ clock });
+    const reader = { project: PROJECT, workerId: "client", leaseMs: 0, effectLeaseMs: 0 };
+    return {
+      clock,
+      client: createMemoryClient({
+        ...{ database, clock, lanes: memoryEngineStores(database, reader).lanes },
+        ...{
+          advance: async () => undefined,
+          hasCallbacks: () => false,
+          heldBecause: () => undefined,
+        },
+      }),
+      openLetters: async () =>
+        database.letters.rows().filter(({ resolvedAtMs }) => resolvedAtMs === undefined),
+      events: memoryInspection(database).events,
+      advance: async (ms) => clock.advance(ms),
+      register: async (project) => registerProject(database, project),
+      storesOf: (worker) => memoryEngineStores(database, worker),
+      request: async (command) => requestCommand(database, command),
+    };
+  });
+});
