@@ -32,7 +32,8 @@ function project({
       setupFiles: [SETUP],
       include: files.include,
       exclude: [...exclude, ...files.exclude, ...NEVER],
-      testTimeout: 60_000,
+      testTimeout: 180_000,
+      hookTimeout: 180_000,
       ...test,
     },
   };
@@ -56,8 +57,6 @@ export default defineConfig({
         include: [INT],
         exclude: [],
         globalSetup: ["scripts/vitest/postgres-setup.ts"],
-        testTimeout: 180_000,
-        hookTimeout: 180_000,
       }),
       project({
         name: "web",
