@@ -83,3 +83,22 @@ describe("a worker told how long it may take to stop", () => {
     expect(call?.status).toBe(status);
   });
 });
+
+describe("a worker with a short SAGASCOPE_LEASE_MS", () => {
+  it("takes short leases, and loses its work to another worker when it freezes", async () => {
+    const settings = { SAGASCOPE_LEASE_MS: "2000" };
+    scene.services.onCall = () => new Promise(() => undefined);
+    const frozen = await scene.startWorker(settings);
+    await scene.send("xsm.fulfil.START", "order-1-shippable");
+    await eventually("the call", async () => scene.services.calls.length > 0);
+    process.kill(frozen.pid, "SIGSTOP");
+    const leasedBeyond = (table: string, seconds: number) =>
+      count(`sagascope.${table} WHERE leased_until > clock_timestamp() + interval '${seconds} s'`);
+    expect([await leasedBeyond("lane_shard", 2), await leasedBeyond("effect", 3)]).toEqual([0, 0]);
+
+    scene.services.onCall = () => undefined;
+    await scene.startWorker(settings);
+    await scene.drained();
+    expect(await count("sagascope.instance WHERE phase = 'completed'")).toBe(1);
+  });
+});
