@@ -10,7 +10,7 @@ beforeAll(async () => {
   process.env.DATABASE_URL = "postgresql://nobody@127.0.0.1:1/none"; // nothing listens there
   process.env.BETTER_AUTH_SECRET = "a secret of a test that is long enough";
   ({ serveTRPC } = await import("./serve-trpc.ts"));
-}, 120_000); // the whole console is read
+});
 
 const URL_OF = "http://localhost:3000/api/trpc";
 
