@@ -13,7 +13,9 @@ export function useDiagnosis(subject: string, machineId?: string) {
   const trpc = useTRPC();
   return useLiveQuery(
     trpc.subjects.diagnosis.queryOptions({ subject }),
-    machineId === undefined ? SUBJECT_CHANGES : { instances: [`${machineId}/${subject}`] },
+    machineId === undefined
+      ? SUBJECT_CHANGES
+      : { instances: [`${machineId}/${subject}`], deadLetters: true },
     SUBJECT_PACE,
   );
 }

@@ -86,6 +86,6 @@ function chooseCall(
 
 function callFinding(call: OpenCall | undefined, why: string): Finding {
   if (call === undefined) return finding("Service call", "refusal", why);
-  const state = call.status === "dead" ? "gave up" : "is open";
+  const state = call.status === "dead" ? "is dead-lettered" : "is open";
   return finding("Service call", "fine", `'${call.src}' ${state}`);
 }

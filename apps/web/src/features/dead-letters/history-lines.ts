@@ -44,10 +44,11 @@ export function historyLines(
 }
 
 function originalWords(letter: {
+  readonly reason?: string;
   readonly source: string;
   readonly sealKeyId: string | null;
 }): string {
-  if (letter.source === "state") return "";
+  if (letter.source === "state" || letter.reason === "unknown_outcome") return "";
   return letter.sealKeyId
     ? ` The original is sealed with key ${letter.sealKeyId}.`
     : " The original was not kept.";

@@ -7,7 +7,7 @@ export interface ChartFacts {
   readonly graph: ChartGraph;
   readonly activeStates: readonly string[];
   readonly reachability: Reachability;
-  readonly status: "active" | "done";
+  readonly status: "active" | "done" | "stopped";
   readonly history: Moment["steps"];
   readonly earlier: Moment["earlier"];
   readonly timers: readonly {
@@ -41,7 +41,7 @@ export function buildFacts(moment: Moment, now: Date): ChartFacts {
     graph,
     activeStates: states,
     reachability,
-    status: isLive && instance.status !== "active" ? "done" : "active",
+    status: isLive ? statusOf(instance) : "active",
     history: steps.filter((each) => each.revision <= revision),
     earlier: moment.earlier,
     timers: isLive
@@ -52,6 +52,11 @@ export function buildFacts(moment: Moment, now: Date): ChartFacts {
     hasUnknownOutcome: instance.phaseDetail === "outcomeUnknown",
     now,
   };
+}
+
+function statusOf({ status, phaseDetail }: Moment["instance"]): ChartFacts["status"] {
+  if (phaseDetail === "terminated") return "stopped";
+  return status === "active" ? "active" : "done";
 }
 
 /** Those of which it is known when they were due. */

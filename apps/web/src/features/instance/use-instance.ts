@@ -14,7 +14,11 @@ const IMMUTABLE = Number.POSITIVE_INFINITY;
 export function useInstance(key: InstanceKey) {
   const trpc = useTRPC();
   const watched = { instances: [`${key.machineId}/${key.subject}`] };
-  const instance = useLiveQuery(trpc.instances.get.queryOptions(key), watched);
+  // A dead letter of an unknown outcome opens and closes without a step.
+  const instance = useLiveQuery(trpc.instances.get.queryOptions(key), {
+    ...watched,
+    deadLetters: true,
+  });
   const history = useLiveQuery(trpc.instances.history.queryOptions(key), watched);
   return { instance, history };
 }

@@ -51,6 +51,8 @@ export interface ShownError {
   readonly name: string;
   readonly message: string;
   readonly code?: string;
+  /** Its `cause` chain, outermost first. */
+  readonly causes?: readonly ShownError[];
   readonly at: Date | undefined;
   readonly attempt: number;
 }
@@ -64,6 +66,7 @@ export function shownErrors(errors: unknown, redactor: Redactor, context?: unkno
     ...(typeof error.code === "string"
       ? { code: redactor.redactErrorText(error.code, context) }
       : {}),
+    ...(error.causes === undefined ? {} : { causes: shownErrors(error.causes, redactor, context) }),
     at: typeof error.at === "string" ? new Date(error.at) : undefined,
     attempt: Number(error.attempt ?? 0),
   }));

@@ -133,6 +133,12 @@ describe("marksOf a saga that compensates", () => {
     ).toMatchObject({ failed: "failed" });
   });
 
+  it("does not show the state of a terminated instance as active", () => {
+    expect(
+      marksIn(saga, facts({ status: "stopped" })).states["compensating.reserve"],
+    ).toMatchObject({ mark: "visited", fact: { text: "terminated" } });
+  });
+
   it("draws no arrow to the next step when a cancellation led elsewhere", () => {
     const [from, event] = ["steps.reserve", "done.invoke.reserve"];
     const next = chartGraph(saga).transitions.find((one) => one.event === event)?.id ?? "";

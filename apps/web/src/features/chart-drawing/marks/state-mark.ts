@@ -73,6 +73,7 @@ function activeName(view: InstanceView, path: string): StateName {
   const state = view.index.state(path);
   if (state?.kind === "final") return finalName(view, path);
   const leaf = view.index.childrenOf(path).length === 0;
+  if (view.facts.status === "stopped") return "visited";
   if (leaf && isStuck(view, path)) return "stuck";
   if (leaf && isOverdue(view, path)) return "overdue";
   if (view.isCompensation(path)) return "compensating";
@@ -123,6 +124,8 @@ function timerOf(view: InstanceView, path: string): TimerMark | undefined {
 function factOf(view: InstanceView, path: string, mark: StateName): Fact | undefined {
   const effect = view.facts.effects?.findLast((one) => one.state === path);
   const lastAt = view.steps.visits.get(path)?.lastAt;
+  if (view.facts.status === "stopped" && view.facts.activeStates.includes(path))
+    return { kind: "text", text: "terminated", tone: "amber" };
   if (view.active.has(path)) return activeFact(effect, mark, lastAt);
   const exit = view.steps.lastExit.get(path);
   if (mark === "failed") {

@@ -58,7 +58,9 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
             <p className="text-12 text-ink-3">
               {source === "state"
                 ? "The chart entered a dead-letter state, so there is no envelope."
-                : "No envelope could be read."}
+                : letter.reason === "unknown_outcome"
+                  ? "It reports a saga step, so there is no envelope."
+                  : "No envelope could be read."}
             </p>
           ) : (
             <JsonView value={envelope} widthMax={44} />

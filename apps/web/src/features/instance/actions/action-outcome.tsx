@@ -20,16 +20,19 @@ export function ActionOutcome(props: {
   const { moment, report, renderPreview } = props;
   const other = useOtherVersion(moment, report);
   const preview = useMemo(() => buildPreview(moment, report, other), [moment, report, other]);
+  // They say what is and is not compensated, which must be visible without scrolling.
+  const isChecksFirst = report.kind === "compensate";
   return (
     <>
       <VerdictBanner verdict={verdictOf(report)} className="px-4" />
+      {isChecksFirst && <Checks report={report} />}
       {preview && report.dryRun && (
         <div className="flex h-52 flex-none flex-col border-b border-line">
           {renderPreview(preview)}
         </div>
       )}
       <Facts report={report} />
-      <Checks report={report} />
+      {!isChecksFirst && <Checks report={report} />}
     </>
   );
 }
@@ -99,7 +102,10 @@ function Checks({ report }: { readonly report: ActionReport }) {
   const lines = checksOf(report);
   if (lines.length === 0) return null;
   return (
-    <ul aria-label="Checks" className="px-4 py-2 text-12 wrap-anywhere">
+    <ul
+      aria-label="Checks"
+      className="border-line px-4 py-2 text-12 wrap-anywhere not-last:border-b"
+    >
       {lines.map((line) => (
         <CheckItem key={line.text} line={line} className="py-px" />
       ))}

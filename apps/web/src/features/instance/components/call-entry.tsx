@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { cx } from "@/lib/cx.ts";
+import { errorText } from "@/lib/error-text.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { KeyValues } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
@@ -51,8 +52,9 @@ export function CallEntry({ entry }: { readonly entry: CallOf }) {
   );
 }
 
-function CallDetail({ entry: { call, at } }: { readonly entry: CallOf }) {
+function CallDetail({ entry: { call, at, attempt } }: { readonly entry: CallOf }) {
   const { late } = call;
+  const causes = call.errors.find((error) => error.attempt === attempt)?.causes ?? [];
   const whole = (content: React.ReactNode) => <span className="whitespace-normal">{content}</span>;
   return (
     <KeyValues
@@ -61,6 +63,9 @@ function CallDetail({ entry: { call, at } }: { readonly entry: CallOf }) {
         ["at", <Time key="at" at={at} show="ms" />],
         ["started by", `step ${call.revision}, as ${call.ref}`],
         ["attempts", call.attempts],
+        ...(causes.length > 0
+          ? [["caused by", whole(causes.map(errorText).join("; "))] as const]
+          : []),
         [
           "idempotency key",
           <span key="key" className="mono wrap-anywhere whitespace-normal">

@@ -11,7 +11,7 @@ export function PositionsCard({ instances }: Pick<SubjectDiagnosis, "instances">
     <Card label="Machines" className="overflow-hidden">
       <CardHeader title="Machines" sub="current state in each" />
       <ul>
-        {instances.map(({ machineId, subject, version, states, updatedAt, diagnosis }) => (
+        {instances.map(({ machineId, subject, version, status, states, updatedAt, diagnosis }) => (
           <li key={machineId} className="border-line not-last:border-b">
             <Link
               href={paths.instance(machineId, subject)}
@@ -28,7 +28,7 @@ export function PositionsCard({ instances }: Pick<SubjectDiagnosis, "instances">
                   last step <Time at={updatedAt} show="age" />
                 </span>
               </span>
-              {diagnosis.status !== "finished" && (
+              {(diagnosis.status !== "finished" || status === "cancelled") && (
                 <span className="mt-1 block text-12 text-ink-2">{diagnosis.summary}</span>
               )}
             </Link>

@@ -19,7 +19,11 @@ const slowAnswer = new Promise<void>((resolve) => {
 const order = sagaBuilder<string, { type: "PAID" }>("order")
   .step("charge", {
     invoke: async ({ context: { input } }) => {
-      if (input === "reset") throw Object.assign(new Error("hang up"), { code: "ECONNRESET" });
+      if (input === "reset")
+        throw Object.assign(new Error("hang up"), {
+          code: "ECONNRESET",
+          cause: { code: 104, message: "peer left" },
+        });
       if (input === "slow") await slowAnswer;
     },
     compensate: async () => {},
@@ -105,7 +109,10 @@ it("shows a saga as compensated only once its unknown outcome is, with each atte
   ]);
   const { calls, letters } = await api().instances.get(keyOf("reset"));
   expect(calls).toMatchObject(
-    [1, 2].map((attempt) => ({ attempts: attempt, errors: [{ attempt, code: "ECONNRESET" }] })),
+    [1, 2].map((attempt) => ({
+      attempts: attempt,
+      errors: [{ attempt, code: "ECONNRESET", causes: [{ code: "104" }] }],
+    })),
   );
 
   await api().deadLetters.replay({ id: letters[0]?.id ?? "", reason: "the card was charged" });
