@@ -7,7 +7,6 @@ export const TICK_MS = 10_000;
 export const DELAY_TICKS_MAX = 7;
 const START_TICK_MAX = 70;
 const SAGAS = 8;
-const ORDERS = 200;
 const COMPENSATIONS = [
   "afterSuccess",
   "alsoOnFailure",
@@ -99,10 +98,10 @@ export function createDice(...seeds: readonly unknown[]): Dice {
   };
 }
 
-export function buildScenario(seed: number): Scenario {
+export function buildScenario(seed: number, orderCount: number): Scenario {
   const dice = createDice(seed);
   const sagas = times(SAGAS, (at) => buildSaga(dice, at));
-  const orders = times(ORDERS, (at) => buildOrder(dice, `o-${at}`, dice.pick(sagas)));
+  const orders = times(orderCount, (at) => buildOrder(dice, `o-${at}`, dice.pick(sagas)));
   const outages = buildOutages(dice);
   const lastTick = Math.max(
     START_TICK_MAX,

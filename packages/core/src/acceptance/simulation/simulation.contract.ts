@@ -25,14 +25,17 @@ const SITUATIONS = [
 ];
 
 /** Random sagas against providers that keep their own ledgers. Call it inside a `describe` named after the stores. */
-export function simulationContract(scenarios: number, openBackend: () => Promise<Backend>): void {
+export function simulationContract(
+  { scenarios, orders }: { readonly scenarios: number; readonly orders: number },
+  openBackend: () => Promise<Backend>,
+): void {
   it(
     "what the product reports matches the ledgers of the bank, warehouse and courier",
     async () => {
       const occurred = new Set<string>();
       await fc.assert(
         fc.asyncProperty(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
-          const run = await simulate(buildScenario(seed), await openBackend());
+          const run = await simulate(buildScenario(seed, orders), await openBackend());
           expect(findViolations(run)).toEqual([]);
           for (const situation of listSituations(run)) occurred.add(situation);
         }),

@@ -23,7 +23,7 @@ describe("random sagas on PostgreSQL", () => {
   let close: (() => Promise<void>) | undefined;
   afterEach(() => close?.());
 
-  simulationContract(sized(1, 20), async () => {
+  simulationContract({ scenarios: sized(1, 10), orders: sized(110, 200) }, async () => {
     await close?.();
     const { url, pool, drop } = await createTestDatabase();
     const pools = openEnginePools(url, () => undefined);
