@@ -57,7 +57,7 @@ async function endedOf(name: string): Promise<number> {
 }
 
 /** How often a call was tried tells of the kills, and that a kill met one that was tried alone; nothing else may. */
-const withoutTries = ({ calls, ...story }: SubjectStory) => ({
+const withoutTries = ({ calls, letters: _letters, ...story }: SubjectStory) => ({
   ...story,
   calls: calls.map(({ attempts: _attempts, errors, ...call }) => ({
     ...call,
@@ -108,6 +108,9 @@ const DONE = `
          (SELECT count(*) FROM sagascope.effect)::int AS calls,
          (SELECT count(*) FROM sagascope.dead_letter)::int AS dead_lettered`;
 
+const INTERRUPTED_FAILURES = `
+  SELECT subject, 'unknown_outcome' AS reason FROM sagascope.effect WHERE deaths > 0 AND status <> 'done'`;
+
 describe("workers that are killed at random moments, each replaced by another", () => {
   it(
     "leave what an undisturbed run leaves, and call each service at least once, under one key [SAG-25][SAG-30][TRB-26]",
@@ -123,7 +126,14 @@ describe("workers that are killed at random moments, each replaced by another", 
       await kills.done;
 
       expect(await countsOf("calm")).toMatchObject({ receipts: SAGAS, letters: 0 });
-      expect(await countsOf("killed")).toEqual(await countsOf("calm"));
+      // A step that fails after a crash interrupted it may have taken effect. Nothing else may become a dead letter.
+      const interrupted = await scene.rows(INTERRUPTED_FAILURES);
+      const letters = await scene.rows<{ subject: string; reason: string }>(
+        "SELECT subject, reason FROM sagascope.dead_letter",
+      );
+      expect(interrupted).toEqual(expect.arrayContaining(letters));
+      const calmCounts = (await countsOf("calm")) as object;
+      expect(await countsOf("killed")).toEqual({ ...calmCounts, letters: letters.length });
       const { counted, done } = await countedAndDone();
       expect(counted).toEqual([done, done]);
       const { pool } = scene.database;
