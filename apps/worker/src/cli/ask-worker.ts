@@ -105,5 +105,7 @@ export function throwUnlessDone(kind: string, report: CommandReport): void {
   const why = report.error === undefined ? "" : `: ${report.error.message}`;
   if (report.dryRun || CONTENT.has(report.outcome)) return;
   const reasons = report.refusals.length > 0 ? `: ${report.refusals.join("; ")}` : why;
-  throw new CommandFailedError(`the ${kind} ended as ${report.outcome}${reasons}`);
+  const hasLetter = reasons === "" && report.outcome === "dead_lettered" && "letterId" in report;
+  const next = hasLetter ? `; sagascope dlq show ${report.letterId} has the error` : "";
+  throw new CommandFailedError(`the ${kind} ended as ${report.outcome}${reasons}${next}`);
 }

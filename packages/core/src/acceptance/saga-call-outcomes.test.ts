@@ -79,6 +79,20 @@ describe("a result that cannot be stored", () => {
     expect(await bench.reported()).toEqual([expect.stringContaining(path)]);
   });
 
+  it("keeps the status of a fetch Response, and is a dead letter if that is not ok", async () => {
+    const returning = (status: number) => async () => new Response("{}", { status });
+    const created = await run(fakeBank(), { invoke: returning(201) });
+    expect(await created.client.result("order", "o-1")).toEqual({
+      charge: { ok: true, status: 201 },
+    });
+
+    const declined = await run(fakeBank(), { invoke: returning(402), retry });
+    await expect(declined.client.result("order", "o-1")).rejects.toMatchObject({ reason: "stuck" });
+    expect(await declined.reported()).toEqual([
+      expect.stringContaining("Response with status 402"),
+    ]);
+  });
+
   it("does not matter for a compensation or an onFailure action", async () => {
     const called: string[] = [];
     const post = (name: string) => async () => called.push(name) && response();
@@ -229,12 +243,21 @@ describe("a compensable step that the saga gives up on", () => {
     expect([bank.charges.size, (await bench.reported()).length]).toEqual([1, 1]);
   });
 
+  it("has its compensation attempted once per replay, as in the saga", async () => {
+    let attempts = 0;
+    const compensate = () => Promise.reject(new Error(`attempt ${++attempts}`));
+    const bench = await run(fakeBank("reset"), { compensate });
+    await bench.replay();
+    await bench.advance(MINUTE_MS);
+    expect(await bench.reported()).toEqual(["unknown_outcome: attempt 1"]);
+  });
+
   it("keeps its one dead letter open while the compensation fails", async () => {
     const bank = fakeBank("reset");
     let isDown = true;
     const compensate = (call: ServiceCall) =>
       isDown ? Promise.reject(new Error("bank is down")) : bank.refund(call);
-    const bench = await run(bank, { compensate });
+    const bench = await run(bank, { compensate, compensateRetry: retry });
     await bench.replay();
     expect(await bench.replay()).toMatchObject({
       refusals: [expect.stringContaining("another replay")],

@@ -145,6 +145,7 @@ describe("cancelling a saga", () => {
       await order.client.cancel("order", "o-1");
       await order.runUntilQuiet();
     }
+    await expect(terminated.client.result("order", "o-1")).rejects.toThrow("without compensation");
     const reasons = [...(await completed.openLetters()), ...(await terminated.openLetters())];
     expect(reasons.map(({ reason }) => reason).sort()).toEqual([
       "instance_done",

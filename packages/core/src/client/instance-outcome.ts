@@ -26,7 +26,9 @@ export function failureOf(key: InstanceKey, reading: InstanceReading): NoResultE
   const states = instance?.states ?? [];
   const facts = { states, ...(blocker === undefined ? {} : { deadLetterId: blocker.id }) };
   if (instance?.status === "cancelled") {
-    const message = `${nameOf(key)} was cancelled${openOutcomeOf(blocker)}`;
+    const isTerminated = (instance.snapshot as JsonObject).status === "active";
+    const how = isTerminated ? " by an operator, without compensation" : " with compensation";
+    const message = `${nameOf(key)} was cancelled${how}${openOutcomeOf(blocker)}`;
     return new NoResultError(message, { reason: "cancelled", ...facts });
   }
   if (instance?.status === "done") {

@@ -4,17 +4,20 @@ import type { MachineCatalog } from "../dispatcher/machine-runtime.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { Timers } from "../kernel/clock.ts";
 import { findNonJson } from "../kernel/find-non-json.ts";
+import { NotDurableError } from "../kernel/stored-value.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { sagaOutlineOf } from "../sagas/saga-outline.ts";
 import type { CallControl } from "./call-control.ts";
+import type { CallLog } from "./call-log.ts";
 import type { OpenHost } from "./create-call-host.ts";
 import { CallTimeoutError, WorkerStoppingError } from "./errors.ts";
 import { findService, versionOf } from "./find-service.ts";
 
 export interface CallDependencies {
   readonly machines: PlanEnvironment["machines"];
+  readonly log: CallLog;
   /** Limits the call in time. */
   readonly timers: Timers;
   /** Only for calls of XState machines. */
@@ -55,7 +58,7 @@ export function callService(
 }
 
 async function ask(
-  { machines, host }: CallDependencies,
+  { machines, host, log }: CallDependencies,
   effect: EffectRecord,
   control: CallControl,
 ): Promise<EffectOutcome> {
@@ -67,10 +70,19 @@ async function ask(
       effect.call.params,
       host as OpenHost,
     );
-    return answerOf(machines, effect, output);
+    if (!(output instanceof Response)) return answerOf(machines, effect, output);
+    if (output.ok && !isResultUnused(machines, effect)) log.returnedResponse(effect);
+    return responseAnswerOf(effect, output);
   } catch (error) {
     return { kind: "failed", error };
   }
+}
+
+/** `fetch` resolves for any status, and a `Response` has no fields that JSON keeps: a refusal would be stored as a success. */
+function responseAnswerOf({ src }: EffectRecord, { ok, status }: Response): EffectOutcome {
+  if (ok) return { kind: "answered", output: { ok, status } };
+  const message = `service '${src}' returned a fetch Response with status ${status}; throw if it is not ok, and otherwise return its data`;
+  return { kind: "failed", error: new NotDurableError(message) };
 }
 
 function answerOf(machines: MachineCatalog, effect: EffectRecord, output: unknown): EffectOutcome {

@@ -5,8 +5,8 @@ import { systemTimers } from "../kernel/clock.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { createCallBacklog } from "./call-backlog.ts";
 import { CallControl } from "./call-control.ts";
+import { createCallLog } from "./call-log.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
-import { createFailedCallLog } from "./failed-call-log.ts";
 import { noteLate } from "./record-late.ts";
 import { type EffectRunnerDependencies, isDeadly, policyOf, runCall } from "./run-call.ts";
 import { createRunningCallbacks } from "./running-callbacks.ts";
@@ -49,8 +49,8 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   const backlog = createCallBacklog();
   const overflowing = new Set<string>(); // ids on their way back to the store
   const callbacks = createRunningCallbacks(deps.logger);
-  const logFailure = createFailedCallLog(deps.logger, () => deps.env.clock.now().getTime());
-  const callDeps = { ...deps, callbacks, logFailure };
+  const log = createCallLog(deps.logger, () => deps.env.clock.now().getTime());
+  const callDeps = { ...deps, callbacks, log };
   let stopping = false;
 
   const room = () => Math.max(0, deps.concurrency - running.size - waiting.length);

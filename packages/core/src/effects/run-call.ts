@@ -18,10 +18,10 @@ import type { IntakeStore } from "../ports/intake-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { WORKER_DIED } from "../ports/worker-died.ts";
 import type { CallControl } from "./call-control.ts";
+import type { CallLog } from "./call-log.ts";
 import { callService } from "./call-service.ts";
 import { createCallHost } from "./create-call-host.ts";
 import { CallKillsWorkerError, StateLeftError, WorkerStoppingError } from "./errors.ts";
-import type { FailedCallLog } from "./failed-call-log.ts";
 import { versionOf } from "./find-service.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
@@ -63,7 +63,7 @@ export interface EffectRunnerDependencies {
 
 type CallRunDependencies = EffectRunnerDependencies & {
   readonly callbacks: RunningCallbacks;
-  readonly logFailure: FailedCallLog;
+  readonly log: CallLog;
 };
 
 /** One attempt of a call, and what follows from it: its result, a retry, or a callback that keeps running. */
@@ -97,7 +97,7 @@ export async function runCall(
     return;
   }
   const record = effectError(deps.env, effect, outcome.error);
-  deps.logFailure(effect, record);
+  deps.log.failed(effect, record);
   if (effect.attempts >= policy.attemptsMax || isNonRetryable(outcome.error)) {
     return deps.onResult(effect, outcome);
   }
@@ -126,7 +126,12 @@ function call(
   const onLate = (outcome: EffectOutcome) => noteLateAnswer(deps, effect, outcome);
   const host = effect.call.actor && createCallHost(deps, effect, controller);
   const make = () =>
-    callService({ machines: env.machines, timers, onLate, host }, effect, timeoutMs, controller);
+    callService(
+      { machines: env.machines, timers, onLate, host, log: deps.log },
+      effect,
+      timeoutMs,
+      controller,
+    );
   return inSpan(() => spanOf(effect), make, errorOf);
 }
 
@@ -154,7 +159,8 @@ export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): E
   const lookup = versionOf(machines, effect);
   if (lookup.kind === "missing") return effectPolicyOf({}, false);
   const { definition } = lookup.runtime;
-  const answered = handlesError(lookup.runtime, effect);
+  // A replayed compensation gets the attempts that it has in its saga.
+  const answered = effect.call.replays !== undefined || handlesError(lookup.runtime, effect);
   const declared = definition.services?.[effect.src];
   const retry = definition.logic.retries?.[effect.src];
   const timeoutMs = definition.logic.timeouts?.[effect.src];

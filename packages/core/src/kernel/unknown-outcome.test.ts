@@ -27,11 +27,18 @@ class ProviderConnectionError extends Error {}
 it.each([
   [new ProviderConnectionError(), true],
   [{ response: { status: 504 } }, true],
-  [{ statusCode: 503 }, false],
+  [{ response: { statusCode: 502 } }, true],
+  [{ $metadata: { httpStatusCode: 500 } }, true],
+  [{ code: "ERR_BODY_PARSE_FAILURE", response: { statusCode: 200 } }, true],
+  [{ code: "ERR_BAD_RESPONSE" }, true],
+  [{ code: "ERR_BAD_RESPONSE", response: { status: 503 } }, false],
+  [{ name: "ProviderAPIError" }, true],
+  [{ name: "ProviderAPIError", statusCode: 402 }, false],
+  [new Error("card declined"), false],
   [{ name: "ConnectTimeoutError", code: "UND_ERR_CONNECT_TIMEOUT" }, false],
   [{ outcomeUnknown: true }, true],
   [{ outcomeUnknown: false, cause: { code: "ECONNRESET" } }, false],
-  [new TypeError("x is undefined"), false],
+  [new TypeError("x is undefined"), true],
   [null, false],
 ])("classifies %o as unknown: %s", (error, isUnknown) => {
   expect(isOutcomeUnknown(error)).toBe(isUnknown);

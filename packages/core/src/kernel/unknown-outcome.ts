@@ -1,19 +1,26 @@
 /** The request may have been sent. A refused connection or a failed DNS lookup means that it was not. */
 const LOST_ANSWER_CODE =
-  /^(ECONN(RESET|ABORTED)|E(SOCKET)?TIMEDOUT|EPIPE|ERR_CANCELED|UND_ERR_(SOCKET|HEADERS_TIMEOUT|BODY_TIMEOUT)|CALL_TIMEOUT|CALL_KILLS_WORKER|WORKER_STOPPING)$/;
-const LOST_ANSWER_NAME = /(Timeout|Abort|Connection)Error$/;
-/** A gateway reports that it got no usable answer. */
-const GATEWAY_STATUSES: readonly unknown[] = [502, 504];
+  /^(ECONN(RESET|ABORTED)|E(SOCKET)?TIMEDOUT|EPIPE|ERR_(CANCELED|BAD_RESPONSE)|UND_ERR_(SOCKET|HEADERS_TIMEOUT|BODY_TIMEOUT)|CALL_TIMEOUT|CALL_KILLS_WORKER|WORKER_STOPPING)$/;
+/** Without a status, an `APIError` is a response that its SDK could not read. */
+const LOST_ANSWER_NAME = /(Timeout|Abort|Connection|API)Error$/;
+/** A bug in the step, or a response that it could not parse, may come after the request. */
+const PROGRAMMING_ERROR_NAME = /^(Type|Reference|Syntax|Range)Error$/;
+/** Server errors that say that the request was not processed; 52x are from a proxy that could not reach the origin. */
+const UNPROCESSED_STATUSES: readonly number[] = [501, 503, 505, 511, 521, 522, 523, 525, 526];
 /** Bounds the walk through `cause`, which may be cyclic. */
 const CAUSES_MAX = 5;
 
-interface Failure {
+interface HasStatus {
+  readonly status?: unknown;
+  readonly statusCode?: unknown;
+}
+
+interface Failure extends HasStatus {
   readonly outcomeUnknown?: unknown;
   readonly name?: unknown;
   readonly code?: unknown;
-  readonly status?: unknown;
-  readonly statusCode?: unknown;
-  readonly response?: { readonly status?: unknown } | null;
+  readonly response?: HasStatus | null;
+  readonly $metadata?: { readonly httpStatusCode?: unknown } | null;
   readonly cause?: unknown;
 }
 
@@ -23,6 +30,8 @@ export function isOutcomeUnknown(error: unknown): boolean {
   try {
     for (let depth = 0; depth < CAUSES_MAX && current; depth += 1) {
       if (typeof current.outcomeUnknown === "boolean") return current.outcomeUnknown;
+      const status = httpStatusOf(current);
+      if (status !== undefined) return isUndecided(status);
       if (isLostAnswer(current)) return true;
       current = current.cause as Failure | undefined;
     }
@@ -32,13 +41,29 @@ export function isOutcomeUnknown(error: unknown): boolean {
   }
 }
 
+function httpStatusOf({ status, statusCode, response, $metadata }: Failure): number | undefined {
+  return [
+    status,
+    statusCode,
+    response?.status,
+    response?.statusCode,
+    $metadata?.httpStatusCode,
+  ].find((value): value is number => typeof value === "number" && value >= 200 && value < 600);
+}
+
+/** An error with a success status means that the body was lost. */
+function isUndecided(status: number): boolean {
+  return status < 300 || (status >= 500 && !UNPROCESSED_STATUSES.includes(status));
+}
+
 function isLostAnswer(failure: Failure): boolean {
-  const { name, code, status, statusCode, response } = failure;
+  const { name, code, cause } = failure;
   if (code === "UND_ERR_CONNECT_TIMEOUT") return false;
   return (
     LOST_ANSWER_CODE.test(String(code)) ||
     // Many SDKs leave `name` at "Error" in their error classes.
     [name, failure.constructor?.name].some((text) => LOST_ANSWER_NAME.test(String(text))) ||
-    GATEWAY_STATUSES.includes(status ?? statusCode ?? response?.status)
+    // fetch reports each network error as a TypeError, whose cause says which.
+    (cause === undefined && PROGRAMMING_ERROR_NAME.test(String(name)))
   );
 }

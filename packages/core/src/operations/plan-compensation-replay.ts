@@ -84,7 +84,11 @@ function obstacles(
     !dryRun && reason.trim() === "" && finding("Reason", "refusal", "a reason is required"),
     isRunning && finding("Dead letter", "refusal", "another replay is running the compensation"),
     letter.resolvedAt !== undefined &&
-      finding("Dead letter", "forcible", "the dead letter is resolved already"),
+      finding(
+        "Dead letter",
+        "forcible",
+        "the dead letter is resolved already: the compensation may be applied twice",
+      ),
   ].filter((found) => found !== false);
 }
 

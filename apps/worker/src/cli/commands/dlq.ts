@@ -200,6 +200,7 @@ function nextSteps(letter: LetterView): readonly (readonly [string, string])[] {
         ],
         ["next", `sagascope dlq replay ${id}`],
       ];
+    case "instance_done":
     case "unused_event":
       return [
         [

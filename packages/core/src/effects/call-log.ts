@@ -1,0 +1,40 @@
+import type { ErrorRecord } from "../dead-letters/letter.ts";
+import { createLogThrottle } from "../kernel/log-throttle.ts";
+import type { LogFields, Logger } from "../kernel/logger.ts";
+import type { EffectRecord } from "../ports/records.ts";
+
+/** Logs the problems of service calls. */
+export interface CallLog {
+  /** @param error - already masked */
+  failed(effect: EffectRecord, error: ErrorRecord): void;
+  returnedResponse(effect: EffectRecord): void;
+}
+
+/** Logs each kind of problem of each service at once and then at most once per minute, with the number of lines left out. */
+export function createCallLog(logger: Logger, nowMs: () => number): CallLog {
+  const throttle = createLogThrottle(nowMs);
+  const warn = (effect: EffectRecord, message: string, kind: string, fields?: LogFields): void => {
+    const { machineId, subject, src, attempts, call } = effect;
+    const suppressed = throttle([machineId, src, kind].join("\0"));
+    if (suppressed === undefined) return;
+    const attempt = attempts + (call.earlierAttempts ?? 0);
+    const left = suppressed === 0 ? {} : { suppressed };
+    logger.warn(message, { machineId, subject, service: src, attempt, ...fields, ...left });
+  };
+  return {
+    failed(effect, { name, message, code, causes, stack }) {
+      const line =
+        code === "UNSTORABLE_RESULT"
+          ? "a service's result cannot be stored"
+          : "service call failed";
+      const kind = [name, code, stack?.split("\n", 1)[0]].join("\0");
+      warn(effect, line, kind, { error: { name, message, code, causes, stack } });
+    },
+    returnedResponse: (effect) =>
+      warn(
+        effect,
+        "a service returned a fetch Response, whose body is not stored; return its data",
+        "",
+      ),
+  };
+}
