@@ -1,4 +1,3 @@
-import { buildLetter } from "../../dead-letters/build-letter.ts";
 import { toErrorRecord } from "../../dead-letters/capture.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { timerFired } from "../../instances/machine-events.ts";
@@ -9,6 +8,7 @@ import { WORKER_DIED } from "../../ports/worker-died.ts";
 import { DEFAULT_ATTEMPTS_MAX } from "../failures/settle-failure.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
+import { instanceLetter, positionOf } from "./instance-letter.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
@@ -87,32 +87,16 @@ function lettered(
   runtime: MachineRuntime,
   record: ErrorRecord,
 ): Plan {
-  const letter = buildLetter(
-    {
-      project: env.project,
-      consumer: timer.machineId,
-      workKey: `timer:${timer.machineId}/${timer.subject}/${timer.ref}/${timer.revision}`,
-      source: "state",
-      reason: "max_attempts",
-      machine: {
-        machineId: runtime.machineId,
-        chartId: runtime.chartId,
-        version: runtime.version,
-        structureHash: runtime.compiled.structureHash,
-      },
-      subject: timer.subject,
-      revision: instance.revision,
-      states: instance.states,
-      snapshot: instance.snapshot,
-      eventType: timer.label,
-      envelopeId: timer.causeEventId,
-      correlationId: instance.correlationId,
-      attempts: record.attempt,
-      errors: [record],
-    },
-    env.newId(),
-    env.capture,
-  );
+  const letter = instanceLetter(env, runtime, {
+    ...positionOf(instance),
+    workKey: `timer:${timer.machineId}/${timer.subject}/${timer.ref}/${timer.revision}`,
+    source: "state",
+    reason: "max_attempts",
+    eventType: timer.label,
+    envelopeId: timer.causeEventId,
+    attempts: record.attempt,
+    errors: [record],
+  });
   return {
     outcome: "dead_lettered",
     reason: "max_attempts",

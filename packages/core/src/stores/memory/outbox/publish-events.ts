@@ -31,8 +31,8 @@ export function insertEvents(
   direction: EventRow["direction"],
 ): PublishedCounts {
   return db.transaction(() => {
-    const takers = events.flatMap((event) => insertEvent(db, event, direction));
-    return { events: events.length, deliveries: takers.length };
+    const consumers = events.flatMap((event) => insertEvent(db, event, direction));
+    return { events: events.length, deliveries: consumers.length };
   });
 }
 
@@ -97,7 +97,7 @@ function insertEvent(
   storedAtMs?: number,
 ): readonly SubscriptionRow[] {
   const { id, type } = envelope;
-  const takers = consumersOf(db, topic, type);
+  const consumers = consumersOf(db, topic, type);
   const row: EventRow = {
     seq: db.next("event"),
     atMs: db.nowMs(),
@@ -111,9 +111,9 @@ function insertEvent(
   };
   db.events.put(keyOf(row.seq), row);
   if (db.eventsById.get(id) === undefined) db.eventsById.put(id, row);
-  if (takers.length === 0) db.untaken.put(keyOf(row.seq), row);
-  for (const taker of takers) insertDelivery(db, row, taker, storedAtMs);
-  return takers;
+  if (consumers.length === 0) db.untaken.put(keyOf(row.seq), row);
+  for (const consumer of consumers) insertDelivery(db, row, consumer, storedAtMs);
+  return consumers;
 }
 
 /**
@@ -189,11 +189,11 @@ function directConsumer(
 function insertDelivery(
   db: MemoryDatabase,
   event: EventRow,
-  taker: Pick<SubscriptionRow, "project" | "sink" | "kind" | "keyFrom">,
+  consumer: Pick<SubscriptionRow, "project" | "sink" | "kind" | "keyFrom">,
   storedAtMs = event.atMs,
 ): string {
   const { topic, type, envelope } = event;
-  const { project, sink, kind, keyFrom } = taker;
+  const { project, sink, kind, keyFrom } = consumer;
   const subject = deliveryKeyOf(event, keyFrom);
   const id = db.next("delivery");
   db.deliveries.put(keyOf(id), {
