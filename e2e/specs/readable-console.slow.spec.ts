@@ -144,6 +144,10 @@ test("the console is not shown as live while it cannot load data", async ({
   database,
 }) => {
   await database.withoutTable("letter_tally", async () => {
+    // For a second, the server still has the answer that it read for the previous test.
+    await expect
+      .poll(async () => (await page.request.get("/api/trpc/shell.counts")).status())
+      .toBeGreaterThanOrEqual(500);
     await page.goto("/settings");
     await expect(shell.liveness).toHaveText("Not live");
     await expect(page.getByText("The console cannot load data.")).toBeVisible();
