@@ -93,7 +93,7 @@ const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, nu
         "`SAGASCOPE_SWEEP_MS`: fallback polling interval": DEFAULT_LIMITS.sweepMs,
         "`causationDepthMax` of a project": DEFAULT_CAUSATION_DEPTH_MAX,
         "`timeoutMs` of a service": effectPolicyOf({}, true).timeoutMs,
-        "service timeout of a saga step, in addition to the step's `timeoutMs`":
+        "margin that a saga step's call gets beyond the step's own `timeoutMs`":
           (patient.timeouts?.A ?? 0) - 1,
         "`timeoutMs` of a relay": DEFAULT_RELAY_TIMEOUT_MS,
       },
