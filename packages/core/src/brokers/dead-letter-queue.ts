@@ -11,21 +11,50 @@ export interface DeadLetterQueue {
   readonly name: string;
   /** What importing does to it, as a clause for `doctor`: `removes messages from the queue`. */
   readonly importEffect: string;
+  /** True if importing leaves the service's dead letters where they are. A source with `copy` accepts no other queue. */
+  readonly leavesMessages?: boolean;
   /** The destination that delivers to this queue itself, if there is one. Replays to it are refused. */
   readonly ownDestination?: string;
   /** Check that it exists, without reading or creating anything. */
-  inspect(): Promise<{ readonly messages?: number }>;
+  inspect(): Promise<QueueInspection>;
+  /**
+   * Check that the account may import, put back, and replay to these destinations, without delivering a message.
+   *
+   * @returns one sentence for each thing that it may not do, or that cannot be checked
+   */
+  checkPermissions?(destinations: readonly string[]): Promise<readonly string[]>;
   /** Start reading. Several readers may be open, in any process; a message may then reach more than one. */
   open(): Promise<DeadLetterReader>;
   /** Prepare sending a message to the consumer that failed. Sends nothing. */
-  planReplay(message: RawMessage, destination: string, marker: string): Promise<Redelivery>;
+  planReplay(
+    message: RawMessage,
+    destination: string,
+    marker: string,
+    options?: { /** An operator changed the body. */ readonly isEdited?: boolean },
+  ): Promise<Redelivery>;
   /** Prepare undoing the import of a message. Absent if importing leaves messages where they are. */
   planPutBack?(message: RawMessage, marker: string): Promise<Redelivery>;
   close(): Promise<void>;
 }
 
+/** What a broker reports about a dead-letter queue. */
+interface QueueInspection {
+  /** Messages that are not imported yet; for a queue that keeps imported messages and has no cursor, all of them. */
+  readonly messages?: number;
+  /** Consumers that compete for its messages, including any running import. */
+  readonly consumers?: number;
+}
+
+/** Import without removing anything. RabbitMQ needs the dead-letter exchange, and the keys that bind the service's queue to it. */
+export type CopySetting =
+  | true
+  | { readonly exchange: string; readonly routingKeys?: readonly string[] };
+
 /** Makes a {@link DeadLetterQueue}. `consumer` is the name for a consumer group or durable consumer, where one is needed. */
-export type DeadLetterAdapter = (consumer: string) => DeadLetterQueue;
+export type DeadLetterAdapter = (
+  consumer: string,
+  options?: { readonly copy?: CopySetting },
+) => DeadLetterQueue;
 
 /** Reads batches of bounded size. After an error, close it and open another. */
 export interface DeadLetterReader {

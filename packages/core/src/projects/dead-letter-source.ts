@@ -1,5 +1,9 @@
 import { deadLetterAdapterOfUrl } from "../brokers/dead-letter-adapter-of-url.ts";
-import type { DeadLetterAdapter, DeadLetterQueue } from "../brokers/dead-letter-queue.ts";
+import type {
+  CopySetting,
+  DeadLetterAdapter,
+  DeadLetterQueue,
+} from "../brokers/dead-letter-queue.ts";
 import { type MessageField, problemOfField } from "../brokers/message-field.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { InvalidProjectError } from "./errors.ts";
@@ -26,6 +30,10 @@ export interface DeadLetterSourceDefinition {
   readonly replayTo?: string;
   /** The destinations that a message may name; a trailing `*` matches any rest. Default: any on the same broker. */
   readonly allowedDestinations?: readonly string[];
+  /** Remove nothing from the service's queue. A broker that cannot do this is refused. */
+  readonly copy?: CopySetting | false;
+  /** Start the worker even if the queue does not exist, and keep checking for it. */
+  readonly optional?: boolean;
   /** Stop importing. Replays still work, and messages can be put back. */
   readonly paused?: boolean;
 }
@@ -33,7 +41,7 @@ export interface DeadLetterSourceDefinition {
 const FIELDS = ["subjectFrom", "correlationIdFrom", "typeFrom"] as const;
 const TEXTS = ["queue", "subjectPrefix", "replayTo"] as const;
 const SETTINGS: readonly string[] = [
-  ...["name", "url", "adapter", "allowedDestinations", "paused"],
+  ...["name", "url", "adapter", "allowedDestinations", "copy", "optional", "paused"],
   ...TEXTS,
   ...FIELDS,
 ];
@@ -43,7 +51,9 @@ export function openDeadLetterQueue(
   project: string,
   source: DeadLetterSourceDefinition,
 ): DeadLetterQueue {
-  return adapterOf(source)(`sagascope.${project}.${source.name}`);
+  return adapterOf(source)(`sagascope.${project}.${source.name}`, {
+    copy: source.copy || undefined,
+  });
 }
 
 function adapterOf({ adapter, url = "", queue = "" }: DeadLetterSourceDefinition) {

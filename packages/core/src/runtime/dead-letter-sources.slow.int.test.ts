@@ -1,32 +1,18 @@
 import { createHash } from "node:crypto";
-import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
+import { afterAll, beforeAll, describe, it } from "vitest";
 import type { DeadLetterAdapter } from "../brokers/dead-letter-queue.ts";
 import { rabbitMqDeadLetters } from "../brokers/rabbitmq/rabbitmq-dead-letters.ts";
-import type { ReplayReport } from "../operations/replay-report.ts";
-import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
-import { defineProject } from "../projects/define-project.ts";
 import { createSignalReader } from "../stores/postgres/alerts/read-signals.ts";
-import {
-  awaitCommand,
-  freezeSelection,
-  fromPgPool,
-  requestCommand,
-  startReplayJob,
-  unsealLetter,
-} from "../stores/postgres/index.ts";
+import { freezeSelection, startReplayJob, unsealLetter } from "../stores/postgres/index.ts";
 import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
 import { failingServices } from "../testing/fixtures/failing-services/failing-services.ts";
+import { closing, opsProject } from "../testing/fixtures/failing-services/ops-project.ts";
 import { startOutboxService } from "../testing/fixtures/failing-services/outbox-service.ts";
 import { startRabbitService } from "../testing/fixtures/failing-services/rabbitmq-service.ts";
 import { startSqsService } from "../testing/fixtures/failing-services/sqs-service.ts";
 import { replayJobEnd } from "../testing/fixtures/replay-job-end.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
-import {
-  eventually,
-  startTestEngine,
-  TEST_SEAL_KEYS,
-  type TestEngineOptions,
-} from "../testing/fixtures/test-engine.ts";
+import { eventually, TEST_SEAL_KEYS } from "../testing/fixtures/test-engine.ts";
 import { isServerMissing, TEST_RABBITMQ_URL } from "../testing/fixtures/test-servers.ts";
 
 let database: TestDatabase;
@@ -37,59 +23,6 @@ afterAll(() => database.drop());
 
 const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");
 
-/** A project with one source and nothing else. */
-function opsProject({ onTestFinished }: TestContext) {
-  const project = uniqueName();
-  const sql = fromPgPool(database.pool);
-  const rows = async () =>
-    (
-      await database.pool.query(
-        "SELECT * FROM sagascope.dead_letter WHERE project = $1 ORDER BY id",
-        [project],
-      )
-    ).rows;
-  return {
-    ...{ project, sql, rows },
-    async start(source: Partial<DeadLetterSourceDefinition>, options?: TestEngineOptions) {
-      const deadLetterSources = [{ name: "billing", ...source }];
-      const engine = await startTestEngine(
-        database,
-        defineProject({ name: project, deadLetterSources }),
-        { leaseMs: 30_000, ...options },
-      );
-      onTestFinished(() => engine.stop(0));
-      return engine;
-    },
-    letters: (count: number, occurrences = count) =>
-      eventually(`${count} dead letters`, async () => {
-        const found = await rows();
-        const seen = found.reduce((sum, row) => sum + row.occurrences, 0);
-        return found.length === count && seen === occurrences && found;
-      }),
-    async act(letterId: string, dryRun = false, kind: "replay" | "put-back" = "replay") {
-      const request = {
-        project,
-        kind,
-        dryRun,
-        target: { letterId },
-        actor: "test",
-        reason: "fixed",
-      };
-      const id = await requestCommand(sql, request);
-      return (await awaitCommand(sql, id, { timeoutMs: 50_000 }))?.result as ReplayReport;
-    },
-  };
-}
-
-async function closing<Service extends { close(): Promise<void> }>(
-  { onTestFinished }: TestContext,
-  starting: Promise<Service>,
-): Promise<Service> {
-  const service = await starting;
-  onTestFinished(() => service.close());
-  return service;
-}
-
 // One at a time: each engine has its own connection pools.
 for (const [name, isMissing, start] of await failingServices(() => database)) {
   it.skipIf(isMissing)(
@@ -97,7 +30,7 @@ for (const [name, isMissing, start] of await failingServices(() => database)) {
     async (context) => {
       const { expect } = context;
       const service = await closing(context, start());
-      const ops = opsProject(context);
+      const ops = opsProject(database, context);
       const [body] = service.bodies;
       // The second failure on NATS has another cause.
       for (const one of [body, Buffer.from("{}"), Buffer.from('{"orderId":7}')]) {
@@ -153,7 +86,7 @@ it.for([
     const { expect } = context;
     const service = await closing(context, start());
     const { adapter } = service;
-    const ops = opsProject(context);
+    const ops = opsProject(database, context);
     await service.publish(service.bodies[0]);
     await service.consume("fail");
     const importing = await ops.start({ adapter });
@@ -181,7 +114,7 @@ it.for([
 describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
   it("refuses to start without a seal key or without the queue, and takes nothing", async (context) => {
     const { channel, dlq } = await closing(context, startRabbitService());
-    const ops = opsProject(context);
+    const ops = opsProject(database, context);
     const url = TEST_RABBITMQ_URL;
     channel.sendToQueue(dlq, Buffer.from("x"));
     await channel.waitForConfirms();
@@ -199,7 +132,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
   it("refuses to replay into the source's own dead-letter queue", async (context) => {
     const { expect } = context;
     const { channel, dlq, adapter } = await closing(context, startRabbitService());
-    const ops = opsProject(context);
+    const ops = opsProject(database, context);
     const loop = `'${dlq}' is the dead-letter queue of source 'billing'`;
     await expect(ops.start({ adapter, replayTo: dlq })).rejects.toThrow(`replayTo ${loop}`);
     channel.sendToQueue(dlq, Buffer.from("x"), { headers: { "NServiceBus.FailedQ": dlq } });
@@ -211,7 +144,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
   it("raises the alert signals for an import, and for a source without a worker", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
-    const ops = opsProject(context);
+    const ops = opsProject(database, context);
     const name = uniqueName();
     const signals = async () =>
       (await createSignalReader(ops.sql)()).filter(({ subject }) =>
@@ -228,7 +161,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
 
   it("replays messages without a subject concurrently in a bulk replay", async (context) => {
     const service = await closing(context, startRabbitService());
-    const ops = opsProject(context);
+    const ops = opsProject(database, context);
     const headers = { "NServiceBus.FailedQ": service.origin };
     for (const body of ["a", "b", "c"])
       service.channel.sendToQueue(service.dlq, Buffer.from(body), { headers });
@@ -271,7 +204,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
     const body = Buffer.from("<a>secret</a>");
     channel.sendToQueue(origin, body, { ...properties, headers: typed, CC: bystander });
     await service.consume("fail");
-    const ops = opsProject(context);
+    const ops = opsProject(database, context);
     const engine = await ops.start({ url: TEST_RABBITMQ_URL, queue: dlq });
     const [letter] = await ops.letters(1);
     expect(letter).toMatchObject({ correlation_id: "c-1", envelope: { body: "***" } });
@@ -308,7 +241,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
     const forbidden = await service.declare("forbidden");
     for (const queue of [forbidden, `${origin}-gone`, undefined, origin, origin])
       channel.sendToQueue(dlq, Buffer.from("same"), { headers: { "NServiceBus.FailedQ": queue } });
-    const ops = opsProject(context);
+    const ops = opsProject(database, context);
     await ops.start({ adapter, allowedDestinations: [origin, `${origin}-*`] });
     const letters = await ops.letters(5);
     const reports = await Promise.all(letters.map(({ id }) => ops.act(id, true)));
@@ -331,7 +264,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
   it("ignores a redelivery, and stays open if the message fails again before its replay commits", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
-    const ops = opsProject(context);
+    const ops = opsProject(database, context);
     let acks = 0;
     const adapter: DeadLetterAdapter = (consumer) => {
       const queue = service.adapter(consumer);

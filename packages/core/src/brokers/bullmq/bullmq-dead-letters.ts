@@ -50,6 +50,7 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
     return {
       kind: NAME,
       name: queue,
+      leavesMessages: true,
       importEffect: "leaves jobs in the failed set",
       inspect,
       open: () => inspect().then(() => createReader(failed)),

@@ -35,6 +35,7 @@ export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAda
       kind: NAME,
       name: topic,
       ownDestination: topic,
+      leavesMessages: true,
       importEffect: "reads through its own consumer group and leaves records in the topic",
       inspect: () => kafka.partitionsOf(topic).then(() => ({})),
       open: () => openReader(kafka, topic, group),

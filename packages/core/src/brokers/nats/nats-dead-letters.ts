@@ -42,6 +42,7 @@ export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapt
     return {
       kind: NAME,
       name: stream,
+      leavesMessages: true,
       importEffect:
         "reads through its own consumer and leaves the failed messages in their streams",
       inspect: async () => ({ messages: (await nats.streamInfo(stream)).state.messages }),
