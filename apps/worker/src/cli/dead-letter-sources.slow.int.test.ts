@@ -100,10 +100,10 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     const { stdout } = await dlq("replay", letters[0].id);
     for (const text of [`queue '${origin}'`, "cannot be predicted", '"password":"***"'])
       expect(stdout).toContain(text);
-    const edit = '[{"op":"add","path":"/data/a","value":1}]';
-    expect((await dlq("replay", letters[0].id, "--edit", edit)).stderr).toContain(
-      "an imported message is replayed byte for byte and cannot be edited",
-    );
+    const edit = (path: string) =>
+      dlq("replay", letters[0].id, "--edit", JSON.stringify([{ op: "add", path, value: 1 }]));
+    expect((await edit("/data/added")).stderr).toContain("at or below /body or /headers");
+    expect((await edit("/body/added")).stdout).toContain('"added":1');
     expect(await dlq("put-back", "--source", "biling")).toMatchObject({
       code: 2,
       stderr: expect.stringContaining("is named 'biling'; known sources: billing"),

@@ -1,10 +1,13 @@
+import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
-import { importedLetter, markerOf } from "./imported-letter.ts";
+import { EXPANDED_BYTES_MAX } from "./compressed-body.ts";
+import { importedLetter } from "./imported-letter.ts";
 import { createLetterCapture } from "./redacting-capture.ts";
+import { markerOf } from "./replay-marker.ts";
 import { unpackMessage } from "./stored-message.ts";
 
 const keys = parseSealKeys(`k1:${generateSealKey()}`);
@@ -89,4 +92,86 @@ it("finds the subject and correlation id where the settings say, or in a CloudEv
   expect(imported('{"specversion":"1.0","id":"e","type":"t","subject":"s"}')).toMatchObject({
     ...{ subject: "s", eventType: "t", envelopeId: "e" },
   });
+});
+
+it("a marker joins the edited body and the configured destination that were sent, and no others", () => {
+  const first = imported("a", {}, { origin: undefined });
+  const sent = { body: Buffer.from("b"), destination: "billing" };
+  const marked = { [MARKER_HEADER]: markerOf({ ...first, occurrences: 1 }, sent) };
+  expect(imported("b", marked).workKey).toBe(first.workKey);
+  expect(imported("a", marked).workKey).not.toBe(first.workKey);
+  expect(imported("b", marked, { origin: "mail" }).workKey).not.toBe(first.workKey);
+});
+
+it("an unchanged replay has the marker that workers of 0.2.0 recognise", () => {
+  const letter = { ...imported("a"), occurrences: 3 };
+  expect(markerOf(letter, { body: Buffer.from("a"), destination: "billing" })).toMatch(
+    /^([0-9a-f]{24}\.){3}3$/,
+  );
+});
+
+it("shows and masks JSON in gzip, finds its subject, and seals the compressed bytes", () => {
+  const body = gzipSync('{"id":42,"password":"hunter22"}');
+  const error = { name: "Error", message: "cannot log in with hunter22" };
+  const { sealed = Buffer.alloc(0), ...shown } = imported(
+    body,
+    {},
+    { error },
+    { subjectFrom: "/id" },
+  );
+  expect(shown).toMatchObject({
+    subject: "42",
+    envelope: { encoding: "gzip", bytes: body.length, body: { id: 42, password: "***" } },
+  });
+  expect(JSON.stringify(shown)).not.toContain("hunter22");
+  expect(unpackMessage(unseal(keys, sealed, shown.id)).message.body).toEqual(body);
+});
+
+it.each([
+  ["is too large to show", gzipSync(`{"id":42${" ".repeat(300_000)}}`), "42"],
+  ["expands beyond the cap", gzipSync(`{"id":42${" ".repeat(EXPANDED_BYTES_MAX)}}`), ""],
+  ["is cut off", gzipSync('{"id":42}').subarray(0, 14), ""],
+])("imports a gzip body that %s, masked whole", (_, body, subject) => {
+  expect(imported(body, {}, {}, { subjectFrom: "/id" })).toMatchObject({
+    subject,
+    envelope: { body: "***" },
+  });
+});
+
+it.each([
+  ["card declined", { name: "Error", message: "card declined" }],
+  ["Order: not found", { name: "Error", message: "Order: not found" }],
+  [
+    "java.io.IOException: no route\r\n\tat a.B.c(B.java:1)",
+    { name: "java.io.IOException", message: "no route", stack: expect.stringContaining("B.java") },
+  ],
+  [
+    "Traceback (most recent call last):\n  File \"a.py\", line 1\nKeyError: 'sku'\n",
+    { name: "KeyError", message: "'sku'" },
+  ],
+])("reads the error %j where errorFrom says", (text, error) => {
+  const letter = imported("{}", { "x-why": text }, {}, { errorFrom: { header: "x-why" } });
+  expect(letter.errors).toMatchObject([error]);
+});
+
+it("keeps the broker's error and origin where the settings find none", () => {
+  const settings = { errorFrom: "/why", destinationFrom: "/from" };
+  expect(imported("{}", {}, {}, settings).errors).toMatchObject([
+    { message: "failed", source: "billing" },
+  ]);
+  expect(imported('{"from":"mail"}', {}, {}, settings).envelope).toMatchObject({
+    failedIn: "mail",
+  });
+});
+
+it("recognises a redelivery by idFrom, but not the next failure or another message", () => {
+  const read = (headers: Record<string, string>) =>
+    imported("a", headers, {}, { idFrom: { header: "task" } });
+  const first = read({ task: "1" });
+  expect(first).toMatchObject({ envelopeId: "1", delivery: { isFirst: false } });
+  expect(read({ task: "1" })).toMatchObject({ workKey: first.workKey, delivery: first.delivery });
+  expect(read({ task: "2" }).workKey).not.toBe(first.workKey);
+  const next = read({ task: "1", [MARKER_HEADER]: markerOf({ ...first, occurrences: 1 }) });
+  expect(next.workKey).toBe(first.workKey);
+  expect(next.delivery).not.toEqual(first.delivery);
 });

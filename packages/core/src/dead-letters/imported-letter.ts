@@ -1,6 +1,4 @@
-import { createHash } from "node:crypto";
-import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
-import { bodyJson, type MessageField, readField } from "../brokers/message-field.ts";
+import type { FailedMessage } from "../brokers/dead-letter-queue.ts";
 import { textOf } from "../brokers/raw-headers.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
@@ -9,17 +7,17 @@ import { valueAt } from "../kernel/json-pointer.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 import { buildLetter } from "./build-letter.ts";
 import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
+import { isGzip } from "./compressed-body.ts";
+import { configuredFailure, fieldsOf, type MessageFields } from "./configured-failure.ts";
 import type { ErrorRecord, NewDeadLetter } from "./letter.ts";
 import { maskedMessageView, storable } from "./message-view.ts";
+import { digest, importWorkKey } from "./replay-marker.ts";
 import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
 /** At up to three bytes each, this fits an index entry. */
 const NAME_CHARACTERS_MAX = 500;
 const STACK_CHARACTERS_MAX = 4_000;
 const ATTEMPTS_MAX = 1_000_000_000;
-const KEY_PREFIX = "import:";
-/** Digests of the first failure, the body and the destination; then the number of the occurrence. */
-const MARKER = /^([0-9a-f]{24})\.([0-9a-f]{24})\.([0-9a-f]{24})\.\d+$/;
 
 /** Where and when a message is imported. */
 export interface ImportContext {
@@ -35,26 +33,32 @@ export interface ImportContext {
  *
  * @throws {InvalidConfigError} if there is no seal key
  */
-export function importedLetter(failed: FailedMessage, context: ImportContext): NewDeadLetter {
+export function importedLetter(read: FailedMessage, context: ImportContext): NewDeadLetter {
   const { project, source, queue, capture } = context;
+  const fields = fieldsOf(read.message);
+  const failed = configuredFailure(read, source, fields);
   const { message, origin } = failed;
   const id = newId();
   const sealed = capture.seal(packMessage({ ...queue, failedIn: origin }, message), id);
   if (sealed === undefined) throw missingSealKey();
-  const json = bodyJson(message.body);
   const attempts = Math.min(failed.attempts ?? 1, ATTEMPTS_MAX);
-  const error = errorOf(failed, { json, attempts }, context);
+  const error = errorOf(failed, { json: fields.json, attempts }, context);
   const letter = buildLetter(
     {
       ...{ project, consumer: source.name, source: "external", reason: "imported", attempts },
-      workKey: workKeyOf(failed, source.replayTo ?? origin),
-      ...storable({ ...namesOf(failed, json, source), errors: [error] }),
+      workKey: importWorkKey(failed, source.replayTo ?? origin),
+      ...storable({ ...namesOf(failed, fields, source), errors: [error] }),
     },
     id,
     capture,
   );
   const view = maskedMessageView(message, capture);
-  const facts = { ...queue, failedIn: error.source ?? null, bytes: message.body.byteLength };
+  const facts = {
+    ...queue,
+    failedIn: error.source ?? null,
+    bytes: message.body.byteLength,
+    ...(isGzip(message.body) ? { encoding: "gzip" } : {}),
+  };
   return {
     ...letter,
     causeTitle: storable(letter.causeTitle),
@@ -76,38 +80,12 @@ export function missingSealKey(): InvalidConfigError {
   );
 }
 
-/** The header value by which a replayed message finds its dead letter if it fails again. */
-export function markerOf(letter: {
-  readonly workKey: string;
-  readonly occurrences: number;
-}): string {
-  return `${letter.workKey.slice(KEY_PREFIX.length)}.${letter.occurrences}`;
-}
-
-/** Services copy headers to the messages that they publish, so a marker counts only with the body and destination it was made for. */
-function workKeyOf({ message, key, id }: FailedMessage, destination: string | undefined): string {
-  const [body, place] = [digest(message.body), digest(destination ?? "")];
-  const [, first, markedBody, markedPlace] =
-    MARKER.exec(message.headers[MARKER_HEADER] ?? "") ?? [];
-  const isOwn = markedBody === body && (destination === undefined || markedPlace === place);
-  const parts = isOwn ? [first, body, markedPlace] : [digest(key ?? id ?? newId()), body, place];
-  return `${KEY_PREFIX}${parts.join(".")}`;
-}
-
-function digest(content: string | Uint8Array): string {
-  return createHash("sha256").update(content).digest("hex").slice(0, 24);
-}
-
-function namesOf(failed: FailedMessage, json: unknown, source: DeadLetterSourceDefinition) {
-  const { message } = failed;
-  const { headers, properties } = message;
-  const read = (field: MessageField | undefined) => {
-    try {
-      return readField(field, message, json);
-    } catch {
-      return undefined; // the message is still worth keeping
-    }
-  };
+function namesOf(
+  failed: FailedMessage,
+  { json, read }: MessageFields,
+  source: DeadLetterSourceDefinition,
+) {
+  const { headers, properties } = failed.message;
   const isCloudEvent = valueAt(json, "/specversion") !== undefined;
   const attribute = (name: string) =>
     (isCloudEvent ? read(`/${name}`) : undefined) ?? headers[`ce_${name}`] ?? headers[`ce-${name}`];
@@ -118,7 +96,7 @@ function namesOf(failed: FailedMessage, json: unknown, source: DeadLetterSourceD
   return {
     subject: cut(subject && `${source.subjectPrefix ?? ""}${subject}`) ?? "",
     eventType: cut(read(source.typeFrom) ?? attribute("type") ?? failed.type) ?? "",
-    envelopeId: cut(attribute("id") ?? failed.messageId),
+    envelopeId: cut(read(source.idFrom) ?? attribute("id") ?? failed.messageId),
     correlationId: cut(
       read(source.correlationIdFrom) ?? attribute("correlationid") ?? failed.correlationId,
     ),

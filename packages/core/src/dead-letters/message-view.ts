@@ -4,13 +4,14 @@ import type { HeaderValue, RawHeaders, RawMessage } from "../envelope/messages/r
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { parseTagged, textDepth } from "../kernel/json-text.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
+import { expandedBody } from "./compressed-body.ts";
 
 /** A larger or deeper JSON body is shown only when it is unsealed. */
 const SHOWN_BYTES_MAX = 256 * 1_024;
 const SHOWN_DEPTH_MAX = 32;
 const MASK = "***";
 
-/** A broker's message as people read it, unmasked. Bytes that are not text appear as `{ base64 }`. */
+/** A broker's message as people read it, unmasked. JSON in gzip is expanded. Other bytes that are not text appear as `{ base64 }`. */
 export interface MessageView extends JsonObject {
   readonly body: JsonValue;
   readonly headers: JsonObject;
@@ -23,7 +24,7 @@ export function messageView(message: RawMessage): MessageView {
     value === undefined ? [] : [[name, value] as const],
   );
   return {
-    body: structuredBody(message.body) ?? bytesView(message.body),
+    body: structuredBody(expandedBody(message.body)) ?? bytesView(message.body),
     headers: tableView(message.rawHeaders),
     properties: tableView(properties),
   };
@@ -35,7 +36,8 @@ export function messageView(message: RawMessage): MessageView {
  */
 export function maskedMessageView(message: RawMessage, capture: LetterCapture): Redacted {
   const { headers, properties } = messageView({ ...message, body: new Uint8Array() });
-  const json = message.body.byteLength > SHOWN_BYTES_MAX ? undefined : structuredBody(message.body);
+  const content = expandedBody(message.body, SHOWN_BYTES_MAX);
+  const json = content.byteLength > SHOWN_BYTES_MAX ? undefined : structuredBody(content);
   const body = json === undefined ? { value: MASK, paths: [""] } : capture.redact(json, undefined);
   const parts = {
     body: message.body.byteLength === 0 ? { value: "", paths: [] } : body,

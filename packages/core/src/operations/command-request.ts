@@ -9,7 +9,7 @@ import {
   readName,
 } from "./instance-action.ts";
 
-import { type EditStep, parseLetterEdit } from "./letter-edit.ts";
+import { type EditStep, ENVELOPE_ROOTS, MESSAGE_ROOTS, parseLetterEdit } from "./letter-edit.ts";
 
 const REASON_CHARACTERS_MAX = 1_000;
 
@@ -28,7 +28,7 @@ export interface LetterRequest extends Request {
   readonly target: { readonly letterId: string };
   /** Proceed even if the chart's structure or version changed, or only the redacted form is stored. */
   readonly force?: boolean;
-  /** Replay edited data, as a new envelope caused by the original. */
+  /** Replay edited data, as a new envelope caused by the original; or an imported message with an edited body or fewer headers. */
   readonly edit?: readonly EditStep[];
 }
 
@@ -66,8 +66,10 @@ export function checkedRequest(request: CommandRequest): CheckedRequest {
   if (request.kind !== "instance") {
     const { kind, target, force = false, edit } = request;
     if (edit !== undefined && kind !== "replay") throw refused(request, "there is nothing to edit");
+    // The worker knows which kind of dead letter it is, and narrows the paths further.
+    const roots = [...ENVELOPE_ROOTS, ...MESSAGE_ROOTS];
     const parameters: JsonObject =
-      edit === undefined ? {} : { edit: jsonOf(parseLetterEdit(edit)) };
+      edit === undefined ? {} : { edit: jsonOf(parseLetterEdit(edit, roots)) };
     return { project, kind, target, parameters, dryRun, force, reason, actor };
   }
   const { target, action } = request;

@@ -7,10 +7,14 @@ const STEPS_MAX = 100;
 const CHARACTERS_MAX = 256 * 1_024;
 const OPERATIONS = ["add", "replace", "remove"] as const;
 
-/** One change to an envelope's data before it is replayed, as JSON Patch (RFC 6902) has it. */
+/** What an edit may change in an envelope, and in an imported message. */
+export const ENVELOPE_ROOTS: readonly string[] = ["/data"];
+export const MESSAGE_ROOTS: readonly string[] = ["/body", "/headers"];
+
+/** One change to an envelope's data or an imported message before it is replayed, as JSON Patch (RFC 6902) has it. */
 export interface EditStep {
   readonly op: (typeof OPERATIONS)[number];
-  /** JSON Pointer into the envelope, below `/data`. */
+  /** JSON Pointer into the envelope, below `/data`; into an imported message, below `/body` or at `/headers/<name>`. */
   readonly path: string;
   readonly value?: JsonValue;
 }
@@ -28,22 +32,25 @@ export interface EditChange {
  *
  * @throws {ReplayRefusedError} naming the step and field that cannot be used
  */
-export function parseLetterEdit(given: unknown): readonly EditStep[] {
+export function parseLetterEdit(
+  given: unknown,
+  roots: readonly string[] = ENVELOPE_ROOTS,
+): readonly EditStep[] {
   if (!Array.isArray(given) || given.length === 0 || given.length > STEPS_MAX) {
     throw refused(`must be a list of 1 to ${STEPS_MAX} steps`);
   }
   if (JSON.stringify(given).length > CHARACTERS_MAX) {
     throw refused(`must be at most ${CHARACTERS_MAX} characters of JSON`);
   }
-  return given.map((step, at) => parseStep(step, `[${at}]`));
+  return given.map((step, at) => parseStep(step, `[${at}]`, roots));
 }
 
-function parseStep(given: unknown, place: string): EditStep {
+function parseStep(given: unknown, place: string, roots: readonly string[]): EditStep {
   const { op, path, value, ...rest } = (given ?? {}) as Readonly<Record<string, unknown>>;
   const known = OPERATIONS.find((operation) => operation === op);
   if (known === undefined) throw refused(`${place}.op must be one of ${OPERATIONS.join(", ")}`);
-  if (typeof path !== "string" || !/^\/data(\/|$)/.test(path)) {
-    throw refused(`${place}.path must be a JSON Pointer at or below /data`);
+  if (typeof path !== "string" || !roots.some((root) => `${path}/`.startsWith(`${root}/`))) {
+    throw refused(`${place}.path must be a JSON Pointer at or below ${roots.join(" or ")}`);
   }
   const [stranger] = Object.keys(rest);
   if (stranger !== undefined) throw refused(`${place}.${stranger} is not known`);

@@ -1,23 +1,18 @@
 import { createHash } from "node:crypto";
-import type { Redelivery } from "../brokers/dead-letter-queue.ts";
-import { markerOf } from "../dead-letters/imported-letter.ts";
 import { maskedMessageView, storable } from "../dead-letters/message-view.ts";
-import { unpackMessage } from "../dead-letters/stored-message.ts";
-import type { RawMessage } from "../envelope/messages/raw-message.ts";
-import { unseal } from "../kernel/seal/seal.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import { allowsDestination, problemOfLoop } from "../projects/dead-letter-source.ts";
 import { type Finding, finding, sumUp } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { dealtWith } from "./plan-handover-replay.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
+import { type PreparedRedelivery, prepareRedelivery } from "./prepare-redelivery.ts";
 import { emptyReport, type ReplayReport, type ReportedDelivery } from "./replay-report.ts";
 
 type Dependencies = Pick<OperationDependencies, "env" | "keys" | "findSource">;
 
 type Prepared =
-  | { readonly kind: "ready"; readonly redelivery: Redelivery; readonly stored: RawMessage }
+  | ({ readonly kind: "ready" } & PreparedRedelivery)
   | { readonly kind: "refused"; readonly why: string };
 
 /**
@@ -33,11 +28,16 @@ export async function planExternalReplay(
     return dealtWith(deps, command, letter);
   const describe = (error: unknown) =>
     storable(deps.env.capture.scrub(error instanceof Error ? error.message : String(error)));
-  const prepared = await prepare(deps, command, letter).catch((error) => refused(describe(error)));
+  const prepared = await prepareRedelivery(deps, command, letter).then(
+    (ready): Prepared => ({ kind: "ready", ...ready }),
+    (error): Prepared => ({ kind: "refused", why: describe(error) }),
+  );
+  const changes = prepared.kind === "ready" ? prepared.changes : undefined;
   const checked: ReplayReport = storable({
     ...emptyReport(letter, command.dryRun, deps.env.clock.now()),
     ...sumUp(findingsOf(command, letter, prepared), command.force),
     delivery: prepared.kind === "ready" ? deliveryOf(deps, command, prepared) : undefined,
+    edit: changes && { envelopeId: letter.envelopeId ?? "", changes },
   });
   if (prepared.kind === "refused" || checked.refusals.length > 0)
     return { report: checked, commit: refusedCommit(command, letter, checked) };
@@ -56,45 +56,11 @@ export async function planExternalReplay(
     { kind: "letter-resolved", letterId: letter.id, resolution, occurrences: letter.occurrences },
   ];
   const { destination: to = "", sha256 = "" } = report.delivery ?? {};
-  const detail = { to, sha256, forced: command.force, warnings: report.warnings };
+  const edit = report.edit && { edit: JSON.parse(JSON.stringify(report.edit)) };
+  const detail = { to, sha256, forced: command.force, warnings: report.warnings, ...edit };
   const audit = [auditEntry(command, letter, "processed", detail)];
   const lane = { machineId: letter.consumer, subject: letter.subject };
   return { report, commit: settleOnly(lane, settlements, { audit }) };
-}
-
-async function prepare(
-  { keys, findSource }: Dependencies,
-  command: CommandRecord,
-  letter: LetterRecord,
-): Promise<Prepared> {
-  const { source, queue } = findSource?.(letter.consumer) ?? {};
-  if (source === undefined || queue === undefined)
-    return refused(`dead-letter source '${letter.consumer}' is no longer declared`);
-  if (letter.sealed === undefined || keys === undefined)
-    return refused("the message cannot be unsealed without SAGASCOPE_SEAL_KEYS");
-  const { origin, message: stored } = unpackMessage(unseal(keys, letter.sealed, letter.id));
-  if (origin.broker !== queue.kind)
-    return refused(`the message came from ${origin.broker}, but the source is now ${queue.kind}`);
-  const marker = markerOf(letter);
-  if (command.kind === "put-back") {
-    if (queue.planPutBack === undefined)
-      return refused(`there is nothing to put back: the import ${queue.importEffect}`);
-    if (!source.paused)
-      return refused(`set 'paused: true' on source '${source.name}', or it is imported again`);
-    return { kind: "ready", stored, redelivery: await queue.planPutBack(stored, marker) };
-  }
-  const to = source.replayTo ?? origin.failedIn;
-  if (to === undefined)
-    return refused("the message names no destination on this broker: set 'replayTo' on its source");
-  const loop = problemOfLoop(source, queue, to);
-  if (loop !== undefined) return refused(loop);
-  if (source.replayTo === undefined && !allowsDestination(source, to))
-    return refused(`'${to}' is not in the allowedDestinations of source '${source.name}'`);
-  return { kind: "ready", stored, redelivery: await queue.planReplay(stored, to, marker) };
-}
-
-function refused(why: string): Prepared {
-  return { kind: "refused", why };
 }
 
 function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prepared): Finding[] {
@@ -119,7 +85,7 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
 function deliveryOf(
   { env }: Dependencies,
   command: CommandRecord,
-  { redelivery, stored }: Extract<Prepared, { readonly kind: "ready" }>,
+  { redelivery, stored }: PreparedRedelivery,
 ): ReportedDelivery {
   const { destination, consumers, message } = redelivery;
   const sent = new Set(message.rawHeaders.map(([name]) => name));

@@ -102,19 +102,12 @@ async function planReplay(
     await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
     return planEffectReplay(deps.env, { command, letter, effect, instance });
   }
-  if (["relay", "feed", "intake", "external"].includes(letter.source)) {
-    if (command.parameters.edit !== undefined) {
-      return refuse(
-        deps,
-        command,
-        letter,
-        letter.source === "external"
-          ? "an imported message is replayed byte for byte and cannot be edited"
-          : `dead letters of source '${letter.source}' cannot be edited`,
-      );
-    }
-    const plan = letter.source === "external" ? planExternalReplay : planHandoverReplay;
-    return plan(deps, command, letter);
+  if (letter.source === "external") return planExternalReplay(deps, command, letter);
+  if (["relay", "feed", "intake"].includes(letter.source)) {
+    const why = `dead letters of source '${letter.source}' cannot be edited`;
+    return command.parameters.edit === undefined
+      ? planHandoverReplay(deps, command, letter)
+      : refuse(deps, command, letter, why);
   }
   const kept = openOriginal(letter, deps.keys);
   const target = targetOf(letter, deps);

@@ -87,7 +87,7 @@ export interface ReplayReport extends OperationReport {
   readonly letterId: string;
   readonly outcome: ReplayOutcome;
   readonly delivery?: ReportedDelivery;
-  /** The new envelope, and what is different in it; masked. */
+  /** The new envelope, and what is different in it; masked. An imported message keeps its id, if it has one. */
   readonly edit?: { readonly envelopeId: string; readonly changes: readonly EditChange[] };
 }
 

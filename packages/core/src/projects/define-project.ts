@@ -1,7 +1,7 @@
 import type { JsonObject } from "../kernel/json.ts";
 import { problemOfRedaction } from "../kernel/redaction/redaction-settings.ts";
+import { checkedSources } from "./checked-sources.ts";
 import { declaredDataSchemas, requireRouteSchemas } from "./data-schemas.ts";
-import { requireDeadLetterSources } from "./dead-letter-source.ts";
 import { requireDirectSinks } from "./direct-sink.ts";
 import { requireDocumentSettings } from "./document-settings.ts";
 import { InvalidProjectError } from "./errors.ts";
@@ -42,7 +42,7 @@ export interface Project extends ProjectDefinition {
  * @throws {InvalidProjectError} naming the field, if a name is invalid, duplicated or refers to nothing
  */
 export function defineProject(options: ProjectOptions): Project {
-  const definition = withDefaults(options);
+  const definition = withDefaults({ ...options, ...checkedSources(options) });
   const { observers = [] } = definition;
   const topics = topicsOf(definition);
   const machineIds = definition.machines.map(machineIdOf);
@@ -65,7 +65,6 @@ export function defineProject(options: ProjectOptions): Project {
   requireFeeds(definition, new Set(topics.map((topic) => topic.name)));
   requireAnnouncements(definition, new Set(topics.map((topic) => topic.name)));
   requireIntakes(definition, new Set(topics.map((topic) => topic.name)));
-  requireDeadLetterSources(definition.deadLetterSources ?? []);
   requireDirectSinks(definition.directSinks ?? [], new Set(topics.map((topic) => topic.name)));
   requireDocumentSettings(definition);
   const schemas = declaredDataSchemas(definition);

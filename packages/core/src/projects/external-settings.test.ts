@@ -16,9 +16,38 @@ it.each([
   [{ subjectFrom: "orderId" }, /subjectFrom.*JSON Pointer/],
   [{ allowedDestinations: "billing" }, /list of names/],
   [{ pause: true }, /pause.*is not a setting/],
+  [{ errorFrom: "why" }, /errorFrom.*JSON Pointer/],
+  [{ dropHeaders: "x-retries" }, /dropHeaders.*list of names/],
+  [{ replayTo: "a", replayFallback: "b" }, /replayFallback.*has no effect/],
+  [{ optional: "yes" }, /optional.*true or false/],
+  [{ copy: { exchange: "dlx", routingKey: "a" } }, /copy.*routingKeys/],
+  [{ url: "sqs://eu-west-1", copy: true }, /copy.*is not possible with sqs/],
+  [{ queues: ["a"] }, /queues.*excludes 'queue'/],
+  [{ queue: undefined, queues: [] }, /queues.*at least one/],
+  [{ queue: undefined, queues: ["a", "a"] }, /'a' is already imported by 'billing.a'/],
+  [{ queue: undefined, queues: ["a:b", "a/b"] }, /'billing.a-b' is taken/],
+  [{ queue: undefined, queues: ["a", "b"], copy: { exchange: "dlx" } }, /copy.*same messages/],
 ])("refuses a dead-letter source with %j", (wrong, message) => {
   const deadLetterSources = [{ name: "billing", url, queue: "dlq", ...(wrong as object) }];
   expect(() => defineProject({ name: "ops", deadLetterSources })).toThrow(message);
+});
+
+it("makes a source of each of a list of queues, and a defined project can be defined again", () => {
+  const deadLetterSources = [{ name: "eu", url, queues: ["mail.dlq", "jobs:dead"], paused: true }];
+  const project = defineProject({ name: "ops", deadLetterSources });
+  expect(defineProject(project).deadLetterSources).toEqual([
+    { name: "eu.mail.dlq", url, queue: "mail.dlq", paused: true },
+    { name: "eu.jobs-dead", url, queue: "jobs:dead", paused: true },
+  ]);
+});
+
+it("accepts copy mode only from an adapter that says that it removes nothing", () => {
+  const define = (source: object) => () =>
+    defineProject({ name: "ops", deadLetterSources: [{ name: "a", copy: true, ...source }] });
+  expect(define({ url: "nats://127.0.0.1:1", queue: "FAILED" })).not.toThrow();
+  expect(define({ adapter: () => ({ kind: "own", importEffect: "deletes rows" }) })).toThrow(
+    "is not possible with own: importing deletes rows",
+  );
 });
 
 it("refuses an address that does not fit its broker", () => {

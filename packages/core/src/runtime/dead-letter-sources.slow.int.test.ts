@@ -248,7 +248,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
     expect(reports.map(({ refusals }) => refusals.join())).toEqual([
       expect.stringContaining("not in the allowedDestinations"),
       expect.stringContaining("does not exist"),
-      expect.stringContaining("set 'replayTo'"),
+      expect.stringContaining("set 'replayFallback'"),
       "",
       "",
     ]);

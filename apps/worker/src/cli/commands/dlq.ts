@@ -73,7 +73,7 @@ export const dlqReplay: Command = {
   help: {
     ...DOOR_HELP,
     ...ACT_HELP,
-    edit: 'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]',
+    edit: 'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
     force: "replay even if the chart changed or only the redacted payload is stored",
   },
   run: (invocation) => act(invocation, "replay"),

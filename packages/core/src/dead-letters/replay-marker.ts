@@ -1,0 +1,51 @@
+import { createHash } from "node:crypto";
+import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
+import { newId } from "../kernel/ids.ts";
+
+const KEY_PREFIX = "import:";
+const DIGEST = "([0-9a-f]{24})";
+/**
+ * The dead letter's work key (digests of the first failure, the body and the destination) and the number of the occurrence. The
+ * digests of the body and destination that were sent follow if they differ from those.
+ */
+const MARKER = new RegExp(
+  `^${DIGEST}\\.${DIGEST}\\.${DIGEST}\\.\\d+(?:\\.${DIGEST}\\.${DIGEST})?$`,
+);
+
+/**
+ * The header value by which a replayed message finds its dead letter if it fails again.
+ *
+ * @param sent - of a replay, whose body may be edited and whose destination may be a setting's
+ */
+export function markerOf(
+  letter: { readonly workKey: string; readonly occurrences: number },
+  sent?: { readonly body: Uint8Array; readonly destination: string },
+): string {
+  const marker = `${letter.workKey.slice(KEY_PREFIX.length)}.${letter.occurrences}`;
+  const digests = sent === undefined ? "" : `.${digest(sent.body)}.${digest(sent.destination)}`;
+  return letter.workKey.endsWith(digests) ? marker : `${marker}${digests}`;
+}
+
+/**
+ * Services copy headers to the messages that they publish, so a marker counts only with the body and destination it was made for.
+ *
+ * @param destination - where a replay of this message would go, without the source's fallback
+ */
+export function importWorkKey(
+  { message, key, id }: FailedMessage,
+  destination: string | undefined,
+): string {
+  const [body, place] = [digest(message.body), digest(destination ?? "")];
+  const [, first, firstBody, firstPlace, sentBody = firstBody, sentPlace = firstPlace] =
+    MARKER.exec(message.headers[MARKER_HEADER] ?? "") ?? [];
+  const isOwn = sentBody === body && (destination === undefined || sentPlace === place);
+  const parts = isOwn
+    ? [first, firstBody, firstPlace]
+    : [digest(key ?? id ?? newId()), body, place];
+  return `${KEY_PREFIX}${parts.join(".")}`;
+}
+
+/** A short digest, as work keys and delivery ids hold it. */
+export function digest(content: string | Uint8Array): string {
+  return createHash("sha256").update(content).digest("hex").slice(0, 24);
+}
