@@ -37,6 +37,7 @@ export { diffContext } from "./instances/context-diff.ts";
 export { deferredEventsOf } from "./instances/deferred-events.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
 export { startInstance, stepInstance } from "./instances/step.ts";
+export type { InputStatus } from "./intake/input-status.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { findBrokenRow } from "./operations/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";
@@ -209,6 +210,7 @@ export {
   type HeldInstances,
   listHeldInstances,
 } from "./stores/postgres/workers/list-held-instances.ts";
+export { listInputs } from "./stores/postgres/workers/list-inputs.ts";
 export {
   type LeaseHolder,
   listLeaseHolders,

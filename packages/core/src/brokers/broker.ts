@@ -137,6 +137,8 @@ export type OnUndecodable = (message: UndecodableMessage, raw?: RawMessage) => P
 export interface BrokerSubscription extends AsyncIterable<BrokerDelivery> {
   /** The deliveries available now, up to the limit; waits for the first. Empty once the subscription has ended. */
   take(max: number): Promise<readonly BrokerDelivery[]>;
+  /** The error that keeps it from receiving, as observed by earlier calls; undefined if there is none. */
+  problem?(): unknown;
   close(): Promise<void>;
 }
 

@@ -6,6 +6,8 @@ import { isOutage } from "./errors.ts";
 /** Knows whether the broker is reached and does what it is asked, and tells of changes. */
 export interface ConnectionWatch {
   health(): Pick<BrokerHealth, "healthy" | "problem">;
+  /** The error that keeps a topic from being consumed, if there is one. Its text is not masked. */
+  problemOf(topic: string): unknown;
   /** Report here from now on, unless the broker was given a logger of its own, or was told before. */
   logTo(logger: Logger): void;
   /** Something of the broker's that works or fails by itself; of a topic, if it is named. */
@@ -38,6 +40,7 @@ interface Refusal {
   readonly topic: string | undefined;
   readonly name: string;
   readonly problem: string;
+  readonly error?: unknown;
 }
 
 /** Of an outage log lines carry the error's class only: its text may hold a URL with credentials. Of a refusal they carry the words, redacted. */
@@ -48,6 +51,7 @@ export function createConnectionWatch(
 ): ConnectionWatch {
   let logger = given;
   let outage: string | undefined;
+  let outageError: unknown;
   const refusals = new Map<WatchedPart, Refusal>();
 
   const log = () => logger ?? silentLogger;
@@ -65,6 +69,7 @@ export function createConnectionWatch(
     call(() => hooks.onReconnect?.());
   };
   const missed = (error: unknown): void => {
+    outageError = error;
     if (outage !== undefined) return;
     outage = nameOf(error);
     log().warn("a broker cannot be reached", { broker, error: outage });
@@ -77,6 +82,10 @@ export function createConnectionWatch(
       const problem = outage === undefined ? refusal?.problem : `cannot be reached: ${outage}`;
       return problem === undefined ? { healthy: true } : { healthy: false, problem };
     },
+    problemOf: (topic) =>
+      outage === undefined
+        ? [...refusals.values()].find((refusal) => refusal.topic === topic)?.error
+        : outageError,
     logTo(handed) {
       logger ??= handed;
     },
@@ -94,7 +103,7 @@ export function createConnectionWatch(
           const isKnown = [...refusals.values()].some(
             (other) => isOfTopic(other) && other.name === refusal.name,
           );
-          refusals.set(part, refusal);
+          refusals.set(part, { ...refusal, error });
           if (isKnown) return; // a topic's shards are refused together, and their words may differ each time
           log().error("a broker refused an operation", { broker, ...refusal });
           call(() => hooks.onRefused?.(error));

@@ -312,6 +312,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     topic,
     take,
     close,
+    problem: () => watch.problemOf(topic),
     settle,
     drained,
     end,

@@ -10,6 +10,7 @@ import type { Logger } from "../kernel/logger.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
+import type { ReadOutcomes } from "./input-watch.ts";
 
 const BACKOFF = { baseMs: 100, factor: 2, maxMs: 5_000 };
 
@@ -22,6 +23,7 @@ export interface ImportOptions {
   readonly capture: LetterCapture;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly outcomes: ReadOutcomes;
 }
 
 /**
@@ -32,7 +34,7 @@ export async function importDeadLetters(
   options: ImportOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const { project, source, queue, lanes, capture, clock, logger } = options;
+  const { project, source, queue, lanes, capture, clock, logger, outcomes } = options;
   const about = { source: source.name, broker: queue.kind, queue: queue.name };
   const broker = watchDestination(logger, "a dead-letter source", about);
   const database = watchDestination(logger, "a dead-letter source's database", about);
@@ -49,6 +51,7 @@ export async function importDeadLetters(
         return database.worked();
       } catch (error) {
         database.failed(error);
+        outcomes.failed(error);
         if (signal.aborted) throw error;
         await waitUnlessAborted(exponentialDelayMs(BACKOFF, attempt), signal);
       }
@@ -65,6 +68,7 @@ export async function importDeadLetters(
         await reader.ack();
       }
       broker.worked();
+      outcomes.worked(batch.length);
       failures = 0;
     }
   };
@@ -75,7 +79,7 @@ export async function importDeadLetters(
       reader = await queue.open();
       await drain(reader);
     } catch (error) {
-      if (!signal.aborted) broker.failed(error);
+      if (!signal.aborted) for (const watch of [broker, outcomes]) watch.failed(error);
       failures += 1;
     }
     await reader?.close().catch(() => undefined);

@@ -17,12 +17,15 @@ import type { LaneStore } from "../ports/engine-store.ts";
 import type { IntakeStore } from "../ports/intake-store.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { fromName, type IntakeDefinition, inputOf, intakeTopic } from "../projects/intake.ts";
+import { type InputWatch, watchInput } from "./input-watch.ts";
 import { receivedEventOf } from "./received-event.ts";
 
 /** Envelopes recorded in one statement: more would hold up others, fewer cost more of them. */
 const BATCH_MAX = 500;
 /** Waits after failures of the store in a row. */
 const OUTAGE_DELAY = { baseMs: 100, factor: 2, maxMs: 5_000 };
+/** A message that cannot be stored is redelivered well within this time, unless another worker has stored it. */
+const STORE_FAILURE_MS = 30_000;
 
 /** Records what a broker's topic brings as received, in order per subject, and acknowledges what is recorded. */
 export interface Intake {
@@ -31,6 +34,7 @@ export interface Intake {
   stop(): Promise<void>;
   /** Recorded so far. */
   received(): number;
+  readonly watch: InputWatch;
 }
 
 export interface IntakeOptions {
@@ -57,8 +61,33 @@ export function createIntake(options: IntakeOptions): Intake {
   let running: Promise<void> | undefined;
   let received = 0;
   let failures = 0;
+  let storeFailure: { readonly error: unknown; readonly atMs: number } | undefined;
 
   const database = watchDestination(logger, "an intake's database", about);
+  const input =
+    typeof intake.from === "string"
+      ? undefined
+      : inputOf(options.project, { ...intake, from: intake.from });
+
+  const watch: InputWatch = watchInput({
+    input: {
+      kind: "intake",
+      name: intakeName(intake),
+      broker: broker.name,
+      queue: from,
+      isDraining: true,
+    },
+    scrub: (text) => options.capture.scrub(text),
+    async inspect() {
+      if (performance.now() - (storeFailure?.atMs ?? 0) > STORE_FAILURE_MS)
+        storeFailure = undefined;
+      const problem = subscription?.problem?.() ?? storeFailure?.error;
+      if (problem === undefined) watch.worked(0);
+      else watch.failed(problem);
+      await (input === undefined ? broker.ping?.() : input.check());
+      return {};
+    },
+  });
 
   /** @throws unless the whole message is committed, so that it is not acknowledged */
   const deadLetter = async (error: unknown, raw: RawMessage | undefined): Promise<void> => {
@@ -109,9 +138,12 @@ export function createIntake(options: IntakeOptions): Intake {
         return;
       }
       failures = 0;
+      storeFailure = undefined;
       database.worked();
+      watch.worked(batch.length);
     } catch (error) {
       failures += 1;
+      storeFailure = { error, atMs: performance.now() };
       if (isOutage(error)) database.failed(error);
       else
         logger.error("a message cannot be stored and stays with the broker", { ...about, error });
@@ -134,9 +166,7 @@ export function createIntake(options: IntakeOptions): Intake {
   };
 
   const subscribe = (settings: SubscribeOptions): BrokerSubscription =>
-    typeof intake.from === "string"
-      ? broker.subscribe(intake.from, settings)
-      : inputOf(options.project, { ...intake, from: intake.from }).subscribe(settings);
+    input?.subscribe(settings) ?? broker.subscribe(from, settings);
 
   return {
     start() {
@@ -152,6 +182,7 @@ export function createIntake(options: IntakeOptions): Intake {
       await running;
     },
     received: () => received,
+    watch,
   };
 }
 

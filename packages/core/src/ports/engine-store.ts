@@ -2,6 +2,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
+import type { InputReport } from "./input-report.ts";
 import type {
   ChartRecord,
   CommandRecord,
@@ -228,6 +229,8 @@ export interface WorkerStore {
     /** Held beyond the fair share: to be drained and released. */
     readonly surplus: readonly number[];
   }>;
+  /** Replace what is stored about this worker's dead-letter sources and intakes. */
+  reportInputs?(reports: readonly InputReport[]): Promise<void>;
   /** Leave: everything held is free at once. */
   leave(): Promise<void>;
 }

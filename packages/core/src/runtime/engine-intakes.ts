@@ -1,50 +1,109 @@
+import querystring from "node:querystring";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { importDeadLetters } from "../intake/import-dead-letters.ts";
+import { type InputWatch, watchInput } from "../intake/input-watch.ts";
 import { createIntake } from "../intake/intake.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
+import type { Repeated } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { OpenSource } from "../operations/operation-dependencies.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
+import type { InputReport } from "../ports/input-report.ts";
 import type { Project } from "../projects/define-project.ts";
+import { reportInputs } from "./input-reporter.ts";
 import type { ProjectSources } from "./project-sources.ts";
+
+/** By then the first read of an empty queue has usually ended. */
+const FIRST_REPORT_MS = 1_500;
 
 /** The intakes and dead-letter imports of an engine. */
 export interface EngineIntakes {
   start(): void;
   /** Takes nothing more; what is being recorded is acknowledged. May be repeated. */
   stop(): Promise<void>;
+  /** The status of each, as this worker sees it. */
+  reports(): readonly InputReport[];
 }
 
 export function createEngineIntakes(options: {
   readonly project: Project;
-  readonly stores: Pick<EngineStores, "intake" | "lanes">;
+  readonly stores: Pick<EngineStores, "intake" | "lanes" | "workers">;
   readonly sources: ProjectSources;
   readonly capture: LetterCapture;
   readonly logger: Logger;
   readonly clock?: Clock;
+  /** How often their status is stored. */
+  readonly reportMs: number;
 }): EngineIntakes {
   const { project, stores, capture, logger, clock = systemClock } = options;
+  const parts = { project: project.name, lanes: stores.lanes, capture, clock, logger };
   const intakes = (project.intakes ?? []).map((intake) =>
-    createIntake({
-      ...{ project: project.name, intake, store: stores.intake, lanes: stores.lanes },
-      ...{ capture, clock, logger },
-    }),
+    createIntake({ ...parts, intake, store: stores.intake }),
   );
   const stopped = new AbortController();
-  let imports: readonly Promise<void>[] | undefined;
-  const startImport = (name: string): Promise<void>[] => {
-    const open = options.sources.find(name);
-    if (open === undefined || open.source.paused) return [];
-    const parts = { project: project.name, lanes: stores.lanes, capture, clock, logger };
-    return [importDeadLetters({ ...open, ...parts }, stopped.signal)];
+  const watches: InputWatch[] = intakes.map(({ watch }) => watch);
+  const imports: Promise<void>[] = [];
+  let reporter: Repeated | undefined;
+  const reports = () => withDistinctNames(watches.map((watch) => watch.report()));
+
+  const startSource = (open: OpenSource): void => {
+    const outcomes = watchSource(open, capture);
+    watches.push(outcomes);
+    if (!open.source.paused)
+      imports.push(importDeadLetters({ ...open, ...parts, outcomes }, stopped.signal));
   };
   return {
     start() {
+      if (reporter !== undefined) return;
       for (const intake of intakes) intake.start();
-      imports ??= (project.deadLetterSources ?? []).flatMap(({ name }) => startImport(name));
+      for (const { name } of project.deadLetterSources ?? []) {
+        const open = options.sources.find(name);
+        if (open !== undefined) startSource(open);
+      }
+      const store = async () => stores.workers.reportInputs?.(reports());
+      reporter = reportInputs(watches, { store, intervalMs: options.reportMs, logger });
+      if (watches.length === 0) return;
+      reporter.start();
+      reporter.runIn(FIRST_REPORT_MS);
     },
     async stop() {
       stopped.abort();
-      await Promise.all([...intakes.map((intake) => intake.stop()), ...(imports ?? [])]);
+      await Promise.all([reporter?.stop(), ...intakes.map((intake) => intake.stop()), ...imports]);
     },
+    reports,
   };
+}
+
+function watchSource({ source, queue }: OpenSource, capture: LetterCapture): InputWatch {
+  const known = { password: passwordsOf(source.url) };
+  return watchInput({
+    input: {
+      kind: "source",
+      name: source.name,
+      broker: queue.kind,
+      queue: queue.name,
+      isOptional: source.optional === true,
+      isDraining: queue.leavesMessages !== true,
+    },
+    isPaused: source.paused,
+    inspect: () => queue.inspect(),
+    scrub: (text) => capture.scrub(text, undefined, known),
+  });
+}
+
+/** As written and decoded, since a client may quote either. */
+function passwordsOf(url: string | undefined): readonly string[] {
+  const [, written] = /^[^/]*\/\/[^:/]*:([^/]*)@/.exec(url ?? "") ?? [];
+  return written === undefined ? [] : [written, querystring.unescape(written)];
+}
+
+/** Two brokers of one kind may have queues of the same name. */
+function withDistinctNames(reports: readonly InputReport[]): readonly InputReport[] {
+  const counts = new Map<string, number>();
+  return reports.map((report) => {
+    const key = `${report.kind} ${report.name}`;
+    const no = (counts.get(key) ?? 0) + 1;
+    counts.set(key, no);
+    return no === 1 ? report : { ...report, name: `${report.name} (${no})` };
+  });
 }

@@ -13,6 +13,7 @@ import { groupLoads } from "../operations/group-loads.ts";
 import { advanceJobs, hasMoved } from "../operations/jobs/advance-jobs.ts";
 import { runCommand } from "../operations/run-command.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
+import type { InputReport } from "../ports/input-report.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
 import { serviceLimitsOf } from "../projects/service-limits.ts";
@@ -95,6 +96,8 @@ export interface Engine {
 /** An engine that reports whether it can work. */
 export interface MonitoredEngine extends Engine {
   status(): "ok" | "database-unavailable" | "stalled";
+  /** Its dead-letter sources and intakes. A broken one does not affect `status`. */
+  inputs?(): readonly InputReport[];
 }
 
 export const DEFAULT_STOP_MS = 10_000;
@@ -164,6 +167,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     ...{ project: options.project, stores, capture: env.capture, logger },
     clock: env.clock,
     sources: parts.sources,
+    reportMs: 2 * timings.balanceMs,
   });
   const shards = createShardKeeper(stores.workers, dispatcher, { watch, stallMs, logger });
   let renewedAtMs = performance.now();
@@ -306,6 +310,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
       if (shards.isStalled()) return "stalled";
       return watch.isUnavailable() ? "database-unavailable" : "ok";
     },
+    inputs: intakes.reports,
     counts: () => ({ ...dispatcher.counts(), shards: shards.held().length }),
   };
 }

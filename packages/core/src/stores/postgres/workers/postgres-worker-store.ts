@@ -4,6 +4,7 @@ import type { ShardFence } from "../../../ports/step-commit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { WORKERS_CHANNEL } from "./channels.ts";
 import { freeGoneWorkers } from "./free-gone-workers.ts";
+import { reportInputs } from "./report-inputs.ts";
 
 const REGISTER = `
   INSERT INTO sagascope.worker AS w
@@ -104,6 +105,8 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
           .map((fence) => fence.shard);
         return { shards: [...held, ...taken], surplus };
       }),
+
+    reportInputs: (reports) => reportInputs(sql, settings, reports),
 
     leave: async () => {
       await sql.query("leave", LEAVE, [project, workerId]);

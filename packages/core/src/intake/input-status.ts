@@ -1,0 +1,130 @@
+import type { InputReport } from "../ports/input-report.ts";
+
+/** A dead-letter source or an intake, across all workers. */
+export interface InputStatus
+  extends Pick<InputReport, "kind" | "name" | "isOptional" | "isDraining"> {
+  readonly project: string;
+  /** Null until a worker has reported it. */
+  readonly broker: string | null;
+  readonly queue: string | null;
+  /** `reading` if any live worker reads it. `unknown` while its workers are starting, or are too old to report. */
+  readonly state: InputReport["state"] | "no-worker";
+  readonly lastSuccessAt: Date | null;
+  /** Kept after recovery. */
+  readonly lastError: { readonly message: string; readonly at: Date } | null;
+  /** Since when no worker can read it; null unless it is `failing` or `missing`. */
+  readonly failingSince: Date | null;
+  /** Messages in the queue; null if that is not known now. */
+  readonly depth: number | null;
+  /** The depth, where it counts messages that should have been imported. */
+  readonly backlog: number | null;
+  /** Live workers that read it, and that cannot. */
+  readonly workers: { readonly reading: number; readonly failing: number };
+}
+
+/** A worker's last report. */
+export interface WorkerInputs {
+  readonly project: string;
+  readonly isAlive: boolean;
+  /** Null if it has not reported. */
+  readonly inputs: readonly InputReport[] | null;
+  readonly at: Date;
+}
+
+/** A source of a project's current revision. */
+export interface DeclaredSource {
+  readonly project: string;
+  readonly name: string;
+  readonly readAt: Date | null;
+}
+
+type Identity = Pick<InputStatus, "project" | "kind" | "name">;
+type Seen = InputReport & Omit<WorkerInputs, "inputs">;
+
+/** One worker that reads is enough, and a worker that should read outweighs one that is paused. */
+const PRECEDENCE = ["reading", "missing", "failing", "unknown", "paused"] as const;
+
+/**
+ * The declared sources, what live workers report, and the intakes of a stopped project's last worker.
+ *
+ * @param workers - newest report first
+ */
+export function inputStatusesOf(
+  declared: readonly DeclaredSource[],
+  workers: readonly WorkerInputs[],
+): readonly InputStatus[] {
+  const keyOf = ({ project, kind, name }: Identity) => JSON.stringify([project, kind, name]);
+  const listed = new Map<string, Identity & { readonly readAt?: Date | null }>();
+  const seen = new Map<string, Seen[]>();
+  for (const { inputs, ...worker } of workers) {
+    const ofProject = workers.filter(({ project }) => project === worker.project);
+    const isLast = !ofProject.some(({ isAlive }) => isAlive) && ofProject[0]?.inputs === inputs;
+    for (const input of inputs ?? []) {
+      const report = { ...input, ...worker };
+      seen.set(keyOf(report), [...(seen.get(keyOf(report)) ?? []), report]);
+      if (worker.isAlive || (isLast && input.kind === "intake")) listed.set(keyOf(report), report);
+    }
+  }
+  for (const source of declared) {
+    const identity = { ...source, kind: "source" } as const;
+    listed.set(keyOf(identity), identity);
+  }
+  const hasSilentWorker = (project: string) =>
+    workers.some((one) => one.project === project && one.isAlive && one.inputs === null);
+  return [...listed]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([key, input]) => statusOf(input, seen.get(key) ?? [], hasSilentWorker(input.project)));
+}
+
+function statusOf(
+  { project, kind, name, readAt }: Identity & { readonly readAt?: Date | null },
+  seen: readonly Seen[],
+  hasSilentWorker: boolean,
+): InputStatus {
+  const live = seen.filter(({ isAlive }) => isAlive);
+  const inState = (...states: readonly string[]) =>
+    live.filter(({ state }) => states.includes(state));
+  const [best] = PRECEDENCE.flatMap((state) => inState(state));
+  const state = best?.state ?? (hasSilentWorker ? "unknown" : "no-worker");
+  const failing = inState("failing", "missing");
+  const described = best ?? seen[0];
+  const lastSuccessAt = latest([readAt, ...seen.map((one) => timeOf(one, one.readAgoMs))]);
+  const [lastError = null] = (failing.length > 0 ? failing : seen)
+    .flatMap((one) => (one.error ? [{ ...one.error, at: before(one, one.error.agoMs) }] : []))
+    .map(({ message, at }) => ({ message, at }))
+    .sort((one, other) => other.at.getTime() - one.at.getTime());
+  const firstFailedAt = new Date(
+    Math.min(...failing.map((one) => before(one, one.failingMs ?? 0).getTime())),
+  );
+  const isBroken = state === "failing" || state === "missing";
+  const depth = best?.depth ?? null;
+  return {
+    project,
+    kind,
+    name,
+    broker: described?.broker ?? null,
+    queue: described?.queue ?? null,
+    isOptional: described?.isOptional,
+    isDraining: described?.isDraining,
+    state,
+    lastSuccessAt,
+    lastError,
+    failingSince: isBroken ? latest([firstFailedAt, lastSuccessAt]) : null,
+    depth,
+    backlog: state !== "paused" && described?.isDraining ? depth : null,
+    workers: { reading: inState("reading").length, failing: failing.length },
+  };
+}
+
+function before({ at }: Seen, agoMs: number): Date {
+  return new Date(at.getTime() - agoMs);
+}
+
+function timeOf(report: Seen, agoMs: number | undefined): Date | null {
+  return agoMs === undefined ? null : before(report, agoMs);
+}
+
+function latest(times: readonly (Date | null | undefined)[]): Date | null {
+  const known = times.flatMap((time) => (time ? [time.getTime()] : []));
+  return known.length === 0 ? null : new Date(Math.max(...known));
+}

@@ -1,0 +1,154 @@
+import { storable } from "../dead-letters/message-view.ts";
+import { withinTime } from "../kernel/within-time.ts";
+import type { InputReport } from "../ports/input-report.ts";
+
+/** A broker that takes longer to answer a probe is unreachable. */
+export const PROBE_TIMEOUT_MS = 10_000;
+/** Longer than any built-in reader waits for messages, except while it scans a large set. */
+export const READ_TIMEOUT_MS = 45_000;
+const ERROR_CHARACTERS_MAX = 500;
+
+/** Notified of the outcome of each read. */
+export interface ReadOutcomes {
+  /** A batch was stored and acknowledged. An empty one does not prove that the broker is reachable. */
+  worked(messages: number): void;
+  failed(error: unknown): void;
+}
+
+/** Derives an input's status from its reads and from probes, since an idle reader cannot tell a quiet queue from a dead connection. */
+export interface InputWatch extends ReadOutcomes {
+  /** Ask the broker, unless a probe is in flight. Never rejects. */
+  probe(): Promise<void>;
+  report(): InputReport;
+}
+
+/** What is watched, and how. */
+export interface InputWatchOptions {
+  readonly input: Pick<
+    InputReport,
+    "kind" | "name" | "broker" | "queue" | "isOptional" | "isDraining"
+  >;
+  readonly isPaused?: boolean;
+  /** A round trip to the broker. */
+  inspect(): Promise<{ readonly messages?: number }>;
+  /** Masks secrets in an error's text. */
+  scrub(text: string): string;
+  readonly nowMs?: () => number;
+}
+
+interface Problem {
+  readonly message: string;
+  readonly isMissing: boolean;
+  readonly atMs: number;
+}
+
+/** See {@link InputWatch}. */
+export function watchInput(options: InputWatchOptions): InputWatch {
+  const { input, isPaused = false, nowMs = () => performance.now() } = options;
+  const problems: { read?: Problem; probe?: Problem; last?: Problem; sinceMs?: number } = {};
+  const times: Partial<Record<"returned" | "empty" | "zero" | "read" | "caughtUp", number>> = {};
+  const startedMs = nowMs();
+  let depth: number | undefined;
+  let hasAnswered = false;
+  let probing: Promise<void> | undefined;
+
+  const fail = (part: "read" | "probe", error: unknown): void => {
+    const text = error instanceof Error ? error.message || error.name : String(error);
+    const message = storable(options.scrub(text).slice(0, ERROR_CHARACTERS_MAX));
+    problems.last = { message, isMissing: isMissing(error), atMs: nowMs() };
+    problems[part] = problems.last;
+    times.empty = undefined;
+    times.zero = undefined;
+    problems.sinceMs ??= nowMs();
+  };
+  const recover = (part: "read" | "probe"): void => {
+    problems[part] = undefined;
+    if ((problems.read ?? problems.probe) === undefined) problems.sinceMs = undefined;
+  };
+
+  /** A reader that scans the whole queue waits longer for a larger one. */
+  const isReadOverdue = (): boolean =>
+    nowMs() - (times.returned ?? startedMs) >
+    READ_TIMEOUT_MS + (input.isDraining ? 0 : (depth ?? 0));
+
+  const answered = (askedMs: number, emptyMs: number | undefined): void => {
+    recover("probe");
+    if (isPaused || problems.read !== undefined) return;
+    // A reader may wait for as long as the queue is empty.
+    if (isReadOverdue() && depth !== 0) {
+      fail("read", "the broker answers, but reading has stalled");
+      return;
+    }
+    if (times.returned === undefined && !isReadOverdue()) return;
+    times.read = Math.max(times.read ?? askedMs, askedMs);
+    // Under a steady flow no read is empty. What was in flight when the queue was last empty is stored by now.
+    const candidates = [times.caughtUp, times.zero];
+    if (!input.isDraining || !depth) candidates.push(emptyMs);
+    const known = candidates.filter((atMs) => atMs !== undefined);
+    if (known.length > 0) times.caughtUp = Math.max(...known);
+    times.zero = depth === 0 ? askedMs : undefined;
+  };
+
+  const probe = async (): Promise<void> => {
+    const [askedMs, emptyMs] = [nowMs(), times.empty];
+    try {
+      ({ messages: depth } = await withinTime({ timeoutMs: PROBE_TIMEOUT_MS }, options.inspect));
+      hasAnswered = true;
+    } catch (error) {
+      depth = undefined;
+      // An account may be allowed to read a queue but not to inspect it. Then only its reads count.
+      if (input.kind === "intake" || hasAnswered || isPaused || !isRefusal(error))
+        return fail("probe", error);
+    }
+    answered(askedMs, emptyMs);
+  };
+
+  const state = (): InputReport["state"] => {
+    if (isPaused) return "paused";
+    const problem = problems.probe ?? problems.read;
+    if (problem !== undefined) return problem.isMissing ? "missing" : "failing";
+    return times.read === undefined ? "unknown" : "reading";
+  };
+
+  return {
+    worked(messages) {
+      recover("read");
+      times.returned = nowMs();
+      if (messages === 0) times.empty = nowMs();
+      else {
+        times.read = nowMs();
+        recover("probe");
+      }
+    },
+    failed: (error) => fail("read", error),
+    probe() {
+      probing ??= probe().finally(() => {
+        probing = undefined;
+      });
+      return probing;
+    },
+    report() {
+      const ago = (atMs: number) => Math.round(nowMs() - atMs);
+      const agoIf = (atMs: number | undefined) => (atMs === undefined ? undefined : ago(atMs));
+      const { last } = problems;
+      return {
+        ...input,
+        state: state(),
+        readAgoMs: agoIf(times.read),
+        caughtUpAgoMs: agoIf(times.caughtUp),
+        failingMs: agoIf(problems.sinceMs),
+        error: last && { message: last.message, agoMs: ago(last.atMs) },
+        depth,
+      };
+    },
+  };
+}
+
+/** By code, because an adapter may come from another copy of the package. */
+function isMissing(error: unknown): boolean {
+  return error instanceof Error && "code" in error && error.code === "BROKER_ADDRESS_MISSING";
+}
+
+function isRefusal(error: unknown): boolean {
+  return error instanceof Error && "code" in error && error.code === "BROKER_DENIED";
+}

@@ -1,0 +1,24 @@
+/** What one worker knows about an input: a dead-letter source or an intake. Ages count back from the report, so clocks need not agree. */
+export interface InputReport {
+  readonly kind: "source" | "intake";
+  readonly name: string;
+  /** The kind of system, such as `rabbitmq`. */
+  readonly broker: string;
+  /** The queue, topic or stream. */
+  readonly queue: string;
+  /** `unknown` until the first attempt has ended. */
+  readonly state: "reading" | "paused" | "failing" | "missing" | "unknown";
+  readonly isOptional?: boolean;
+  /** Whether importing removes messages from the queue. */
+  readonly isDraining?: boolean;
+  /** Since the broker last delivered messages, or answered while the reader was working. */
+  readonly readAgoMs?: number;
+  /** Since there was last nothing left to import. */
+  readonly caughtUpAgoMs?: number;
+  /** How long it has been failing or missing. */
+  readonly failingMs?: number;
+  /** The last error, with secrets masked. It is kept after recovery. */
+  readonly error?: { readonly message: string; readonly agoMs: number };
+  /** Messages in the queue. Absent if the broker does not say, or did not answer. */
+  readonly depth?: number;
+}

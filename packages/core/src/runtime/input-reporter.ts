@@ -1,0 +1,30 @@
+import { withinMs } from "../brokers/within-ms.ts";
+import type { InputWatch } from "../intake/input-watch.ts";
+import { systemTimers } from "../kernel/clock.ts";
+import { every, type Repeated } from "../kernel/every.ts";
+import type { Logger } from "../kernel/logger.ts";
+
+/** A report waits this long for its probes. A slower answer goes into the next one. */
+const PROBE_WAIT_MS = 1_000;
+
+/** Store the status of all inputs with one statement per interval. A healthy input is probed for every second report. */
+export function reportInputs(
+  watches: readonly InputWatch[],
+  options: {
+    readonly store: () => Promise<void>;
+    readonly intervalMs: number;
+    readonly logger: Logger;
+  },
+): Repeated {
+  const { store, intervalMs, logger } = options;
+  let turn = 0;
+  const report = async (): Promise<void> => {
+    const due = watches.filter(
+      (watch) => turn % 2 === 0 || !["reading", "paused"].includes(watch.report().state),
+    );
+    turn += 1;
+    await withinMs(Promise.all(due.map((watch) => watch.probe())), PROBE_WAIT_MS, systemTimers);
+    await store();
+  };
+  return every(intervalMs, report, logger, "the status of sources and intakes could not be stored");
+}

@@ -1,0 +1,115 @@
+import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
+import { rabbitMqDeadLetters } from "../brokers/rabbitmq/rabbitmq-dead-letters.ts";
+import type { InputStatus } from "../intake/input-status.ts";
+import { silentLogger } from "../kernel/logger.ts";
+import { listInputs } from "../stores/postgres/workers/list-inputs.ts";
+import { closing, opsProject } from "../testing/fixtures/failing-services/ops-project.ts";
+import { startRabbitService } from "../testing/fixtures/failing-services/rabbitmq-service.ts";
+import { faultsOf, startFaultProxy } from "../testing/fixtures/fault-proxy.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually } from "../testing/fixtures/test-engine.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../testing/fixtures/test-servers.ts";
+
+let database: TestDatabase;
+beforeAll(async () => {
+  database = await createTestDatabase();
+});
+afterAll(() => database.drop());
+
+const QUICK = { timings: { balanceMs: 100 } };
+
+async function scene(context: TestContext) {
+  const service = await closing(context, startRabbitService());
+  const { hostname, port } = new URL(TEST_RABBITMQ_URL);
+  const proxy = await closing(context, startFaultProxy({ host: hostname, port: +port || 5672 }));
+  const url = Object.assign(new URL(TEST_RABBITMQ_URL), { host: `127.0.0.1:${proxy.port}` }).href;
+  const ops = opsProject(database, context);
+  const status = (what: string, holds: (status: InputStatus) => boolean) =>
+    eventually(what, async () =>
+      (await listInputs(ops.sql)).find((one) => one.project === ops.project && holds(one)),
+    );
+  const becomes = (state: InputStatus["state"]) => status(state, (one) => one.state === state);
+  const times = async () =>
+    (
+      await database.pool.query("SELECT * FROM sagascope.letter_source WHERE project = $1", [
+        ops.project,
+      ])
+    ).rows[0];
+  return { service, faults: faultsOf(proxy), proxy, url, ops, status, becomes, times };
+}
+
+describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("the stored status on RabbitMQ", () => {
+  it("is reading while one worker is cut off, failing when all are, and no worker after they stop", async (context) => {
+    const { expect } = context;
+    const { service, faults, url, ops, status, becomes, times } = await scene(context);
+    const cutOff = await ops.start({ url, queue: service.dlq }, QUICK);
+    const direct = await ops.start({ adapter: service.adapter }, QUICK);
+    const idle = await status("two readers", ({ workers }) => workers.reading === 2);
+    expect(idle).toMatchObject({ state: "reading", backlog: 0, lastError: null });
+    await eventually("having caught up", async () => (await times()).caught_up_at !== null);
+
+    faults.away(true);
+    const partly = await status("one failing", ({ workers }) => workers.failing === 1);
+    expect(partly).toMatchObject({ state: "reading", failingSince: null });
+
+    await direct.stop();
+    const failing = await becomes("failing");
+    expect(failing).toMatchObject({ depth: null, backlog: null, failingSince: expect.any(Date) });
+    expect(failing.lastError?.message).toContain("rabbitmq");
+
+    await cutOff.stop();
+    await database.pool.query("DELETE FROM sagascope.worker WHERE project = $1", [ops.project]);
+    expect((await becomes("no-worker")).lastSuccessAt).toEqual((await times()).read_at);
+  });
+
+  it("notices a connection that hangs silently, and its recovery", async (context) => {
+    const { service, faults, proxy, url, ops, becomes } = await scene(context);
+    const adapter = rabbitMqDeadLetters({ url, queue: service.dlq, timeoutMs: 2_000 });
+    await ops.start({ adapter }, QUICK);
+    await becomes("reading");
+    faults.hang(true);
+    await becomes("failing");
+    faults.hang(false);
+    proxy.cut();
+    context.expect((await becomes("reading")).lastError).not.toBeNull();
+  });
+
+  it("names a rejected password without showing it", async (context) => {
+    const { service, url, ops, becomes, times } = await scene(context);
+    const wrong = Object.assign(new URL(url), { username: "guest", password: "rotated-secret" });
+    await ops.start({ url: wrong.href, queue: service.dlq }, QUICK);
+    const failing = await becomes("failing");
+    context.expect(failing.lastError?.message).toContain("denied");
+    context.expect(JSON.stringify(failing)).not.toContain("rotated-secret");
+    context.expect(await times()).toMatchObject({ read_at: null, caught_up_at: null });
+  });
+
+  it("shows a paused source's depth, which is no backlog", async (context) => {
+    const { service, ops, status } = await scene(context);
+    await service.publish(Buffer.from("{}"));
+    await service.consume("fail");
+    await ops.start({ adapter: service.adapter, paused: true }, QUICK);
+    context
+      .expect(await status("a depth", ({ depth }) => depth === 1))
+      .toMatchObject({ state: "paused", backlog: null, lastSuccessAt: null });
+  });
+
+  it("keeps importing while its reports cannot be stored", async (context) => {
+    const { service, ops, becomes } = await scene(context);
+    await database.pool.query(
+      `ALTER TABLE sagascope.worker ADD CONSTRAINT no_reports CHECK (inputs IS NULL OR project <> '${ops.project}')`,
+    );
+    const warnings: string[] = [];
+    const logger = { ...silentLogger, warn: (text: string) => void warnings.push(text) };
+    await ops.start({ adapter: service.adapter }, { ...QUICK, logger });
+    await eventually("a failed report", async () =>
+      warnings.join().includes("could not be stored"),
+    );
+    await service.publish(Buffer.from("{}"));
+    await service.consume("fail");
+    await ops.letters(1);
+    await becomes("unknown");
+    await database.pool.query("ALTER TABLE sagascope.worker DROP CONSTRAINT no_reports");
+    await becomes("reading");
+  });
+});

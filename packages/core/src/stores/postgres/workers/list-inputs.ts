@@ -1,0 +1,34 @@
+import { WORKER_ALIVE_MS } from "../../../alerts/raised-within.ts";
+import {
+  type DeclaredSource,
+  type InputStatus,
+  inputStatusesOf,
+  type WorkerInputs,
+} from "../../../intake/input-status.ts";
+import type { Sql } from "../sql.ts";
+
+/** Stopped workers per project whose reports still supply the last success and error. */
+const STOPPED_MAX = 3;
+/** A worker whose heartbeat arrives while its reports do not is not known to read anything. */
+const REPORT_VALID_MS = 60_000;
+
+const SOURCES = `SELECT project, name, read_at AS "readAt" FROM sagascope.letter_source`;
+
+const WORKERS = `
+  SELECT project, alive AS "isAlive", coalesce(inputs_at, heartbeat_at) AS at,
+         CASE WHEN NOT alive OR inputs_at > statement_timestamp() - ${REPORT_VALID_MS} * interval '1 ms' THEN inputs END AS inputs
+  FROM (
+    SELECT *, row_number() OVER (PARTITION BY project, alive ORDER BY heartbeat_at DESC) AS no
+    FROM (
+      SELECT project, inputs, inputs_at, heartbeat_at,
+             stopped_at IS NULL AND heartbeat_at > statement_timestamp() - ${WORKER_ALIVE_MS} * interval '1 ms' AS alive
+      FROM sagascope.worker) w
+  ) ranked
+  WHERE alive OR no <= ${STOPPED_MAX}
+  ORDER BY at DESC`;
+
+/** The status of every dead-letter source and intake, sorted by project, kind and name. */
+export async function listInputs(sql: Sql): Promise<readonly InputStatus[]> {
+  const sources = await sql.query<DeclaredSource>("list declared sources", SOURCES);
+  return inputStatusesOf(sources, await sql.query<WorkerInputs>("list input reports", WORKERS));
+}
