@@ -134,6 +134,7 @@ export {
   type LetterSearchPage,
   searchLetters,
 } from "./stores/postgres/dead-letters/search-letters.ts";
+export { acceptKeyLoss, surveyOriginals } from "./stores/postgres/dead-letters/survey-originals.ts";
 export {
   type UnsealedField,
   type UnsealRequest,

@@ -43,7 +43,12 @@ import {
   replayJobStart,
 } from "./commands/replay-job.ts";
 import { scheduledCancel, scheduledList } from "./commands/scheduled.ts";
-import { sealKeysList, sealKeysNew, sealKeysReseal } from "./commands/seal-keys.ts";
+import {
+  sealKeysAcceptLoss,
+  sealKeysList,
+  sealKeysNew,
+  sealKeysReseal,
+} from "./commands/seal-keys.ts";
 import { tokenCreate, tokenList, tokenRevoke } from "./commands/token.ts";
 import { dev, up } from "./commands/up.ts";
 import { worker } from "./commands/worker.ts";
@@ -111,6 +116,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "seal-keys list": sealKeysList,
   "seal-keys new": sealKeysNew,
   "seal-keys reseal": sealKeysReseal,
+  "seal-keys accept-loss": sealKeysAcceptLoss,
   "token create": tokenCreate,
   "token list": tokenList,
   "token revoke": tokenRevoke,

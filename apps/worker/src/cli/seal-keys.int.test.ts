@@ -159,4 +159,44 @@ describe("sagascope seal-keys", () => {
     );
     expect(json(replayed.stdout)).toMatchObject({ outcome: "processed", warnings: [] });
   });
+
+  it("loads two keys that share an id, reseals them into one, or accepts the loss of one", async () => {
+    const twin = `k2:${generateSealKey()}`;
+    const both = `${twin},${NEW}`;
+    const originals = async (keys: string) =>
+      (json((await cli(keys, "doctor", "--json")).stdout).findings as { what: string }[]).find(
+        ({ what }) => what === "sealed originals",
+      );
+    till.isBroken = true;
+    await withKeys(twin, async () => {
+      await publish(database.pool, "commands", "pay", "p-2", { n: 1, card: CARD });
+      await eventually(
+        "the second dead letter",
+        async () => (await database.pool.query("SELECT FROM sagascope.dead_letter")).rowCount === 2,
+      );
+    });
+    expect((await cli(twin, "seal-keys", "list")).stdout).toMatch(
+      /k2 +1 +current.*\nk2 +1 +wrong secret/,
+    );
+    expect((await cli(both, "seal-keys", "list")).stdout).toMatch(/k2 +1 +current.*\nk2 +1 +yes/);
+    expect(await originals(twin)).toMatchObject({ state: "problem" });
+    expect(await originals(both)).toMatchObject({ state: "ok" });
+    expect((await cli(both, "dlq", "unseal", letterId, ...WHY)).stdout).toContain(CARD);
+
+    expect(json((await cli(twin, "seal-keys", "accept-loss", "--json")).stdout)).toEqual({
+      dryRun: true,
+      lost: 1,
+    });
+    await cli(twin, "seal-keys", "accept-loss", "--no-dry-run", ...WHY);
+    expect(await lastAudit()).toMatchObject({ action: "accept-key-loss", detail: { letters: 1 } });
+    expect(await originals(twin)).toMatchObject({ state: "ok" });
+    expect((await cli(twin, "seal-keys", "list")).stdout).toContain("loss accepted");
+
+    expect(json((await cli(both, "seal-keys", "reseal", "--json")).stdout).resealed).toBe(1);
+    const real = await cli(both, "seal-keys", "reseal", "--no-dry-run", "--json", ...WHY);
+    expect(json(real.stdout)).toEqual({ dryRun: false, resealed: 1, broken: [] });
+    expect(json((await cli(twin, "seal-keys", "list", "--json")).stdout).keys).toEqual([
+      { keyId: "k2", letters: 2, inRing: true, current: true },
+    ]);
+  });
 });

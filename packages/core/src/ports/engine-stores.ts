@@ -1,3 +1,5 @@
+import type { KeyMismatch } from "../kernel/seal/key-mismatch.ts";
+import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { LetterRetention } from "../projects/project.ts";
 import type {
   ChartStore,
@@ -24,6 +26,8 @@ export interface EngineStores {
   readonly intake: IntakeStore;
   readonly upkeep: UpkeepStore;
   readonly wakeUps: WakeUps;
+  /** Compare the registered worker's keys with the stored originals and with the keys of the other workers. */
+  checkSealKeys?(ring: SealKeyRing): Promise<KeyMismatch | undefined>;
 }
 
 /** Housekeeping that any worker may do at any time. */

@@ -28,6 +28,7 @@ import { createProjectSinks } from "./project-sinks.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
 import { requireConnections } from "./require-connections.ts";
 import { type EngineRetention, retentionOf } from "./retention-of.ts";
+import { createSealGuard } from "./seal-guard.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
 import { watchStore } from "./store-watch.ts";
 import { upkeepTasks } from "./upkeep.ts";
@@ -163,8 +164,9 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   });
   const effects = lost.startThrough(runner);
   const feeds = createEngineFeeds(options);
+  const sealGuard = createSealGuard(options, env.capture);
   const intakes = createEngineIntakes({
-    ...{ project: options.project, stores, capture: env.capture, logger },
+    ...{ project: options.project, stores, capture: sealGuard.capture, logger },
     clock: env.clock,
     sources: parts.sources,
     reportMs: 2 * timings.balanceMs,
@@ -271,6 +273,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const begin = async (): Promise<void> => {
     await requireConnections(options.project, options.keys, logger);
     await registration.register();
+    await sealGuard.check();
     dispatcher.start(effects);
     listening = await stores.wakeUps.listen(
       (about) => {

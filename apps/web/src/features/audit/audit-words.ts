@@ -21,6 +21,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   replay: "replay",
   "replay-job": "run a bulk job",
   reseal: "reseal",
+  "accept-key-loss": "accept the loss of a seal key",
   resolve: "resolve",
   "role.remove": "remove a role",
   "role.save": "save a role",

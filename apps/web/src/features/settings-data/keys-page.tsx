@@ -97,7 +97,7 @@ function KeysCard({ keys: { hasKeys, keys, unsealedLetters } }: { readonly keys:
       </Card>
       <p className="max-w-180 text-12 text-ink-3">
         An unused key can be removed. <code className="mono">sagascope seal-keys reseal</code> seals
-        dead letters with the current one; a channel is resealed when it is saved.
+        dead letters and channels with the current one.
       </p>
     </>
   );

@@ -10,6 +10,20 @@ import type { Command, Invocation } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 import { tableText } from "../table-text.ts";
 
+const CONSENT: Pick<Command, "usage" | "options" | "help"> = {
+  usage: "[--no-dry-run --yes --reason TEXT]",
+  options: {
+    "no-dry-run": { type: "boolean" },
+    yes: { type: "boolean" },
+    reason: { type: "string" },
+  },
+  help: {
+    "no-dry-run": "apply the change (default: dry run)",
+    yes: "confirm; required with --no-dry-run",
+    reason: "reason for the audit log; required unless this is a dry run",
+  },
+};
+
 /** `sagascope seal-keys list` */
 export const sealKeysList: Command = {
   summary:
@@ -17,35 +31,58 @@ export const sealKeysList: Command = {
   usage: "",
   options: {},
   run: async (invocation) => {
-    const { listSealKeyUse, listUnusableSealKeys } = await import("@sagascope/core/internal");
+    const { surveyOriginals } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const ring = await findRing(invocation);
-    const { used, unusable } = await withDatabase(invocation, async (sql) => ({
-      used: await listSealKeyUse(sql),
-      unusable: ring === undefined ? [] : await listUnusableSealKeys(sql, ring),
+    const survey = await withDatabase(invocation, (sql) => surveyOriginals(sql, ring));
+    const held = survey.keys.map((key, position) => ({
+      ...key,
+      inRing: true,
+      current: position === 0,
     }));
-    const known = ring?.keyIds ?? [];
-    const ids = [...new Set([...known, ...used.map(({ keyId }) => keyId)])];
-    const keys = ids.map((keyId) => ({
-      keyId,
-      letters: used.find((use) => use.keyId === keyId)?.letters ?? 0,
-      inRing: known.includes(keyId),
-      current: keyId === ring?.currentKeyId,
-      ...(known.includes(keyId) && unusable.includes(keyId) ? { wrongSecret: true } : {}),
-    }));
-    const lines = keys.map(({ keyId, letters, inRing, current, wrongSecret }) => [
-      keyId,
-      String(letters),
-      wrongSecret
-        ? "wrong secret: its payloads cannot be decrypted"
-        : current
-          ? "current"
-          : inRing
-            ? "yes"
-            : "no: its payloads cannot be decrypted",
-    ]);
-    const text = tableText(["KEY", "DEAD LETTERS", "IN KEY RING"], lines, "no keys");
+    const unreadable = survey.unreadable.map((use) => {
+      const inRing = ring?.keyIds.includes(use.keyId) ?? false;
+      return {
+        ...use,
+        inRing,
+        current: use.keyId === ring?.currentKeyId,
+        ...(inRing ? { wrongSecret: true } : {}),
+      };
+    });
+    // One entry per id, as scripts expect; `secrets` distinguishes the keys that share it.
+    const keys = [...new Set([...held, ...unreadable].map(({ keyId }) => keyId))].map((keyId) => {
+      const secrets = survey.keys.filter((key) => key.keyId === keyId);
+      const closed = unreadable.find((use) => use.keyId === keyId);
+      const letters = secrets.reduce((sum, key) => sum + key.letters, closed?.letters ?? 0);
+      const entry = {
+        keyId,
+        inRing: true,
+        current: keyId === ring?.currentKeyId,
+        ...closed,
+        letters,
+      };
+      return {
+        ...entry,
+        ...(closed && { unreadable: closed.letters }),
+        ...(secrets.length > 1 && { secrets }),
+      };
+    });
+    const lines = [
+      ...held.map((key) => [
+        key.keyId,
+        String(key.letters),
+        key.current ? "current" : "yes",
+        key.fingerprint,
+      ]),
+      ...unreadable.map(({ keyId, letters, lost, inRing }) => [
+        keyId,
+        String(letters),
+        `${inRing ? "wrong secret" : "no"}: ${lost === letters ? "loss accepted" : "its payloads cannot be decrypted"}`,
+        "-",
+      ]),
+    ];
+    const text = tableText(["KEY", "DEAD LETTERS", "IN KEY RING", "FINGERPRINT"], lines, "no keys");
     invocation.output.result({ count: keys.length, keys }, text);
   },
 };
@@ -70,19 +107,9 @@ export const sealKeysNew: Command = {
 /** `sagascope seal-keys reseal` */
 export const sealKeysReseal: Command = {
   summary: "Re-encrypt all original payloads with the current key, so older keys can be removed.",
-  usage: "[--no-dry-run --yes --reason TEXT]",
-  options: {
-    "no-dry-run": { type: "boolean" },
-    yes: { type: "boolean" },
-    reason: { type: "string" },
-  },
-  help: {
-    "no-dry-run": "apply the change (default: dry run)",
-    yes: "confirm; required with --no-dry-run",
-    reason: "reason for the audit log; required unless this is a dry run",
-  },
+  ...CONSENT,
   run: async (invocation) => {
-    const { listSealKeyUse, resealLetters } = await import("@sagascope/core/internal");
+    const { resealLetters, surveyOriginals } = await import("@sagascope/core/internal");
     const { readConsent } = await import("../ask-worker.ts");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
@@ -91,10 +118,7 @@ export const sealKeysReseal: Command = {
     if (ring === undefined) throw new UsageError("no keys: set SAGASCOPE_SEAL_KEYS");
     const { resealed, broken } = await withDatabase(invocation, async (sql) => {
       if (!consent.dryRun) return resealLetters(sql, ring, { ...consent, actor: currentActor() });
-      const used = await listSealKeyUse(sql);
-      const old = used.filter(
-        ({ keyId }) => keyId !== ring.currentKeyId && ring.keyIds.includes(keyId),
-      );
+      const old = (await surveyOriginals(sql, ring)).keys.slice(1);
       return { resealed: old.reduce((sum, { letters }) => sum + letters, 0), broken: [] };
     });
     const verb = consent.dryRun ? "would be sealed" : "sealed";
@@ -102,6 +126,32 @@ export const sealKeysReseal: Command = {
     invocation.output.result({ dryRun: consent.dryRun, resealed, broken }, text);
     if (broken.length > 0)
       throw new CommandFailedError(`${plural(broken.length, "original")} cannot be decrypted`);
+  },
+};
+
+/** `sagascope seal-keys accept-loss` */
+export const sealKeysAcceptLoss: Command = {
+  summary: "Let workers import again although the key of some original payloads is lost.",
+  ...CONSENT,
+  run: async (invocation) => {
+    const { acceptKeyLoss, surveyOriginals } = await import("@sagascope/core/internal");
+    const { readConsent } = await import("../ask-worker.ts");
+    const { withDatabase } = await import("../open-database.ts");
+    argumentsOf(invocation.positionals, []);
+    const consent = readConsent(invocation.options);
+    const ring = await findRing(invocation);
+    if (ring === undefined)
+      throw new UsageError(
+        "no keys: set SAGASCOPE_SEAL_KEYS, or SAGASCOPE_DATA to the data folder",
+      );
+    const lost = await withDatabase(invocation, async (sql) => {
+      if (!consent.dryRun) return acceptKeyLoss(sql, ring, { ...consent, actor: currentActor() });
+      const { unreadable } = await surveyOriginals(sql, ring);
+      return unreadable.reduce((sum, use) => sum + use.letters - use.lost, 0);
+    });
+    const verb = consent.dryRun ? "would be marked" : "marked";
+    const text = `${plural(lost, "original")} ${verb} as lost: kept, but not readable or replayable without the key`;
+    invocation.output.result({ dryRun: consent.dryRun, lost }, text);
   },
 };
 

@@ -57,7 +57,7 @@ async function checkOriginals(pool: pg.Pool, ring: SealKeyRing): Promise<Finding
   return problem(
     what,
     `cannot be decrypted: key ${named.join(", key ")}`,
-    "add the original keys to SAGASCOPE_SEAL_KEYS",
+    "add the original keys to SAGASCOPE_SEAL_KEYS (keys may share an id); if they are lost, run 'sagascope seal-keys accept-loss'",
   );
 }
 

@@ -14,8 +14,8 @@ export function checkSealKeys(text: string | undefined): Finding {
     );
   }
   try {
-    const { keyIds, currentKeyId } = parseSealKeys(text);
-    return ok(what, `${keyIds.length}; the current key is '${currentKeyId}'`);
+    const { currentKeyId } = parseSealKeys(text);
+    return ok(what, `${text.split(",").length}; the current key is '${currentKeyId}'`);
   } catch (error) {
     return problem(what, (error as Error).message, "generate one with 'sagascope seal-keys new'");
   }

@@ -22,7 +22,7 @@ import {
 import { ensureIngestToken } from "./ingest-token.ts";
 import type { Programs } from "./programs.ts";
 import { announceHouse } from "./running-house.ts";
-import { createSealKeys } from "./seal-keys.ts";
+import { createSealKeys, warnOfUnusableKeys } from "./seal-keys.ts";
 import type { House } from "./supervise.ts";
 import { waitForHealth } from "./wait-for-health.ts";
 
@@ -73,6 +73,7 @@ export async function buildHouse(house: House, plan: HousePlan): Promise<void> {
   const worldPort = settings.demo === "none" ? undefined : await findFreePort();
   const facts = { port, consoleUrl, databaseUrl, ingestToken, worldPort, ...secrets };
 
+  await warnOfUnusableKeys(facts, control.note);
   await startPrograms(house, plan, facts);
   announce(house, folder, { pid, url: consoleUrl, databaseUrl });
   const welcomeUrl = invite && `${settings.publicUrl ?? consoleUrl}/welcome?token=${invite}`;

@@ -1,6 +1,27 @@
-import { generateSealKey } from "@sagascope/core";
+import { generateSealKey, parseSealKeys } from "@sagascope/core";
+import { listUnusableSealKeys } from "@sagascope/core/internal";
+import { fromPg, openPool } from "@sagascope/core/postgres";
 
 /** A key ring of one new key, as SAGASCOPE_SEAL_KEYS holds it. */
 export function createSealKeys(): string {
   return `k1:${generateSealKey()}`;
+}
+
+/** Warn if the keys cannot decrypt stored originals. The worker decides whether it may start, but warns only in its log. */
+export async function warnOfUnusableKeys(
+  { databaseUrl, sealKeys }: { readonly databaseUrl: string; readonly sealKeys: string },
+  note: (text: string) => void,
+): Promise<void> {
+  const pool = openPool(databaseUrl, { max: 1 });
+  try {
+    const [keyId] = await listUnusableSealKeys(fromPg(pool), parseSealKeys(sealKeys));
+    if (keyId === undefined) return;
+    note(
+      `warning: stored dead letters were sealed with a key '${keyId}' that is not loaded; see 'sagascope seal-keys list'`,
+    );
+  } catch {
+    // The worker reports malformed keys and database failures.
+  } finally {
+    await pool.end();
+  }
 }

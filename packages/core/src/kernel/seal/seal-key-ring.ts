@@ -1,5 +1,5 @@
 import type { KeyObject } from "node:crypto";
-import { createSecretKey, randomBytes } from "node:crypto";
+import { createHmac, createSecretKey, randomBytes } from "node:crypto";
 import { InvalidConfigError } from "../errors.ts";
 import { SealKeyUnknownError } from "./errors.ts";
 
@@ -16,30 +16,42 @@ export interface SealKeyRing {
   readonly keyIds: readonly string[];
 }
 
-const keysOf = new WeakMap<SealKeyRing, ReadonlyMap<string, KeyObject>>();
+/** One key of a ring. Several may share an id. */
+interface RingKey {
+  readonly keyId: string;
+  readonly secret: KeyObject;
+}
+
+/** Identifies a key without revealing it. */
+export interface KeyFingerprint {
+  readonly keyId: string;
+  readonly fingerprint: string;
+}
+
+const keysOf = new WeakMap<SealKeyRing, readonly RingKey[]>();
 
 /**
  * Make a ring from keys of 32 bytes, the current one first. To rotate, put a new key in front and keep the old ones for
- * as long as something sealed with them is kept.
+ * as long as something sealed with them is kept. Different keys may share an id: each is tried in turn.
  *
- * @throws {InvalidConfigError} if there is no key, an id is malformed or repeated, or a key has another size
+ * @throws {InvalidConfigError} if there is no key, an id is malformed, or a key is repeated or has another size
  */
 export function createSealKeyRing(
   keys: Iterable<readonly [keyId: string, key: Uint8Array]>,
 ): SealKeyRing {
-  const byId = new Map<string, KeyObject>();
+  const held: RingKey[] = [];
   for (const [keyId, key] of keys) {
-    checkKey(keyId, key, byId);
-    byId.set(keyId, createSecretKey(key));
+    checkKey(keyId, key, held);
+    held.push({ keyId, secret: createSecretKey(key) });
   }
-  const [currentKeyId] = byId.keys();
+  const currentKeyId = held[0]?.keyId;
   if (currentKeyId === undefined)
     throw new InvalidConfigError(SETTING, "must hold a key, got none");
   const ring: SealKeyRing = Object.freeze({
     currentKeyId,
-    keyIds: Object.freeze([...byId.keys()]),
+    keyIds: Object.freeze([...new Set(held.map(({ keyId }) => keyId))]),
   });
-  keysOf.set(ring, byId);
+  keysOf.set(ring, held);
   return ring;
 }
 
@@ -58,15 +70,30 @@ export function generateSealKey(): string {
   return randomBytes(SEAL_KEY_BYTES).toString("base64");
 }
 
+/** The ring's keys in order, the current one first. */
+export function fingerprintsOf(ring: SealKeyRing): readonly KeyFingerprint[] {
+  return (keysOf.get(ring) ?? []).map(({ keyId, secret }) => ({
+    keyId,
+    fingerprint: createHmac("sha256", secret).update("fingerprint").digest("hex").slice(0, 12),
+  }));
+}
+
 /**
- * The key to seal or open with. Not for code outside this folder.
+ * The keys with an id, and their positions in the ring. Not for code outside this folder.
  *
- * @throws {SealKeyUnknownError} if the ring has no such key
+ * @throws {SealKeyUnknownError} if the ring has none
  */
-export function sealKeyOf(ring: SealKeyRing, keyId: string): KeyObject {
-  const key = keysOf.get(ring)?.get(keyId);
-  if (key === undefined) throw new SealKeyUnknownError(keyId);
-  return key;
+export function sealKeysOf(ring: SealKeyRing, keyId: string): readonly [PlacedKey, ...PlacedKey[]] {
+  const [first, ...others] = (keysOf.get(ring) ?? []).flatMap((key, position) =>
+    key.keyId === keyId ? [{ secret: key.secret, position }] : [],
+  );
+  if (first === undefined) throw new SealKeyUnknownError(keyId);
+  return [first, ...others];
+}
+
+interface PlacedKey {
+  readonly secret: KeyObject;
+  readonly position: number;
 }
 
 function parseEntry(entry: string, place: number): readonly [string, Uint8Array] {
@@ -79,16 +106,16 @@ function parseEntry(entry: string, place: number): readonly [string, Uint8Array]
 }
 
 /** An id is quoted only once it is known to look like one: it could be a key put in the wrong place. */
-function checkKey(keyId: string, key: Uint8Array, taken: ReadonlyMap<string, unknown>): void {
-  const place = taken.size + 1;
+function checkKey(keyId: string, key: Uint8Array, taken: readonly RingKey[]): void {
+  const place = taken.length + 1;
   if (!KEY_ID.test(keyId)) {
     throw new InvalidConfigError(
       SETTING,
       `must have ids of 1 to 32 characters from A-Z a-z 0-9 . _ -, entry ${place} does not`,
     );
   }
-  if (taken.has(keyId))
-    throw new InvalidConfigError(SETTING, `must differ in id, '${keyId}' is repeated`);
+  if (taken.some((other) => other.keyId === keyId && other.secret.export().equals(key)))
+    throw new InvalidConfigError(SETTING, `must differ, '${keyId}' is repeated`);
   if (key.byteLength !== SEAL_KEY_BYTES) {
     const found = `'${keyId}' has ${key.byteLength}`;
     throw new InvalidConfigError(SETTING, `must be ${SEAL_KEY_BYTES} bytes each, ${found}`);

@@ -95,7 +95,7 @@ describe("parseSealKeys", () => {
     ["an id with a blank", `a b:${newKey}`],
     ["a key that is too short", `k1:${Buffer.alloc(16, 7).toString("base64")}`],
     ["a key that is not base64", "k1:???"],
-    ["an id twice", `k1:${newKey},k1:${oldKey}`],
+    ["a key twice", `k1:${newKey},k1:${newKey}`],
     ["id and key the wrong way round", `${newKey}:k1`],
   ])("refuses %s without quoting a key", (_name, keys) => {
     expect(() => parseSealKeys(keys)).toThrow(InvalidConfigError);

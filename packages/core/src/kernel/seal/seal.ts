@@ -1,7 +1,7 @@
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
 import { SealBrokenError } from "./errors.ts";
 import type { SealKeyRing } from "./seal-key-ring.ts";
-import { sealKeyOf } from "./seal-key-ring.ts";
+import { sealKeysOf } from "./seal-key-ring.ts";
 
 const ALGORITHM = "aes-256-gcm";
 const VERSION = 1;
@@ -30,7 +30,7 @@ export function seal(ring: SealKeyRing, plaintext: Uint8Array, aad: string | Uin
   const keyId = Buffer.from(ring.currentKeyId, "utf8");
   const header = Buffer.concat([Buffer.from([VERSION, keyId.byteLength]), keyId]);
   const nonce = randomBytes(NONCE_BYTES);
-  const cipher = createCipheriv(ALGORITHM, sealKeyOf(ring, ring.currentKeyId), nonce, {
+  const cipher = createCipheriv(ALGORITHM, sealKeysOf(ring, ring.currentKeyId)[0].secret, nonce, {
     authTagLength: TAG_BYTES,
   });
   cipher.setAAD(boundTo(header, aad));
@@ -45,19 +45,44 @@ export function seal(ring: SealKeyRing, plaintext: Uint8Array, aad: string | Uin
  * @throws {SealBrokenError} if the bytes were changed, or belong to another `aad`
  */
 export function unseal(ring: SealKeyRing, sealed: Uint8Array, aad: string | Uint8Array): Buffer {
-  const { header, keyId, nonce, tag, ciphertext } = unpack(sealed);
-  const decipher = createDecipheriv(ALGORITHM, sealKeyOf(ring, keyId), nonce, {
-    authTagLength: TAG_BYTES,
-  });
-  decipher.setAAD(boundTo(header, aad));
-  decipher.setAuthTag(tag);
+  return decrypt(ring, sealed, aad).plaintext;
+}
+
+/** The position in the ring of the key that decrypts the bytes: 0 is the current key. Undefined if none does. */
+export function findOpeningKey(
+  ring: SealKeyRing,
+  sealed: Uint8Array,
+  aad: string,
+): number | undefined {
   try {
-    return Buffer.concat([decipher.update(ciphertext), decipher.final()]);
+    return decrypt(ring, sealed, aad).position;
   } catch {
-    throw new SealBrokenError(
-      "the key is wrong, or the data is corrupted or belongs to another record",
-    );
+    return undefined;
   }
+}
+
+function decrypt(
+  ring: SealKeyRing,
+  sealed: Uint8Array,
+  aad: string | Uint8Array,
+): { readonly plaintext: Buffer; readonly position: number } {
+  const { header, keyId, nonce, tag, ciphertext } = unpack(sealed);
+  for (const { secret, position } of sealKeysOf(ring, keyId)) {
+    const decipher = createDecipheriv(ALGORITHM, secret, nonce, { authTagLength: TAG_BYTES });
+    decipher.setAAD(boundTo(header, aad));
+    decipher.setAuthTag(tag);
+    try {
+      return {
+        plaintext: Buffer.concat([decipher.update(ciphertext), decipher.final()]),
+        position,
+      };
+    } catch {
+      // Another key may share the id.
+    }
+  }
+  throw new SealBrokenError(
+    "the key is wrong, or the data is corrupted or belongs to another record",
+  );
 }
 
 /**

@@ -11,6 +11,7 @@ import { findChart, findVersion, listVersions } from "./projects/find-chart.ts";
 import { listSubscriptions } from "./projects/list-subscriptions.ts";
 import { advanceJob } from "./replay-jobs/advance-job.ts";
 import { fromPgPool } from "./sql.ts";
+import { checkSealKeys } from "./workers/check-seal-keys.ts";
 import { postgresWakeUps } from "./workers/listen.ts";
 import { postgresUpkeepStore } from "./workers/postgres-upkeep-store.ts";
 import { postgresWorkerStore } from "./workers/postgres-worker-store.ts";
@@ -70,6 +71,7 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
       listVersions: (machineId) => listVersions(sql, machineId),
       listSubscriptions: () => listSubscriptions(sql, project),
     },
+    checkSealKeys: (ring) => checkSealKeys(sql, owner, ring),
     schedule: postgresScheduleStore(sql),
     intake: postgresIntakeStore(sql),
     upkeep: postgresUpkeepStore(sql, project),

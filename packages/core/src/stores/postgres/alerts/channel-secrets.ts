@@ -1,6 +1,10 @@
 import type { AlertChannel, ChannelKind } from "../../../alerts/alert-channel.ts";
-import { seal, sealedKeyId, unseal } from "../../../kernel/seal/seal.ts";
+import { findOpeningKey, seal, sealedKeyId, unseal } from "../../../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
+import type { Sql } from "../sql.ts";
+
+const LOCK_SEALED = "SELECT id, sealed FROM sagascope.alert_channel FOR UPDATE";
+const RESEAL = "UPDATE sagascope.alert_channel SET sealed = $2 WHERE id = $1";
 
 /** What a channel has that nobody may see again, by field. */
 const SECRETS = {
@@ -44,6 +48,16 @@ export function openChannel(
     return { channel: { ...(row.settings as object), ...secrets } as AlertChannel };
   } catch {
     return { problem: "its secrets cannot be decrypted" };
+  }
+}
+
+/** Re-encrypt with the current key the secrets that another key of the ring decrypts. */
+export async function resealChannels(tx: Sql, keys: SealKeyRing): Promise<void> {
+  const rows = await tx.query<{ id: string; sealed: Uint8Array }>("lock channels", LOCK_SEALED);
+  for (const { id, sealed } of rows) {
+    const aad = aadOf(id);
+    if ((findOpeningKey(keys, sealed, aad) ?? 0) === 0) continue;
+    await tx.query("reseal channel", RESEAL, [id, seal(keys, unseal(keys, sealed, aad), aad)]);
   }
 }
 

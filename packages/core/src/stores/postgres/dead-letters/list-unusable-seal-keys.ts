@@ -6,11 +6,11 @@ import type { Sql } from "../sql.ts";
 const SAMPLES = `
   SELECT k.key_id AS "keyId", l.id, l.sealed
   FROM (SELECT seal_key_id AS key_id, min(id) AS first, max(id) AS last FROM sagascope.dead_letter
-        WHERE sealed IS NOT NULL GROUP BY 1) k
+        WHERE sealed IS NOT NULL AND seal_key_lost IS NULL GROUP BY 1) k
   JOIN sagascope.dead_letter l ON l.id IN (k.first, k.last)
   ORDER BY 1`;
 
-/** The ids of the keys in use that the ring lacks, or holds with another secret. It decrypts up to two originals per key. */
+/** The ids of the keys in use that the ring lacks, or holds with another secret. It decrypts up to two originals per key, except those whose loss was accepted. */
 export async function listUnusableSealKeys(
   sql: Sql,
   ring: SealKeyRing,

@@ -1,6 +1,7 @@
-import { seal, unseal } from "../../../kernel/seal/seal.ts";
-import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
+import { findOpeningKey, seal, unseal } from "../../../kernel/seal/seal.ts";
+import { fingerprintsOf, type SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
+import { resealChannels } from "../alerts/channel-secrets.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
@@ -10,11 +11,11 @@ const COUNT_KEYS = `
   SELECT seal_key_id AS "keyId", count(*)::int AS letters FROM sagascope.dead_letter
   WHERE sealed IS NOT NULL GROUP BY 1 ORDER BY 1`;
 const NEXT = `
-  SELECT id, sealed FROM sagascope.dead_letter
-  WHERE sealed IS NOT NULL AND seal_key_id IS DISTINCT FROM $1 AND seal_key_id = ANY ($2::text[]) AND id > $3
-  ORDER BY id LIMIT $4 FOR UPDATE`;
+  SELECT id, sealed, seal_key_lost AS "isLost" FROM sagascope.dead_letter
+  WHERE sealed IS NOT NULL AND seal_key_id = ANY ($1::text[]) AND id > $2
+  ORDER BY id LIMIT $3 FOR UPDATE`;
 const RESEAL = `
-  UPDATE sagascope.dead_letter l SET sealed = s.sealed, seal_key_id = $3
+  UPDATE sagascope.dead_letter l SET sealed = s.sealed, seal_key_id = $3, seal_key_lost = NULL
   FROM unnest($1::text[], $2::bytea[]) AS s (id, sealed) WHERE l.id = s.id`;
 
 /** The number of originals sealed with one key. */
@@ -36,8 +37,8 @@ export interface Resealing {
 }
 
 /**
- * Re-encrypt with the current key every original sealed with another key of the ring. It commits in batches, so an interruption
- * loses no progress. The total is audited at the end.
+ * Re-encrypt with the current key every original and alert channel sealed with another key of the ring. It commits in batches,
+ * so an interruption loses no progress. The total is audited at the end.
  *
  * @throws {ReplayRefusedError} if no reason is given
  */
@@ -56,6 +57,7 @@ export async function resealLetters(
     broken.push(...batch.broken);
     after = batch.last;
   }
+  await sql.transaction("seal alert channels again", (tx) => resealChannels(tx, keys));
   const detail = { toKey: keys.currentKeyId, resealed, broken };
   const entry = { actor: request.actor, action: "reseal", target: "dead letters", ...reason };
   await sql.transaction("audit sealing again", (tx) =>
@@ -66,18 +68,19 @@ export async function resealLetters(
 
 function resealSome(sql: SqlPool, keys: SealKeyRing, after: string) {
   return sql.transaction("seal letters again", async (tx) => {
-    const values = [keys.currentKeyId, keys.keyIds, after, BATCH];
-    const rows = await tx.query<{ id: string; sealed: Uint8Array }>("read sealed", NEXT, values);
+    const olderIds = fingerprintsOf(keys)
+      .slice(1)
+      .map(({ keyId }) => keyId);
+    type Row = { id: string; sealed: Uint8Array; isLost: boolean | null };
+    const rows = await tx.query<Row>("read sealed", NEXT, [olderIds, after, BATCH]);
     const last = rows.at(-1)?.id;
     if (last === undefined) return undefined;
     const broken: string[] = [];
-    const again = rows.flatMap(({ id, sealed }) => {
-      try {
-        return [{ id, sealed: seal(keys, unseal(keys, sealed, id), id) }];
-      } catch {
-        broken.push(id);
-        return [];
-      }
+    const again = rows.flatMap(({ id, sealed, isLost }) => {
+      const position = findOpeningKey(keys, sealed, id);
+      if (position === undefined && !isLost) broken.push(id);
+      if (position === undefined || position === 0) return [];
+      return [{ id, sealed: seal(keys, unseal(keys, sealed, id), id) }];
     });
     const columns = [again.map(({ id }) => id), again.map(({ sealed }) => sealed)];
     if (again.length > 0) await tx.query("write sealed", RESEAL, [...columns, keys.currentKeyId]);

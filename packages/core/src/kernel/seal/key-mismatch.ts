@@ -1,0 +1,73 @@
+import { findOpeningKey } from "./seal.ts";
+import { fingerprintsOf, type KeyFingerprint, type SealKeyRing } from "./seal-key-ring.ts";
+
+/** A stored original, sealed for its dead letter's id. */
+export interface SealedSample {
+  readonly id: string;
+  readonly keyId: string;
+  readonly sealed: Uint8Array;
+}
+
+/** The keys that a project already uses. Originals whose loss was accepted are left out. */
+export interface KeyEvidence {
+  readonly oldest?: SealedSample;
+  readonly oldestOpen?: SealedSample;
+  readonly newest?: SealedSample;
+  /** The key ring of each other running worker, its current key first. */
+  readonly workers: readonly (readonly KeyFingerprint[])[];
+}
+
+/** How a key ring differs from the keys in use. */
+export interface KeyMismatch {
+  readonly problem: string;
+  readonly fix: string;
+  /** False if the ring only lacks a key, as during or after a rotation. If true, it must not seal the only copy of a message. */
+  readonly isWrongKey: boolean;
+}
+
+const RECOVER =
+  "Find the earlier key (seal.keys in the earlier data folder, or the earlier SAGASCOPE_SEAL_KEYS) and list both in " +
+  "SAGASCOPE_SEAL_KEYS, separated by a comma; they may share an id. If it is lost, run 'sagascope seal-keys accept-loss'";
+
+/** Compare a key ring with what is stored and with the other workers. */
+export function findKeyMismatch(ring: SealKeyRing, evidence: KeyEvidence): KeyMismatch | undefined {
+  const stored = mismatchWithStored(ring, evidence);
+  return stored?.isWrongKey ? stored : (mismatchWithWorkers(ring, evidence.workers) ?? stored);
+}
+
+function mismatchWithStored(
+  ring: SealKeyRing,
+  { oldest, oldestOpen, newest }: KeyEvidence,
+): KeyMismatch | undefined {
+  const samples = [oldest, oldestOpen, newest].filter((sample) => sample !== undefined);
+  const failing = samples.filter(
+    ({ id, sealed }) => findOpeningKey(ring, sealed, id) === undefined,
+  );
+  const namesake = failing.find(({ keyId }) => ring.keyIds.includes(keyId));
+  if (namesake !== undefined) {
+    const problem = `stored dead letters were sealed with a different key that is also named '${namesake.keyId}'`;
+    return { problem, fix: RECOVER, isWrongKey: true };
+  }
+  const [missing] = failing;
+  if (missing === undefined) return undefined;
+  // A worker that has not been given the new key yet opens the oldest. A ring without a retired key opens those still needed.
+  const isRotation = [oldest, oldestOpen ?? newest].some(
+    (sample) => sample && !failing.includes(sample),
+  );
+  const problem = `stored dead letters were sealed with key '${missing.keyId}', which is not in the key ring`;
+  return { problem, fix: RECOVER, isWrongKey: !isRotation };
+}
+
+function mismatchWithWorkers(
+  ring: SealKeyRing,
+  workers: KeyEvidence["workers"],
+): KeyMismatch | undefined {
+  const own = new Set(fingerprintsOf(ring).map(({ fingerprint }) => fingerprint));
+  const other = workers.find((keys) => !keys.some(({ fingerprint }) => own.has(fingerprint)))?.[0];
+  if (other === undefined) return undefined;
+  return {
+    problem: `a running worker seals with a different key ('${other.keyId}', fingerprint ${other.fingerprint})`,
+    fix: "Give all workers the same SAGASCOPE_SEAL_KEYS, or stop the other worker",
+    isWrongKey: true,
+  };
+}

@@ -1,0 +1,41 @@
+import type { LetterCapture } from "../dead-letters/capture.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
+import type { EngineOptions } from "./engine.ts";
+
+/** Keeps a worker from taking messages off a broker with the wrong seal key. */
+export interface SealGuard {
+  /** For intakes and imports, whose sealed message is the only copy. It refuses to seal once `check` has found a wrong key. */
+  readonly capture: LetterCapture;
+  /** @throws {InvalidConfigError} if the key is wrong and a source would import with it */
+  check(): Promise<void>;
+}
+
+/** Machines keep running with a wrong key, and seal with it: otherwise their dead letters would have no original at all. */
+export function createSealGuard(
+  { project, stores, keys, logger }: Pick<EngineOptions, "project" | "stores" | "keys" | "logger">,
+  capture: LetterCapture,
+): SealGuard {
+  let refusal: InvalidConfigError | undefined;
+  return {
+    capture: {
+      ...capture,
+      seal(original, letterId) {
+        if (refusal !== undefined) throw refusal;
+        return capture.seal(original, letterId);
+      },
+    },
+    async check() {
+      const mismatch = keys && (await stores.checkSealKeys?.(keys));
+      if (mismatch === undefined) return;
+      const { problem, fix, isWrongKey } = mismatch;
+      if (isWrongKey) {
+        refusal = new InvalidConfigError(
+          "the seal key",
+          `does not match, so no message is imported: ${problem}. ${fix}`,
+        );
+        if (project.deadLetterSources?.some(({ paused }) => !paused)) throw refusal;
+      }
+      logger.warn("the seal keys do not match those in use", { problem, fix });
+    },
+  };
+}

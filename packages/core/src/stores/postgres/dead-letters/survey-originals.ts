@@ -1,0 +1,108 @@
+import { findOpeningKey } from "../../../kernel/seal/seal.ts";
+import { fingerprintsOf, type SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
+import { checkedReason } from "../../../operations/jobs/job-request.ts";
+import { appendAudit } from "../audit/append-audit.ts";
+import type { Sql, SqlPool } from "../sql.ts";
+
+const BATCH = 200;
+
+/** An original whose key id is not in the ring need not be read. */
+const NEXT = `
+  SELECT id, seal_key_id AS "keyId", seal_key_lost IS NOT NULL AS "isLost",
+         CASE WHEN seal_key_id = ANY ($1::text[]) THEN sealed END AS sealed
+  FROM sagascope.dead_letter WHERE sealed IS NOT NULL AND id > $2 ORDER BY id LIMIT ${BATCH}`;
+const MARK_LOST =
+  "UPDATE sagascope.dead_letter SET seal_key_lost = true WHERE id = ANY ($1::text[])";
+
+interface Original {
+  readonly id: string;
+  readonly keyId: string;
+  readonly isLost: boolean;
+  /** In the ring, of the key that decrypts it. */
+  readonly position: number | undefined;
+}
+
+/** Which keys decrypt the stored originals. */
+export interface OriginalsSurvey {
+  /** Each key of the ring, the current one first. */
+  readonly keys: readonly {
+    readonly keyId: string;
+    readonly fingerprint: string;
+    readonly letters: number;
+  }[];
+  /** The originals that no key decrypts, by key id. `lost` counts those whose loss was accepted. */
+  readonly unreadable: readonly {
+    readonly keyId: string;
+    readonly letters: number;
+    readonly lost: number;
+  }[];
+}
+
+/** Decrypt every original, because an id does not identify a key. */
+export async function surveyOriginals(
+  sql: Sql,
+  ring: SealKeyRing | undefined,
+): Promise<OriginalsSurvey> {
+  const keys = (ring === undefined ? [] : fingerprintsOf(ring)).map((key) => ({
+    ...key,
+    letters: 0,
+  }));
+  const unreadable = new Map<string, OriginalsSurvey["unreadable"][number]>();
+  for await (const batch of readOriginals(sql, ring)) {
+    for (const { keyId, isLost, position } of batch) {
+      const key = position === undefined ? undefined : keys[position];
+      const { letters = 0, lost = 0 } = unreadable.get(keyId) ?? {};
+      if (key !== undefined) key.letters += 1;
+      else unreadable.set(keyId, { keyId, letters: letters + 1, lost: lost + Number(isLost) });
+    }
+  }
+  return { keys, unreadable: [...unreadable.values()] };
+}
+
+/**
+ * Mark the originals that the ring cannot decrypt, so that they no longer stop workers. Their bytes are kept. Audited.
+ *
+ * @returns how many were marked
+ * @throws {ReplayRefusedError} if no reason is given
+ */
+export async function acceptKeyLoss(
+  sql: SqlPool,
+  ring: SealKeyRing,
+  request: { readonly actor: string; readonly reason?: string },
+): Promise<number> {
+  const reason = checkedReason("accept-loss", request.reason);
+  const ids: string[] = [];
+  for await (const batch of readOriginals(sql, ring))
+    for (const { id, isLost, position } of batch)
+      if (position === undefined && !isLost) ids.push(id);
+  await sql.transaction("accept the loss of a seal key", async (tx) => {
+    for (let from = 0; from < ids.length; from += BATCH)
+      await tx.query("mark originals as lost", MARK_LOST, [ids.slice(from, from + BATCH)]);
+    const entry = {
+      actor: request.actor,
+      action: "accept-key-loss",
+      target: "dead letters",
+      ...reason,
+    };
+    await appendAudit(tx, [{ ...entry, outcome: "accepted", detail: { letters: ids.length } }]);
+  });
+  return ids.length;
+}
+
+async function* readOriginals(
+  sql: Sql,
+  ring: SealKeyRing | undefined,
+): AsyncGenerator<readonly Original[]> {
+  type Row = Omit<Original, "position"> & { readonly sealed: Uint8Array | null };
+  for (let after: string | undefined = ""; after !== undefined; ) {
+    const rows: readonly Row[] = await sql.query<Row>("read originals", NEXT, [
+      ring?.keyIds ?? [],
+      after,
+    ]);
+    yield rows.map(({ sealed, ...row }) => ({
+      ...row,
+      position: ring && sealed ? findOpeningKey(ring, sealed, row.id) : undefined,
+    }));
+    after = rows.at(-1)?.id;
+  }
+}
