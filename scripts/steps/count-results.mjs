@@ -1,3 +1,5 @@
+import { stripVTControlCharacters } from "node:util";
+
 /** No tests at all. */
 export const NOTHING = { passed: 0, failed: 0, skipped: 0 };
 
@@ -48,13 +50,20 @@ export function listPlaywrightFailures(report) {
       .map((spec) => {
         const results = spec.tests.flatMap((test) => test.results);
         const error = results.find((result) => result.error)?.error;
-        return `${spec.file} > ${spec.title}: ${firstLine(error?.message)}`;
+        return `${spec.file} > ${spec.title}: ${assertionLine(error?.message)}`;
       }),
   ];
   return [
     ...report.suites.flatMap(ofSuite),
     ...(report.errors ?? []).map((e) => firstLine(e.message)),
   ];
+}
+
+/** Playwright's first line names only the matcher, so the locator and the values are added to it. */
+function assertionLine(message = "") {
+  const lines = stripVTControlCharacters(message).split("\n");
+  const facts = lines.slice(1).filter((line) => /^(Locator|Expected|Received|Error)\b/.test(line));
+  return [lines[0], ...facts.map((line) => line.slice(0, 200))].join("; ");
 }
 
 /** The tests that a report of vitest says were left out, by name. */

@@ -47,7 +47,12 @@ describe("listPlaywrightFailures", () => {
   it("names each failed test, however deep, and what went wrong outside of them", () => {
     const spec = (title, status) => ({
       ...{ title, file: "a.spec.ts" },
-      tests: [{ status, results: [{}, { error: { message: "Error: gone\nmore" } }] }],
+      tests: [
+        {
+          status,
+          results: [{}, { error: { message: "Error: \u001b[2mgone\nmore\nReceived: 2" } }],
+        },
+      ],
     });
     const report = {
       suites: [
@@ -55,7 +60,10 @@ describe("listPlaywrightFailures", () => {
       ],
       errors: [{ message: "no house\nmore" }],
     };
-    expect(listPlaywrightFailures(report)).toEqual(["a.spec.ts > breaks: Error: gone", "no house"]);
+    expect(listPlaywrightFailures(report)).toEqual([
+      "a.spec.ts > breaks: Error: gone; Received: 2",
+      "no house",
+    ]);
   });
 });
 
