@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { importWorkKey, markerOf } from "../dead-letters/replay-marker.ts";
 import {
   type DeadLetterAdapter,
   type DeadLetterReader,
@@ -25,6 +26,7 @@ export interface FailingService {
 }
 
 const NEVER = new AbortController().signal;
+const LAST = Buffer.from('{"last":true}');
 
 /** The behaviour that every {@link DeadLetterAdapter} must have. `start` gives each test a service of its own. */
 export function deadLetterQueueContract(name: string, start: () => Promise<FailingService>): void {
@@ -79,6 +81,32 @@ export function deadLetterQueueContract(name: string, start: () => Promise<Faili
       const [second] = await take(reader, 1);
       expect(second?.id).not.toBe(first.id);
       expect(second?.key ?? second?.message.headers[MARKER_HEADER]).toBe(first.key ?? "marker");
+    });
+
+    test("fails, replays, fails again, rejoins, and after the fix is handled exactly once", async (bench) => {
+      const { service, queue } = bench;
+      const [body] = service.bodies;
+      await bench.fail(body);
+      const reader = await bench.open();
+      const [first] = (await take(reader, 1)) as [FailedMessage];
+      const workKey = importWorkKey(first, first.origin);
+      // As the engine does, every replay sends the message as it was first imported.
+      const replay = async (occurrences: number) => {
+        const marker = markerOf({ workKey, occurrences });
+        await (await queue.planReplay(first.message, service.origin, marker)).send();
+      };
+
+      await replay(1);
+      await service.consume("fail");
+      const again = await take(reader, 1);
+      expect(again.map((one) => importWorkKey(one, one.origin))).toEqual([workKey]);
+
+      await replay(2);
+      expect(hex((await service.consume("succeed")).body)).toBe(hex(body));
+      // A second copy would reach the consumer, or the dead-letter queue, before this message.
+      await service.publish(LAST);
+      expect(hex((await service.consume("fail")).body)).toBe(hex(LAST));
+      expect((await take(reader, 1)).map(({ message }) => hex(message.body))).toEqual([hex(LAST)]);
     });
 
     test("reports a missing queue or destination, and creates neither", async (bench) => {
