@@ -1,7 +1,7 @@
 import { parseTagged, stringifyTagged } from "@sagascope/core/internal/json-text";
 import { describe, expect, it } from "vitest";
 import { jsonLines } from "@/ui/json-lines.ts";
-import { parseData, patchOf } from "./edit-patch.ts";
+import { editableOf, headerRemoval, parseData, patchOf } from "./edit-patch.ts";
 
 describe("patchOf", () => {
   it("says nothing of what stays, so that what is masked keeps its original", () => {
@@ -58,4 +58,14 @@ it("shows and edits a long number as one exact value", () => {
   expect(stringifyTagged(typed.kind === "data" && patchOf(before, typed.value))).toBe(
     '[{"op":"replace","path":"/data/a","value":1234567890123456788}]',
   );
+});
+
+describe("editableOf", () => {
+  it("offers an imported message's JSON body and headers, but not a body that is masked whole", () => {
+    const offered = (body: unknown) =>
+      editableOf({ source: "external", envelope: { body, headers: { "a/b": "1" } } });
+    expect(offered({ id: 1 })).toEqual({ path: "/body", data: { id: 1 }, headers: ["a/b"] });
+    expect(offered("***")).toEqual({ path: "/body", data: undefined, headers: ["a/b"] });
+    expect(headerRemoval("a/b")).toEqual({ op: "remove", path: "/headers/a~1b" });
+  });
 });

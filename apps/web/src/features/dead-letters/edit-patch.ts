@@ -16,6 +16,34 @@ export type EditedData =
   | { readonly kind: "data"; readonly value: unknown }
   | { readonly kind: "problem"; readonly problem: string };
 
+/** What the editor offers of a dead letter. */
+export interface Editable {
+  readonly path: "/data" | "/body";
+  /** Undefined for a message whose body is not shown as JSON. */
+  readonly data: unknown;
+  /** The headers that can be removed. */
+  readonly headers: readonly string[];
+}
+
+/** An envelope's data, or an imported message's JSON body and headers. */
+export function editableOf(letter: {
+  readonly source: string;
+  readonly envelope: unknown;
+}): Editable {
+  const { data, body, headers } = (letter.envelope ?? {}) as Fields;
+  if (letter.source !== "external") return { path: "/data", data: data ?? {}, headers: [] };
+  return {
+    path: "/body",
+    data: isObject(body) || Array.isArray(body) ? body : undefined,
+    headers: isObject(headers) ? Object.keys(headers) : [],
+  };
+}
+
+/** The step that removes a header from an imported message. */
+export function headerRemoval(name: string): EditStep {
+  return { op: "remove", path: `/headers/${escapePointer(name)}` };
+}
+
 /** Read what was typed into the editor. */
 export function parseData(text: string): EditedData {
   try {

@@ -34,7 +34,10 @@ export function AccountPage() {
                     ["Name", account.name],
                     ["E-mail", account.email],
                     ["Role", account.role],
-                    ["Machines", account.machines.length > 0 ? account.machines.join(", ") : "all"],
+                    [
+                      "Machines and sources",
+                      account.machines.length > 0 ? account.machines.join(", ") : "all",
+                    ],
                     ["Single sign-on", account.hasCompanySignIn ? "linked" : "not linked"],
                   ]}
                 />

@@ -52,7 +52,7 @@ function Roles({ onChange }: { readonly onChange: (role: RoleRow) => void }) {
               <tr>
                 <Th>Role</Th>
                 <Th>Permissions</Th>
-                <Th>Machines</Th>
+                <Th>Machines and sources</Th>
                 <Th end>Users</Th>
                 <Th>
                   <span className="sr-only">Change</span>

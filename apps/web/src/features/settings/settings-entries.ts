@@ -28,7 +28,7 @@ export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
   {
     href: "/settings/roles",
     label: "Roles",
-    says: "Permissions, optionally limited to machines",
+    says: "Permissions, optionally limited to machines and sources",
     glyph: "shield",
     needs: "administer",
   },

@@ -370,3 +370,70 @@ describe("doors for some machines", () => {
     expect(await prisma.instance.count()).toBe(0);
   });
 });
+
+describe("a role that is limited to a dead-letter source", () => {
+  const MAIL: Actor = { ...actorAs("admin"), role: "mail-team", machines: ["source:mail"] };
+  const ofSource = (name: string) => ({
+    id: `imported-${name}`,
+    ids: [`imported-${name}`],
+    cause: `cause-of-${name}`,
+    machine: name,
+  });
+
+  beforeAll(async () => {
+    for (const name of ["mail", `fax-${MARK}`]) {
+      const { id, cause: fingerprint } = ofSource(name);
+      const imported = { id, fingerprint, consumer: name, machineId: null, source: "external" };
+      await seedLetter(database.prisma, { ...imported, subject: `${name}-1`, eventType: name });
+      await database.prisma.letterSource.create({ data: { project: "ops", name } });
+    }
+  });
+
+  it("sees its dead letters, and nothing of another source or a machine in any query", async () => {
+    expect(await outcomeOf(MAIL, "deadLetters.list", { filter: {} })).toContain("imported-mail");
+    expect(await outcomeOf(MAIL, "deadLetters.groups", { filter: {} })).toContain("cause-of-mail");
+    expect(await call(MAIL, "deadLetters.get", ofSource("mail"))).toMatchObject({
+      subject: "mail-1",
+    });
+    expect(await call(MAIL, "deadLetters.sources", undefined)).toEqual(["mail"]);
+    const input = { ...asked(MARK), ...ofSource(`fax-${MARK}`), text: `fax-${MARK}-1` };
+    const echo = Object.values(input).filter((value) => typeof value === "string");
+    for (const path of queries) {
+      const answer = await outcomeOf(MAIL, path, input);
+      const rest = echo
+        .toSorted((one, other) => other.length - one.length)
+        .reduce((text, value) => text.replaceAll(value, ""), answer);
+      expect(rest, path).not.toContain(MARK);
+    }
+    expect(await outcomeOf(MAIL, "deadLetters.get", input)).toMatch(/^NOT_FOUND: /);
+  });
+
+  it("acts on the dead letters of that source only", async () => {
+    const may = (path: string, input: object, entries = ["source:mail"]) =>
+      isWithinMachines(database, path, input, entries);
+    for (const path of ACTIONS_BY_MACHINE) {
+      if (!/^deadLetters\.|^replayJobs\.preview/.test(path)) continue;
+      expect(await may(path, ofSource("mail")), path).toBe(true);
+      expect(await may(path, ofSource(`fax-${MARK}`)), path).toBe(false);
+      expect(await may(path, ofSource("mail"), ["mail"]), `${path} by a machine's role`).toBe(
+        false,
+      );
+    }
+    const { id: selectionId, hash } = (await call(MAIL, "replayJobs.preview", {
+      machine: "mail",
+    })) as { id: string; hash: string };
+    const job = (await call(MAIL, "replayJobs.rehearse", { selectionId, hash })) as { id: string };
+    const items = { id: job.id, which: "all" };
+    expect(await outcomeOf(MAIL, "replayJobs.items", items)).toContain("imported-mail");
+    expect(await outcomeOf(CLERK, "replayJobs.get", job)).toMatch(/^NOT_FOUND: /);
+  });
+
+  it("does not cover a machine of the same name", async () => {
+    const namesake = { ...MAIL, machines: ["source:parcel"] };
+    expect(await outcomeOf(namesake, "deadLetters.list", { filter: {} })).not.toContain(
+      "letter-open",
+    );
+    const preview = await outcomeOf(namesake, "replayJobs.preview", { machine: "parcel" });
+    expect(preview).toMatch(/^FORBIDDEN: /);
+  });
+});

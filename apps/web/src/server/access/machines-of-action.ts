@@ -1,3 +1,4 @@
+import { sourceEntry } from "../../lib/role-scope.ts";
 import type { Doors } from "./narrow-doors.ts";
 
 /**
@@ -8,6 +9,13 @@ type MachinesOf = (
   doors: Doors,
   input: Readonly<Record<string, unknown>>,
 ) => Promise<readonly (string | null)[]>;
+
+/** The columns of a dead letter that say which role may act on it. */
+interface LetterOwner {
+  readonly machineId: string | null;
+  readonly source: string | null;
+  readonly consumer: string | null;
+}
 
 const ofInstance: MachinesOf = async (_doors, { machineId }) => [textOf(machineId)];
 
@@ -23,13 +31,23 @@ const ofMeant: MachinesOf = async (doors, input) => {
 
 const ofCause: MachinesOf = async ({ prisma }, { cause }) => {
   const machines = await prisma.deadLetter.groupBy({
-    by: ["machineId"], // in the database: a cause may have a million letters
+    by: ["machineId", "source", "consumer"], // in the database: a cause may have a million letters
     where: { fingerprint: textOf(cause) ?? "" },
   });
-  return machines.map(({ machineId }) => machineId);
+  return machines.map(ownerOf);
 };
 
 const ofFilter: MachinesOf = async (_doors, { machine }) => [textOf(machine)];
+
+/** A filter of dead letters matches a machine and a source of that name. */
+const ofLetterFilter: MachinesOf = async ({ prisma }, { machine }) => {
+  const name = textOf(machine);
+  if (name === null) return [null];
+  const has = async (where: { machineId: string } | { source: string; consumer: string }) =>
+    (await prisma.deadLetter.findFirst({ where, select: { id: true } })) !== null;
+  if (!(await has({ source: "external", consumer: name }))) return [name];
+  return (await has({ machineId: name })) ? [name, sourceEntry(name)] : [sourceEntry(name)];
+};
 
 const ofSelection: MachinesOf = async ({ pool }, { selectionId }) =>
   machinesOfSelection(pool, "s.id = $1", selectionId);
@@ -52,6 +70,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "operations.migrate": ofInstance,
   "deadLetters.dryRun": ofLetter,
   "deadLetters.replay": ofLetter,
+  "deadLetters.putBack": ofLetter,
   "deadLetters.resolve": ofLetter,
   "deadLetters.unseal": ofLetter,
   "deadLetters.editAndReplay": ofLetter,
@@ -59,7 +78,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "deadLetters.restore": ofMeant,
   "deadLetters.assign": ofCause,
   "deadLetters.note": ofCause,
-  "replayJobs.preview": ofFilter,
+  "replayJobs.preview": ofLetterFilter,
   "replayJobs.rehearse": ofSelection,
   "replayJobs.start": ofSelection,
   "replayJobs.change": ofJob,
@@ -105,9 +124,9 @@ async function machinesOfLetters(
   if (wanted.includes(null)) return [null];
   const letters = await prisma.deadLetter.findMany({
     where: { id: { in: wanted.filter((each) => each !== null) } },
-    select: { machineId: true },
+    select: { machineId: true, source: true, consumer: true },
   });
-  return letters.map(({ machineId }) => machineId);
+  return letters.map(ownerOf);
 }
 
 async function machinesOfSelection(
@@ -115,16 +134,20 @@ async function machinesOfSelection(
   condition: string,
   id: unknown,
 ): Promise<readonly (string | null)[]> {
-  const { rows } = await pool.query<{ machine: string | null }>(
-    `SELECT DISTINCT d.machine_id AS machine
+  const { rows } = await pool.query<LetterOwner>(
+    `SELECT DISTINCT d.machine_id AS "machineId", d.source, d.consumer
      FROM sagascope.letter_selection s
      JOIN sagascope.letter_selection_item i ON i.selection_no = s.no
      JOIN sagascope.dead_letter d ON d.id = i.letter_id
      WHERE ${condition}
-     UNION SELECT s.machine_id FROM sagascope.letter_selection s WHERE s.machine_id IS NOT NULL AND ${condition}`,
+     UNION SELECT s.machine_id, NULL, NULL FROM sagascope.letter_selection s WHERE s.machine_id IS NOT NULL AND ${condition}`,
     [textOf(id)],
   );
-  return rows.map(({ machine }) => machine);
+  return rows.map(ownerOf);
+}
+
+function ownerOf({ machineId, source, consumer }: LetterOwner): string | null {
+  return source === "external" && consumer !== null ? sourceEntry(consumer) : machineId;
 }
 
 function textOf(value: unknown): string | null {

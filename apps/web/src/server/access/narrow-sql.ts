@@ -1,11 +1,15 @@
 import pg from "pg";
+import { sourcesAmong } from "../../lib/role-scope.ts";
 import { NotByMachineError } from "./errors.ts";
 
 /** The causes of the machines' dead letters, and the families whose notes they inherit. */
 const OWN_CAUSES = `fingerprint IN (
-  SELECT unnest(ARRAY[d.fingerprint, split_part(d.fingerprint, '.', 1)]) FROM sagascope.dead_letter d WHERE d.machine_id = ANY($M))`;
+  SELECT unnest(ARRAY[fingerprint, split_part(fingerprint, '.', 1)]) FROM sagascope.dead_letter WHERE $OWN)`;
 
-/** What somebody who may only see some machines may read of each table; `$M` stands for their names. What is not here, is refused. */
+/**
+ * The rows of each table that a limited role may read; any other table is refused. `$M` stands for its machines, `$S` for its
+ * dead-letter sources, and `$OWN` for the condition on a dead letter.
+ */
 const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   instance: "machine_id = ANY($M)",
   instance_field: "machine_id = ANY($M)",
@@ -15,13 +19,14 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   timer: "machine_id = ANY($M)",
   machine: "machine_id = ANY($M)",
   machine_version: "machine_id = ANY($M)",
-  dead_letter: "machine_id = ANY($M)",
+  dead_letter: "$OWN",
   dead_letter_occurrence: "letter_id IN ($LETTERS)",
   letter_group: OWN_CAUSES,
   letter_note: OWN_CAUSES,
   // Counted by who took it: a machine shares its name with no relay or feed.
-  letter_tally: "consumer = ANY($M)",
-  letter_tally_change: "consumer = ANY($M)",
+  letter_tally: "consumer = ANY($M || $S)",
+  letter_tally_change: "consumer = ANY($M || $S)",
+  letter_source: "name = ANY($S)",
   work_count: "machine_id = ANY($M)",
   work_entry: "machine_id = ANY($M)",
   // Sent by one of the machines, or taken by one, whether it worked or not. Senders choose ids: one alone proves nothing.
@@ -33,8 +38,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
                WHERE d.envelope_id = event.id AND d.subject = event.subject AND d.machine_id = ANY($M))`,
   asyncapi_document: "kind = 'machine' AND name = ANY($M)",
   operator_command: "target->>'machineId' = ANY($M) OR target->>'letterId' IN ($LETTERS)",
-  audit:
-    "target IN (SELECT 'dead letter ' || id FROM sagascope.dead_letter WHERE machine_id = ANY($M))",
+  audit: "target IN (SELECT 'dead letter ' || id FROM sagascope.dead_letter WHERE $OWN)",
   delivery: "sink = ANY($M)",
   subscription: "sink = ANY($M)",
   // Who outside sends what on a topic that one of the machines reads: names senders, and no machine.
@@ -67,12 +71,14 @@ const PURE_FUNCTIONS: ReadonlySet<string> = new Set([
   "error_words",
 ]);
 
-const LETTERS = "SELECT id FROM sagascope.dead_letter WHERE machine_id = ANY($M)";
+const LETTERS = "SELECT id FROM sagascope.dead_letter WHERE $OWN";
 /** Selections of instances, each of one machine. */
 const SELECTIONS = "SELECT no FROM sagascope.letter_selection WHERE machine_id = ANY($M)";
 const OTHERS = `SELECT 1 FROM sagascope.letter_selection_item i
   LEFT JOIN sagascope.dead_letter d ON d.id = i.letter_id`;
-const OTHER = "(d.machine_id IS NULL OR d.machine_id <> ALL($M))";
+const OTHER = "($OWN) IS NOT TRUE";
+const OF_MACHINES = "machine_id = ANY($M)";
+const OF_MACHINES_OR_SOURCES = `(${OF_MACHINES} OR (source = 'external' AND consumer = ANY($S)))`;
 const QUALIFIED = /"sagascope"\."(\w+)"|\bsagascope\.(\w+)/g;
 const TRANSACTION = /^\s*(BEGIN|COMMIT|ROLLBACK|SET TRANSACTION)\b/i;
 
@@ -96,19 +102,25 @@ export function narrowSql(text: string, machines: readonly string[]): string {
   const rest = unqualified.trimStart();
   if (!/^(WITH|SELECT)\b/i.test(rest)) throw new NotByMachineError("a change");
   if (tables.size === 0) return rest;
-  const names = `ARRAY[${machines.map((name) => pg.escapeLiteral(name)).join(", ")}]::text[]`;
-  const expressions = [...tables].map((table) => expressionOf(table, names)).join(", ");
+  const expressions = [...tables].map((table) => expressionOf(table, machines)).join(", ");
   const own = /^WITH\s+(RECURSIVE\s+)?/i.exec(rest);
   if (own === null) return `WITH ${expressions} ${rest}`;
   return `WITH ${own[1] ?? ""}${expressions}, ${rest.slice(own[0].length)}`;
 }
 
-function expressionOf(table: string, names: string): string {
+function expressionOf(table: string, machines: readonly string[]): string {
+  const sources = sourcesAmong(machines);
   const rows = (ROWS_BY_TABLE[table] ?? "false")
     .replaceAll("$LETTERS", LETTERS)
     .replaceAll("$SELECTIONS", SELECTIONS)
     .replaceAll("$OTHERS", OTHERS)
     .replaceAll("$OTHER", OTHER)
-    .replaceAll("$M", () => names);
+    .replaceAll("$OWN", sources.length === 0 ? OF_MACHINES : OF_MACHINES_OR_SOURCES)
+    // In one pass, since a name may contain a placeholder.
+    .replace(/\$[MS]/g, (found) => arrayOf(found === "$M" ? machines : sources));
   return `"${table}" AS NOT MATERIALIZED (SELECT * FROM sagascope."${table}" WHERE ${rows})`;
+}
+
+function arrayOf(names: readonly string[]): string {
+  return `ARRAY[${names.map((name) => pg.escapeLiteral(name)).join(", ")}]::text[]`;
 }

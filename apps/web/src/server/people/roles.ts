@@ -28,7 +28,7 @@ export const roleInput = z.object({
     .refine((name) => !isRole(name), "a built-in role has this name"),
   description: z.string().trim().max(200).default(""),
   permissions: z.array(z.enum(PERMISSIONS)).min(1, "choose at least one permission"),
-  /** Empty: not limited. */
+  /** Machines, and dead-letter sources as `source:<name>`. Empty: not limited. */
   machines: z.array(z.string().min(1).max(200)).max(MACHINES_MAX).default([]),
 });
 

@@ -1,36 +1,39 @@
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { NotDone } from "@/trpc/not-done.tsx";
-import { QueryView } from "@/trpc/query-view.tsx";
-import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
-import { parseData, patchOf } from "../edit-patch.ts";
+import { editableOf, headerRemoval, parseData, patchOf } from "../edit-patch.ts";
 import { verdictOf } from "../report-words.ts";
 import { hasEnded } from "../use-command.ts";
 import { useEditedRun } from "../use-edited-run.ts";
 import { EditedDryRun } from "./edited-dry-run.tsx";
-import { SchemaHelp } from "./schema-help.tsx";
+import { HeaderChoice } from "./header-choice.tsx";
+import { LetterSchema } from "./schema-help.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
 const SETTLE_MS = 600; // a check for each letter that is typed would only be in the way
 
-/** Other data than was sent: a new envelope, caused by the old one, checked against what its machine declares. */
+/** Replay other data: as a new envelope that is checked against its machine's schema, or as the same imported message. */
 export function EditDialog(props: { readonly letter: Letter; readonly onClose: () => void }) {
   const { letter, onClose } = props;
-  const trpc = useTRPC();
-  const schema = useQuery(trpc.deadLetters.schema.queryOptions({ id: letter.id }));
-  const before = (letter.envelope as { readonly data?: unknown } | null)?.data ?? {};
+  const isImported = letter.source === "external";
+  const { path, data, headers } = editableOf(letter);
+  const before = data ?? null;
   const [text, setText] = useState(() => stringifyTagged(before, 2));
+  const [removed, setRemoved] = useState<readonly string[]>([]);
   const [reason, setReason] = useState("");
   const dry = useEditedRun(letter.id, true);
   const real = useEditedRun(letter.id, false);
   const edited = parseData(text);
-  const patch = edited.kind === "data" ? patchOf(before, edited.value) : [];
+  const patch =
+    edited.kind === "data"
+      ? [...patchOf(before, edited.value, path), ...removed.map(headerRemoval)]
+      : [];
   const patchText = patch.length === 0 ? "" : JSON.stringify(patch);
   const { run } = dry;
   useEffect(() => {
@@ -56,45 +59,39 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
     >
       <DialogHeader
         title="Edit and replay 1 dead letter"
-        sub="creates a new envelope with its own id, caused by this one"
+        sub={
+          isImported
+            ? "sends an edited copy; the dead letter keeps the original"
+            : "creates a new envelope with its own id, caused by this one"
+        }
         onClose={onClose}
       />
       <div className="grid min-h-0 flex-1 grid-cols-1 overflow-y-auto narrow:grid-cols-2">
         <div className="px-5 py-4">
-          <label htmlFor="edited-data" className="mb-1 block text-12 font-strong">
-            Data{" "}
-            <span className="font-normal text-ink-3">
-              as JSON; unedited masked values keep their original
-            </span>
-          </label>
-          <textarea
-            id="edited-data"
-            value={text}
-            spellCheck={false}
-            rows={16}
-            aria-invalid={edited.kind === "problem"}
-            aria-describedby="edited-problem"
-            onChange={(event) => setText(event.target.value)}
-            className="mono block w-full rounded-2 border border-line-control bg-surface px-2.5 py-2 text-[11.5px] leading-[18px] aria-invalid:border-red"
-          />
-          <p id="edited-problem" role="alert" className="mt-1 text-12 text-red empty:hidden">
-            {edited.kind === "problem" ? edited.problem : ""}
-          </p>
+          {data === undefined ? (
+            <p className="text-12 text-ink-3">
+              The body is not shown as JSON, so it cannot be edited here and is sent unchanged.
+            </p>
+          ) : (
+            <JsonField
+              label={isImported ? "Body" : "Data"}
+              text={text}
+              problem={edited.kind === "problem" ? edited.problem : undefined}
+              onChange={setText}
+            />
+          )}
           <div className="mt-3">
-            <QueryView
-              query={schema}
-              what="the schema"
-              consequence="The check still runs."
-              rows={4}
-            >
-              {(found) => <SchemaHelp schema={found} />}
-            </QueryView>
+            {isImported ? (
+              <HeaderChoice headers={headers} removed={removed} onChange={setRemoved} />
+            ) : (
+              <LetterSchema letterId={letter.id} />
+            )}
           </div>
         </div>
         <div className="border-line bg-surface-2 max-narrow:border-t narrow:border-l">
           <EditedDryRun
             patch={patch}
-            before={before}
+            before={letter.envelope}
             answer={isChecked ? dry.answer : undefined}
             isRunning={patchText !== "" && !isChecked}
             error={dry.error}
@@ -122,6 +119,38 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
         </div>
       </footer>
     </Dialog>
+  );
+}
+
+function JsonField(props: {
+  readonly label: string;
+  readonly text: string;
+  readonly problem: string | undefined;
+  readonly onChange: (text: string) => void;
+}) {
+  const { label, text, problem, onChange } = props;
+  return (
+    <>
+      <label htmlFor="edited-data" className="mb-1 block text-12 font-strong">
+        {label}{" "}
+        <span className="font-normal text-ink-3">
+          as JSON; unedited masked values keep their original
+        </span>
+      </label>
+      <textarea
+        id="edited-data"
+        value={text}
+        spellCheck={false}
+        rows={16}
+        aria-invalid={problem !== undefined}
+        aria-describedby="edited-problem"
+        onChange={(event) => onChange(event.target.value)}
+        className="mono block w-full rounded-2 border border-line-control bg-surface px-2.5 py-2 text-[11.5px] leading-[18px] aria-invalid:border-red"
+      />
+      <p id="edited-problem" role="alert" className="mt-1 text-12 text-red empty:hidden">
+        {problem}
+      </p>
+    </>
   );
 }
 

@@ -11,6 +11,7 @@ import { ReportView } from "./report-view.tsx";
 /** What is different, and what would come of it. */
 export function EditedDryRun(props: {
   readonly patch: readonly EditStep[];
+  /** The envelope or message that the steps point into. */
   readonly before: unknown;
   readonly answer: CommandAnswer | undefined;
   readonly isRunning: boolean;
@@ -45,7 +46,7 @@ export function EditedDryRun(props: {
       )}
       {isRunning && (
         <p role="status" className="flex items-center gap-2 px-5 pb-3 text-12 text-ink-3">
-          <Glyph name="flask" size="sm" /> Checking against the schema, without changing anything…
+          <Glyph name="flask" size="sm" /> Checking the edit, without changing anything…
         </p>
       )}
       {answer?.report ? (
@@ -56,7 +57,7 @@ export function EditedDryRun(props: {
       ) : (
         answer && (
           <Note kind="warn" className="mx-5 mb-3" title="Waiting for a worker.">
-            Only workers can run this machine’s code.
+            Only a worker can check an edit.
           </Note>
         )
       )}
@@ -66,7 +67,7 @@ export function EditedDryRun(props: {
 
 function Change({ step, before }: { readonly step: EditStep; readonly before: unknown }) {
   const { op, path, value } = step;
-  const name = path.replace(/^\/data\/?/, "") || "data";
+  const name = path.replace(/^\/(?:(?:data|body)\/)?/, "");
   return (
     <>
       {op !== "add" && (
@@ -94,7 +95,7 @@ function Change({ step, before }: { readonly step: EditStep; readonly before: un
 function valueAt(data: unknown, path: string): unknown {
   const names = path
     .split("/")
-    .slice(2)
+    .slice(1)
     .map((name) => name.replaceAll("~1", "/").replaceAll("~0", "~"));
   return names.reduce<unknown>(
     (at, name) =>

@@ -83,9 +83,9 @@ export function ReplayCard(props: {
   );
 }
 
-/** Only what has an envelope of its own can be sent with other data. */
+/** Only an envelope or an imported message can be sent with other data. */
 function isEditable({ source, envelope, resolvedAt }: Letter): boolean {
-  return source === "envelope" && envelope !== null && resolvedAt === null;
+  return ["envelope", "external"].includes(source) && envelope !== null && resolvedAt === null;
 }
 
 function DryRunSub({ answer }: { readonly answer: CommandAnswer | undefined }) {

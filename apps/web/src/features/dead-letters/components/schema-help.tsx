@@ -1,5 +1,7 @@
+import { useQuery } from "@tanstack/react-query";
 import { paths } from "@/lib/paths.ts";
-import type { RouterOutputs } from "@/trpc/react.tsx";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { ButtonLink } from "@/ui/button.tsx";
 import { SchemaFields } from "@/ui/schema-fields.tsx";
 import { Td } from "@/ui/table.tsx";
@@ -13,8 +15,17 @@ const ORIGINS = {
   any: "any object: no fields are declared",
 } as const;
 
-/** What the data has to look like, field by field. */
-export function SchemaHelp({ schema }: { readonly schema: Schema }) {
+/** The schema that a dead letter's data must match, field by field. */
+export function LetterSchema({ letterId }: { readonly letterId: string }) {
+  const schema = useQuery(useTRPC().deadLetters.schema.queryOptions({ id: letterId }));
+  return (
+    <QueryView query={schema} what="the schema" consequence="The check still runs." rows={4}>
+      {(found) => <SchemaHelp schema={found} />}
+    </QueryView>
+  );
+}
+
+function SchemaHelp({ schema }: { readonly schema: Schema }) {
   if (schema === null) {
     return (
       <p className="text-12 text-ink-3">

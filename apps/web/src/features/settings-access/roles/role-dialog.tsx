@@ -3,6 +3,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { cutWords } from "@/lib/cut-words.ts";
+import { sourceEntry, sourcesAmong } from "@/lib/role-scope.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { readAgain } from "@/trpc/read-again.ts";
@@ -35,22 +36,31 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
   const { role, onClose } = props;
   const trpc = useTRPC();
   const known = useQuery(trpc.instances.machines.queryOptions()).data;
+  const declared = useQuery(trpc.deadLetters.sources.queryOptions()).data ?? [];
+  const [isEmptyLimit, setEmptyLimit] = useState(false);
   const { save, remove, error, isPending } = useRoleChanges(onClose);
   const [isLimited, setLimited] = useState((role?.machines.length ?? 0) > 0);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
+    const machines = isLimited ? form.getAll("machine").map(String) : [];
+    // An empty list would be saved as no limit at all.
+    const isEmpty = isLimited && machines.length === 0;
+    setEmptyLimit(isEmpty);
+    if (isEmpty) return;
     save({
       name: role?.name ?? String(form.get("name")),
       description: String(form.get("description")),
       permissions: form.getAll("permission").map(String) as Permissions,
-      machines: isLimited ? form.getAll("machine").map(String) : [],
+      machines,
     });
   };
   const names = new Set([
     ...(known?.machines.map(({ machineId }) => machineId) ?? []),
     ...(role?.machines ?? []),
   ]);
+  const sources = new Set([...declared, ...sourcesAmong([...names])]);
+  for (const source of sources) names.delete(sourceEntry(source));
   return (
     <form className="flex min-h-0 flex-col gap-4 overflow-y-auto p-5" onSubmit={submit}>
       {!role && (
@@ -76,9 +86,9 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
         checked={role?.permissions ?? ["view"]}
       />
       <fieldset className="flex flex-col gap-2">
-        <legend className="mb-1 text-12 font-strong">Machines</legend>
+        <legend className="mb-1 text-12 font-strong">Scope</legend>
         <Checkbox
-          label="Limit to some machines: other data is hidden, and pages that cannot be filtered by machine are denied"
+          label="Limit to some machines and dead-letter sources: other data is hidden, and pages that cannot be filtered are denied"
           checked={isLimited}
           onChange={(event) => setLimited(event.target.checked)}
         />
@@ -102,10 +112,21 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
             are listed, plus those already in this role.
           </p>
         )}
-        {isLimited && names.size === 0 && (
-          <p className="text-12 text-ink-3">No machine is registered yet.</p>
+        {isLimited && sources.size > 0 && (
+          <Boxes
+            legend="Allowed dead-letter sources"
+            name="machine"
+            boxes={[...sources].sort().map((name) => ({ value: sourceEntry(name), words: name }))}
+            checked={role?.machines ?? []}
+          />
+        )}
+        {isLimited && names.size + sources.size === 0 && (
+          <p className="text-12 text-ink-3">No machine or source is registered yet.</p>
         )}
       </fieldset>
+      {isLimited && isEmptyLimit && (
+        <Note kind="bad">Choose at least one machine or source, or remove the limit.</Note>
+      )}
       {error && <Note kind="bad">{messageOf(error)}</Note>}
       <div className="flex justify-end gap-2">
         {role && (
