@@ -2,6 +2,7 @@
 // point, so its names may change in any commit.
 
 export { ALERT_SIGNALS, type QuietHours } from "./alerts/alert-rule.ts";
+export { WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
 export { createAlertSender } from "./alerts/sending/create-sender.ts";
 export {
   type ChangeClass,

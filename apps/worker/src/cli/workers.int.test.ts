@@ -23,6 +23,17 @@ describe("sagascope workers", () => {
     expect(JSON.parse(out).workers).toMatchObject([{ id: "w-1", shards: 1, shardsInAll: 1 }]);
   });
 
+  it("does not call a killed worker running, nor its source importing", async () => {
+    const report = { kind: "source", name: "billing", state: "reading", readAgoMs: 0, depth: 0 };
+    await database.pool.query("INSERT INTO sagascope.letter_source VALUES ('p', 'billing')");
+    await database.pool.query("UPDATE sagascope.worker SET inputs = $1, inputs_at = heartbeat_at", [
+      JSON.stringify([report]),
+    ]);
+    const { out } = await sagascope("workers", "list");
+    expect(out).toMatch(/^w-1 .* no heartbeat$/m);
+    expect(out).toMatch(/^source billing +p +no-worker +unknown +\dm +none$/m);
+  });
+
   it("says what would be handed back, and hands it back with a reason once it is told to", async () => {
     const handBack = ["workers", "hand-back", "w-1"];
     expect((await sagascope(...handBack)).out).toBe(

@@ -12,8 +12,8 @@ export interface InputStatus
   readonly lastSuccessAt: Date | null;
   /** Kept after recovery. */
   readonly lastError: { readonly message: string; readonly at: Date } | null;
-  /** Since when no worker can read it; null unless it is `failing` or `missing`. */
-  readonly failingSince: Date | null;
+  /** For how long no worker has been able to read it; null unless it is `failing` or `missing`, and for an optional queue that has never existed. */
+  readonly failingMs: number | null;
   /** Messages in the queue; null if that is not known now. */
   readonly depth: number | null;
   /** The depth, where it counts messages that should have been imported. */
@@ -29,6 +29,8 @@ export interface WorkerInputs {
   /** Null if it has not reported. */
   readonly inputs: readonly InputReport[] | null;
   readonly at: Date;
+  /** The database's time. */
+  readonly now: Date;
 }
 
 /** A source of a project's current revision. */
@@ -93,10 +95,12 @@ function statusOf(
     .flatMap((one) => (one.error ? [{ ...one.error, at: before(one, one.error.agoMs) }] : []))
     .map(({ message, at }) => ({ message, at }))
     .sort((one, other) => other.at.getTime() - one.at.getTime());
-  const firstFailedAt = new Date(
-    Math.min(...failing.map((one) => before(one, one.failingMs ?? 0).getTime())),
-  );
-  const isBroken = state === "failing" || state === "missing";
+  const failingMs = failing.map((one) => {
+    const since = latest([before(one, one.failingMs ?? 0), lastSuccessAt]) ?? one.at;
+    return Math.max(0, one.now.getTime() - since.getTime());
+  });
+  const isAwaited = described?.isOptional === true && lastSuccessAt === null;
+  const isBroken = state === "failing" || (state === "missing" && !isAwaited);
   const depth = best?.depth ?? null;
   return {
     project,
@@ -109,7 +113,7 @@ function statusOf(
     state,
     lastSuccessAt,
     lastError,
-    failingSince: isBroken ? latest([firstFailedAt, lastSuccessAt]) : null,
+    failingMs: isBroken ? Math.max(...failingMs) : null,
     depth,
     backlog: state !== "paused" && described?.isDraining ? depth : null,
     workers: { reading: inState("reading").length, failing: failing.length },

@@ -62,7 +62,9 @@ function addCommit(counts: Record<WorkCounted, number>, commit: StepCommit): voi
   if (commit.history !== undefined) counts.steps += 1;
   counts.published += commit.events.length;
   counts.calls += commit.effects.length;
-  counts.deadLettered += commit.deadLetters.length;
+  // The store counts a possible redelivery if it turns out to be new.
+  for (const { delivery } of commit.deadLetters)
+    if (delivery?.isFirst !== false) counts.deadLettered += 1;
   for (const { kind } of commit.settlements) {
     const counted = COUNTED_SETTLEMENTS[kind];
     if (counted !== undefined) counts[counted] += 1;

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
 import { rabbitMqDeadLetters } from "../brokers/rabbitmq/rabbitmq-dead-letters.ts";
 import type { InputStatus } from "../intake/input-status.ts";
 import { silentLogger } from "../kernel/logger.ts";
+import { createSignalReader } from "../stores/postgres/alerts/read-signals.ts";
 import { listInputs } from "../stores/postgres/workers/list-inputs.ts";
 import { closing, opsProject } from "../testing/fixtures/failing-services/ops-project.ts";
 import { startRabbitService } from "../testing/fixtures/failing-services/rabbitmq-service.ts";
@@ -50,12 +51,17 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("the stored status on 
 
     faults.away(true);
     const partly = await status("one failing", ({ workers }) => workers.failing === 1);
-    expect(partly).toMatchObject({ state: "reading", failingSince: null });
+    expect(partly).toMatchObject({ state: "reading", failingMs: null });
 
     await direct.stop();
     const failing = await becomes("failing");
-    expect(failing).toMatchObject({ depth: null, backlog: null, failingSince: expect.any(Date) });
+    expect(failing).toMatchObject({ depth: null, backlog: null, failingMs: expect.any(Number) });
     expect(failing.lastError?.message).toContain("rabbitmq");
+
+    const signals = await createSignalReader(ops.sql)();
+    expect(signals.filter(({ signal }) => signal === "source-failing")).toEqual([
+      { signal: "source-failing", subject: "billing", value: expect.any(Number) },
+    ]);
 
     await cutOff.stop();
     await database.pool.query("DELETE FROM sagascope.worker WHERE project = $1", [ops.project]);

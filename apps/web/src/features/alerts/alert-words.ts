@@ -16,6 +16,7 @@ export const SIGNALS = {
   overdue: { label: "Overdue", unit: "instances per machine", from: 1 },
   "oldest-waiting": { label: "Oldest pending envelope", unit: "seconds", from: 60 },
   "no-worker": { label: "No worker", unit: "project without a worker", from: 1 },
+  "source-failing": { label: "Source or intake failing", unit: "seconds", from: 30 },
   "compensation-ratio": {
     label: "Compensation ratio",
     unit: "of instances finished in the last hour (0.1 is 10 %)",
@@ -55,6 +56,8 @@ export function placeOf({ signal, subject }: Pick<Alert, "signal" | "subject">):
       return paths.instances({ machine: subject, attention: "overdue" });
     case "compensation-ratio":
       return paths.instances({ machine: subject, phase: "compensated" });
+    case "source-failing":
+      return `${paths.pipes()}#sources`;
     default:
       return paths.pipes();
   }

@@ -9,6 +9,7 @@ const overview = (over: Partial<Overview>) =>
     workersAlive: 1,
     queue: { waiting: 0, oldestMs: null },
     held: [],
+    inputs: [],
     causes: [],
     stuckGroups: [],
     overdueByMachine: [],

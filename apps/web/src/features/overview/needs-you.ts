@@ -1,30 +1,20 @@
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
-
-import type { StateName } from "@/ui/state-table.ts";
 import { heldWords } from "./held-words.ts";
+import { inputNeeds } from "./input-needs.ts";
+import type { Need } from "./need.ts";
 import type { Overview } from "./overview.ts";
-
-/** One thing that will not mend itself. */
-export interface Need {
-  readonly key: string;
-  readonly state: StateName;
-  /** The thing, in ink. */
-  readonly what: string;
-  readonly detail: string;
-  readonly since: Date | undefined;
-  readonly action: { readonly label: string; readonly href: string };
-}
 
 const CAUSES_MAX = 3;
 const GROWING_MIN = 3; // letters in this hour and the one before; fewer are single cases
 const WAIT_LATE_MS = 10_000; // an envelope that nobody took up for so long is no burst any more
 
-/** What needs a person, most severe first: no worker, held instances, backlog, dead letters, stuck and overdue instances. */
+/** What needs a person, most severe first: no worker, sources and intakes, held instances, backlog, dead letters, stuck and overdue instances. */
 export function needsYou(overview: Overview): Need[] {
   return [
     ...workerNeeds(overview),
+    ...inputNeeds(overview),
     ...heldNeeds(overview),
     ...waitingNeeds(overview),
     ...causeNeeds(overview),

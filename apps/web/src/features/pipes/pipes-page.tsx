@@ -13,6 +13,7 @@ import { RangeChoice } from "@/ui/range-choice.tsx";
 import { DispatchersCard } from "./components/dispatchers-card.tsx";
 import { FeedsCard } from "./components/feeds-card.tsx";
 import { HandBackDialog } from "./components/hand-back-dialog.tsx";
+import { InputsCard } from "./components/inputs-card.tsx";
 import { MoveFeedDialog } from "./components/move-feed-dialog.tsx";
 import { OutboxCard } from "./components/outbox-card.tsx";
 import { TimersCard } from "./components/timers-card.tsx";
@@ -67,6 +68,11 @@ export function PipesPage() {
         {(pipes) => (
           <>
             <Obstacles pipes={pipes} />
+            {pipes.inputs.length > 0 && (
+              <div id="sources" className="grid flex-none">
+                <InputsCard inputs={pipes.inputs} />
+              </div>
+            )}
             <TrendCards pipes={pipes} range={range} />
             <div id="outbox">
               <OutboxCard pipes={pipes} range={range} />

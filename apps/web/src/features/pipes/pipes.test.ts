@@ -168,6 +168,7 @@ describe("the page in one line", () => {
       workers: [worker({}), worker({ heartbeatAt: ago(99_000) })],
       timers: { late: 0, byMinute: [], nextDueAt: null },
       leases: [],
+      inputs: [],
       trend: TREND,
     } as Pipes;
     expect(pipesInWords(pipes)).toBe("≥ 15 deliveries pending, 1 relay, 1 feed, 1 worker alive");

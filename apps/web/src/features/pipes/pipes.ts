@@ -1,5 +1,6 @@
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { countInputs, isUnread } from "@/lib/input-words.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { StateName } from "@/ui/state-table.ts";
 import type { TrendValue } from "@/ui/trend-runs.ts";
@@ -134,7 +135,9 @@ export function pipesInWords(pipes: Pipes): string {
   const waiting = pipes.outbox.reduce((sum, line) => sum + line.waiting, 0);
   const feeds = new Set(pipes.feeds.map(({ project, name }) => `${project}/${name}`)).size;
   const alive = pipes.workers.filter((worker) => standingOfWorker(worker).state === "done").length;
+  const unread = pipes.inputs.filter(isUnread);
   return [
+    ...(unread.length === 0 ? [] : [`${countInputs(unread)} not being read`]),
     `${pipes.isCut ? "≥ " : ""}${formatPlural(waiting, "delivery", "deliveries")} pending`,
     formatPlural(pipes.outbox.filter(({ kind }) => kind === "relay").length, "relay"),
     formatPlural(feeds, "feed"),

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { serveInstances } from "../export/serve-instances.ts";
 import { NO_CHANGE } from "../live/change.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
+import { seedInputs } from "../testing/seed-inputs.ts";
 import {
   seedChart,
   seedEffect,
@@ -55,6 +56,10 @@ beforeAll(async () => {
     });
     await seedEvent(prisma, { id: `event-${mark}`, type: `${mark}.type`, subject, machineId });
   }
+  await seedInputs(database.pool, [
+    { name: `source-${MARK}`, state: "failing" },
+    { name: `intake-${MARK}`, state: "failing", kind: "intake" },
+  ]);
 });
 afterAll(() => database.drop());
 
@@ -182,6 +187,14 @@ describe("somebody who may only see one machine", () => {
     const there = await outcomeOf(CLERK, "instances.get", asked(MARK));
     const nowhere = await outcomeOf(CLERK, "instances.get", { ...asked(MARK), subject: "nobody" });
     expect(there.replaceAll(`${MARK}-1`, "X")).toBe(nowhere.replaceAll("nobody", "X"));
+  });
+
+  it("sees no source or intake, nor a project that has only those", async () => {
+    const projectsOf = async (actor: Actor) => outcomeOf(actor, "shell.counts", undefined);
+    expect(await projectsOf(actorAs("viewer"))).toContain('"ops"');
+    expect(await projectsOf(CLERK)).not.toContain('"ops"');
+    expect(await outcomeOf(actorAs("viewer"), "overview.get", {})).toContain(`intake-${MARK}`);
+    expect(await outcomeOf(CLERK, "overview.get", {})).toContain('"inputs":[]');
   });
 
   it("is refused what cannot be told apart by machine, and told why", async () => {

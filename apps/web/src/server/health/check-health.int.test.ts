@@ -2,6 +2,7 @@ import { makePrisma, type PrismaClient } from "@sagascope/database";
 import { checkSchema } from "@sagascope/database/schema-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
+import { seedInputs } from "../testing/seed-inputs.ts";
 import { seedWorker } from "../testing/seed-rows.ts";
 import { checkHealth } from "./check-health.ts";
 
@@ -33,6 +34,16 @@ describe("checkHealth", () => {
       worker: { alive: 1 },
       schema: { differences: [] },
     });
+  });
+
+  it("is degraded by a failing source, which it counts and does not name", async () => {
+    await seedInputs(database.pool, [{ name: "billing", state: "failing" }]);
+    const health = await checkHealth(sources(), PATIENCE_MS);
+    await database.pool.query(
+      "DELETE FROM sagascope.letter_source; DELETE FROM sagascope.worker WHERE project = 'ops'",
+    );
+    expect(health).toMatchObject({ status: "degraded", failingInputs: 1 });
+    expect(JSON.stringify(health)).not.toContain("billing");
   });
 
   it("names a database that cannot be reached", async () => {

@@ -1,4 +1,4 @@
-import { listStalledWork, type StalledWork } from "@sagascope/core/internal";
+import { listInputs, listStalledWork, type StalledWork } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type { SchemaDifference } from "@sagascope/database/schema-check";
@@ -7,9 +7,11 @@ import { countWorkersAlive } from "../reads/workers/count-workers-alive.ts";
 /** Whether the house stands: console, database with the schema of this version, and a worker. */
 export type Health =
   | {
-      /** `degraded`: everything runs, but due work is not moving. */
+      /** `degraded`: everything runs, but due work is not moving, or a source or an intake cannot be read. */
       readonly status: "ok" | "degraded";
       readonly stalled?: readonly StalledWork[];
+      /** How many sources and intakes cannot be read; absent if none. The endpoint is public, so it names none. */
+      readonly failingInputs?: number;
       readonly database: "ok";
       readonly worker: { readonly alive: number };
       readonly schema: SchemaHealth;
@@ -61,9 +63,15 @@ export async function checkHealth(
   if (differences.some(isMissing)) return { status: "unavailable", missing: "schema", ...common };
   if (alive === 0) return { status: "unavailable", missing: "worker", ...common };
   // A lock that stalls the workers can block this query too; that does not make the console unavailable.
-  const stalled = await withinMs(listStalledWork(fromPrisma(prisma)), answerMs).catch(
-    () => undefined,
-  );
+  const sql = fromPrisma(prisma);
+  const [stalled, inputs = []] = await Promise.all([
+    withinMs(listStalledWork(sql), answerMs).catch(() => undefined),
+    withinMs(listInputs(sql), answerMs).catch(() => undefined),
+  ]);
+  const failingInputs = inputs.filter(
+    ({ failingMs, state }) => failingMs !== null || state === "no-worker",
+  ).length;
+  if (failingInputs > 0) return { status: "degraded", stalled, failingInputs, ...common };
   if (stalled?.length !== 0) return { status: "degraded", stalled, ...common };
   return { status: "ok", ...common };
 }

@@ -1,3 +1,4 @@
+import { WORKER_ALIVE_MS } from "@sagascope/core/internal";
 import { Counter, Gauge, Registry } from "prom-client";
 import { COUNTERS } from "./counters.ts";
 import type { MetricFacts } from "./read-metric-facts.ts";
@@ -46,6 +47,7 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
   });
   const running = workers.filter(({ stoppedAt }) => stoppedAt === null);
   return [
+    ...inputGauges(facts.inputs, ageOf),
     {
       name: "sagascope_deliveries_waiting",
       help: "Pending deliveries, counted up to the oldest 100,000",
@@ -75,9 +77,12 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
     },
     {
       name: "sagascope_worker_up",
-      help: "1 for each registered worker",
+      help: "1 for a live worker, 0 for one that stopped sending heartbeats without deregistering",
       labels: ["project", "worker", "version"],
-      values: running.map(({ project, id, version }) => [{ project, worker: id, version }, 1]),
+      values: running.map(({ project, id, version, heartbeatAt, now }) => [
+        { project, worker: id, version },
+        now.getTime() - heartbeatAt.getTime() < WORKER_ALIVE_MS ? 1 : 0,
+      ]),
     },
     {
       name: "sagascope_worker_heartbeat_seconds",
@@ -150,6 +155,48 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
       help: "Alerts that have not recovered",
       labels: ["signal"],
       values: openAlerts.map(({ signal: name, alerts }) => [{ signal: name }, alerts]),
+    },
+  ];
+}
+
+/** A value that is not known is left out, never reported as 0. */
+function inputGauges(inputs: MetricFacts["inputs"], ageOf: (at: Date) => number): GaugeValues[] {
+  const labels = ["project", "kind", "name"];
+  const values = (read: (input: MetricFacts["inputs"][number]) => number | null) =>
+    inputs.flatMap((input) => {
+      const [{ project, kind, name }, value] = [input, read(input)];
+      return value === null ? [] : [[{ project, kind, name }, value] as const];
+    });
+  return [
+    {
+      name: "sagascope_input_state",
+      help: "1 for the current state of each dead-letter source and intake",
+      labels: [...labels, "state"],
+      values: inputs.map(({ project, kind, name, state }) => [{ project, kind, name, state }, 1]),
+    },
+    {
+      name: "sagascope_input_failing_seconds",
+      help: "How long the live workers have been unable to read it; 0 if it is not failing",
+      labels,
+      values: values(({ failingMs }) => (failingMs ?? 0) / 1_000),
+    },
+    {
+      name: "sagascope_input_last_success_seconds",
+      help: "Time since a worker last read it successfully",
+      labels,
+      values: values(({ lastSuccessAt }) => lastSuccessAt && ageOf(lastSuccessAt)),
+    },
+    {
+      name: "sagascope_input_depth",
+      help: "Messages in its queue, as the broker reports them",
+      labels,
+      values: values(({ depth }) => depth),
+    },
+    {
+      name: "sagascope_input_backlog",
+      help: "Messages waiting in a queue that is being drained",
+      labels,
+      values: values(({ backlog }) => backlog),
     },
   ];
 }

@@ -4,7 +4,9 @@ import {
   countDueTimers,
   type DueTimers,
   type FeedView,
+  type InputStatus,
   listFeeds,
+  listInputs,
   listStalledWork,
   listWorkers,
   measureBacklog,
@@ -21,6 +23,7 @@ export interface MetricFacts {
   readonly backlog: Backlog;
   readonly workers: readonly WorkerView[];
   readonly feeds: readonly FeedView[];
+  readonly inputs: readonly InputStatus[];
   readonly stalled: readonly StalledWork[];
   readonly timers: DueTimers;
   readonly readings: readonly {
@@ -40,6 +43,7 @@ const LEASED_CALLS = `
 
 /** Read what metrics are made of: totals that the engine counted, and how things stand. Nothing that ever happened is scanned. */
 export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
+  const inputs = await listInputs(sql);
   const [stalled, totals, backlog, workers, feeds, timers, readings, openAlerts, leasedCalls] =
     await Promise.all([
       listStalledWork(sql),
@@ -52,5 +56,16 @@ export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
       sql.query<MetricFacts["openAlerts"][number]>("count alerts", OPEN_ALERTS),
       sql.query<MetricFacts["leasedCalls"][number]>("count calls", LEASED_CALLS),
     ]);
-  return { stalled, totals, backlog, workers, feeds, timers, readings, openAlerts, leasedCalls };
+  return {
+    inputs,
+    stalled,
+    totals,
+    backlog,
+    workers,
+    feeds,
+    timers,
+    readings,
+    openAlerts,
+    leasedCalls,
+  };
 }

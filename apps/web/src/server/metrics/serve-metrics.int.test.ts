@@ -1,9 +1,11 @@
+import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
+import { seedInputs } from "../testing/seed-inputs.ts";
 import {
   seedDelivery,
   seedEffect,
@@ -17,7 +19,7 @@ let database: WebTestDatabase;
 let text: string;
 
 const tokenFor = async (scope: "metrics" | "ingest") => {
-  const request = { name: scope, scopes: [scope], createdBy: "mara" };
+  const request = { name: `${scope}-${randomUUID()}`, scopes: [scope], createdBy: "mara" };
   return (await createApiToken(fromPg(database.pool), request)).token;
 };
 const get = (token?: string) =>
@@ -78,6 +80,23 @@ describe("metrics", () => {
     expect(asked.length).toBeGreaterThan(10);
     const shown = new Set(Array.from(text.matchAll(/^# TYPE (\w+) /gm), ([, name]) => name));
     expect([...new Set(asked)].filter((name) => !shown.has(name))).toEqual([]);
+  });
+
+  it("show a failing source without a backlog, and a killed worker as down", async () => {
+    const scrape = async () => (await get(await tokenFor("metrics"))).text();
+    await seedInputs(database.pool, [{ name: "billing", state: "failing", failingMs: 40_000 }]);
+    text = await scrape();
+    expect(text).toContain(
+      'sagascope_input_state{project="ops",kind="source",name="billing",state="failing"} 1',
+    );
+    expect(valuesOf("sagascope_input_failing_seconds")[0]).toBeGreaterThanOrEqual(40);
+    expect(valuesOf("sagascope_input_backlog")).toEqual([]);
+    expect(text).toMatch(/^sagascope_worker_up\{project="ops".* 1$/m);
+
+    await database.pool.query("UPDATE sagascope.worker SET heartbeat_at = now() - interval '16 s'");
+    text = await scrape();
+    expect(valuesOf("sagascope_worker_up")).toEqual([0, 0]);
+    expect(text).toContain('name="billing",state="no-worker"} 1');
   });
 
   it("are for those who show a token with their scope", async () => {

@@ -1,4 +1,4 @@
-import type { WorkerView } from "@sagascope/core/internal";
+import type { InputStatus, WorkerView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
@@ -8,15 +8,25 @@ import { tableText } from "../table-text.ts";
 
 /** `sagascope workers list` */
 export const workersList: Command = {
-  summary: "List workers with their leases and last heartbeat.",
+  summary:
+    "List workers with their leases and last heartbeat, and the status of sources and intakes.",
   usage: "",
   options: {},
   run: async (invocation) => {
-    const { listWorkers } = await import("@sagascope/core/internal");
+    const { listInputs, listWorkers, WORKER_ALIVE_MS } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
-    const workers = await withDatabase(invocation, (sql) => listWorkers(sql));
-    invocation.output.result({ count: workers.length, workers }, workersText(workers));
+    const { workers, inputs } = await withDatabase(invocation, async (sql) => ({
+      workers: await listWorkers(sql),
+      inputs: await listInputs(sql),
+    }));
+    const text = workersText(workers, WORKER_ALIVE_MS);
+    const result = { count: workers.length, workers };
+    if (inputs.length === 0) invocation.output.result(result, text);
+    else {
+      const now = workers[0]?.now ?? new Date();
+      invocation.output.result({ ...result, inputs }, `${text}\n\n${inputsText(inputs, now)}`);
+    }
   },
 };
 
@@ -50,7 +60,11 @@ export const workersRelease: Command = {
   },
 };
 
-function workersText(workers: readonly WorkerView[]): string {
+function workersText(workers: readonly WorkerView[], aliveMs: number): string {
+  const stateOf = ({ stoppedAt, heartbeatAt, now }: WorkerView) => {
+    if (stoppedAt !== null) return "stopped";
+    return now.getTime() - heartbeatAt.getTime() < aliveMs ? "running" : "no heartbeat";
+  };
   return tableText(
     ["WORKER", "PROJECT", "SHARDS", "HEARTBEAT", "VERSION", "STATE"],
     workers.map((worker) => [
@@ -59,8 +73,24 @@ function workersText(workers: readonly WorkerView[]): string {
       `${worker.shards}/${worker.shardsInAll}`,
       ageText(worker.now.getTime() - worker.heartbeatAt.getTime()),
       worker.version,
-      worker.stoppedAt === null ? "running" : "stopped",
+      stateOf(worker),
     ]),
     "no workers",
+  );
+}
+
+function inputsText(inputs: readonly InputStatus[], now: Date): string {
+  const age = (at: Date) => ageText(now.getTime() - at.getTime());
+  return tableText(
+    ["INPUT", "PROJECT", "STATE", "DEPTH", "LAST SUCCESS", "LAST ERROR"],
+    inputs.map(({ kind, name, project, state, depth, lastSuccessAt, lastError }) => [
+      `${kind} ${name}`,
+      project,
+      state,
+      depth === null ? "unknown" : String(depth),
+      lastSuccessAt === null ? "none" : age(lastSuccessAt),
+      lastError === null ? "none" : `${age(lastError.at)}: ${lastError.message}`,
+    ]),
+    "no sources or intakes",
   );
 }

@@ -19,6 +19,19 @@ it.each<[WorkerStatus, number]>([
   expect((await get("/")).status).toBe(404);
 });
 
+it("stays ready with a failing source, and names it without its error", async () => {
+  const source = { kind: "source", name: "billing", state: "failing" };
+  const reports = [{ ...source, error: { message: "denied" } }];
+  const server = await startHealthServer(
+    { host, port: 0 },
+    () => "ok",
+    () => reports,
+  );
+  onTestFinished(server.close);
+  const ready = await fetch(`http://${host}:${server.port}/readyz`);
+  expect([ready.status, await ready.json()]).toEqual([200, { status: "ok", inputs: [source] }]);
+});
+
 it("names a health port that is in use", async () => {
   const { port, close } = await startHealthServer({ host, port: 0 }, () => "ok");
   onTestFinished(close);

@@ -6,6 +6,13 @@ import { CannotStartError } from "../up/errors.ts";
 /** What a worker is doing. Only `ok` is ready. */
 export type WorkerStatus = "ok" | "starting" | "database-unavailable" | "stalled" | "stopping";
 
+/** A dead-letter source or an intake, as this worker sees it. */
+export interface InputHealth {
+  readonly kind: string;
+  readonly name: string;
+  readonly state: string;
+}
+
 /** The worker's HTTP probes. */
 export interface HealthServer {
   readonly port: number;
@@ -13,7 +20,8 @@ export interface HealthServer {
 }
 
 /**
- * Serve `/livez` and `/readyz`. Liveness ignores the database: restarting a worker does not fix an outage.
+ * Serve `/livez` and `/readyz`. Liveness ignores the database: restarting a worker does not fix an outage. Sources and intakes
+ * are listed in the body of `/readyz` and never change its code, because the worker still does its other work.
  *
  * @param address - without a host, all interfaces, because an orchestrator probes from outside the container
  * @throws {CannotStartError} if the address cannot be bound
@@ -21,9 +29,10 @@ export interface HealthServer {
 export async function startHealthServer(
   address: { readonly port: number; readonly host?: string },
   readStatus: () => WorkerStatus,
+  readInputs: () => readonly InputHealth[] = () => [],
 ): Promise<HealthServer> {
   const server = createServer((request, response) => {
-    const [code, body] = answer(request.url?.split("?")[0], readStatus());
+    const [code, body] = answer(request.url?.split("?")[0], readStatus(), readInputs);
     response.writeHead(code, { "content-type": "application/json", "cache-control": "no-store" });
     response.end(JSON.stringify(body));
   });
@@ -45,8 +54,14 @@ export async function startHealthServer(
   };
 }
 
-function answer(path: string | undefined, status: WorkerStatus): readonly [number, object] {
+function answer(
+  path: string | undefined,
+  status: WorkerStatus,
+  readInputs: () => readonly InputHealth[],
+): readonly [number, object] {
   if (path === "/livez") return [200, { status: "ok" }];
-  if (path === "/readyz") return [status === "ok" ? 200 : 503, { status }];
-  return [404, { error: "not found; use /livez or /readyz" }];
+  if (path !== "/readyz") return [404, { error: "not found; use /livez or /readyz" }];
+  // The port needs no sign-in, so it shows no error texts.
+  const inputs = readInputs().map(({ kind, name, state }) => ({ kind, name, state }));
+  return [status === "ok" ? 200 : 503, inputs.length === 0 ? { status } : { status, inputs }];
 }

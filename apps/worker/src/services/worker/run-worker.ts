@@ -33,7 +33,9 @@ export async function runWorker(env: WorkerEnv, signal: AbortSignal): Promise<vo
     return state.engine?.status() ?? (state.hasStarted ? "database-unavailable" : "starting");
   };
   const { healthPort: port, healthHost: host } = env;
-  const health = port === undefined ? undefined : await startHealthServer({ port, host }, status);
+  const inputs = () => state.engine?.inputs?.() ?? [];
+  const health =
+    port === undefined ? undefined : await startHealthServer({ port, host }, status, inputs);
   try {
     await work(env, signal, state);
   } finally {

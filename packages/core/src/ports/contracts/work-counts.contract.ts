@@ -43,6 +43,22 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect(counts.get("audit")).toMatchObject({ started: 1, steps: 0, deadLettered: 1 });
     });
 
+    it("counts an imported failure once, however often it is redelivered", async () => {
+      const { stores, under } = bench();
+      const counted = [];
+      for (const [id, isFirst] of [
+        ["a", false],
+        ["a", false],
+        ["b", false],
+        ["b", true],
+      ] as const) {
+        const deadLetters = [{ ...letterOf("l-1"), consumer: "order", delivery: { id, isFirst } }];
+        await stores.lanes.commit([commitOf("", [], { deadLetters })]);
+        counted.push((await under.inspect.counts()).get("order")?.deadLettered);
+      }
+      expect(counted).toEqual([1, 1, 2, 3]);
+    });
+
     it("counts nothing of a commit that is void", async () => {
       const { stores, under, chartId } = bench();
       const first = { instance: instanceWrite(chartId, 1), receipt: receiptOf("e-1") };

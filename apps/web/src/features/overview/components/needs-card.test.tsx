@@ -11,7 +11,7 @@ it.each([
 ])("NeedsCard names its order only for several items: %o", (machines, words) => {
   const overview = {
     ...{ at: new Date(), workersAlive: 1, queue: { waiting: 0, oldestMs: null } },
-    ...{ held: [], causes: [], stuckGroups: [] },
+    ...{ held: [], inputs: [], causes: [], stuckGroups: [] },
     overdueByMachine: machines.map((machineId) => ({ machineId, count: 1, byMs: 60_000 })),
   } as unknown as Overview;
   render(<NeedsCard overview={overview} />);

@@ -3,7 +3,8 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Time } from "@/ui/time.tsx";
-import { type Need, needsYou } from "../needs-you.ts";
+import type { Need } from "../need.ts";
+import { needsYou } from "../needs-you.ts";
 import type { Overview } from "../overview.ts";
 
 /** Problems that need a person, most severe first. */

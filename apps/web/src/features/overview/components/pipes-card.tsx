@@ -2,6 +2,7 @@ import Link from "next/link";
 import type { ReactNode } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { countInputs, isUnread } from "@/lib/input-words.ts";
 import { paths } from "@/lib/paths.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader, Label } from "@/ui/card.tsx";
@@ -23,11 +24,7 @@ export function PipesCard({ overview }: { readonly overview: Overview }) {
           href={`${paths.pipes()}#outbox`}
           label="Oldest pending envelope"
           value={queue.oldestMs === null ? "none" : formatDuration(queue.oldestMs)}
-          detail={
-            queue.waiting === 0
-              ? "no backlog"
-              : `${formatPlural(queue.waiting, "delivery", "deliveries")} pending`
-          }
+          detail={backlogWords(overview)}
         />
         <Fact
           href={`${paths.pipes()}#workers`}
@@ -60,6 +57,16 @@ export function PipesCard({ overview }: { readonly overview: Overview }) {
       </div>
     </Card>
   );
+}
+
+/** Says "no backlog" only if nothing is known or suspected to wait at a broker either. */
+function backlogWords({ queue, inputs }: Overview): string {
+  if (queue.waiting > 0) return `${formatPlural(queue.waiting, "delivery", "deliveries")} pending`;
+  const unread = inputs.filter(isUnread);
+  if (unread.length > 0) return `${countInputs(unread)} not being read`;
+  const waiting = inputs.reduce((sum, { backlog }) => sum + (backlog ?? 0), 0);
+  if (waiting > 0) return `${formatPlural(waiting, "message")} to import`;
+  return inputs.every(({ backlog }) => backlog === 0) ? "no backlog" : "no pending deliveries";
 }
 
 function Fact(props: {

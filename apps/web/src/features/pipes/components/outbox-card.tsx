@@ -26,8 +26,8 @@ export function OutboxCard(props: { readonly pipes: Pipes; readonly range: Chart
         }
       />
       {outbox.length === 0 ? (
-        <EmptyState title="No backlog." checkedAt={now}>
-          Every event was handled by its consumers. No relay is declared.
+        <EmptyState title="No pending deliveries." checkedAt={now}>
+          Every stored event was handled by its consumers. No relay is declared.
         </EmptyState>
       ) : (
         <div className="overflow-x-auto">

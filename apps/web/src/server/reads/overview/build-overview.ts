@@ -1,6 +1,7 @@
 import type {
   CountedSpan,
   HeldInstances,
+  InputStatus,
   LetterBucket,
   OpenCause,
   OpenLetters,
@@ -30,6 +31,7 @@ export interface OverviewFacts {
   readonly workersAlive: number;
   readonly stalled: readonly StalledWork[];
   readonly held: readonly HeldInstances[];
+  readonly inputs: readonly InputStatus[];
   readonly at: Date;
 }
 
@@ -106,6 +108,8 @@ export interface Overview {
   /** Excludes the work of held instances. */
   readonly stalled: readonly StalledWork[];
   readonly held: readonly HeldInstances[];
+  /** Dead-letter sources and intakes. */
+  readonly inputs: readonly InputStatus[];
 }
 
 const STUCK_SHOWN = 20; // more than a page names
@@ -168,6 +172,7 @@ export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview 
     workersAlive: facts.workersAlive,
     stalled: facts.stalled,
     held: facts.held,
+    inputs: facts.inputs,
   };
 }
 

@@ -1,5 +1,6 @@
 import {
   listHeldInstances,
+  listInputs,
   listStalledWork,
   measureOpenLetters,
   readCounts,
@@ -23,6 +24,7 @@ export async function getOverview(
   prisma: PrismaClient,
   range: OverviewRange,
   now: Date,
+  { isLimitedRole = false }: { readonly isLimitedRole?: boolean } = {},
 ): Promise<Overview> {
   const buckets = bucketsOf(range, now);
   const letterSpans = letterBucketsOf(range, now);
@@ -39,6 +41,7 @@ export async function getOverview(
     workersAlive,
     stalled,
     held,
+    inputs,
   ] = await Promise.all([
     prisma.machine.findMany({
       select: { machineId: true, machineVersion: { select: { version: true } } },
@@ -62,6 +65,7 @@ export async function getOverview(
     countWorkersAlive(prisma),
     listStalledWork(sql, { exceptHeld: true }),
     listHeldInstances(sql),
+    listInputs(sql, { declaredOnly: isLimitedRole }),
   ]);
   const { shared } = await readRedaction(prisma);
   const causes = letters.causes.map((cause) => ({
@@ -84,6 +88,7 @@ export async function getOverview(
     workersAlive,
     stalled,
     held,
+    inputs,
     at: now,
   });
 }

@@ -3,9 +3,11 @@ import {
   type DueTimers,
   type FeedHolder,
   type FeedView,
+  type InputStatus,
   type LeaseHolder,
   listFeedHolders,
   listFeeds,
+  listInputs,
   listLeaseHolders,
   listRelays,
   listWorkers,
@@ -25,6 +27,8 @@ import { type PipeTrend, pipeTrend } from "./pipe-trend.ts";
 export interface Pipes {
   /** The database's time, which ages are measured by. */
   readonly now: Date;
+  /** Dead-letter sources and intakes. */
+  readonly inputs: readonly InputStatus[];
   readonly outbox: readonly OutboxLine[];
   /** More wait than were counted. */
   readonly isCut: boolean;
@@ -53,7 +57,7 @@ export interface Pipes {
  * @param range - how far back the trend and the outcomes look
  */
 export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
-  const [backlog, relays, feeds, holders, workers, leases, timers] = await Promise.all([
+  const [backlog, relays, feeds, holders, workers, leases, timers, inputs] = await Promise.all([
     measureBacklog(sql),
     listRelays(sql),
     listFeeds(sql),
@@ -61,6 +65,7 @@ export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
     listWorkers(sql),
     listLeaseHolders(sql),
     countDueTimers(sql),
+    listInputs(sql),
   ]);
   const { now, isCut, scheduled } = backlog;
   const outbox = outboxLines(backlog, relays);
@@ -76,6 +81,7 @@ export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
     now,
     isCut,
     scheduled,
+    inputs,
     outbox,
     feeds,
     holders,

@@ -4,6 +4,12 @@ import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { countWorkersAlive } from "../workers/count-workers-alive.ts";
 
+const PROJECTS = `
+  SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.letter_source
+  UNION SELECT project FROM sagascope.subscription`;
+/** A limited role may not read this table. */
+const OF_FEEDS = "UNION SELECT project FROM sagascope.feed";
+
 /** What the frame around every page shows. */
 export interface ShellCounts {
   readonly projects: readonly string[];
@@ -13,19 +19,19 @@ export interface ShellCounts {
 }
 
 /** Read what the frame around every page shows. */
-export async function getShellCounts({
-  prisma,
-  pool,
-}: {
-  readonly prisma: PrismaClient;
-  readonly pool: pg.Pool;
-}): Promise<ShellCounts> {
+export async function getShellCounts(
+  {
+    prisma,
+    pool,
+  }: {
+    readonly prisma: PrismaClient;
+    readonly pool: pg.Pool;
+  },
+  isLimitedRole: boolean,
+): Promise<ShellCounts> {
+  const listProjects = `${PROJECTS} ${isLimitedRole ? "" : OF_FEEDS} ORDER BY project`;
   const [projects, instancesActive, lettersOpen, workersAlive] = await Promise.all([
-    prisma.machine.findMany({
-      distinct: "project",
-      select: { project: true },
-      orderBy: { project: "asc" },
-    }),
+    fromPg(pool).query<{ project: string }>("list projects", listProjects),
     prisma.instance.count({ where: { status: "active" } }),
     countOpenLetters(fromPg(pool)),
     countWorkersAlive(prisma),

@@ -10,6 +10,7 @@ export const overviewRouter = router({
     .query(async ({ ctx, input }) => {
       const now = new Date();
       const range = input.range ?? (await fittingRange(ctx.prisma, now));
-      return { ...(await getOverview(ctx.prisma, range, now)), range };
+      const isLimitedRole = ctx.actor.machines !== undefined;
+      return { ...(await getOverview(ctx.prisma, range, now, { isLimitedRole })), range };
     }),
 });

@@ -1,5 +1,7 @@
 import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../../dead-letters/letter.ts";
+import { noWork } from "../../../ports/work-counts.ts";
+import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { LetterRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
@@ -15,7 +17,10 @@ export function writeLetter(db: MemoryDatabase, letter: NewDeadLetter): void {
   const before = db.letters.get(key);
   const { delivery } = letter;
   const known = before?.deliveryIds ?? [];
-  if (delivery?.isFirst === false && known.includes(delivery.id)) return;
+  if (delivery?.isFirst === false) {
+    if (known.includes(delivery.id)) return;
+    addCounts(db, letter.consumer, { ...noWork(), deadLettered: 1 });
+  }
   const errors = errorsOf(db, letter);
   const seen = {
     ...(delivery && { deliveryIds: [delivery.id, ...known] }),

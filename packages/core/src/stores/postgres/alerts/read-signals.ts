@@ -2,6 +2,7 @@ import type { AlertReading } from "../../../alerts/alert-rule.ts";
 import { RATIO_ENDED_MIN } from "../../../alerts/alert-rule.ts";
 import { LATE_MS, SETTLE_MS, WORKER_ALIVE_MS } from "../../../alerts/raised-within.ts";
 import type { Sql, SqlPool } from "../sql.ts";
+import { listInputs } from "../workers/list-inputs.ts";
 
 /** Letters count as new for so long. */
 const NEW_LETTER_MS = 300_000;
@@ -89,5 +90,15 @@ async function readSignals(sql: Sql): Promise<readonly AlertReading[]> {
     ...(await read(OLDEST_WAITING)),
     ...(await read(NO_WORKER)),
     ...(await read(COMPENSATION_RATIO)),
+    ...(await readFailingSources(sql)),
   ];
+}
+
+/** One reading per name, even if several projects use it: a rule has one alert per subject. */
+async function readFailingSources(sql: Sql): Promise<readonly AlertReading[]> {
+  const seconds = new Map<string, number>();
+  for (const { name, failingMs } of await listInputs(sql)) {
+    if (failingMs !== null) seconds.set(name, Math.max(failingMs / 1_000, seconds.get(name) ?? 0));
+  }
+  return [...seconds].map(([subject, value]) => ({ signal: "source-failing", subject, value }));
 }

@@ -9,6 +9,7 @@ const DELIVERY_IDS_MAX = 100;
 /**
  * The same work given up again is one more occurrence of its letter, which opens again. A letter of a chart state carries
  * the errors of every service call of the instance that failed, oldest first: what led there, then what stopped it.
+ * A possible redelivery is counted here, because only this statement knows whether it was new.
  */
 const WRITE_LETTER = `
   WITH letter AS (
@@ -33,7 +34,10 @@ const WRITE_LETTER = `
         occurrences = l.occurrences + 1, resolved_at = NULL, resolution = NULL, archived_at = NULL,
         delivery_ids = (excluded.delivery_ids || l.delivery_ids)[1:${DELIVERY_IDS_MAX}]
     WHERE $29::boolean OR (l.delivery_ids @> excluded.delivery_ids) IS NOT TRUE
-  RETURNING id, occurrences, errors)
+  RETURNING id, occurrences, errors),
+  counted AS (
+    INSERT INTO sagascope.work_entry (project, machine_id, dead_lettered)
+    SELECT $2, $3, 1 FROM letter WHERE NOT $29::boolean)
   INSERT INTO sagascope.dead_letter_occurrence (letter_id, number, reason, attempts, errors)
   SELECT id, occurrences, $6, $19::int, errors FROM letter`;
 

@@ -15,7 +15,7 @@ const REPORT_VALID_MS = 60_000;
 const SOURCES = `SELECT project, name, read_at AS "readAt" FROM sagascope.letter_source`;
 
 const WORKERS = `
-  SELECT project, alive AS "isAlive", coalesce(inputs_at, heartbeat_at) AS at,
+  SELECT project, alive AS "isAlive", coalesce(inputs_at, heartbeat_at) AS at, statement_timestamp() AS now,
          CASE WHEN NOT alive OR inputs_at > statement_timestamp() - ${REPORT_VALID_MS} * interval '1 ms' THEN inputs END AS inputs
   FROM (
     SELECT *, row_number() OVER (PARTITION BY project, alive ORDER BY heartbeat_at DESC) AS no
@@ -27,8 +27,18 @@ const WORKERS = `
   WHERE alive OR no <= ${STOPPED_MAX}
   ORDER BY at DESC`;
 
-/** The status of every dead-letter source and intake, sorted by project, kind and name. */
-export async function listInputs(sql: Sql): Promise<readonly InputStatus[]> {
+/**
+ * The status of every dead-letter source and intake, sorted by project, kind and name.
+ *
+ * @param options.declaredOnly - only the sources in `letter_source`, for a role that sees a part of that table
+ */
+export async function listInputs(
+  sql: Sql,
+  { declaredOnly = false }: { readonly declaredOnly?: boolean } = {},
+): Promise<readonly InputStatus[]> {
   const sources = await sql.query<DeclaredSource>("list declared sources", SOURCES);
-  return inputStatusesOf(sources, await sql.query<WorkerInputs>("list input reports", WORKERS));
+  const workers = await sql.query<WorkerInputs>("list input reports", WORKERS);
+  const isDeclared = ({ project, kind, name }: InputStatus) =>
+    kind === "source" && sources.some((one) => one.project === project && one.name === name);
+  return inputStatusesOf(sources, workers).filter((input) => !declaredOnly || isDeclared(input));
 }

@@ -1,0 +1,16 @@
+import type { InputStatus } from "@sagascope/core/internal";
+import { formatPlural } from "./format-number.ts";
+
+/** Whether a source or an intake should be read and is not. */
+export function isUnread({ state, failingMs }: InputStatus): boolean {
+  return failingMs !== null || state === "no-worker";
+}
+
+/** `2 sources and 1 intake` */
+export function countInputs(inputs: readonly InputStatus[]): string {
+  return (["source", "intake"] as const)
+    .map((kind) => [kind, inputs.filter((input) => input.kind === kind).length] as const)
+    .filter(([, count]) => count > 0)
+    .map(([kind, count]) => formatPlural(count, kind))
+    .join(" and ");
+}

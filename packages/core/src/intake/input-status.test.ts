@@ -1,0 +1,57 @@
+import { expect, it } from "vitest";
+import type { InputReport } from "../ports/input-report.ts";
+import { inputStatusesOf, type WorkerInputs } from "./input-status.ts";
+
+const NOW = new Date(1_000_000);
+const SOURCE = { kind: "source", name: "billing", broker: "b", queue: "q" } as const;
+const worker = (report: Partial<InputReport> | null, isAlive = true): WorkerInputs => ({
+  project: "ops",
+  isAlive,
+  inputs: report && [{ ...SOURCE, state: "reading", isDraining: true, ...report }],
+  at: NOW,
+  now: NOW,
+});
+const statusOf = (...workers: WorkerInputs[]) =>
+  inputStatusesOf([{ project: "ops", name: "billing", readAt: null }], workers)[0];
+
+it.each<[string, WorkerInputs[], object]>([
+  [
+    "a killed worker's report",
+    [worker({ depth: 0 }, false)],
+    { state: "no-worker", backlog: null },
+  ],
+  ["a worker that does not report", [worker(null)], { state: "unknown", failingMs: null }],
+  [
+    "a paused and a failing worker",
+    [worker({ state: "paused" }), worker({ state: "failing" })],
+    { state: "failing" },
+  ],
+  [
+    "a queue that keeps its messages",
+    [worker({ isDraining: false, depth: 9 })],
+    { depth: 9, backlog: null },
+  ],
+  [
+    "a long failure on one worker, while another read until recently",
+    [worker({ state: "failing", failingMs: 900_000 }), worker({ readAgoMs: 5_000 }, false)],
+    { state: "failing", failingMs: 5_000 },
+  ],
+  [
+    "an optional queue that never existed",
+    [worker({ state: "missing", isOptional: true, failingMs: 9 })],
+    { state: "missing", failingMs: null },
+  ],
+  [
+    "an optional queue that was deleted",
+    [worker({ state: "missing", isOptional: true, failingMs: 9, readAgoMs: 20 })],
+    { state: "missing", failingMs: 9 },
+  ],
+])("combines %s", (_, workers, expected) => {
+  expect(statusOf(...workers)).toMatchObject(expected);
+});
+
+it("lists a stopped project's intakes, and drops one that the live workers no longer have", () => {
+  const stopped = worker({ kind: "intake" }, false);
+  expect(inputStatusesOf([], [stopped])).toMatchObject([{ kind: "intake", state: "no-worker" }]);
+  expect(inputStatusesOf([], [worker(null), stopped])).toEqual([]);
+});

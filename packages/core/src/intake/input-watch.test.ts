@@ -1,0 +1,96 @@
+import { afterEach, expect, it, vi } from "vitest";
+import { BrokerAddressMissingError, BrokerDeniedError } from "../brokers/errors.ts";
+import { PROBE_TIMEOUT_MS, READ_TIMEOUT_MS, watchInput } from "./input-watch.ts";
+
+afterEach(() => vi.useRealTimers());
+
+function scene({ isDraining = true, isPaused = false } = {}) {
+  const world = { nowMs: 0, answer: async (): Promise<{ messages?: number }> => ({ messages: 0 }) };
+  const watch = watchInput({
+    input: { kind: "source", name: "billing", broker: "b", queue: "q", isDraining },
+    isPaused,
+    inspect: () => world.answer(),
+    scrub: (text) => text.replace("hunter2", "***"),
+    nowMs: () => world.nowMs,
+  });
+  const probeAfter = async (ms: number, answer?: Error | { messages?: number }) => {
+    world.nowMs += ms;
+    if (answer)
+      world.answer = async () => (answer instanceof Error ? Promise.reject(answer) : answer);
+    await watch.probe();
+    return watch.report();
+  };
+  return { world, watch, probeAfter };
+}
+
+it("does not count empty reads as a success while the broker does not answer", async () => {
+  const { world, watch, probeAfter } = scene();
+  watch.worked(0);
+  expect(await probeAfter(0)).toMatchObject({ state: "reading", readAgoMs: 0, depth: 0 });
+  vi.useFakeTimers();
+  world.answer = () => new Promise(() => {});
+  const probed = probeAfter(10_000);
+  await vi.advanceTimersByTimeAsync(PROBE_TIMEOUT_MS);
+  await probed;
+  watch.worked(0);
+  expect(watch.report()).toMatchObject({
+    state: "failing",
+    readAgoMs: 10_000,
+    caughtUpAgoMs: 10_000,
+    depth: undefined,
+  });
+});
+
+it("stays failing while the queue can be inspected but not read, and masks the error", async () => {
+  const { watch, probeAfter } = scene();
+  expect(await probeAfter(0)).toMatchObject({ state: "unknown", readAgoMs: undefined });
+  watch.failed(new Error("refused hunter2\0"));
+  expect(await probeAfter(30_000)).toMatchObject({
+    state: "failing",
+    failingMs: 30_000,
+    readAgoMs: undefined,
+    error: { message: "refused ***\uFFFD" },
+  });
+  watch.worked(1);
+  expect(watch.report()).toMatchObject({ state: "reading", error: { agoMs: 30_000 } });
+});
+
+it("calls a silent reader stalled only if messages may be waiting", async () => {
+  const { probeAfter } = scene();
+  expect((await probeAfter(2 * READ_TIMEOUT_MS)).state).toBe("reading");
+  expect((await probeAfter(0, { messages: 3 })).state).toBe("failing");
+});
+
+it("has caught up only when a draining queue is empty", async () => {
+  const { watch, probeAfter } = scene();
+  watch.worked(0);
+  expect((await probeAfter(1_000, { messages: 500 })).caughtUpAgoMs).toBeUndefined();
+  const steady = scene();
+  steady.watch.worked(5);
+  await steady.probeAfter(0);
+  steady.watch.worked(5);
+  expect((await steady.probeAfter(1_000)).caughtUpAgoMs).toBe(1_000);
+  const keeping = scene({ isDraining: false });
+  keeping.watch.worked(0);
+  expect((await keeping.probeAfter(1_000, { messages: 500 })).caughtUpAgoMs).toBe(1_000);
+});
+
+it("accepts an account that may never inspect, but not one that loses its access", async () => {
+  const denied = new BrokerDeniedError("b", "no");
+  const limited = scene();
+  limited.watch.worked(0);
+  expect((await limited.probeAfter(0, denied)).state).toBe("reading");
+  const rotated = scene();
+  rotated.watch.worked(0);
+  await rotated.probeAfter(0);
+  expect((await rotated.probeAfter(0, denied)).state).toBe("failing");
+});
+
+it("distinguishes a missing queue, and keeps a paused source paused", async () => {
+  const missing = new BrokerAddressMissingError("b", "queue 'q'");
+  expect((await scene().probeAfter(0, missing)).state).toBe("missing");
+  expect(await scene({ isPaused: true }).probeAfter(0, missing)).toMatchObject({
+    state: "paused",
+    error: { message: "b: queue 'q' does not exist" },
+  });
+});
