@@ -1,3 +1,4 @@
+import { inspect } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
 import { silentLogger } from "../kernel/logger.ts";
@@ -94,7 +95,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       service.channel.sendToQueue(queue, Buffer.from("not an envelope"));
       const logged = () => [...logger.warn.mock.calls, ...logger.error.mock.calls];
       await eventually("the refusal", async () =>
-        logged().some(([, about]) => String(about?.error).includes("does not match")),
+        inspect(logged(), { depth: 4 }).includes("so no message is imported"),
       );
       await engine.stop();
       await broker.close();
