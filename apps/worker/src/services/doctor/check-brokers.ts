@@ -6,6 +6,7 @@ import {
   connectionChecksOf,
 } from "@sagascope/core/internal";
 import { loadProject } from "../worker/load-project.ts";
+import { certificateFinding } from "./certificate-finding.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
 /** How long each step may take. */
@@ -118,6 +119,8 @@ const MEND_RIGHTS =
 
 /** What is wrong, by the code of the error; what a broker or driver said may hold a password, and is not told. */
 export function judgeBrokerError(what: string, error: unknown): Finding {
+  const certificate = certificateFinding(what, error);
+  if (certificate !== undefined) return certificate;
   switch (codeOf(error)) {
     case "BROKER_DENIED":
       return problem(what, "denies the project access", MEND_RIGHTS);
