@@ -25,6 +25,8 @@ export interface DeadLetterQueue {
   checkPermissions?(destinations: readonly string[]): Promise<readonly string[]>;
   /** Start reading. Several readers may be open, in any process; a message may then reach more than one. */
   open(): Promise<DeadLetterReader>;
+  /** The origin of a stored message that had none when it was imported, if the broker can confirm one now. */
+  findOrigin?(message: RawMessage): Promise<string | undefined>;
   /** Prepare sending a message to the consumer that failed. Sends nothing. */
   planReplay(
     message: RawMessage,

@@ -28,9 +28,10 @@ it("x-death names the queue that rejected a message, not a delay queue at either
     error: { name: "Rejected" },
   });
   expect(rabbit({ "x-death": [deaths[0], deaths[2]] })).toMatchObject({
-    origin: "retry",
+    possibleOrigin: { queue: "retry", needsConsumer: true },
     error: { name: "Expired" },
   });
+  expect(rabbit({ "x-death": [deaths[0], deaths[2]] }).origin).toBeUndefined();
 });
 
 it.each([[undefined], ["text"], [[]], [[null]], [[{ queue: {} }]]])(

@@ -41,7 +41,8 @@ export async function prepareRedelivery(
   if (command.kind === "put-back")
     return { stored, redelivery: await planPutBack(open, stored, markerOf(letter)) };
 
-  const { to, warnings } = destinationOf(open, stored, origin.failedIn);
+  const failedIn = origin.failedIn ?? (await queue.findOrigin?.(stored));
+  const { to, warnings } = destinationOf(open, stored, failedIn);
   const { edit } = command.parameters;
   const edited = edit === undefined ? undefined : editedMessage(stored, edit, env.capture);
   const message = withoutHeaders(edited?.message ?? stored, (name) => dropsHeader(source, name));

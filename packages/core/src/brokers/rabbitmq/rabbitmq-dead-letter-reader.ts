@@ -2,13 +2,17 @@ import { createHash } from "node:crypto";
 import type { Channel, ConsumeMessage } from "amqplib";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { withinTime } from "../../kernel/within-time.ts";
-import { type DeadLetterReader, type FailedMessage, MARKER_HEADER } from "../dead-letter-queue.ts";
+import {
+  type DeadLetterReader,
+  type FailedMessage,
+  type Failure,
+  MARKER_HEADER,
+} from "../dead-letter-queue.ts";
 import { BrokerUnavailableError } from "../errors.ts";
 import { textHeaders } from "../raw-headers.ts";
 import { waitUnlessAborted } from "../wait-unless-aborted.ts";
 import { exactHeaders } from "./exact-headers.ts";
 import { NAME } from "./rabbitmq-errors.ts";
-import { rabbitFailure } from "./rabbitmq-failure.ts";
 
 /** Unacknowledged messages at once, which bounds memory. */
 const PREFETCH = 50;
@@ -19,8 +23,8 @@ const DELIVERY_HEADER = /^x-(delivery|acquired)-count$/;
 
 interface ReaderSettings {
   readonly queue: string;
-  readonly vhost: string;
   readonly timeoutMs: number;
+  failureOf(message: RawMessage): Promise<Failure>;
 }
 
 /**
@@ -67,7 +71,7 @@ export async function openRabbitReader(
         await withinTime({ timeoutMs }, () => channel.cancel(consumerTag));
       }
       last = received.at(-1);
-      return received.splice(0).map((delivery) => failedMessageOf(delivery, settings));
+      return Promise.all(received.splice(0).map((delivery) => failedMessageOf(delivery, settings)));
     },
     async ack() {
       if (last !== undefined) channel.ack(last, true);
@@ -77,22 +81,26 @@ export async function openRabbitReader(
   };
 }
 
-function failedMessageOf(delivery: ConsumeMessage, settings: ReaderSettings): FailedMessage {
+async function failedMessageOf(
+  delivery: ConsumeMessage,
+  settings: ReaderSettings,
+): Promise<FailedMessage> {
+  const { exchange, routingKey } = delivery.fields;
   const { headers: _headers, ...properties } = delivery.properties;
   const rawHeaders = exactHeaders(delivery).filter(([name]) => !DELIVERY_HEADER.test(name));
   const message: RawMessage = {
     body: delivery.content,
     headers: textHeaders(rawHeaders),
     rawHeaders,
-    properties,
+    properties: { ...properties, exchange, routingKey },
   };
-  const failure = rabbitFailure(message, settings.queue, settings.vhost);
+  const failure = await settings.failureOf(message);
   // Without an id, two equal messages cannot be told from one that is redelivered, so both are kept.
   const hasId = (failure.messageId ?? message.headers[MARKER_HEADER]) !== undefined;
   return {
     ...failure,
     message,
-    id: hasId ? digestOf(message) : undefined,
+    id: hasId ? digestOf({ ...message, properties }) : undefined,
     isFirstDelivery: !delivery.fields.redelivered,
   };
 }

@@ -1,94 +1,109 @@
-import type { Replies } from "amqplib";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { checkUrl } from "../check-broker-options.ts";
-import type { DeadLetterAdapter, Redelivery } from "../dead-letter-queue.ts";
-import { BrokerAddressMissingError } from "../errors.ts";
-import { FRAMEWORK_FAILURE_HEADERS } from "../framework-failure.ts";
-import { withMarker } from "../raw-headers.ts";
+import type { DeadLetterAdapter, DeadLetterQueue, Failure } from "../dead-letter-queue.ts";
+import { BrokerRefusedError } from "../errors.ts";
 import type { RabbitMqOptions } from "./rabbitmq-broker.ts";
-import { isAmqpName, rabbitConnection, vhostOf } from "./rabbitmq-connection.ts";
+import { rabbitConnection, vhostOf } from "./rabbitmq-connection.ts";
+import { copyBindingKeys, declareCopy, type RabbitCopy, rabbitCopy } from "./rabbitmq-copy.ts";
 import { openRabbitReader } from "./rabbitmq-dead-letter-reader.ts";
 import { NAME } from "./rabbitmq-errors.ts";
+import { rabbitFailure } from "./rabbitmq-failure.ts";
+import { rabbitInspector } from "./rabbitmq-inspector.ts";
+import { missingPermissions } from "./rabbitmq-permissions.ts";
+import { planRabbitPutBack, planRabbitReplay, type RabbitSender } from "./rabbitmq-redelivery.ts";
 
-/** A RabbitMQ dead-letter queue, or the error queue of MassTransit or NServiceBus. */
+/** A RabbitMQ dead-letter queue, or the error queue of a framework. */
 export interface RabbitMqDeadLetterOptions
   extends Pick<RabbitMqOptions, "url" | "socket" | "timeoutMs"> {
   readonly queue: string;
 }
 
-/** RabbitMQ would deliver a copy to every queue that these headers name. */
-const ROUTING_HEADERS = /^B?CC$/;
-/** The record of the last failure, which would use up the consumer's retries and hide the next failure. */
-const NOT_REPLAYED = new RegExp(
-  `${ROUTING_HEADERS.source}|^x-(death$|(first|last)-death-)|${FRAMEWORK_FAILURE_HEADERS.source}`,
-);
-
 /**
- * Imports by consuming, which removes messages. A replay goes through the default exchange, so only the queue that failed gets it.
+ * Imports by consuming, which removes messages; with `copy`, from a queue of its own. A replay keeps its routing key and reaches only
+ * the queue that failed.
  *
- * @throws {InvalidConfigError} if the URL is not AMQP
+ * @throws {InvalidConfigError} if the URL is not AMQP; the adapter throws it if `copy` names no exchange
  */
 export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLetterAdapter {
   const { url, queue, timeoutMs = 5_000 } = options;
   checkUrl("url", url, ["amqp", "amqps"]);
   const user = decodeURIComponent(new URL(url).username) || "guest";
-  return () => {
-    // A resource alarm blocks a connection that publishes; the import must keep acknowledging.
+  return (consumer, settings) => {
+    const copy = settings?.copy === undefined ? undefined : rabbitCopy(consumer, settings.copy);
     const publishing = rabbitConnection({ ...options, timeoutMs });
     const consuming = rabbitConnection({ ...options, timeoutMs, keepsHeaderBytes: true });
-
-    // Each check opens a channel, so concurrent replays to one queue share it.
-    const checking = new Map<string, Promise<Replies.AssertQueue>>();
-    const check = async (name: string) => {
-      if (!isAmqpName(name)) throw new BrokerAddressMissingError(NAME, `queue '${name}'`);
-      const answer =
-        checking.get(name) ??
-        consuming
-          .ask(`queue '${name}'`, (channel) => channel.checkQueue(name))
-          .finally(() => checking.delete(name));
-      checking.set(name, answer);
-      return answer;
-    };
-
-    const plan = async (to: string, given: RawMessage): Promise<Redelivery> => {
-      const { consumerCount } = await check(to);
-      const { userId, ...others } = given.properties;
-      const isForeign = userId !== undefined && userId !== user;
-      const message = isForeign ? { ...given, properties: others } : given;
-      return {
-        destination: `queue '${to}'`,
-        consumers: consumerCount,
-        warnings: isForeign
-          ? ["the user-id property is removed: RabbitMQ accepts only the publisher's own"]
-          : [],
-        message,
-        async send() {
-          const properties = {
-            ...message.properties,
-            headers: Object.fromEntries(message.rawHeaders),
-          };
-          const body = Buffer.from(message.body);
-          if (!(await publishing.use(({ publish }) => publish(to, body, properties))))
-            throw new BrokerAddressMissingError(NAME, `queue '${to}'`);
-        },
-      };
-    };
-
+    const inspector = rabbitInspector(consuming);
+    const sender = { publishing, consuming, inspector, user, queue, vhost: vhostOf(url) };
+    const imported = copy?.queue ?? queue;
     return {
       kind: NAME,
       name: queue,
       ownDestination: queue,
-      importEffect: "removes messages from the queue",
-      inspect: async () => ({ messages: (await check(queue)).messageCount }),
+      ...(copy === undefined ? draining(sender) : copying(sender, copy)),
+      checkPermissions: (destinations) =>
+        missingPermissions(inspector, { queue, copy }, destinations),
       async open() {
-        await check(queue);
+        await inspector.getQueue(queue);
+        if (copy !== undefined) await declareCopy(sender, copy);
         return consuming.use(async ({ openChannel }) =>
-          openRabbitReader(await openChannel(), { queue, vhost: vhostOf(url), timeoutMs }),
+          openRabbitReader(await openChannel(), {
+            queue: imported,
+            timeoutMs,
+            failureOf: (message) => confirmedFailure(sender, message),
+          }),
         );
       },
-      planReplay: (message, to, marker) => plan(to, withMarker(message, marker, NOT_REPLAYED)),
-      planPutBack: (message, marker) => plan(queue, withMarker(message, marker, ROUTING_HEADERS)),
+      findOrigin: async (message) => (await confirmedFailure(sender, message)).origin,
       close: async () => void (await Promise.all([publishing.close(), consuming.close()])),
     };
   };
+}
+
+type Mode = Pick<
+  DeadLetterQueue,
+  "importEffect" | "leavesMessages" | "inspect" | "planReplay" | "planPutBack"
+>;
+
+function draining(sender: RabbitSender): Mode {
+  return {
+    importEffect: "removes messages from the queue",
+    async inspect() {
+      const { messageCount, consumerCount } = await sender.inspector.getQueue(sender.queue);
+      return { messages: messageCount, consumers: consumerCount };
+    },
+    planReplay: (message, to, marker) => planRabbitReplay(sender, message, to, marker),
+    planPutBack: (message, marker) => planRabbitPutBack(sender, message, marker),
+  };
+}
+
+function copying(sender: RabbitSender, copy: RabbitCopy): Mode {
+  return {
+    importEffect: `leaves the queue as it is, and copies new failures from exchange '${copy.exchange}' through queue '${copy.queue}'`,
+    leavesMessages: true,
+    async inspect() {
+      await sender.inspector.getQueue(sender.queue);
+      await copyBindingKeys(sender, copy);
+      const own = await sender.inspector.findQueue(copy.queue);
+      return { messages: own?.messageCount ?? 0, consumers: own?.consumerCount ?? 0 };
+    },
+    async planReplay(message, to, marker) {
+      if (to === copy.queue)
+        throw new BrokerRefusedError(NAME, `'${to}' is the queue that this source imports from`);
+      const plan = await planRabbitReplay(sender, message, to, marker);
+      const stays = `the original stays in queue '${sender.queue}': if it is also replayed from there, it is handled twice`;
+      return { ...plan, warnings: [...plan.warnings, stays] };
+    },
+  };
+}
+
+async function confirmedFailure(
+  { inspector, queue, vhost }: RabbitSender,
+  message: RawMessage,
+): Promise<Failure> {
+  const { possibleOrigin: possible, ...failure } = rabbitFailure(message, queue, vhost);
+  // The dead-letter queue may be the delay queue of a retry loop, and the import is its consumer.
+  if (possible === undefined || possible.queue === queue) return failure;
+  const found = await inspector.findQueue(possible.queue);
+  const isOrigin = found !== undefined && (found.consumerCount > 0 || !possible.needsConsumer);
+  return isOrigin ? { ...failure, origin: possible.queue } : failure;
 }

@@ -1,8 +1,12 @@
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
-import { valueAt } from "../../kernel/json-pointer.ts";
 import { type Failure, unrecordedError } from "../dead-letter-queue.ts";
 import { frameworkFailure } from "../framework-failure.ts";
-import { countOf, plainValue, textOf, timeOf } from "../raw-headers.ts";
+import { textOf } from "../raw-headers.ts";
+import { celeryTask } from "./frameworks/celery.ts";
+import { rascalFailure } from "./frameworks/rascal.ts";
+import { cloudStreamQueue, springFailure } from "./frameworks/spring.ts";
+import { type Death, deathsOf, type Routing, wasDelivered } from "./rabbitmq-deaths.ts";
+import { exchangeDestination, queueOfReplayExchange } from "./rabbitmq-names.ts";
 
 /** By `x-death` reason: the error's name, and its message up to the queue's name. */
 const REASONS = new Map([
@@ -12,38 +16,74 @@ const REASONS = new Map([
   ["maxlen", ["QueueFull", "dropped by the length limit of"]],
 ]);
 
+/** A queue that is a message's origin if the broker confirms it. */
+export interface PossibleOrigin {
+  readonly queue: string;
+  /** Only a consumer distinguishes a service's queue from a delay queue. */
+  readonly needsConsumer: boolean;
+}
+
+/** A failure with the origin that the headers prove, and a better one that they only suggest. */
+export interface RabbitFailure extends Failure {
+  readonly possibleOrigin?: PossibleOrigin;
+}
+
 /** Why and where a message failed: by its framework's headers, or else by RabbitMQ's `x-death`. */
-export function rabbitFailure(message: RawMessage, queue: string, vhost: string): Failure {
+export function rabbitFailure(message: RawMessage, queue: string, vhost: string): RabbitFailure {
   const { properties } = message;
-  const failure =
-    frameworkFailure(message, queue, vhost) ?? deathOf(message) ?? republished(message, queue);
+  const failure = frameworkFailure(message, queue, vhost) ?? recordedFailure(message, queue);
+  const task = celeryTask(message);
   return {
     ...failure,
-    type: failure.type ?? textOf(properties.type),
-    messageId: failure.messageId ?? textOf(properties.messageId),
+    attempts: task === undefined ? failure.attempts : task.retries + 1,
+    type: failure.type ?? task?.name ?? textOf(properties.type),
+    messageId: failure.messageId ?? task?.id ?? textOf(properties.messageId),
     correlationId: failure.correlationId ?? textOf(properties.correlationId),
   };
 }
 
-function deathOf({ rawHeaders }: RawMessage): Failure | undefined {
-  const deaths = plainValue(rawHeaders.find(([name]) => name === "x-death")?.[1]);
-  if (!Array.isArray(deaths)) return undefined;
-  const reasonOf = (entry: unknown) => textOf(valueAt(entry, "/reason")) ?? "";
-  // Either end of the list may be a delay queue, where messages expire; a consumer's failure says more.
-  const death: unknown =
-    deaths.find((entry) => ["rejected", "delivery_limit"].includes(reasonOf(entry))) ?? deaths[0];
-  const origin = textOf(valueAt(death, "/queue"));
-  if (origin === undefined) return undefined;
-  const [name = "DeadLettered", words = "dead-lettered by"] = REASONS.get(reasonOf(death)) ?? [];
-  return {
-    origin,
-    error: { name, message: `${words} ${origin}` },
-    attempts: countOf(valueAt(death, "/count")),
-    failedAt: timeOf(Number(textOf(valueAt(death, "/time"))) * 1_000),
-  };
+function recordedFailure(message: RawMessage, queue: string): RabbitFailure {
+  const deaths = deathsOf(message);
+  const rejection = deaths.find(wasDelivered);
+  const rascal = rascalFailure(message);
+  const spring = springFailure(message);
+  if (rejection !== undefined) {
+    // A forwarded message keeps the error that Rascal recorded in an earlier queue.
+    const recorded = spring ?? (rascal?.origin === rejection.queue ? rascal : undefined);
+    const failure = failureOfDeath(rejection);
+    return { ...failure, origin: rejection.queue, error: recorded?.error ?? failure.error };
+  }
+  if (spring !== undefined) {
+    const named = cloudStreamQueue(message, queue);
+    const possibleOrigin = named === undefined ? undefined : { queue: named, needsConsumer: false };
+    return { error: spring.error, origin: destinationOf(spring), possibleOrigin };
+  }
+  if (rascal !== undefined)
+    return { error: rascal.error, origin: rascal.origin, attempts: rascal.attempts };
+  // An application that parks a message after its retries leaves the same record as a queue whose messages expire.
+  const [last] = deaths;
+  if (last !== undefined)
+    return { ...failureOfDeath(last), possibleOrigin: { queue: last.queue, needsConsumer: true } };
+  return withoutDeaths(message, queue);
 }
 
-/** The application published it to the queue itself. */
-function republished({ headers }: RawMessage, queue: string): Failure {
-  return { origin: headers["x-first-death-queue"], error: unrecordedError(queue) };
+function failureOfDeath({ queue, reason, count, time }: Death): Failure {
+  const [name = "DeadLettered", words = "dead-lettered by"] = REASONS.get(reason) ?? [];
+  return { error: { name, message: `${words} ${queue}` }, attempts: count, failedAt: time };
+}
+
+/** The default exchange and the exchange of an earlier replay each lead to one queue. */
+function destinationOf({ exchange, routingKey }: Routing): string | undefined {
+  if (exchange === undefined || routingKey === undefined) return undefined;
+  if (exchange === "") return routingKey || undefined;
+  return queueOfReplayExchange(exchange) ?? exchangeDestination(exchange);
+}
+
+/** The application published it to the queue itself, without `x-death`. */
+function withoutDeaths({ headers }: RawMessage, queue: string): RabbitFailure {
+  const { "x-first-death-queue": first, "x-first-death-reason": reason } = headers;
+  const error = unrecordedError(queue);
+  return first === undefined || wasDelivered({ reason })
+    ? { error, origin: first }
+    : { error, possibleOrigin: { queue: first, needsConsumer: true } };
 }

@@ -1,0 +1,34 @@
+import type { HeaderValue, RawMessage } from "../../../envelope/messages/raw-message.ts";
+import { valueAt } from "../../../kernel/json-pointer.ts";
+import type { Failure } from "../../dead-letter-queue.ts";
+import { countOf, textOf } from "../../raw-headers.ts";
+import { headerValue, type Routing, shortString } from "../rabbitmq-deaths.ts";
+
+/** The error that Rascal's `republish` and `forward` strategies record, and where the subscriber had received the message. */
+export function rascalFailure(message: RawMessage): (Routing & Failure) | undefined {
+  const rascal = headerValue(message, "rascal");
+  const text = textOf(valueAt(rascal, "/error/message"));
+  if (text === undefined) return undefined;
+  const origin = textOf(valueAt(rascal, "/originalQueue"));
+  const recovery = `/recovery/${origin?.replaceAll("~", "~0").replaceAll("/", "~1")}`;
+  const count = (name: string): number => countOf(valueAt(rascal, `${recovery}/${name}`)) ?? 0;
+  return {
+    origin,
+    error: { name: textOf(valueAt(rascal, "/error/code")) ?? "Error", message: text },
+    attempts: count("republished") + count("forwarded") || undefined,
+    exchange: shortString(valueAt(rascal, "/originalExchange")),
+    routingKey: shortString(valueAt(rascal, "/originalRoutingKey")),
+  };
+}
+
+/**
+ * The `rascal` header without its error and recovery state. That state holds the attempt counts and the `immediateNack` mark, for
+ * which Rascal rejects a message unseen unless `x-death` shows a later death. Without the mark, a replay needs no `x-death`.
+ */
+export function withoutRascalFailure(header: HeaderValue): HeaderValue {
+  const isTable = typeof header === "object" && header !== null && !Array.isArray(header);
+  if (!isTable || header instanceof Uint8Array) return header;
+  return Object.fromEntries(
+    Object.entries(header).filter(([name]) => name !== "recovery" && name !== "error"),
+  );
+}

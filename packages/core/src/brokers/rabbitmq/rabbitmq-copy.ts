@@ -1,0 +1,88 @@
+import { InvalidConfigError } from "../../kernel/errors.ts";
+import type { CopySetting } from "../dead-letter-queue.ts";
+import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
+import { isAmqpName } from "./rabbitmq-connection.ts";
+import { shortString } from "./rabbitmq-deaths.ts";
+import type { RabbitClient } from "./rabbitmq-routes.ts";
+
+/** Exchange types for which a binding with the key `#` and no arguments matches every message. */
+const MATCHES_ALL: readonly string[] = ["topic", "fanout", "headers"];
+
+/** A queue of Sagascope's own, bound to the service's dead-letter exchange. */
+export interface RabbitCopy {
+  readonly queue: string;
+  readonly exchange: string;
+  readonly routingKeys?: readonly string[];
+}
+
+/** @throws {InvalidConfigError} if the setting names no exchange that a queue can be bound to */
+export function rabbitCopy(consumer: string, setting: CopySetting): RabbitCopy {
+  const { exchange, routingKeys } = (setting === true ? {} : setting) as Partial<RabbitCopy>;
+  if (exchange === "" || exchange === "amq.default")
+    throw new InvalidConfigError(
+      "copy.exchange",
+      "cannot be the default exchange, to which no queue can be bound: dead-letter through a named exchange",
+    );
+  if (typeof exchange !== "string" || !isAmqpName(exchange))
+    throw new InvalidConfigError(
+      "copy",
+      `needs the dead-letter exchange on RabbitMQ: write copy: { exchange: "orders.dlx", routingKeys: ["orders"] }, with the exchange and keys that bind the dead-letter queue`,
+    );
+  const isKey = (key: unknown): boolean => shortString(key) === key && key !== undefined;
+  const isList = Array.isArray(routingKeys) && routingKeys.length > 0 && routingKeys.every(isKey);
+  if (routingKeys !== undefined && !isList)
+    throw new InvalidConfigError("copy.routingKeys", "must be a list of at least one routing key");
+  const queue = `${consumer}.copy`;
+  if (!isAmqpName(queue))
+    throw new InvalidConfigError("name", "is too long for the name of a RabbitMQ queue");
+  return { queue, exchange, routingKeys };
+}
+
+/**
+ * The keys to bind with: those that are set, or else one that matches every message. Creates nothing.
+ *
+ * @throws {InvalidConfigError} if none are set and the exchange has no such key
+ */
+export async function copyBindingKeys(
+  client: RabbitClient,
+  { exchange, routingKeys }: RabbitCopy,
+): Promise<readonly string[]> {
+  await client.inspector.requireExchange(exchange);
+  if (routingKeys !== undefined) return routingKeys;
+  const type = await exchangeType(client, exchange);
+  if (type !== undefined && MATCHES_ALL.includes(type)) return ["#"];
+  throw new InvalidConfigError(
+    "copy.routingKeys",
+    type === undefined
+      ? `is required, because the account may not read the type of exchange '${exchange}': list the keys that bind the dead-letter queue, or ["#"] for a topic, fanout or headers exchange`
+      : `is required, because '${exchange}' is a ${type} exchange: list the keys that bind the dead-letter queue`,
+  );
+}
+
+/** Declare and bind the queue. It is durable, so it collects failures while no worker runs. */
+export async function declareCopy(client: RabbitClient, copy: RabbitCopy): Promise<void> {
+  const { queue, exchange } = copy;
+  const keys = await copyBindingKeys(client, copy);
+  // An operator may have created it with other arguments, such as a quorum queue.
+  const exists = (await client.inspector.findQueue(queue)) !== undefined;
+  await client.consuming.ask(`exchange '${exchange}'`, async (channel) => {
+    if (!exists) await channel.assertQueue(queue, { durable: true });
+    for (const key of keys) await channel.bindQueue(queue, exchange, key);
+  });
+}
+
+/** AMQP reports an existing exchange's type only by refusing to declare it as another. Undefined if the account may not declare it. */
+function exchangeType({ consuming }: RabbitClient, exchange: string): Promise<string | undefined> {
+  return consuming
+    .ask(`exchange '${exchange}'`, (channel) => channel.assertExchange(exchange, "direct"))
+    .then(
+      () => "direct",
+      (error: unknown) => {
+        if (error instanceof BrokerDeniedError) return undefined;
+        if (!(error instanceof BrokerNotReadyError)) throw error;
+        // The type is compared first, so any other difference means that it is the same.
+        if (!error.message.includes("inequivalent arg 'type'")) return "direct";
+        return /current is '+([\w-]+)'/.exec(error.message)?.[1];
+      },
+    );
+}

@@ -1,0 +1,273 @@
+import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
+import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { closing } from "../../testing/fixtures/failing-services/ops-project.ts";
+import { rabbitTopology } from "../../testing/fixtures/failing-services/rabbitmq-topology.ts";
+import {
+  isRabbitMissing,
+  type OwnRabbit,
+  startOwnRabbit,
+} from "../../testing/fixtures/own-rabbitmq.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/test-servers.ts";
+import type { CopySetting, DeadLetterQueue, FailedMessage } from "../dead-letter-queue.ts";
+import { textHeaders } from "../raw-headers.ts";
+import { rabbitMqDeadLetters } from "./rabbitmq-dead-letters.ts";
+import { replayExchange } from "./rabbitmq-names.ts";
+
+const BODY = Buffer.from("{}");
+const CELERY = { lang: "py", task: "shop.charge", id: "t-1", retries: 2 };
+
+/** A queue that receives `key` from `events`, and dead-letters by that key into `dlq`. */
+async function service(context: TestContext, dlxType = "topic", url = TEST_RABBITMQ_URL) {
+  const rabbit = await closing(context, rabbitTopology(url));
+  const key = rabbit.name("placed");
+  const events = await rabbit.exchange("events", "topic");
+  const dlx = await rabbit.exchange("dlx", dlxType);
+  const work = await rabbit.queue("work", { "x-dead-letter-exchange": dlx }, [events, key]);
+  const dlq = await rabbit.queue("dlq", {}, [dlx, key]);
+  const consumer = rabbit.name("sagascope");
+  const copyQueue = rabbit.own(`${consumer}.copy`);
+  const source = (settings: { copy?: CopySetting; url?: string } = {}): DeadLetterQueue => {
+    const queue = rabbitMqDeadLetters({ url: settings.url ?? url, queue: dlq })(consumer, settings);
+    context.onTestFinished(() => queue.close());
+    return queue;
+  };
+  const fail = async (options: object = {}): Promise<void> => {
+    rabbit.channel.publish(events, key, BODY, options);
+    rabbit.channel.reject(await rabbit.next(work), false);
+  };
+  const take = async (queue: DeadLetterQueue): Promise<FailedMessage> => {
+    const reader = await queue.open();
+    const failed = await eventually(
+      "a failure",
+      async () => (await reader.read(context.signal))[0],
+    );
+    await reader.ack();
+    await reader.close();
+    return failed;
+  };
+  return { rabbit, key, events, dlx, work, dlq, copyQueue, source, fail, take };
+}
+
+/** As release 0.2.0 stored it: without the exchange and key by which it arrived. */
+function stored(headers: object): RawMessage {
+  const rawHeaders = Object.entries(headers);
+  return { body: BODY, rawHeaders, headers: textHeaders(rawHeaders), properties: {} };
+}
+
+describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ source", () => {
+  it("puts a message back with its routing key, into the dead-letter queue alone", async (context) => {
+    const { rabbit, key, dlx, dlq, source, fail, take } = await service(context);
+    const archive = await rabbit.queue("archive", {}, [dlx, "#"]);
+    const namesake = await rabbit.queue("placed");
+    const queue = source();
+    await fail();
+    const { message } = await take(queue);
+    for (const one of [message, { ...message, properties: {} }]) {
+      await (await queue.planPutBack?.(one, "marker"))?.send();
+      const { fields, properties } = await rabbit.next(dlq);
+      context.expect(fields.routingKey).toBe(key);
+      context.expect(properties.headers?.["x-death"]).toHaveLength(1);
+      context.expect(await rabbit.exists("exchange", fields.exchange)).toBe(false);
+    }
+    context.expect([await rabbit.depth(archive), await rabbit.depth(namesake)]).toEqual([1, 0]);
+  });
+
+  it("keeps an empty routing key, and the CC key by which the dead-letter queue is bound", async (context) => {
+    const { rabbit, key, events, work, source, take } = await service(context);
+    const queue = source();
+    rabbit.channel.publish(events, "", BODY, { CC: key });
+    rabbit.channel.reject(await rabbit.next(work), false);
+    await (await queue.planReplay((await take(queue)).message, work, "marker")).send();
+    const replayed = await rabbit.next(work);
+    context.expect(replayed.fields.routingKey).toBe("");
+    rabbit.channel.reject(replayed, false);
+    context.expect((await take(queue)).origin).toBe(work);
+  });
+
+  it("deletes the exchange that a crash left, when the replay is attempted again", async (context) => {
+    const { rabbit, key, work, source } = await service(context);
+    const left = replayExchange(work, "marker");
+    await rabbit.channel.assertExchange(left, "fanout", { durable: false, autoDelete: true });
+    await rabbit.channel.bindQueue(work, left, "");
+    const death = { queue: work, reason: "rejected", exchange: "events", "routing-keys": [key] };
+    await (await source().planReplay(stored({ "x-death": [death] }), work, "marker")).send();
+    context.expect((await rabbit.next(work)).fields.routingKey).toBe(key);
+    context.expect(await rabbit.exists("exchange", left)).toBe(false);
+  });
+
+  it("fails a replay whose queue is deleted after the check, and leaves no exchange", async (context) => {
+    const { rabbit, work, source, fail, take } = await service(context);
+    const queue = source();
+    await fail();
+    const plan = await queue.planReplay((await take(queue)).message, work, "marker");
+    await rabbit.channel.deleteQueue(work);
+    await context.expect(plan.send()).rejects.toThrow(`queue '${work}' does not exist`);
+    context.expect(await rabbit.exists("exchange", replayExchange(work, "marker"))).toBe(false);
+  });
+
+  it("refuses a delay queue that release 0.2.0 stored as the origin", async (context) => {
+    const { rabbit, source } = await service(context);
+    const delay = await rabbit.queue("delay");
+    const records = [
+      { "x-death": [{ queue: delay, reason: "expired" }] },
+      { "x-first-death-queue": delay, "x-first-death-reason": "expired" },
+    ];
+    for (const headers of records)
+      await context
+        .expect(source().planReplay(stored(headers), delay, "marker"))
+        .rejects.toThrow("may be a delay queue");
+  });
+
+  it("replays a Spring message that names no queue through its exchange, with a warning", async (context) => {
+    const { expect } = context;
+    const { rabbit, key, events, work, source } = await service(context);
+    const queue = source();
+    const spring = { "x-exception-message": "closed", "x-original-exchange": events };
+    const message = stored({ ...spring, "x-original-routingKey": key });
+    expect(await queue.findOrigin?.(message)).toBe(`exchange:${events}`);
+    const plan = await queue.planReplay(message, `exchange:${events}`, "marker");
+    expect(plan.warnings).toEqual([expect.stringContaining(`every queue bound to exchange`)]);
+    await plan.send();
+    expect((await rabbit.next(work)).properties.headers).toEqual({ "sagascope-replay": "marker" });
+    const unrouted = stored({ ...spring, "x-original-routingKey": "other" });
+    const refused = await queue.planReplay(unrouted, `exchange:${events}`, "marker");
+    await expect(refused.send()).rejects.toThrow("no queue is bound");
+  });
+
+  it("resets a Celery task's retries, lets it retry through the exchange it sees, and refuses it once expired", async (context) => {
+    const { expect } = context;
+    const { rabbit, key, work, source, fail, take } = await service(context);
+    const queue = source();
+    await fail({ headers: CELERY });
+    const failed = await take(queue);
+    expect(failed).toMatchObject({ type: "shop.charge", messageId: "t-1", attempts: 3 });
+    expect(failed.id).toEqual(expect.any(String));
+    await (await queue.planReplay(failed.message, work, "marker")).send();
+    const { fields, properties } = await rabbit.next(work);
+    expect(properties.headers).toMatchObject({ ...CELERY, retries: 0 });
+    rabbit.channel.publish(fields.exchange, fields.routingKey, BODY);
+    expect((await rabbit.next(work)).fields.routingKey).toBe(key);
+    const expired = stored({ ...CELERY, expires: "2020-01-01T00:00:00+00:00" });
+    await expect(queue.planReplay(expired, work, "marker")).rejects.toThrow("would discard");
+    await rabbit.channel.deleteQueue(work);
+    await eventually(
+      "no exchange",
+      async () => !(await rabbit.exists("exchange", fields.exchange)),
+    );
+  });
+
+  it("reports the queue's consumers", async (context) => {
+    const { rabbit, dlq, source } = await service(context);
+    await rabbit.consume(dlq, () => undefined);
+    context.expect(await source().inspect()).toEqual({ messages: 0, consumers: 1 });
+  });
+
+  it.for(["topic", "fanout", "headers", "direct"])(
+    "copies only new failures from a %s exchange, and leaves the originals",
+    async (type, context) => {
+      const { expect } = context;
+      const { rabbit, key, dlx, work, dlq, copyQueue, source, fail, take } = await service(
+        context,
+        type,
+      );
+      if (type === "direct")
+        await expect(source({ copy: { exchange: dlx } }).inspect()).rejects.toThrow(
+          `copy.routingKeys is required, because '${dlx}' is a direct exchange`,
+        );
+      const routingKeys = type === "direct" ? [key] : undefined;
+      const queue = source({ copy: { exchange: dlx, routingKeys } });
+      await fail({ messageId: "old" });
+      await eventually("the old failure", async () => (await rabbit.depth(dlq)) === 1);
+      expect(await queue.inspect()).toEqual({ messages: 0, consumers: 0 });
+      expect(await queue.checkPermissions?.([work])).toEqual([]);
+      expect(await rabbit.exists("queue", copyQueue)).toBe(false);
+      await (await queue.open()).close();
+      await fail({ messageId: "new" });
+      const { message, messageId } = await take(queue);
+      expect(messageId).toBe("new");
+      expect([queue.leavesMessages, queue.planPutBack]).toEqual([true, undefined]);
+      const { warnings } = await queue.planReplay(message, work, "marker");
+      expect(warnings).toEqual([expect.stringContaining(`the original stays in queue '${dlq}'`)]);
+      await eventually("both originals", async () => (await rabbit.depth(dlq)) === 2);
+      expect((await rabbit.next(dlq)).fields.redelivered).toBe(false);
+    },
+  );
+});
+
+describe.skipIf(await isRabbitMissing())("a RabbitMQ source's account", () => {
+  /** Configure, write and read. */
+  const ACCOUNTS = {
+    reader: ["^$", "^$", "dlq$"],
+    writer: ["^$", "^amq.default$", "^$"],
+    former: ["^$", "^amq.default$", "dlq$"],
+    documented: ["^sagascope[.]", "^sagascope[.]|^amq.default$|work$|dlq$", "^sagascope[.]|dlq$"],
+  };
+  let server: OwnRabbit;
+  const urlOf = (user: string): string => `amqp://${user}:guest@127.0.0.1:${server.port}`;
+  beforeAll(async () => {
+    server = await startOwnRabbit();
+    const calls = Object.entries(ACCOUNTS).flatMap(([user, patterns]) => [
+      `rabbit_auth_backend_internal:add_user(<<"${user}">>, <<"guest">>, <<"test">>)`,
+      `rabbit_auth_backend_internal:set_permissions(<<"${user}">>, <<"/">>, <<"${patterns.join('">>, <<"')}">>, <<"test">>)`,
+    ]);
+    await server.control("eval", `${calls.join(", ")}.`);
+  });
+  afterAll(() => server?.stop());
+
+  it("is checked without a message being delivered", async (context) => {
+    const { expect } = context;
+    const { rabbit, dlx, work, dlq, source, fail } = await service(
+      context,
+      "topic",
+      urlOf("guest"),
+    );
+    await fail();
+    const check = (user: string, copy?: CopySetting) =>
+      source({ url: urlOf(user), copy }).checkPermissions?.([work]);
+    const containing = (...texts: string[]) => texts.map((text) => expect.stringContaining(text));
+    expect(await check("documented")).toEqual([]);
+    expect(await check("reader")).toEqual(
+      containing("cannot be checked", "may not put messages back", `may not replay to '${work}'`),
+    );
+    expect(await check("former")).toEqual(containing("routing key", "routing key"));
+    expect(await check("writer")).toContainEqual(expect.stringContaining("may not import"));
+    expect(await check("documented", { exchange: dlx })).toEqual(
+      containing("may not import copies"),
+    );
+    await expect(
+      source({ url: urlOf("former"), copy: { exchange: dlx } }).inspect(),
+    ).rejects.toThrow("copy.routingKeys is required");
+    expect(await rabbit.depth(work)).toBe(0);
+    expect((await rabbit.next(dlq)).fields.redelivered).toBe(false);
+  });
+
+  it("replays with the permissions that it has, and warns if the key is not kept", async (context) => {
+    const { expect } = context;
+    const { rabbit, key, work, source, fail, take } = await service(
+      context,
+      "topic",
+      urlOf("guest"),
+    );
+    await fail();
+    const { message } = await take(source({ url: urlOf("reader") }));
+    const plan = (user: string) => source({ url: urlOf(user) }).planReplay(message, work, "marker");
+    const replay = async (user: string) => {
+      const { send, warnings } = await plan(user);
+      await send();
+      const { fields, properties } = await rabbit.next(work);
+      expect(properties.headers).toEqual({ "sagascope-replay": "marker" });
+      return [fields.routingKey, ...warnings];
+    };
+    await expect(plan("reader")).rejects.toThrow("needs write on 'amq.default'");
+    expect(await replay("documented")).toEqual([key]);
+    expect(await replay("former")).toEqual([key, expect.stringContaining("kept by BCC")]);
+    const pending = await plan("former");
+    await rabbit.channel.deleteQueue(work);
+    await expect(pending.send()).rejects.toThrow("does not exist");
+    await rabbit.queue("work");
+    const namesake = await rabbit.queue("placed");
+    expect(await replay("former")).toEqual([work, expect.stringContaining("is replaced")]);
+    expect(await rabbit.depth(namesake)).toBe(0);
+  });
+});

@@ -1,0 +1,101 @@
+import { expect, it } from "vitest";
+import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import type { CopySetting } from "../dead-letter-queue.ts";
+import { textHeaders } from "../raw-headers.ts";
+import { rabbitMqDeadLetters } from "./rabbitmq-dead-letters.ts";
+import { rabbitFailure } from "./rabbitmq-failure.ts";
+import { replayExchange } from "./rabbitmq-names.ts";
+import { originalRoutingKey, replayedMessage } from "./rabbitmq-replayed-message.ts";
+
+function message(headers: object, routingKey?: string): RawMessage {
+  const rawHeaders = Object.entries(headers);
+  const properties = { routingKey };
+  return { body: Buffer.from(""), rawHeaders, headers: textHeaders(rawHeaders), properties };
+}
+
+const spring = (exchange: string, routingKey: string): object => ({
+  "x-exception-message": "account is closed",
+  "x-exception-stacktrace":
+    "a.ListenerExecutionFailedException: Listener threw exception\n\tat a.B\nCaused by: java.lang.IllegalStateException: account is closed\n\tat c.D",
+  "x-original-exchange": exchange,
+  "x-original-routingKey": routingKey,
+});
+
+const death = (queue: string, reason: string, exchange: string, key: string): object => ({
+  "x-death": [{ queue, reason, exchange, "routing-keys": [key] }],
+});
+
+it.each([
+  ["", "ledger", "ledger"],
+  ["orders", "", "exchange:orders"],
+  [replayExchange("a.b", "marker"), "order.placed", "a.b"],
+])(
+  "reads Spring's cause, and the origin of exchange '%s' and key '%s'",
+  (exchange, key, origin) => {
+    const headers = { ...spring(exchange, key), ...death("delay", "expired", "", "delay") };
+    expect(rabbitFailure(message(headers), "errors", "/")).toMatchObject({
+      origin,
+      possibleOrigin: undefined,
+      error: { name: "java.lang.IllegalStateException", message: "account is closed" },
+    });
+  },
+);
+
+it.each([
+  ["orders.billing.dlq", "orders.billing", "orders.billing"],
+  ["orders.billing.dlq", "orders.billing-2", "orders.billing-2"],
+  ["orders.billing.dlq", undefined, "orders.billing"],
+  ["orders.billing.dlq", "orders.shipping", undefined],
+  ["errors.dlq", "errors", undefined],
+])("in %s, the key %s suggests the Spring Cloud Stream queue %s", (dlq, key, queue) => {
+  const failure = rabbitFailure(message(spring("orders", "placed"), key), dlq, "/");
+  expect(failure.possibleOrigin?.queue).toBe(queue);
+});
+
+it("reads Rascal's error, unless another queue rejected the message since", () => {
+  const rascal = {
+    originalQueue: "mail",
+    error: { message: "mailbox is full", code: "EFULL" },
+    recovery: { mail: { forwarded: 3 } },
+  };
+  expect(rabbitFailure(message({ rascal }), "dlq", "/")).toMatchObject({
+    origin: "mail",
+    attempts: 3,
+    error: { name: "EFULL", message: "mailbox is full" },
+  });
+  const later = message({ rascal, ...death("audit", "rejected", "", "audit") });
+  expect(rabbitFailure(later, "dlq", "/")).toMatchObject({
+    origin: "audit",
+    error: { name: "Rejected" },
+  });
+});
+
+it.each([
+  [death("work", "rejected", "events", "placed"), "work", "placed"],
+  [death("work", "rejected", "events", "placed"), "other", "placed"],
+  [death("work", "rejected", "", "work"), "other", "other"],
+  [death("work", "rejected", "", "placed"), "work", "placed"],
+  [death("delay", "expired", "retry", "30s"), "work", undefined],
+  [death("work", "rejected", "events", "k".repeat(256)), "work", undefined],
+  [spring("events", "placed"), "work", "placed"],
+])("finds the routing key of a replay (%#)", (headers, queue, key) => {
+  expect(originalRoutingKey(message(headers), queue)).toBe(key);
+});
+
+it("leaves an application's headers that only resemble a framework's", () => {
+  const own = { retries: 2, "retry-count": 2, "x-original-exchange": "events", rascal: "yes" };
+  expect(Object.fromEntries(replayedMessage(message(own), "marker").rawHeaders)).toEqual({
+    ...own,
+    "sagascope-replay": "marker",
+  });
+});
+
+it.each([
+  [true, 'write copy: { exchange: "orders.dlx"'],
+  [{ exchange: "" }, "copy.exchange cannot be the default exchange"],
+  [{ exchange: "dlx", routingKeys: [] }, "copy.routingKeys must be a list"],
+  [{ exchange: "dlx", routingKeys: "orders" }, "copy.routingKeys must be a list"],
+])("refuses copy: %j without connecting", (copy, problem) => {
+  const adapter = rabbitMqDeadLetters({ url: "amqp://127.0.0.1:1", queue: "dlq" });
+  expect(() => adapter("sagascope.ops.billing", { copy: copy as CopySetting })).toThrow(problem);
+});

@@ -1,0 +1,111 @@
+import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import type { Redelivery } from "../dead-letter-queue.ts";
+import { BrokerRefusedError } from "../errors.ts";
+import { frameworkFailure } from "../framework-failure.ts";
+import { textHeaders, withMarker } from "../raw-headers.ts";
+import { celeryTask } from "./frameworks/celery.ts";
+import { deathsOf, shortString } from "./rabbitmq-deaths.ts";
+import { NAME } from "./rabbitmq-errors.ts";
+import { exchangeOfDestination } from "./rabbitmq-names.ts";
+import {
+  onlyPassedThrough,
+  originalRoutingKey,
+  recordedRouting,
+  replayedMessage,
+} from "./rabbitmq-replayed-message.ts";
+import { type RabbitClient, type Route, routeToExchange, routeToQueue } from "./rabbitmq-routes.ts";
+
+/** A source's connections, its account and its dead-letter queue. */
+export interface RabbitSender extends RabbitClient {
+  readonly user: string;
+  readonly vhost: string;
+  readonly queue: string;
+}
+
+/** Prepare sending a message to the consumer that failed, as that consumer first received it. */
+export async function planRabbitReplay(
+  sender: RabbitSender,
+  stored: RawMessage,
+  destination: string,
+  marker: string,
+): Promise<Redelivery> {
+  const task = celeryTask(stored);
+  if (task?.expiresAt !== undefined && task.expiresAt.getTime() <= Date.now())
+    refuse(
+      `Celery would discard the task, which expired at ${task.expiresAt.toISOString()}; to run it anyway, remove the header 'expires'`,
+    );
+  const message = replayedMessage(stored, marker);
+  const exchange = exchangeOfDestination(destination);
+  if (exchange !== undefined) {
+    const routingKey =
+      recordedRouting(stored)?.routingKey ??
+      refuse(`the message records no routing key for exchange '${exchange}'`);
+    const route = await routeToExchange(sender, exchange, routingKey);
+    return { destination: `exchange '${exchange}'`, ...sending(sender, route, message) };
+  }
+  const { consumerCount: consumers } = await sender.inspector.getQueue(destination);
+  if (consumers === 0 && onlyPassedThrough(stored, destination))
+    refuse(
+      `queue '${destination}' has no consumer and never delivered this message, so it may be a delay queue; start its consumer, or set 'replayTo' to the consumer's queue`,
+    );
+  const routingKey = originalRoutingKey(stored, destination);
+  const route = await routeToQueue(sender, {
+    queue: destination,
+    routingKey: routingKey ?? destination,
+    use: marker,
+    isRetryAddress: task !== undefined,
+  });
+  // MassTransit and NServiceBus do not use routing keys.
+  const isKeyUnknown =
+    routingKey === undefined && frameworkFailure(stored, sender.queue, sender.vhost) === undefined;
+  const unknown = isKeyUnknown
+    ? ["the message records no routing key, so it is sent with the queue's name as its key"]
+    : [];
+  const sent = sending(sender, { ...route, warnings: [...unknown, ...route.warnings] }, message);
+  return { destination: `queue '${destination}'`, consumers, ...sent };
+}
+
+/** Prepare returning a message to the dead-letter queue, with the routing key that it had there. */
+export async function planRabbitPutBack(
+  sender: RabbitSender,
+  stored: RawMessage,
+  marker: string,
+): Promise<Redelivery> {
+  const { queue } = sender;
+  const { consumerCount: consumers } = await sender.inspector.getQueue(queue);
+  // Release 0.2.0 did not store the key.
+  const routingKey =
+    shortString(stored.properties.routingKey) ?? deathsOf(stored)[0]?.routingKey ?? queue;
+  const route = await routeToQueue(sender, { queue, routingKey, use: marker });
+  const sent = sending(sender, route, withMarker(stored, marker));
+  return { destination: `queue '${queue}'`, consumers, ...sent };
+}
+
+function sending(
+  { user }: RabbitSender,
+  route: Route,
+  given: RawMessage,
+): Pick<Redelivery, "warnings" | "message" | "send"> {
+  const { userId, exchange: _exchange, routingKey: _routingKey, ...others } = given.properties;
+  const isForeign = userId !== undefined && userId !== user;
+  // RabbitMQ would deliver a copy to every queue that these headers name.
+  const rawHeaders = given.rawHeaders.filter(
+    ([name]) => name !== "BCC" && (name !== "CC" || route.ignoresCc),
+  );
+  const message: RawMessage = {
+    body: given.body,
+    rawHeaders,
+    headers: textHeaders(rawHeaders),
+    properties: isForeign ? others : { ...others, userId },
+  };
+  const removed = "the user-id property is removed: RabbitMQ accepts only the publisher's own";
+  return {
+    warnings: isForeign ? [...route.warnings, removed] : route.warnings,
+    message,
+    send: () => route.send(message),
+  };
+}
+
+function refuse(why: string): never {
+  throw new BrokerRefusedError(NAME, why);
+}
