@@ -34,10 +34,23 @@ export interface DeadLetterQueue {
     marker: string,
     options?: { /** An operator changed the body. */ readonly isEdited?: boolean },
   ): Promise<Redelivery>;
+  /**
+   * Where a replay reaches every consumer: identifies the message that failed, with the same text for each consumer's failure of it.
+   * One replay then covers all of their dead letters. Undefined if the message does not say.
+   */
+  identify?(message: RawMessage): string | undefined;
+  /**
+   * Where failed messages stay in place, and other tools can retry or remove them: the current state of each, in order. It must throw
+   * if it cannot tell. Such a queue gives each failure a `key`.
+   */
+  findStates?(messages: readonly RawMessage[]): Promise<readonly KeptState[]>;
   /** Prepare undoing the import of a message. Absent if importing leaves messages where they are. */
   planPutBack?(message: RawMessage, marker: string): Promise<Redelivery>;
   close(): Promise<void>;
 }
+
+/** What has become of a failed message that its queue keeps. `retried` does not say whether the retry succeeded. */
+export type KeptState = "failed" | "retried" | "removed";
 
 /** What a broker reports about a dead-letter queue. */
 interface QueueInspection {

@@ -1,13 +1,15 @@
-import { valueAt } from "../../kernel/json-pointer.ts";
+import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { checkUrl } from "../check-broker-options.ts";
-import type { DeadLetterAdapter, DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
-import { BrokerAddressMissingError } from "../errors.ts";
+import type { DeadLetterAdapter } from "../dead-letter-queue.ts";
+import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import { bodyJson } from "../message-field.ts";
-import { countOf, textOf, timeOf } from "../raw-headers.ts";
 import { redisCommands } from "../redis-streams/redis-commands.ts";
-import type { SendRedis } from "../redis-streams/redis-shard.ts";
-import { waitUnlessAborted } from "../wait-unless-aborted.ts";
-import { bullMqJobs, NAME } from "./bullmq-jobs.ts";
+import { createFailedReader, findFailedJob } from "./bullmq-failed-set.ts";
+import { findJobStates } from "./bullmq-job-states.ts";
+import { bullMqJobs } from "./bullmq-jobs.ts";
+import { type JobIdentity, NAME, type QueueKeys } from "./bullmq-keys.ts";
+import { checkBullMqPermissions } from "./bullmq-permissions.ts";
+import { checkFlow, retryJob } from "./bullmq-retry.ts";
 
 /** The failed jobs of a BullMQ queue on one Redis server; needs the packages `bullmq` and `ioredis`. */
 export interface BullMqDeadLetterOptions {
@@ -19,17 +21,6 @@ export interface BullMqDeadLetterOptions {
   readonly timeoutMs?: number;
 }
 
-const PAGE = 100;
-/** Between scans of the failed set: at least this, and longer for a large set. */
-const SCAN_MS = 1_000;
-const SCAN_MS_PER_JOB = 0.5;
-
-/** Scripts return flat lists with either client and protocol version. */
-const FAILED_PAGE = "return redis.call('ZRANGE', KEYS[1], ARGV[1], ARGV[2], 'WITHSCORES')";
-const FAILED_JOB = `
-if not redis.call('ZSCORE', KEYS[1], ARGV[1]) then return {} end
-return redis.call('HMGET', KEYS[2], 'data', 'name', 'opts', 'failedReason', 'stacktrace', 'atm', 'attemptsMade', 'timestamp', 'finishedOn', 'parentKey')`;
-
 /**
  * Imports by scanning the failed set, which it does not change. A replay retries the job itself, with its attempts reset.
  *
@@ -40,12 +31,12 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
   checkUrl("url", url, ["redis", "rediss"]);
   return () => {
     const { send, close } = redisCommands({ url, timeoutMs });
-    const jobs = bullMqJobs({ url, queue, prefix, timeoutMs });
-    const failed: FailedSet = { send, queue, key: (name) => `${prefix}:${queue}:${name}` };
+    const keys: QueueKeys = { send, queue, key: (name) => `${prefix}:${queue}:${name}` };
+    const jobs = bullMqJobs(keys, { url, prefix, timeoutMs });
     const inspect = async () => {
-      if (Number(await send(["EXISTS", failed.key("meta"), failed.key("id")])) === 0)
+      if (Number(await send(["EXISTS", keys.key("meta"), keys.key("id")])) === 0)
         throw new BrokerAddressMissingError(NAME, `queue '${queue}' with prefix '${prefix}'`);
-      return { messages: Number(await send(["ZCARD", failed.key("failed")])) };
+      return { messages: Number(await send(["ZCARD", keys.key("failed")])) };
     };
     return {
       kind: NAME,
@@ -53,23 +44,31 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
       leavesMessages: true,
       importEffect: "leaves jobs in the failed set",
       inspect,
-      open: () => inspect().then(() => createReader(failed)),
-      async planReplay(stored, destination) {
-        const id = String(stored.properties.jobId);
-        const current = destination === queue ? await findJob(failed, id) : undefined;
-        // A queue that was emptied gives the same ids to other jobs.
-        if (
-          current === undefined ||
-          current.message.properties.timestamp !== stored.properties.timestamp
-        )
-          throw new BrokerAddressMissingError(NAME, `failed job '${id}' of '${destination}'`);
-        const isChanged = Buffer.compare(current.message.body, stored.body) !== 0;
+      checkPermissions: () => checkBullMqPermissions(keys),
+      open: () => inspect().then(() => createFailedReader(keys)),
+      async findStates(messages) {
+        const states = await findJobStates(keys, messages.map(identityOf));
+        await inspect(); // an empty or wrong server says nothing about the jobs
+        return states;
+      },
+      async planReplay(given, destination, _marker, { isEdited = false } = {}) {
+        const job = identityOf(given);
+        const current = destination === queue ? await findFailedJob(keys, job.id) : undefined;
+        if (current === undefined || identityOf(current.message).timestamp !== job.timestamp)
+          throw new BrokerAddressMissingError(NAME, `failed job '${job.id}' of '${destination}'`);
+        if (isEdited && bodyJson(given.body) === undefined)
+          throw new BrokerRefusedError(NAME, "a job's data must be JSON");
+        const isChanged = Buffer.compare(current.message.body, given.body) !== 0;
+        const change = isEdited
+          ? "the edit replaces the job's data in Redis"
+          : "the job's data has changed since it was imported";
+        const data = isEdited ? Buffer.from(given.body).toString() : undefined;
         return {
           destination: `queue '${queue}'`,
           consumers: await jobs.countWorkers(),
-          warnings: isChanged ? ["the job's data has changed since it was imported"] : [],
-          message: current.message,
-          send: () => jobs.retry(id),
+          warnings: [...(isChanged ? [change] : []), ...(await checkFlow(keys, job))],
+          message: isEdited ? { ...current.message, body: given.body } : current.message,
+          send: () => retryJob(keys, jobs, job, data),
         };
       },
       close: async () => void (await Promise.all([close(), jobs.close()])),
@@ -77,74 +76,6 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
   };
 }
 
-interface FailedSet {
-  readonly send: SendRedis;
-  readonly queue: string;
-  readonly key: (name: string) => string;
-}
-
-/** Scans the whole set each time: its scores come from the workers' clocks, so a cursor could skip a job. */
-function createReader(failed: FailedSet): DeadLetterReader {
-  let lastScan = new Set<string>();
-  let thisScan = new Set<string>();
-  let rank = 0;
-  let isAtEnd = false;
-  return {
-    async read(signal) {
-      if (isAtEnd) {
-        await waitUnlessAborted(Math.max(SCAN_MS, rank * SCAN_MS_PER_JOB), signal);
-        [lastScan, thisScan, rank] = [thisScan, new Set(), 0];
-      }
-      if (signal.aborted) return [];
-      const range = [String(rank), String(rank + PAGE - 1)];
-      const reply = await failed.send(["EVAL", FAILED_PAGE, "1", failed.key("failed"), ...range]);
-      const page = (reply as readonly Buffer[]).map(String);
-      const ids = page.filter((id, at) => {
-        if (at % 2 === 1) return false;
-        const failure = `${id} ${page[at + 1]}`;
-        thisScan.add(failure);
-        return !lastScan.has(failure);
-      });
-      rank += page.length / 2;
-      isAtEnd = page.length < 2 * PAGE;
-      const jobs = await Promise.all(ids.map((id) => findJob(failed, id)));
-      return jobs.filter((job) => job !== undefined);
-    },
-    ack: async () => undefined,
-    close: async () => undefined,
-  };
-}
-
-/** Undefined if the job is no longer in the failed set. */
-async function findJob(
-  { send, key, queue }: FailedSet,
-  jobId: string,
-): Promise<FailedMessage | undefined> {
-  const reply = await send(["EVAL", FAILED_JOB, "2", key("failed"), key(jobId), jobId]);
-  const [data, ...fields] = reply as readonly (Buffer | null)[];
-  if (!data) return undefined;
-  const [name, opts, reason, stacks = "", atm, attemptsMade, timestamp, finishedOn, parentKey] =
-    fields.map(textOf);
-  const traces = bodyJson(Buffer.from(stacks));
-  const stack = Array.isArray(traces)
-    ? textOf(valueAt(traces, `/${traces.length - 1}`))
-    : undefined;
-  return {
-    id: `${jobId} ${finishedOn}`,
-    key: `${jobId} ${timestamp}`,
-    origin: queue,
-    error: {
-      name: /^([\w.$]+): /.exec(stack ?? "")?.[1] ?? "Error",
-      message: reason ?? "no message recorded",
-      stack,
-    },
-    attempts: countOf(atm ?? attemptsMade),
-    failedAt: timeOf(Number(finishedOn)),
-    type: name,
-    messageId: jobId,
-    message: {
-      ...{ body: data, headers: {}, rawHeaders: [] },
-      properties: { jobId, name, opts, timestamp, parentKey },
-    },
-  };
+function identityOf({ properties }: RawMessage): JobIdentity {
+  return { id: String(properties.jobId), timestamp: String(properties.timestamp) };
 }

@@ -1,26 +1,25 @@
+import querystring from "node:querystring";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
+import { countOf } from "../raw-headers.ts";
 import { createReconnecting } from "../reconnecting.ts";
-
-/** The system's name in errors and logs. */
-export const NAME = "bullmq";
+import { NAME, type QueueKeys } from "./bullmq-keys.ts";
 
 /** The part of BullMQ's `Queue` that is used. */
 interface Queue {
   on(event: "error", hear: () => void): unknown;
-  getWorkersCount(): Promise<number>;
-  getJob(
-    id: string,
-  ): Promise<{ retry(state: "failed", options: object): Promise<void> } | undefined>;
+  getWorkers(): Promise<readonly unknown[]>;
+  getJob(id: string): Promise<{ retry(state: "failed"): Promise<void> } | undefined>;
   close(): Promise<void>;
 }
 
 /** What needs BullMQ's own code. */
 export interface BullMqJobs {
+  connect(): Promise<void>;
   /** Undefined if the server does not allow `CLIENT LIST`. */
   countWorkers(): Promise<number | undefined>;
-  /** `job.retry()` also restores a parent's dependencies and wakes workers. */
+  /** `job.retry()` knows the installed version's lists, and wakes workers. */
   retry(id: string): Promise<void>;
   close(): Promise<void>;
 }
@@ -29,12 +28,14 @@ export interface BullMqJobs {
 const PACKAGE: string = "bullmq";
 
 /** See {@link BullMqJobs}. Connects on first use. */
-export function bullMqJobs(settings: {
-  readonly url: string;
-  readonly queue: string;
-  readonly prefix: string;
-  readonly timeoutMs: number;
-}): BullMqJobs {
+export function bullMqJobs(
+  keys: QueueKeys,
+  settings: {
+    readonly url: string;
+    readonly prefix: string;
+    readonly timeoutMs: number;
+  },
+): BullMqJobs {
   const { url, prefix, timeoutMs } = settings;
   const queues = createReconnecting<Queue>({
     broker: NAME,
@@ -44,10 +45,13 @@ export function bullMqJobs(settings: {
         () =>
           import(/* webpackIgnore: true */ /* turbopackIgnore: true */ /* @vite-ignore */ PACKAGE),
       );
-      const queue: Queue = new (loaded.Queue ?? loaded.default.Queue)(settings.queue, {
+      const maxLen = countOf(await keys.send(["HGET", keys.key("meta"), "opts.maxLenEvents"]));
+      const queue: Queue = new (loaded.Queue ?? loaded.default.Queue)(keys.queue, {
         prefix,
-        skipMetasUpdate: true, // the queue's settings belong to its owner
-        connection: { url, retryStrategy: () => null },
+        // The queue's settings belong to its owner. Early 5.x writes this one regardless, so it is given the current value.
+        skipMetasUpdate: true,
+        streams: { events: { maxLen } },
+        connection: { url, ...addressOf(url), retryStrategy: () => null },
       });
       queue.on("error", () => undefined); // the call rejects as well
       return queue;
@@ -59,13 +63,33 @@ export function bullMqJobs(settings: {
   const use = <Result>(act: (queue: Queue) => Promise<Result>) =>
     queues.use((queue) => withinTime({ timeoutMs }, () => act(queue)));
   return {
-    countWorkers: () => use((queue) => queue.getWorkersCount().catch(() => undefined)),
+    connect: () => use(async () => undefined),
+    countWorkers: () =>
+      use((queue) =>
+        queue.getWorkers().then(
+          ({ length }) => length,
+          () => undefined,
+        ),
+      ),
     retry: (id) =>
       use(async (queue) => {
         const job = await queue.getJob(id);
         if (job === undefined) throw new BrokerAddressMissingError(NAME, `failed job '${id}'`);
-        await job.retry("failed", { resetAttemptsMade: true, resetAttemptsStarted: true });
+        await job.retry("failed");
       }),
     close: queues.close,
+  };
+}
+
+/** Early 5.x ignores `url`, and would connect to localhost. */
+function addressOf(url: string): object {
+  const { protocol, hostname, port, username, password, pathname } = new URL(url);
+  return {
+    host: hostname.replace(/^\[|\]$/g, ""),
+    port: Number(port || 6379),
+    username: querystring.unescape(username) || undefined,
+    password: querystring.unescape(password) || undefined,
+    db: countOf(pathname.slice(1)),
+    tls: protocol === "rediss:" ? {} : undefined,
   };
 }

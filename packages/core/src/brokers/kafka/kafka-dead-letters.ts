@@ -7,6 +7,7 @@ import { kafkaSettingsOf } from "./kafka-broker.ts";
 import { type KafkaConnection, kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { KAFKA_FAILURE_HEADERS, kafkaFailure } from "./kafka-failure.ts";
+import { identifyKafkaRecord } from "./kafka-identity.ts";
 import type { KafkaOptions } from "./kafka-options.ts";
 
 /** A dead-letter topic of Spring Kafka, Kafka Connect or any other producer. */
@@ -39,6 +40,7 @@ export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAda
       importEffect: "reads through its own consumer group and leaves records in the topic",
       inspect: () => kafka.partitionsOf(topic).then(() => ({})),
       open: () => openReader(kafka, topic, group),
+      identify: identifyKafkaRecord,
       async planReplay(stored, to, marker) {
         const partitions = await kafka.partitionsOf(to);
         const failure = kafkaFailure(stored, topic);

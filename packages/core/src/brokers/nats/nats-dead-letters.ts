@@ -4,7 +4,7 @@ import { checkUrl } from "../check-broker-options.ts";
 import type { DeadLetterAdapter, DeadLetterReader, Redelivery } from "../dead-letter-queue.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { textOf, withMarker } from "../raw-headers.ts";
-import { failedMessageOf } from "./nats-advisory.ts";
+import { failedMessageOf, identifyNatsMessage } from "./nats-advisory.ts";
 import type { NatsOptions } from "./nats-broker.ts";
 import {
   ensureConsumer,
@@ -13,6 +13,8 @@ import {
   natsName,
 } from "./nats-connection.ts";
 import { NAME } from "./nats-errors.ts";
+import { checkNatsPermissions } from "./nats-permissions.ts";
+import { findStreamOf } from "./nats-subjects.ts";
 
 /** A stream that captures JetStream's `MAX_DELIVERIES` and `MSG_TERMINATED` advisories. */
 export interface NatsDeadLetterOptions
@@ -25,8 +27,6 @@ const BATCH_MAX = 50;
 const WAIT_MS = 1_000;
 /** With these the server would drop or reject the replay, or purge the stream. */
 const PUBLISH_DIRECTIVES = /^Nats-(Msg-Id$|Expected-|Rollup$)/i;
-/** One subject, and none of the server's own: `$JS.API.…` and `$KV.…` would change its state. */
-const PLAIN_SUBJECT = /^[^\s$*>][^\s*>]*$/;
 
 /**
  * Imports through a durable consumer of its own, and fetches each message by its sequence number. A replay publishes to the
@@ -39,18 +39,40 @@ export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapt
   checkUrl("url", options.url, ["nats", "tls"]);
   return (consumer) => {
     const nats = jetStreamConnection({ ...options, timeoutMs });
+    const durable = natsName(consumer);
     return {
       kind: NAME,
       name: stream,
       leavesMessages: true,
       importEffect:
         "reads through its own consumer and leaves the failed messages in their streams",
-      inspect: async () => ({ messages: (await nats.streamInfo(stream)).state.messages }),
-      open: () => openReader(nats, stream, natsName(consumer)),
+      inspect: async () => ({ messages: await countBacklog(nats, stream, durable) }),
+      checkPermissions: (destinations) =>
+        checkNatsPermissions(nats, { stream, consumer: durable, destinations, timeoutMs }),
+      open: () => openReader(nats, stream, durable),
+      identify: identifyNatsMessage,
       planReplay: (message, subject, marker) => planReplay(nats, message, subject, marker),
       close: nats.close,
     };
   };
+}
+
+/** The advisories that the consumer has not acknowledged: all of them before the first import creates it. */
+async function countBacklog(
+  nats: JetStreamConnection,
+  stream: string,
+  consumer: string,
+): Promise<number> {
+  const { state } = await nats.streamInfo(stream);
+  try {
+    const info = await nats.manage("the consumer", ({ consumers }) =>
+      consumers.info(stream, consumer),
+    );
+    return info.num_pending + info.num_ack_pending;
+  } catch (error) {
+    if (error instanceof BrokerAddressMissingError) return state.messages;
+    throw error;
+  }
 }
 
 async function openReader(
@@ -84,20 +106,7 @@ async function planReplay(
   subject: string,
   marker: string,
 ): Promise<Redelivery> {
-  const what = `a stream for subject '${subject}'`;
-  if (!PLAIN_SUBJECT.test(subject)) throw new BrokerAddressMissingError(NAME, what);
-  const { stream, consumers } = await nats.manage(what, async (manager) => {
-    const [found] = await manager.streams.names(subject).next();
-    if (found === undefined) throw new BrokerAddressMissingError(NAME, what);
-    const all = [];
-    for await (const info of manager.consumers.list(found)) all.push(info);
-    return { stream: found, consumers: all };
-  });
-  const receivers = consumers.filter(({ config }) =>
-    (config.filter_subjects ?? [config.filter_subject || ">"]).some((filter) =>
-      matches(filter, subject),
-    ),
-  );
+  const { stream, receivers } = await findStreamOf(nats, subject);
   const failed = textOf(stored.properties.consumer);
   const own = receivers.filter(({ name }) => failed === undefined || name === failed);
   const others = receivers.filter(({ name }) => name !== failed).map(({ name }) => `'${name}'`);
@@ -115,13 +124,4 @@ async function planReplay(
     message,
     send: () => nats.publish(subject, message.body, message.rawHeaders),
   };
-}
-
-function matches(filter: string, subject: string): boolean {
-  const [wanted, tokens] = [filter.split("."), subject.split(".")];
-  const fits =
-    wanted.at(-1) === ">" ? tokens.length >= wanted.length : tokens.length === wanted.length;
-  return (
-    fits && wanted.every((token, at) => token === ">" || token === "*" || token === tokens[at])
-  );
 }

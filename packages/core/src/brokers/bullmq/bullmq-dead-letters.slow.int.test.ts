@@ -1,0 +1,78 @@
+import { Queue, Worker } from "bullmq";
+import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
+import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import { redisCommands } from "../redis-streams/redis-commands.ts";
+import { bullMqDeadLetters } from "./bullmq-dead-letters.ts";
+
+describe.skipIf(!(await hasProgram("redis-server")))(
+  "a BullMQ source with a Redis user of its own",
+  () => {
+    let server: OwnServer;
+    beforeAll(async () => {
+      server = await startOwnServer("redis-server", ({ port, folder }) => [
+        "--bind",
+        "127.0.0.1",
+        "--port",
+        String(port),
+        "--dir",
+        folder,
+      ]);
+    });
+    afterAll(() => server.stop());
+
+    /** A queue with one failed job. */
+    async function start({ onTestFinished }: TestContext, rules: string) {
+      const [name, address] = [uniqueName(), `127.0.0.1:${server.port}`];
+      const connection = { url: `redis://${address}` };
+      const admin = redisCommands({ ...connection, timeoutMs: 30_000 });
+      await admin.send([
+        "ACL",
+        "SETUSER",
+        name,
+        "on",
+        ">secret",
+        ...rules.replace("QUEUE", name).split(" "),
+      ]);
+      const queue = new Queue(name, { connection });
+      const worker = new Worker(name, () => Promise.reject(new Error("down")), { connection });
+      await queue.add("export", {});
+      await eventually("the failure", async () => (await queue.getFailedCount()) === 1);
+      await worker.close();
+      const source = bullMqDeadLetters({ url: `redis://${name}:secret@${address}`, queue: name })(
+        "test",
+      );
+      onTestFinished(
+        async () => void (await Promise.all([source.close(), queue.close(), admin.close()])),
+      );
+      return { queue, source };
+    }
+
+    it.for([
+      ["~bull:QUEUE:* +@read +@scripting +@connection", ["may not replay"]],
+      ["~other:* +@all", ["may not import", "may not replay"]],
+      ["~* +@all -@scripting", ["may not import or replay"]],
+    ] as const)("reports what %s forbids", async ([rules, problems], context) => {
+      const { source } = await start(context, rules);
+      expect((await source.checkPermissions?.([]))?.map((text) => text.split(":")[0])).toEqual(
+        problems,
+      );
+    });
+
+    it("replays with the documented permissions, and reports no state once the queue is gone", async (context) => {
+      const rules = "~bull:QUEUE:* +@read +@write +@scripting +@connection +info";
+      const { queue, source } = await start(context, rules);
+      expect(await source.checkPermissions?.([])).toEqual([]);
+      const messages = (await (await source.open()).read(context.signal)).map(
+        ({ message }) => message,
+      );
+      expect(await source.findStates?.(messages)).toEqual(["failed"]);
+      for (const message of messages)
+        await (await source.planReplay(message, queue.name, "")).send();
+      expect(await source.findStates?.(messages)).toEqual(["retried"]);
+      await queue.obliterate({ force: true });
+      await expect(source.findStates?.(messages)).rejects.toThrow("does not exist");
+    });
+  },
+);

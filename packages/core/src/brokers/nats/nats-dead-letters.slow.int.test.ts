@@ -1,0 +1,145 @@
+import { writeFileSync } from "node:fs";
+import path from "node:path";
+import { jetstream, jetstreamManager } from "@nats-io/jetstream";
+import { connect } from "@nats-io/transport-node";
+import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
+import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import type { DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
+import { natsDeadLetters } from "./nats-dead-letters.ts";
+
+const USERS = `authorization { users = [
+  { user: admin, password: secret }
+  { user: limited, password: secret, permissions: { publish: { deny: ["$JS.API.STREAM.MSG.GET.*", "*.orders"] } } }
+] }`;
+
+describe.skipIf(!(await hasProgram("nats-server")))("a NATS source", () => {
+  let server: OwnServer;
+  beforeAll(async () => {
+    server = await startOwnServer("nats-server", ({ port, folder }) => {
+      const config = path.join(folder, "nats.conf");
+      writeFileSync(config, USERS);
+      return ["-a", "127.0.0.1", "-p", String(port), "-js", "-sd", folder, "-c", config];
+    });
+  });
+  afterAll(() => server.stop());
+
+  async function start({ onTestFinished, signal }: TestContext, user = "admin") {
+    const address = `127.0.0.1:${server.port}`;
+    const connection = await connect({ servers: address, user: "admin", pass: "secret" });
+    const [client, manager] = [jetstream(connection), await jetstreamManager(connection)];
+    const stream = uniqueName();
+    const [subject, advisories] = [`${stream}.orders`, `${stream}-failed`];
+    const createStream = async () => {
+      await manager.streams.add({ name: stream, subjects: [subject] });
+      await manager.consumers.add(stream, { durable_name: "billing", ack_policy: "explicit" });
+    };
+    const createAdvisories = () =>
+      manager.streams.add({
+        name: advisories,
+        subjects: [`$JS.EVENT.ADVISORY.CONSUMER.MSG_TERMINATED.${stream}.*`],
+      });
+    await Promise.all([createStream(), createAdvisories()]);
+    const queue = natsDeadLetters({ url: `nats://${user}:secret@${address}`, stream: advisories })(
+      "test",
+    );
+    onTestFinished(async () => void (await Promise.all([queue.close(), connection.close()])));
+    const count = async (name: string) => (await manager.streams.info(name)).state.messages;
+    return {
+      connection,
+      manager,
+      queue,
+      stream,
+      subject,
+      advisories,
+      createStream,
+      createAdvisories,
+      count,
+      publish: (body: string) => client.publish(subject, body),
+      async fail(body: string) {
+        const before = await count(advisories);
+        await client.publish(subject, body);
+        (await (await client.consumers.get(stream, "billing")).next())?.term();
+        await eventually("the advisory", async () => (await count(advisories)) > before);
+      },
+      async take(reader?: DeadLetterReader): Promise<FailedMessage> {
+        const from = reader ?? (await queue.open());
+        const failed = await eventually("a failure", async () => (await from.read(signal))[0]);
+        await from.ack();
+        return failed;
+      },
+    };
+  }
+
+  it.for(["recreated", "purged"])(
+    "does not import another message from a stream that was %s",
+    async (how, context) => {
+      const { manager, stream, createStream, fail, publish, take } = await start(context);
+      await fail("failed");
+      if (how === "purged") await manager.streams.purge(stream);
+      else await manager.streams.delete(stream).then(createStream);
+      await publish("healthy");
+      const { error, origin } = await take();
+      expect([error.name, origin]).toEqual(["MessageGone", undefined]);
+    },
+  );
+
+  it("distinguishes equal messages and advisories whose sequence numbers repeat", async (context) => {
+    const { manager, queue, stream, advisories, createStream, createAdvisories, fail, take } =
+      await start(context);
+    await fail("same");
+    const first = await take();
+    await manager.streams.delete(stream).then(createStream);
+    await manager.streams.delete(advisories).then(createAdvisories);
+    await fail("same");
+    const second = await take();
+    expect(second.message.properties.sequence).toBe(first.message.properties.sequence);
+    expect(second.id).not.toBe(first.id);
+    expect(queue.identify?.(second.message)).not.toBe(queue.identify?.(first.message));
+  });
+
+  it("counts the advisories that are not imported yet, without creating a consumer", async (context) => {
+    const { manager, queue, advisories, fail, take } = await start(context);
+    await fail("first");
+    expect(await queue.inspect()).toEqual({ messages: 1 });
+    expect((await manager.streams.info(advisories)).state.consumer_count).toBe(0);
+    await take();
+    expect(await queue.inspect()).toEqual({ messages: 0 });
+    await fail("second");
+    expect(await queue.inspect()).toEqual({ messages: 1 });
+  });
+
+  it.for(["admin", "limited"])(
+    "checks the permissions of user %s without publishing",
+    async (user, context) => {
+      const { connection, queue, stream, subject, count } = await start(context, user);
+      const reportsPermissions = !connection.info?.version.startsWith("2.9.");
+      const isLimited = user === "limited";
+      const expected = [
+        isLimited && `may not import messages of stream '${stream}'`,
+        isLimited && reportsPermissions && `may not replay: publishing to '${subject}'`,
+        !reportsPermissions && "cannot be checked",
+      ];
+      expect(await queue.checkPermissions?.([subject])).toEqual(
+        expected.flatMap((text) => (text ? [expect.stringContaining(text)] : [])),
+      );
+      expect(await count(stream)).toBe(0);
+    },
+  );
+
+  it("reads the permissions that the server reports for the user", async (context) => {
+    const { connection, queue, subject } = await start(context, "limited");
+    // NATS 2.10 answers this request itself.
+    if (connection.info?.version.startsWith("2.9.")) {
+      const data = { permissions: { publish: { deny: ["*.orders"] } } };
+      connection.subscribe("$SYS.REQ.USER.INFO", {
+        callback: (_, request) => void request.respond(JSON.stringify({ data })),
+      });
+      await connection.flush();
+    }
+    expect((await queue.checkPermissions?.([subject]))?.slice(1)).toEqual([
+      `may not replay: publishing to '${subject}' is not permitted`,
+    ]);
+  });
+});
