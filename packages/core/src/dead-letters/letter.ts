@@ -75,6 +75,8 @@ export interface NewDeadLetter {
   readonly snapshot?: JsonValue;
   readonly sealed?: Uint8Array;
   readonly sealKeyId?: string;
+  /** Shared by the imported dead letters of one message. A further occurrence does not change it. */
+  readonly messageKey?: string;
   /** Of an imported message. A delivery that the dead letter already lists changes nothing, unless it is known to be a first one. */
   readonly delivery?: { readonly id: string; readonly isFirst: boolean };
 }

@@ -45,6 +45,29 @@ export function importWorkKey(
   return `${KEY_PREFIX}${parts.join(".")}`;
 }
 
+/** The digests in an imported dead letter's work key. */
+export interface WorkKeyParts {
+  readonly failure: string;
+  readonly body: string;
+  readonly place: string;
+}
+
+/** See {@link WorkKeyParts}. */
+export function workKeyParts(workKey: string): WorkKeyParts {
+  const [failure = "", body = "", place = ""] = workKey.slice(KEY_PREFIX.length).split(".");
+  return { failure, body, place };
+}
+
+/** The inverse of {@link workKeyParts}. */
+export function workKeyOf({ failure, body, place }: WorkKeyParts): string {
+  return `${KEY_PREFIX}${failure}.${body}.${place}`;
+}
+
+/** How many occurrences the dead letter had when the replay with this marker was sent. */
+export function markedOccurrence(marker = ""): number | undefined {
+  return MARKER.test(marker) ? Number(marker.split(".")[3]) : undefined;
+}
+
 /** A short digest, as work keys and delivery ids hold it. */
 export function digest(content: string | Uint8Array): string {
   return createHash("sha256").update(content).digest("hex").slice(0, 24);

@@ -15,9 +15,9 @@ import { editedOriginal } from "./edited-original.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { planCompensationReplay } from "./plan-compensation-replay.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
-import { planExternalReplay } from "./plan-external-replay.ts";
 import { planHandoverReplay } from "./plan-handover-replay.ts";
 import { auditEntry, planEnvelopeReplay, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
+import { planReplayOnce } from "./plan-replay-once.ts";
 import { emptyReport } from "./replay-report.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
@@ -102,7 +102,7 @@ async function planReplay(
     await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
     return planEffectReplay(deps.env, { command, letter, effect, instance });
   }
-  if (letter.source === "external") return planExternalReplay(deps, command, letter);
+  if (letter.source === "external") return planReplayOnce(deps, command, letter);
   if (["relay", "feed", "intake"].includes(letter.source)) {
     const why = `dead letters of source '${letter.source}' cannot be edited`;
     return command.parameters.edit === undefined

@@ -73,7 +73,7 @@ function planPutBack(
 }
 
 /** `destinationFrom` is read again, so that it also applies to messages that were imported before it was set. */
-function destinationOf(
+export function destinationOf(
   { source, queue }: OpenSource,
   stored: RawMessage,
   failedIn: string | undefined,

@@ -87,6 +87,8 @@ export interface ReplayReport extends OperationReport {
   readonly letterId: string;
   readonly outcome: ReplayOutcome;
   readonly delivery?: ReportedDelivery;
+  /** Other dead letters of the same message, which this replay resolves as well. */
+  readonly covers?: readonly string[];
   /** The new envelope, and what is different in it; masked. An imported message keeps its id, if it has one. */
   readonly edit?: { readonly envelopeId: string; readonly changes: readonly EditChange[] };
 }

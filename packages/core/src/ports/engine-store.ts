@@ -2,6 +2,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
+import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { InputReport } from "./input-report.ts";
 import type {
   ChartRecord,
@@ -196,6 +197,7 @@ export interface CommandStore {
    */
   claimCommands(shards: readonly number[], limit: number): Promise<readonly CommandRecord[]>;
   findLetter(letterId: string): Promise<LetterRecord | undefined>;
+  readonly imported?: ImportedLetterStore;
   findEffect(effectId: string): Promise<(EffectRecord & { readonly status: string }) | undefined>;
   /**
    * What an instance waits for. Ask after the instance was loaded: then whatever came in between moved its revision, and the

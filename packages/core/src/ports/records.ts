@@ -113,6 +113,9 @@ export interface LetterRecord {
   readonly sealed?: Uint8Array;
   readonly occurrences: number;
   readonly resolvedAt?: Date;
+  readonly resolution?: string;
+  /** Shared by the imported dead letters of one message; empty if the message has no identity. */
+  readonly messageKey?: string;
 }
 
 /** An operator's request, claimed by this worker. */

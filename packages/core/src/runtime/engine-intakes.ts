@@ -3,9 +3,12 @@ import type { LetterCapture } from "../dead-letters/capture.ts";
 import { importDeadLetters } from "../intake/import-dead-letters.ts";
 import { type InputWatch, watchInput } from "../intake/input-watch.ts";
 import { createIntake } from "../intake/intake.ts";
+import { joiningLanes } from "../intake/join-dead-letters.ts";
+import { reconcileDeadLetters } from "../intake/reconcile-dead-letters.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
 import type { Repeated } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { OpenSource } from "../operations/operation-dependencies.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { InputReport } from "../ports/input-report.ts";
@@ -27,15 +30,16 @@ export interface EngineIntakes {
 
 export function createEngineIntakes(options: {
   readonly project: Project;
-  readonly stores: Pick<EngineStores, "intake" | "lanes" | "workers">;
+  readonly stores: Pick<EngineStores, "commands" | "intake" | "lanes" | "workers">;
   readonly sources: ProjectSources;
   readonly capture: LetterCapture;
+  readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly clock?: Clock;
   /** How often their status is stored. */
   readonly reportMs: number;
 }): EngineIntakes {
-  const { project, stores, capture, logger, clock = systemClock } = options;
+  const { project, stores, capture, keys, logger, clock = systemClock } = options;
   const parts = { project: project.name, lanes: stores.lanes, capture, clock, logger };
   const intakes = (project.intakes ?? []).map((intake) =>
     createIntake({ ...parts, intake, store: stores.intake }),
@@ -49,8 +53,12 @@ export function createEngineIntakes(options: {
   const startSource = (open: OpenSource): void => {
     const outcomes = watchSource(open, capture);
     watches.push(outcomes);
-    if (!open.source.paused)
-      imports.push(importDeadLetters({ ...open, ...parts, outcomes }, stopped.signal));
+    if (open.source.paused) return;
+    const store = stores.commands.imported;
+    const keyed = store && { name: open.source.name, queue: open.queue, keys, store, capture };
+    const lanes = keyed ? joiningLanes(stores.lanes, keyed) : stores.lanes;
+    imports.push(importDeadLetters({ ...open, ...parts, lanes, outcomes }, stopped.signal));
+    if (keyed) imports.push(reconcileDeadLetters(keyed, logger, stopped.signal));
   };
   return {
     start() {

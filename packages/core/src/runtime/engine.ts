@@ -168,6 +168,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const intakes = createEngineIntakes({
     ...{ project: options.project, stores, capture: sealGuard.capture, logger },
     clock: env.clock,
+    keys: options.keys,
     sources: parts.sources,
     reportMs: 2 * timings.balanceMs,
   });

@@ -169,6 +169,7 @@ export interface LetterRow extends NewDeadLetter {
 }
 
 export interface CommandRow extends CommandRecord {
+  readonly messageKey?: string;
   readonly project: string;
   readonly shard: number | undefined;
   readonly status: "waiting" | "running" | "done" | "refused" | "failed";

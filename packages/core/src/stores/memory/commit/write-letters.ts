@@ -35,13 +35,24 @@ export function writeLetter(db: MemoryDatabase, letter: NewDeadLetter): void {
     db.letters.put(key, {
       ...before,
       ...seenAgain(letter),
+      ...(letter.id === before.id && messageOf(letter)),
       ...seen,
       occurrences: before.occurrences + 1,
     });
   }
 }
 
-/** What a further occurrence changes; the envelope and its seal stay those of the first. */
+/** What an occurrence replaces only if it was sealed for this dead letter's id. */
+function messageOf({
+  envelope,
+  redactedPaths,
+  sealed,
+  sealKeyId,
+}: NewDeadLetter): Partial<LetterRow> {
+  return { envelope, redactedPaths, sealed, sealKeyId };
+}
+
+/** What every further occurrence changes. */
 function seenAgain(letter: NewDeadLetter): Partial<LetterRow> {
   const { reason, chartId, machineVersion, structureHash, revision, states } = letter;
   const { attempts, fingerprint, causeTitle, snapshot } = letter;

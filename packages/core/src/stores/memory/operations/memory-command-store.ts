@@ -2,6 +2,7 @@ import type { JsonValue } from "../../../kernel/json.ts";
 import type { CommandStore } from "../../../ports/engine-store.ts";
 import type { CommandRecord, RevisionRecord } from "../../../ports/records.ts";
 import { finishCommand } from "../commit/finish-commands.ts";
+import { memoryImportedLetters } from "../dead-letters/memory-imported-letters.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
@@ -31,6 +32,7 @@ export function memoryCommandStore(db: MemoryDatabase, { project }: MemoryWorker
       const row = db.letters.rows().find(({ id }) => id === letterId);
       return row?.project === project ? toLetterRecord(row) : undefined;
     },
+    imported: memoryImportedLetters(db, project),
 
     findEffect: async (effectId) => {
       const row = db.effects.get(effectId);

@@ -21,6 +21,8 @@ export function toLetterRecord(row: LetterRow): LetterRecord {
     redactedPaths: row.redactedPaths,
     redactedEnvelope: row.envelope,
     sealed: row.sealed,
+    resolution: row.resolution,
+    messageKey: row.messageKey,
     occurrences: row.occurrences,
     resolvedAt: row.resolvedAtMs === undefined ? undefined : new Date(row.resolvedAtMs),
   };

@@ -6,6 +6,11 @@ import { type Statement, type StatementValue, toArrayLiteral } from "../statemen
 /** A redelivery is of a recent failure. */
 const DELIVERY_IDS_MAX = 100;
 
+/** A seal is bound to an id, so a further occurrence replaces the stored message only if it has the dead letter's own id. */
+const REPLACE_MESSAGE = ["envelope", "redacted_paths", "sealed", "seal_key_id"]
+  .map((name) => `${name} = CASE WHEN l.id = excluded.id THEN excluded.${name} ELSE l.${name} END`)
+  .join(", ");
+
 /**
  * The same work given up again is one more occurrence of its letter, which opens again. A letter of a chart state carries
  * the errors of every service call of the instance that failed, oldest first: what led there, then what stopped it.
@@ -16,7 +21,7 @@ const WRITE_LETTER = `
   INSERT INTO sagascope.dead_letter AS l
     (id, project, consumer, work_key, source, reason, machine_id, subject, chart_id, machine_version, structure_hash,
      revision, states, topic, event_type, envelope_id, correlation_id, effect_id, attempts, errors, fingerprint,
-     cause_title, envelope, redacted_paths, snapshot, sealed, seal_key_id, delivery_ids)
+     cause_title, envelope, redacted_paths, snapshot, sealed, seal_key_id, delivery_ids, message_key)
   VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13::text[], $14, $15, $16, $17, $18, $19,
     CASE WHEN $5 = 'state' THEN coalesce(
       (SELECT json_agg(newest.error ORDER BY newest.id, newest.n) FROM (
@@ -25,13 +30,14 @@ const WRITE_LETTER = `
          WHERE e.machine_id = $7 AND e.subject = $8 AND e.status = 'failed'
          ORDER BY e.id DESC, x.n DESC LIMIT ${LETTER_ERRORS_MAX}) newest), $20::json)
     ELSE $20::json END,
-    $21, $22, $23::json, $24::json, $25::json, $26, $27, $28::text[])
+    $21, $22, $23::json, $24::json, $25::json, $26, $27, $28::text[], $30)
   ON CONFLICT (work_key, project, consumer) DO UPDATE
     SET reason = excluded.reason, chart_id = excluded.chart_id, machine_version = excluded.machine_version,
         structure_hash = excluded.structure_hash, revision = excluded.revision, states = excluded.states,
         attempts = excluded.attempts, errors = excluded.errors, fingerprint = excluded.fingerprint,
         cause_title = excluded.cause_title, snapshot = excluded.snapshot, last_seen_at = clock_timestamp(),
         occurrences = l.occurrences + 1, resolved_at = NULL, resolution = NULL, archived_at = NULL,
+        ${REPLACE_MESSAGE},
         delivery_ids = (excluded.delivery_ids || l.delivery_ids)[1:${DELIVERY_IDS_MAX}]
     WHERE $29::boolean OR (l.delivery_ids @> excluded.delivery_ids) IS NOT TRUE
   RETURNING id, occurrences, errors),
@@ -92,6 +98,7 @@ function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
     letter.sealKeyId ?? null,
     letter.delivery === undefined ? null : toArrayLiteral([letter.delivery.id]),
     letter.delivery?.isFirst ?? true,
+    letter.messageKey ?? null,
   ];
 }
 

@@ -2,8 +2,9 @@ import type { JsonValue } from "../../../kernel/json.ts";
 import type { LetterRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
-const LETTER_COLUMNS =
-  "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, sealed, occurrences, resolved_at";
+/** The columns of a {@link LetterRow}. */
+export const LETTER_COLUMNS =
+  "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, sealed, occurrences, resolved_at, resolution, message_key";
 
 const FIND_LETTERS = `
   SELECT l.* FROM unnest($1::text[]) AS k (letter_id),
@@ -14,7 +15,8 @@ const LIST_OPEN_LETTERS = `
   SELECT ${LETTER_COLUMNS} FROM sagascope.dead_letter
   WHERE consumer = $1 AND subject = $2 AND project = $3 AND resolved_at IS NULL ORDER BY captured_at, id`;
 
-interface Row {
+/** What {@link toLetter} reads. */
+export interface LetterRow {
   readonly id: string;
   readonly consumer: string;
   readonly work_key: string;
@@ -34,6 +36,8 @@ interface Row {
   readonly sealed: Uint8Array | null;
   readonly occurrences: number;
   readonly resolved_at: Date | null;
+  readonly resolution: string | null;
+  readonly message_key: string | null;
 }
 
 /** Dead letters with their sealed originals, for workers only: one answer per id, in order. */
@@ -42,7 +46,7 @@ export async function findLetters(
   project: string,
   letterIds: readonly string[],
 ): Promise<readonly (LetterRecord | undefined)[]> {
-  const rows = await sql.query<Row>("find dead letters", FIND_LETTERS, [letterIds, project]);
+  const rows = await sql.query<LetterRow>("find dead letters", FIND_LETTERS, [letterIds, project]);
   const byId = new Map(rows.map((row) => [row.id, toLetter(row)]));
   return letterIds.map((id) => byId.get(id));
 }
@@ -53,7 +57,7 @@ export async function listOpenLetters(
   project: string,
   { machineId, subject }: { readonly machineId: string; readonly subject: string },
 ): Promise<readonly LetterRecord[]> {
-  const rows = await sql.query<Row>("list open dead letters", LIST_OPEN_LETTERS, [
+  const rows = await sql.query<LetterRow>("list open dead letters", LIST_OPEN_LETTERS, [
     machineId,
     subject,
     project,
@@ -61,7 +65,8 @@ export async function listOpenLetters(
   return rows.map(toLetter);
 }
 
-function toLetter(row: Row): LetterRecord {
+/** A row as a record. */
+export function toLetter(row: LetterRow): LetterRecord {
   return {
     id: row.id,
     consumer: row.consumer,
@@ -82,5 +87,7 @@ function toLetter(row: Row): LetterRecord {
     sealed: row.sealed ?? undefined,
     occurrences: row.occurrences,
     resolvedAt: row.resolved_at ?? undefined,
+    resolution: row.resolution ?? undefined,
+    messageKey: row.message_key ?? undefined,
   };
 }

@@ -2,6 +2,7 @@ import { StoreUnavailableError } from "../../../kernel/errors.ts";
 import { groupCalls, upToWeight } from "../../../kernel/group-calls.ts";
 import type { CommandStore } from "../../../ports/engine-store.ts";
 import { findLetters } from "../dead-letters/find-letter.ts";
+import { postgresImportedLetters } from "../dead-letters/postgres-imported-letters.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
 import type { SqlPool } from "../sql.ts";
 import { COMMAND_LEASE_MS, claimCommands } from "./claim-commands.ts";
@@ -33,6 +34,7 @@ export function postgresCommandStore(
       groupsMax: 1,
       isShared: (error) => error instanceof StoreUnavailableError,
     }),
+    imported: postgresImportedLetters(sql, owner.project),
 
     findEffect: async (effectId) => {
       const [row] = await sql.query<EffectRow>("find service call", FIND_EFFECT, [effectId]);

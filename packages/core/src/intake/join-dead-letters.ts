@@ -1,0 +1,114 @@
+import { MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
+import type { LetterCapture } from "../dead-letters/capture.ts";
+import type { NewDeadLetter } from "../dead-letters/letter.ts";
+import {
+  ensureMessageKeys,
+  findStoredMessage,
+  type KeyedSource,
+  messageKeyOf,
+} from "../dead-letters/message-keys.ts";
+import {
+  digest,
+  markedOccurrence,
+  workKeyOf,
+  workKeyParts,
+} from "../dead-letters/replay-marker.ts";
+import { packMessage } from "../dead-letters/stored-message.ts";
+import type { LaneStore } from "../ports/engine-store.ts";
+import type { ImportedLetter } from "../ports/imported-letter-store.ts";
+
+/** A source, and what seals its messages. */
+export interface JoiningSource extends KeyedSource {
+  readonly capture: LetterCapture;
+}
+
+/** The store that an import commits to. It first relates each new failure to the dead letters that its message already has. */
+export function joiningLanes(
+  lanes: Pick<LaneStore, "commit">,
+  source: JoiningSource,
+): Pick<LaneStore, "commit"> {
+  const { identify, findStates } = source.queue;
+  if (identify === undefined && findStates === undefined) return lanes;
+  const join = identify === undefined ? joinByKey : joinByMarker;
+  return {
+    async commit(commits) {
+      await ensureMessageKeys(source);
+      const joined = commits.map(async (commit) => {
+        const keyed = commit.deadLetters.map((letter) => ({
+          ...letter,
+          messageKey: messageKeyOf(source.queue, source.keys, letter),
+        }));
+        return { ...commit, deadLetters: await join(source, keyed) };
+      });
+      return lanes.commit(await Promise.all(joined));
+    },
+  };
+}
+
+/** A message that stays in its queue keeps one dead letter, even if its body has changed. */
+async function joinByKey(
+  source: JoiningSource,
+  letters: readonly NewDeadLetter[],
+): Promise<readonly NewDeadLetter[]> {
+  const known = await source.store.listByMessageKeys(
+    letters.flatMap((one) => one.messageKey ?? []),
+  );
+  return letters.map((letter) => {
+    // Release 0.2.0 may have stored several.
+    const own = known.filter(
+      ({ consumer, messageKey }) => consumer === source.name && messageKey === letter.messageKey,
+    );
+    const target = own.find((one) => hasDelivery(one, letter)) ?? own.at(-1);
+    return target === undefined ? letter : replacing(source, target, letter);
+  });
+}
+
+/**
+ * A replay that reaches every consumer can fail in several. The first failure reopens the dead letter that was sent. Each other one
+ * gets a dead letter of its own, so that its error is grouped, with the same message key, so that the next replay covers it.
+ */
+async function joinByMarker(
+  source: JoiningSource,
+  letters: readonly NewDeadLetter[],
+): Promise<readonly NewDeadLetter[]> {
+  const workKeys = letters.flatMap((letter) => [letter.workKey, ownWorkKey(letter)]);
+  const found = await source.store.listByWorkKeys(source.name, workKeys);
+  const known = new Map(found.map((letter) => [letter.workKey, letter]));
+  const reopened = new Set<ImportedLetter>();
+  return letters.map((letter) => {
+    const sent = known.get(letter.workKey);
+    const message = sent && findStoredMessage(source.keys, letter)?.message;
+    if (!sent?.messageKey || message === undefined || hasDelivery(sent, letter)) return letter;
+    const occurrence = markedOccurrence(message.headers[MARKER_HEADER]) ?? sent.occurrences;
+    const workKey = ownWorkKey(letter);
+    if (reopened.has(sent) || sent.occurrences > occurrence || known.has(workKey))
+      return { ...letter, workKey, messageKey: sent.messageKey };
+    reopened.add(sent);
+    // The original of an edited replay is kept.
+    const isEdited = digest(message.body) !== workKeyParts(sent.workKey).body;
+    return isEdited ? letter : replacing(source, sent, letter);
+  });
+}
+
+function ownWorkKey({ workKey, delivery }: NewDeadLetter): string {
+  return delivery === undefined
+    ? workKey
+    : workKeyOf({ ...workKeyParts(workKey), failure: delivery.id });
+}
+
+function hasDelivery({ deliveryIds }: ImportedLetter, { delivery }: NewDeadLetter): boolean {
+  return delivery !== undefined && deliveryIds.includes(delivery.id);
+}
+
+/** The failure as an occurrence of `target` that also replaces its stored message. A seal is bound to the dead letter's id. */
+function replacing(
+  { keys, capture }: JoiningSource,
+  { id, workKey }: ImportedLetter,
+  letter: NewDeadLetter,
+): NewDeadLetter {
+  const stored = findStoredMessage(keys, letter);
+  const seal = stored && capture.seal(packMessage(stored.origin, stored.message), id);
+  return seal === undefined
+    ? { ...letter, workKey }
+    : { ...letter, id, workKey, sealed: seal.sealed, sealKeyId: seal.keyId };
+}

@@ -1,0 +1,41 @@
+import type { LetterRecord } from "./records.ts";
+import type { AuditEntry } from "./step-commit.ts";
+
+/** An imported dead letter, with the ids of the failures that it has recorded. */
+export interface ImportedLetter extends LetterRecord {
+  readonly deliveryIds: readonly string[];
+}
+
+/** A page of one source's dead letters, in the order of their ids. */
+export interface LetterPage {
+  readonly source: string;
+  readonly afterId: string;
+  readonly limit: number;
+}
+
+/** Resolves a dead letter whose message another tool has dealt with. */
+export interface LetterClosure {
+  readonly letterId: string;
+  readonly occurrences: number;
+  readonly resolution: string;
+  readonly audit: AuditEntry;
+}
+
+/** What relates a project's imported dead letters to each other and to their queues. */
+export interface ImportedLetterStore {
+  /** Those with one of these message keys, in any source, oldest first. */
+  listByMessageKeys(messageKeys: readonly string[]): Promise<readonly ImportedLetter[]>;
+  listByWorkKeys(source: string, workKeys: readonly string[]): Promise<readonly ImportedLetter[]>;
+  listOpen(page: LetterPage): Promise<readonly ImportedLetter[]>;
+  listWithoutMessageKey(page: LetterPage): Promise<readonly ImportedLetter[]>;
+  /** A key that is already set stays. */
+  setMessageKeys(keys: readonly (readonly [letterId: string, messageKey: string])[]): Promise<void>;
+  /**
+   * Reserve a message for a command until the command finishes.
+   *
+   * @returns false if another unfinished command has it, or if this one has finished
+   */
+  reserveMessage(commandId: string, messageKey: string): Promise<boolean>;
+  /** Resolve and audit each dead letter that is still open, has not failed again, and is not the target of an unfinished command. */
+  close(closures: readonly LetterClosure[]): Promise<void>;
+}
