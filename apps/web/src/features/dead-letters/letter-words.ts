@@ -23,9 +23,9 @@ export function reasonWords(reason: string): string {
 
 const RESOLUTIONS: Readonly<Record<string, string>> = {
   replayed: "replayed",
-  covered: "by the replay of another dead letter of the same message",
-  "retried elsewhere": "because another tool retried the job",
-  "removed elsewhere": "because the job was removed from its queue",
+  covered: "by a related replay",
+  "retried elsewhere": "by a retry elsewhere",
+  "removed elsewhere": "by removal elsewhere",
   resolved: "without a replay",
   compensated: "the step was compensated",
   cancelled: "its instance was terminated",

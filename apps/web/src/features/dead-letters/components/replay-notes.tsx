@@ -15,12 +15,19 @@ export function Resolved({ letter }: { readonly letter: Letter }) {
       <div>
         <b className="block text-[15px] leading-5 font-semibold">Resolved</b>
         <span className="text-12 text-ink-2">
-          <Time at={letter.resolvedAt} />, {resolutionWords(letter.resolution)}. No action needed.
+          <Time at={letter.resolvedAt} />, {resolutionWords(letter.resolution)}.{" "}
+          {NEXT_STEPS[letter.resolution ?? ""] ?? "No action needed."}
         </span>
       </div>
     </div>
   );
 }
+
+/** Resolutions that do not mean that the work was done. */
+const NEXT_STEPS: Readonly<Record<string, string>> = {
+  "retried elsewhere": "This dead letter reopens if the job fails again.",
+  "removed elsewhere": "The job is no longer in its queue, and may never have completed.",
+};
 
 /** Whose role looks and no more. */
 export function NotAllowed({ roleName }: { readonly roleName: string | undefined }) {
