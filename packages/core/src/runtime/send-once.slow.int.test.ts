@@ -2,16 +2,19 @@ import { jetstream, jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import type { DeadLetterAdapter } from "../brokers/dead-letter-queue.ts";
+import { kafkaDeadLetters } from "../brokers/kafka/kafka-dead-letters.ts";
 import { natsDeadLetters } from "../brokers/nats/nats-dead-letters.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
-import { opsProject } from "../testing/fixtures/failing-services/ops-project.ts";
+import { startKafka } from "../testing/fixtures/failing-services/kafka-service.ts";
+import { closing, opsProject } from "../testing/fixtures/failing-services/ops-project.ts";
 import {
   auditOf,
   failOnce,
   removeMessageKeys,
   replayAll,
 } from "../testing/fixtures/failing-services/related-letters.ts";
+import { isKafkaMissing } from "../testing/fixtures/mock-kafka.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import { eventually, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import { isServerMissing, TEST_NATS_URL as url } from "../testing/fixtures/test-servers.ts";
@@ -218,5 +221,29 @@ describe.skipIf(await isServerMissing(url))(
       expect(await service.published()).toBe(2);
       expect(resolutions(await ops.rows())).toEqual(["covered", "covered", "replayed"]);
     });
+  },
+);
+
+it.skipIf(isKafkaMissing())(
+  "a Kafka record that failed in two groups is sent once, and an equal record too",
+  async (context) => {
+    const { options, produce, next } = await closing(context, startKafka("orders"));
+    const ops = opsProject(database, context);
+    for (const offset of [7, 8])
+      for (const group of ["billing", "mail"]) {
+        const headers: Record<string, Buffer | string>[] = [
+          { "kafka_dlt-original-topic": "orders" },
+          { "kafka_dlt-original-partition": Buffer.alloc(4) },
+          { "kafka_dlt-original-offset": Buffer.from([0, 0, 0, 0, 0, 0, 0, offset]) },
+          { "kafka_dlt-original-consumer-group": group },
+        ];
+        await produce("orders-dlt", { key: null, value: Buffer.from("same"), headers });
+      }
+    await ops.start({ adapter: kafkaDeadLetters({ ...options, topic: "orders-dlt" }) });
+    await ops.letters(4);
+    await replayAll(ops);
+    await produce("orders", { partition: 0, key: null, value: Buffer.from("end"), headers: [] });
+    const received = [await next(), await next(), await next()];
+    expect(received.map(({ value }) => String(value))).toEqual(["same", "same", "end"]);
   },
 );

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import { engineStoresContract } from "../../ports/contracts/engine-stores.contract.ts";
+import { importedLettersContract } from "../../ports/contracts/imported-letters.contract.ts";
 import type { StoresRequest } from "../../testing/fixtures/contract-stores.ts";
 import { openPostgresContracts } from "../../testing/fixtures/postgres-contract-stores.ts";
 
@@ -11,4 +12,5 @@ describe("postgresEngineStores", () => {
   afterAll(() => contracts.close());
 
   engineStoresContract({ makeStores: (request: StoresRequest) => contracts.makeStores(request) });
+  importedLettersContract({ makeStores: (request) => contracts.makeStores(request) });
 });
