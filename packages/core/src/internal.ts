@@ -61,12 +61,14 @@ export {
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";
+export { openDeadLetterQueue } from "./projects/dead-letter-source.ts";
 export { type BrokerUse, brokersOf, brokerUsesOf } from "./projects/intake.ts";
 export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
 export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
 export { projectWarningsOf } from "./projects/project-warnings.ts";
 export { createDisplayRedaction, type DisplayRedaction } from "./projects/redaction-rules.ts";
 export { fieldKeyOf } from "./projects/searchable-fields.ts";
+export { adviseOnSource, undeclaredSourcesOf } from "./projects/source-advice.ts";
 export { startAlertWatch } from "./runtime/alert-watch.ts";
 export {
   checkApiToken,
@@ -122,6 +124,10 @@ export {
   type LetterGroup,
   listLetterGroups,
 } from "./stores/postgres/dead-letters/list-letter-groups.ts";
+export {
+  listOpenImports,
+  type OpenImports,
+} from "./stores/postgres/dead-letters/list-open-imports.ts";
 export { listUnusableSealKeys } from "./stores/postgres/dead-letters/list-unusable-seal-keys.ts";
 export {
   type LetterBucket,

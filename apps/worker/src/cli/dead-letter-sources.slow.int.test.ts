@@ -13,9 +13,13 @@ import {
   TEST_RABBITMQ_URL as url,
 } from "../../../../packages/core/src/testing/fixtures/test-servers.ts";
 import { checkBrokers } from "../services/doctor/check-brokers.ts";
+import { startProcess } from "../services/processes/start-process.ts";
+import { ANNOUNCE_DRAINS_VARIABLE } from "../services/up/drain-notice.ts";
+import { createSealKeys } from "../services/up/seal-keys.ts";
 import { runHere } from "./testing/run-here.ts";
 
 const CORE = new URL("../../../../packages/core/src/index.ts", import.meta.url).href;
+const LIMITS = { loadMs: 60_000, answerMs: 30_000 };
 
 async function serviceWithTwoFailures() {
   const service = await startRabbitService();
@@ -31,12 +35,16 @@ async function serviceWithTwoFailures() {
 
 /** What doctor finds about a project with one broker, after the broker itself. */
 async function doctor(project: string): Promise<readonly string[]> {
+  const findings = await checkBrokers(projectFile(project), LIMITS);
+  return findings.slice(1).map(({ state, found }) => `${state}: ${found}`);
+}
+
+function projectFile(project: string): string {
   const folder = mkdtempSync(path.join(os.tmpdir(), "sagascope-sources-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = path.join(folder, "project.mjs");
   writeFileSync(file, project);
-  const findings = await checkBrokers(file, { loadMs: 60_000, answerMs: 30_000 });
-  return findings.slice(1).map(({ state, found }) => `${state}: ${found}`);
+  return file;
 }
 
 it.skipIf(await isServerMissing(TEST_NATS_URL))(
@@ -75,6 +83,98 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
       `warning: uses its own 'sagascope.${origin}.0', not the existing queue '${origin}'`,
       `problem: rabbitmq: queue '${origin}x' does not exist`,
     ]);
+    expect(await waiting()).toBe(2);
+  });
+
+  it("doctor reports other consumers and permissions; it and project check name a renamed source", async () => {
+    const database = await createTestDatabase();
+    onTestFinished(() => database.drop());
+    const { dlq: queue, origin, channel } = await serviceWithTwoFailures();
+    const deadLetterSources = [{ name: "billing", url, queue }];
+    const engine = await startTestEngine(
+      database,
+      defineProject({ name: "ops", deadLetterSources }),
+    );
+    onTestFinished(() => engine.stop(0));
+    await eventually("the import and its report", async () => {
+      const { rowCount } = await database.pool.query(
+        "SELECT FROM sagascope.dead_letter, sagascope.letter_source WHERE read_at IS NOT NULL",
+      );
+      return rowCount === 2;
+    });
+    const fileOf = (name: string) =>
+      projectFile(`import { defineProject, rabbitMqDeadLetters } from ${JSON.stringify(CORE)};
+      const adapter = (...given) => ({
+        ...rabbitMqDeadLetters(${JSON.stringify({ url, queue })})(...given),
+        checkPermissions: async (destinations) => ["may not replay to " + destinations],
+      });
+      export default defineProject({ name: "ops", deadLetterSources: [
+        { name: "${name}", adapter, allowedDestinations: ["audit", "${origin.slice(0, 8)}*"] }] });`);
+    const warnings = async (name: string) =>
+      (await checkBrokers(fileOf(name), LIMITS, database.url))
+        .filter(({ state }) => state !== "ok")
+        .map(({ what, found }) => `${what} ${found}`);
+
+    const denied = `dead-letter source 'billing' may not replay to audit,${origin}`;
+    expect(await warnings("billing")).toEqual([denied]);
+    await channel.consume(queue, () => undefined);
+    expect(await warnings("billing")).toEqual([
+      expect.stringContaining("has 1 other consumer;"),
+      denied,
+    ]);
+
+    const renamed = "source 'billing' is no longer declared, so its 2 open dead letters";
+    expect(await warnings("invoices")).toContainEqual(expect.stringContaining(renamed));
+    const check = ["project", "check", "--project", fileOf("invoices")];
+    expect(await runHere({ DATABASE_URL: database.url }, check)).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining(renamed),
+    });
+  });
+
+  it("a worker under dev takes nothing before the answer, and runs a declined source paused", async () => {
+    const database = await createTestDatabase();
+    onTestFinished(() => database.drop());
+    const { dlq: queue, waiting } = await serviceWithTwoFailures();
+    const file = projectFile(`import { defineProject } from ${JSON.stringify(CORE)};
+      export default defineProject(${JSON.stringify({ name: "ops", deadLetterSources: [{ name: "billing", url, queue }] })});`);
+    const requests: unknown[] = [];
+    const worker = startProcess({
+      args: [
+        path.join(import.meta.dirname, "../../bin/sagascope.mjs"),
+        "worker",
+        "--project",
+        file,
+      ],
+      cwd: path.dirname(file),
+      env: {
+        DATABASE_URL: database.url,
+        SAGASCOPE_SEAL_KEYS: createSealKeys(),
+        [ANNOUNCE_DRAINS_VARIABLE]: "1",
+      },
+      onLine: () => undefined,
+      async onMessage(request) {
+        requests.push(request);
+        return { paused: ["billing"] };
+      },
+    });
+    onTestFinished(() => worker.stop());
+    await eventually(
+      "a paused source",
+      async () =>
+        await runHere({ DATABASE_URL: database.url }, ["workers", "list"]).then(({ stdout }) =>
+          /billing +ops +paused +2/.test(stdout),
+        ),
+    );
+    expect(requests).toContainEqual({
+      drains: [
+        {
+          source: "billing",
+          place: `rabbitmq '${queue}' on ${new URL(url).host}`,
+          effect: expect.any(String),
+        },
+      ],
+    });
     expect(await waiting()).toBe(2);
   });
 

@@ -185,6 +185,8 @@ export interface Endpoint {
 export interface BrokerInput extends Endpoint {
   /** What reading does, as a clause for `doctor`. */
   readonly effect: string;
+  /** Messages that wait for it. Absent if the broker does not count them. */
+  depth?(): Promise<number>;
   subscribe(options?: SubscribeOptions): BrokerSubscription;
 }
 

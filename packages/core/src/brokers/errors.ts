@@ -44,6 +44,11 @@ export class BrokerAddressMissingError extends SagascopeError {
   }
 }
 
+/** By its code, because an adapter may come from another copy of the package. */
+export function isAddressMissing(error: unknown): error is Error {
+  return error instanceof Error && "code" in error && error.code === "BROKER_ADDRESS_MISSING";
+}
+
 /** A broker rejects this particular message, for example because of its size. */
 export class BrokerRefusedError extends SagascopeError {
   readonly code = "BROKER_REFUSED";

@@ -1,3 +1,4 @@
+import { isAddressMissing } from "../brokers/errors.ts";
 import { storable } from "../dead-letters/message-view.ts";
 import { withinTime } from "../kernel/within-time.ts";
 import type { InputReport } from "../ports/input-report.ts";
@@ -55,7 +56,7 @@ export function watchInput(options: InputWatchOptions): InputWatch {
   const fail = (part: "read" | "probe", error: unknown): void => {
     const text = error instanceof Error ? error.message || error.name : String(error);
     const message = storable(options.scrub(text).slice(0, ERROR_CHARACTERS_MAX));
-    problems.last = { message, isMissing: isMissing(error), atMs: nowMs() };
+    problems.last = { message, isMissing: isAddressMissing(error), atMs: nowMs() };
     problems[part] = problems.last;
     times.empty = undefined;
     times.zero = undefined;
@@ -142,11 +143,6 @@ export function watchInput(options: InputWatchOptions): InputWatch {
       };
     },
   };
-}
-
-/** By code, because an adapter may come from another copy of the package. */
-function isMissing(error: unknown): boolean {
-  return error instanceof Error && "code" in error && error.code === "BROKER_ADDRESS_MISSING";
 }
 
 function isRefusal(error: unknown): boolean {

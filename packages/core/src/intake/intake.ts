@@ -85,7 +85,8 @@ export function createIntake(options: IntakeOptions): Intake {
       if (problem === undefined) watch.worked(0);
       else watch.failed(problem);
       await (input === undefined ? broker.ping?.() : input.check());
-      return {};
+      // Counting can need a permission that reading does not.
+      return { messages: await input?.depth?.().catch(() => undefined) };
     },
   });
 

@@ -1,8 +1,14 @@
 import type { Broker } from "../brokers/broker.ts";
 import { addressName } from "../brokers/broker-address.ts";
+import type { DeadLetterQueue } from "../brokers/dead-letter-queue.ts";
+import { isAddressMissing } from "../brokers/errors.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { plural } from "../kernel/plural.ts";
-import { openDeadLetterQueue, problemOfLoop } from "./dead-letter-source.ts";
+import {
+  type DeadLetterSourceDefinition,
+  openDeadLetterQueue,
+  problemOfLoop,
+} from "./dead-letter-source.ts";
 import { inputOf, isBrokerPublish } from "./intake.ts";
 import type { ProjectDefinition } from "./project.ts";
 
@@ -12,6 +18,8 @@ export interface ConnectionCheck {
   readonly what: string;
   /** If false, `run` only looks for a mistake, and a failure does not stop a worker from starting. */
   readonly mustExist: boolean;
+  /** The dead-letter source that it checks, if it checks one. */
+  readonly source?: DeadLetterSourceDefinition;
   /**
    * @returns undefined if there is nothing to report
    * @throws {BrokerAddressMissingError} or another broker error
@@ -30,20 +38,39 @@ function sourceChecks({ name, deadLetterSources = [] }: Checked): ConnectionChec
   return deadLetterSources.map((source) => ({
     what: `dead-letter source '${source.name}'`,
     mustExist: true,
+    source,
     async run() {
       const queue = openDeadLetterQueue(name, source);
-      const loop = problemOfLoop(source, queue, source.replayTo);
-      const inspected =
-        loop === undefined
-          ? queue.inspect()
-          : Promise.reject(new InvalidConfigError("replayTo", loop));
-      const { messages } = await inspected.finally(() => queue.close());
-      const count = messages === undefined ? "" : ` with ${plural(messages, "message")}`;
-      const paused = source.paused ? " (paused)" : "";
-      const effect = `importing ${queue.importEffect}${paused}`;
-      return { found: `${queue.kind} '${queue.name}' exists${count}; ${effect}` };
+      try {
+        return { found: await describeQueue(source, queue) };
+      } catch (error) {
+        if (!isAddressMissing(error)) throw error;
+        if (queue.name.includes("*"))
+          error.message += "; patterns are not supported, so list the names in 'queues'";
+        if (!source.optional) throw error;
+        return {
+          found: error.message,
+          advice: "the source is optional, and starts once it exists",
+        };
+      } finally {
+        await queue.close();
+      }
     },
   }));
+}
+
+async function describeQueue(
+  source: DeadLetterSourceDefinition,
+  queue: DeadLetterQueue,
+): Promise<string> {
+  for (const setting of ["replayTo", "replayFallback"] as const) {
+    const loop = problemOfLoop(source, queue, source[setting]);
+    if (loop !== undefined) throw new InvalidConfigError(setting, loop);
+  }
+  const { messages } = await queue.inspect();
+  const count = messages === undefined ? "" : ` with ${plural(messages, "message")}`;
+  const paused = source.paused ? " (paused)" : "";
+  return `${queue.kind} '${queue.name}' exists${count}; importing ${queue.importEffect}${paused}`;
 }
 
 function intakeChecks({ name, intakes = [] }: Checked): ConnectionCheck[] {

@@ -1,14 +1,16 @@
 import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
+import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
 import { rabbitMqDeadLetters } from "../brokers/rabbitmq/rabbitmq-dead-letters.ts";
 import type { InputStatus } from "../intake/input-status.ts";
 import { silentLogger } from "../kernel/logger.ts";
+import { defineProject } from "../projects/define-project.ts";
 import { createSignalReader } from "../stores/postgres/alerts/read-signals.ts";
 import { listInputs } from "../stores/postgres/workers/list-inputs.ts";
 import { closing, opsProject } from "../testing/fixtures/failing-services/ops-project.ts";
 import { startRabbitService } from "../testing/fixtures/failing-services/rabbitmq-service.ts";
 import { faultsOf, startFaultProxy } from "../testing/fixtures/fault-proxy.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
-import { eventually } from "../testing/fixtures/test-engine.ts";
+import { eventually, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import { isServerMissing, TEST_RABBITMQ_URL } from "../testing/fixtures/test-servers.ts";
 
 let database: TestDatabase;
@@ -98,6 +100,53 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("the stored status on 
     context
       .expect(await status("a depth", ({ depth }) => depth === 1))
       .toMatchObject({ state: "paused", backlog: null, lastSuccessAt: null });
+  });
+
+  it("starts without an optional queue, and imports once it exists", async (context) => {
+    const { service, ops, becomes } = await scene(context);
+    const source = { url: TEST_RABBITMQ_URL, queue: `${service.origin}.later`, optional: true };
+    await ops.start(source, QUICK);
+    context.expect(await becomes("missing")).toMatchObject({ failingMs: null, depth: null });
+    service.channel.sendToQueue(await service.declare("later"), Buffer.from("{}"));
+    await ops.letters(1);
+    await becomes("reading");
+  });
+
+  it("names every missing queue at the start, and what to do about it", async (context) => {
+    const { service, ops } = await scene(context);
+    const [url, typo, pattern] = [TEST_RABBITMQ_URL, `${service.dlq}x`, `${service.origin}.*`];
+    const deadLetterSources = [
+      { name: "a", url, queue: typo },
+      { name: "b", url, queue: service.dlq },
+      { name: "c", url, queue: pattern },
+    ];
+    await context
+      .expect(startTestEngine(database, defineProject({ name: ops.project, deadLetterSources })))
+      .rejects.toThrow(
+        `dead-letter source 'a': rabbitmq: queue '${typo}' does not exist; dead-letter source 'c': rabbitmq: queue '${pattern}' does not exist; patterns are not supported, so list the names in 'queues'; set 'optional: true' on a source to start without its queue`,
+      );
+  });
+
+  it("follows an intake through an outage and the deletion of its queue", async (context) => {
+    const { service, faults, url, ops, becomes } = await scene(context);
+    const broker = rabbitMqBroker({ url });
+    context.onTestFinished(() => broker.close({ drainMs: 0 }));
+    const queue = await service.declare("in");
+    const intakes = [{ broker, from: { queue }, topic: ops.project }];
+    const project = defineProject({ name: ops.project, topics: [ops.project], intakes });
+    const engine = await startTestEngine(database, project, QUICK);
+    context.onTestFinished(() => engine.stop(0));
+    context
+      .expect(await becomes("reading"))
+      .toMatchObject({ kind: "intake", lastError: null, backlog: 0 });
+    faults.away(true);
+    await becomes("failing");
+    faults.away(false);
+    await becomes("reading");
+    await service.channel.deleteQueue(queue);
+    await becomes("missing");
+    await engine.stop();
+    context.expect((await becomes("no-worker")).lastSuccessAt).not.toBeNull();
   });
 
   it("keeps importing while its reports cannot be stored", async (context) => {

@@ -1,3 +1,4 @@
+import { isAddressMissing } from "../brokers/errors.ts";
 import { missingSealKey } from "../dead-letters/imported-letter.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
@@ -23,19 +24,39 @@ export async function requireConnections(
   if (keys === undefined && project.deadLetterSources?.some(({ paused }) => !paused))
     throw missingSealKey();
   if (passed.has(project)) return;
-  const run = async ({ what, mustExist, run }: ConnectionCheck): Promise<void> => {
+  const run = async (check: ConnectionCheck): Promise<readonly Failure[]> => {
+    const { what, mustExist, source } = check;
     try {
-      const result = await run();
-      if (result?.advice !== undefined)
-        logger.warn("a topic has the name of an existing queue or stream", { what, ...result });
+      const result = await check.run();
+      const warning = source
+        ? "an optional dead-letter source is missing"
+        : "a topic has the name of an existing queue or stream";
+      if (result?.advice !== undefined) logger.warn(warning, { what, ...result });
       else if (result !== undefined) logger.info("connection checked", { what, ...result });
     } catch (error) {
       if (mustExist && error instanceof Error && "code" in error && FATAL.includes(error.code))
-        throw new InvalidConfigError(`${what}:`, error.message, { cause: error });
+        return [{ ...check, error }];
     }
+    return [];
   };
   const checks = connectionChecksOf(project);
   for (const check of checks) if (!check.mustExist) void run(check);
-  await Promise.all(checks.filter(({ mustExist }) => mustExist).map(run));
+  const failures = await Promise.all(checks.filter(({ mustExist }) => mustExist).map(run));
+  requireNone(failures.flat());
   passed.add(project);
+}
+
+type Failure = ConnectionCheck & { readonly error: Error };
+
+/** One error names them all, so that they can be fixed in one deploy. */
+function requireNone(failures: readonly Failure[]): void {
+  const [first, ...others] = failures;
+  if (first === undefined) return;
+  const parts = [
+    first.error.message,
+    ...others.map(({ what, error }) => `${what}: ${error.message}`),
+  ];
+  if (failures.some(({ source, error }) => source !== undefined && isAddressMissing(error)))
+    parts.push("set 'optional: true' on a source to start without its queue");
+  throw new InvalidConfigError(`${first.what}:`, parts.join("; "), { cause: first.error });
 }

@@ -78,14 +78,17 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
     ...(issuer === undefined ? [] : [checkIssuer(issuer)]),
     ...(env.otlpEndpoint === undefined ? [] : [checkCollector(env.otlpEndpoint)]),
   ]);
-  return [...database, ...services, ...(await brokers(invocation))];
+  return [...database, ...services, ...(await brokers(invocation, databaseUrl))];
 }
 
 /** Of the project that a worker would run from here. */
-async function brokers({ env, cwd }: Invocation): Promise<readonly Finding[]> {
-  const { checkBrokers } = await import("../../services/doctor/check-brokers.ts");
+async function brokers(
+  { env, cwd }: Invocation,
+  databaseUrl: string | undefined,
+): Promise<readonly Finding[]> {
+  const { checkBrokers, LIMITS } = await import("../../services/doctor/check-brokers.ts");
   const file = env.project ?? findConfig(cwd);
-  return file === undefined ? [] : checkBrokers(path.resolve(cwd, file));
+  return file === undefined ? [] : checkBrokers(path.resolve(cwd, file), LIMITS, databaseUrl);
 }
 
 function secretIn(file: string): string | undefined {

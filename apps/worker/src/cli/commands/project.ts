@@ -9,7 +9,7 @@ import { tableText } from "../table-text.ts";
 /** `sagascope project check` */
 export const projectCheck: Command = {
   summary:
-    "Before a deploy, count the running instances that this code could not continue, by chart version.",
+    "Before a deploy, count the running instances that this code could not continue, by chart version, and name removed sources that have open dead letters.",
   usage: "[--project FILE]",
   options: { project: { type: "string" } },
   help: { project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)" },
@@ -17,19 +17,35 @@ export const projectCheck: Command = {
     const { options, positionals, env, cwd, output } = invocation;
     argumentsOf(positionals, []);
     const file = locateProject({ named: textOf(options, "project") ?? env.project, cwd });
-    const { checkDeploy, listVersionsInUse, projectWarningsOf } = await import(
-      "@sagascope/core/internal"
-    );
+    const {
+      checkDeploy,
+      listOpenImports,
+      listVersionsInUse,
+      projectWarningsOf,
+      undeclaredSourcesOf,
+    } = await import("@sagascope/core/internal");
     const { checkProject } = await import("../../services/worker/check-project.ts");
     const { withDatabase } = await import("../open-database.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
-    const inUse = await withDatabase(invocation, (sql) => listVersionsInUse(sql, project.name));
+    const { inUse, imports } = await withDatabase(invocation, async (sql) => ({
+      inUse: await listVersionsInUse(sql, project.name),
+      imports: await listOpenImports(sql, project.name),
+    }));
+    const undeclared = undeclaredSourcesOf(project, imports);
+    for (const { name, found, advice } of undeclared)
+      output.note(`sagascope: warning: dead-letter source '${name}' ${found}; ${advice}`);
+    const sources = undeclared.map(({ name, open }) => ({ name, open }));
     const versions = checkDeploy(project, inUse);
     const held = versions.filter(({ problem }) => problem !== undefined);
     const count = held.reduce((sum, { instances }) => sum + instances, 0);
     output.result(
-      { project: project.name, held: count, versions },
+      {
+        project: project.name,
+        held: count,
+        versions,
+        ...(sources.length > 0 && { undeclaredSources: sources }),
+      },
       verdictsText(project.name, versions),
     );
     for (const { problem, instances, examples } of held) {

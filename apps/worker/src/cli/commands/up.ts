@@ -2,6 +2,8 @@ import path from "node:path";
 import { OWN_DATABASE_ADVICE } from "../../env.ts";
 import { IS_CHECKOUT, ROOT } from "../../installation.ts";
 import type { ReadyHouse } from "../../services/up/build-house.ts";
+import { dataFolderAt } from "../../services/up/data-folder.ts";
+import type { DrainNoticeOptions } from "../../services/up/drain-notice.ts";
 import type { Demo, HouseSettings } from "../../services/up/house-settings.ts";
 import { EXAMPLE_PROJECT, locateProject } from "../../services/up/locate-project.ts";
 import type { Program } from "../../services/up/programs.ts";
@@ -37,26 +39,35 @@ export const up: Command = {
 /** `sagascope dev` */
 export const dev: Command = {
   summary: "Run a database, the console and a worker that reloads when you save a file.",
-  usage: "[--port N] [--data DIR] [--project FILE]",
-  options: OPTIONS,
-  help: HELP,
+  usage: "[--port N] [--data DIR] [--project FILE] [--yes]",
+  options: { ...OPTIONS, yes: { type: "boolean" } },
+  help: { ...HELP, yes: "drain the project's dead-letter queues without asking" },
   run: async (invocation) => {
     const { startReloadingWorker } = await import("../../services/dev/reloading-worker.ts");
     const settings = readSettings(invocation);
-    await runStack(invocation, settings, (worker, signal) =>
-      startReloadingWorker({ worker, settings, signal, print: invocation.output.note }),
-    );
+    const { askTerminal, hasTerminal } = await import("../ask-terminal.ts");
+    const isInteractive = hasTerminal() && !invocation.variables.CI;
+    await runStack(invocation, settings, {
+      launch: (worker, signal) =>
+        startReloadingWorker({ worker, settings, signal, print: invocation.output.note }),
+      consent: {
+        isGiven: invocation.options.yes === true,
+        ask: isInteractive ? (question) => askTerminal(question, invocation.signal) : undefined,
+      },
+    });
   },
 };
 
 async function runStack(
   { signal, output, env, cwd, variables, envFileNames }: Invocation,
   settings: HouseSettings,
-  launch?: Program["launch"],
+  { launch, consent }: Pick<Program, "launch"> & Pick<DrainNoticeOptions, "consent"> = {},
 ): Promise<void> {
   const { runUp } = await import("../../services/up/run-up.ts");
   const { sagascopePrograms } = await import("../../services/up/programs.ts");
   const { PartEndedError } = await import("../../services/up/errors.ts");
+  const { createDrainNotice } = await import("../../services/up/drain-notice.ts");
+  const folder = dataFolderAt(settings.dataDir);
   const note = (text: string) => output.note(`sagascope: ${text}`);
   if (
     env.databaseUrl &&
@@ -71,6 +82,7 @@ async function runStack(
     cwd: isBelow ? cwd : path.dirname(settings.project),
     stopMs: env.pace.stopMs,
     launch,
+    onMessage: createDrainNotice({ settings, folder, consent, print: output.note }),
   };
   const outcome = await runUp(settings, (address) => sagascopePrograms(address, cwd, worker), {
     stop: signal,

@@ -20,6 +20,8 @@ export const worker: Command = {
     const { runWorker } = await import("../../services/worker/run-worker.ts");
     const { checkProject } = await import("../../services/worker/check-project.ts");
     await checkProject(project);
-    await runWorker({ ...env, project, databaseUrl, healthPort }, signal);
+    const { ANNOUNCE_DRAINS_VARIABLE } = await import("../../services/up/drain-notice.ts");
+    const announcesDrains = invocation.variables[ANNOUNCE_DRAINS_VARIABLE] === "1";
+    await runWorker({ ...env, project, databaseUrl, healthPort, announcesDrains }, signal);
   },
 };

@@ -31,5 +31,12 @@ export function certificateFinding(what: string, error: unknown): Finding | unde
     const match = PROBLEMS.find(([pattern]) => pattern.test(code));
     if (match !== undefined) return problem(what, `${match[1]} (${code})`, match[2]);
   }
-  return undefined;
+  // The Kafka client has no such codes, so its errors name the certificate in their text.
+  if (!(error instanceof Error && /^kafka: .*(TLS|client) certificate/.test(error.message)))
+    return undefined;
+  return problem(
+    what,
+    "the TLS handshake failed because of a certificate",
+    "check ssl.ca.location, the host name and expiry of the broker's certificate, and any client certificate",
+  );
 }

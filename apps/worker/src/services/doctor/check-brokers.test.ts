@@ -47,6 +47,18 @@ async function startSilent(): Promise<{ readonly server: Server; readonly port: 
   return { server, port: address.port };
 }
 
+it("advises on certificates after Kafka's TLS errors, without their text", () => {
+  for (const error of [
+    new BrokerUnavailableError("kafka", `TLS certificate problem: ${PASSWORD}`),
+    new BrokerDeniedError("kafka", `it rejected the client certificate: ${PASSWORD}`),
+  ]) {
+    expect(judgeBrokerError("broker", error)).toMatchObject({
+      found: "the TLS handshake failed because of a certificate",
+      mend: expect.stringContaining("ssl.ca.location"),
+    });
+  }
+});
+
 describe("checkBroker", () => {
   it("finds a broker well that answers, and closes it", async () => {
     const { use, close } = brokerThat(async () => undefined);

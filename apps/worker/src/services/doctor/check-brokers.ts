@@ -1,13 +1,17 @@
 import type { Project } from "@sagascope/core";
 import {
+  adviseOnSource,
   type BrokerUse,
   brokerUsesOf,
   type ConnectionCheck,
   connectionChecksOf,
+  undeclaredSourcesOf,
 } from "@sagascope/core/internal";
+import { plural } from "../plural.ts";
 import { loadProject } from "../worker/load-project.ts";
 import { certificateFinding } from "./certificate-finding.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
+import { readSourceState, type SourceState } from "./read-source-state.ts";
 
 /** How long each step may take. */
 export interface BrokerCheckLimits {
@@ -15,25 +19,76 @@ export interface BrokerCheckLimits {
   readonly answerMs: number;
 }
 
-const LIMITS: BrokerCheckLimits = { loadMs: 15_000, answerMs: 5_000 };
+export const LIMITS: BrokerCheckLimits = { loadMs: 15_000, answerMs: 5_000 };
+/** Checking permissions takes several round trips per destination. */
+const ADVICE_ANSWERS = 6;
 const USES_SHOWN = 3;
 const LATE = Symbol("late");
 
 /**
  * Ask each broker of a project's intakes and relays whether it is there and lets us in, and whether the queues it names exist. The project's code is loaded as a worker
  * would load it; nothing of it is run, and nothing is made at a broker, consumed or sent.
+ *
+ * @param databaseUrl - supplies the open dead letters and the running importers
  */
 export async function checkBrokers(
   file: string,
   limits: BrokerCheckLimits = LIMITS,
+  databaseUrl?: string,
 ): Promise<readonly Finding[]> {
   const project = await loaded(file, limits);
   if (isFinding(project)) return [project];
+  const state = databaseUrl ? await readSourceState(databaseUrl, project.name) : undefined;
   const named = await Promise.all(
-    connectionChecksOf(project).map((check) => runCheck(check, limits)),
+    connectionChecksOf(project).map(async (check) => {
+      const findings = await runCheck(check, limits);
+      if (findings[0]?.state !== "ok") return findings;
+      const advised = await sourceWarnings(project.name, check, state, limits);
+      return [...findings, ...advised];
+    }),
+  );
+  const undeclared = undeclaredSourcesOf(project, state?.imports ?? []).map(
+    ({ name, found, advice }) => warning(`dead-letter source '${name}'`, found, advice),
   );
   const brokers = await Promise.all(brokerUsesOf(project).map((use) => checkBroker(use, limits)));
-  return [...brokers, ...named.flat()];
+  return [...brokers, ...named.flat(), ...undeclared, ...failingInputs(state)];
+}
+
+/** Workers may have other credentials or another network than this command. */
+function failingInputs(state: SourceState | undefined): readonly Finding[] {
+  return (state?.inputs ?? [])
+    .filter((input) => input.state !== "missing" && input.workers.failing > 0)
+    .map(({ kind, name, workers, lastError }) =>
+      warning(
+        `${kind === "source" ? "dead-letter source" : "intake"} '${name}'`,
+        `${plural(workers.failing, "running worker")} cannot read it: ${lastError?.message}`,
+        "check the workers' credentials and network; 'sagascope workers list' shows the status",
+      ),
+    );
+}
+
+async function sourceWarnings(
+  project: string,
+  { what, source }: ConnectionCheck,
+  state: SourceState | undefined,
+  { answerMs }: BrokerCheckLimits,
+): Promise<readonly Finding[]> {
+  if (source === undefined) return [];
+  const origins = state?.imports.find(({ name }) => name === source.name)?.origins ?? [];
+  const status = state?.inputs.find(({ kind, name }) => kind === "source" && name === source.name);
+  const isKnown = state !== undefined && status?.state !== "unknown";
+  const importers = isKnown ? (status?.workers.reading ?? 0) : undefined;
+  const unchecked = (why: string) => [
+    warning(what, `its permissions could not be checked (${why})`, "check them on the broker"),
+  ];
+  try {
+    const advising = adviseOnSource(project, source, { origins, importers });
+    const advised = await within(advising, ADVICE_ANSWERS * answerMs);
+    if (advised === LATE) return unchecked("no answer in time");
+    return advised.map(({ found, advice }) => warning(what, found, advice));
+  } catch (error) {
+    return unchecked(nameOf(error));
+  }
 }
 
 async function runCheck(

@@ -19,6 +19,8 @@ export interface ProcessOptions {
   readonly logFile?: string;
   /** Receives each line that the program prints, if there is no `logFile`. */
   readonly onLine?: (line: string) => void;
+  /** Answers each message that the program sends, unless it resolves to undefined. Must not reject. */
+  readonly onMessage?: (message: unknown) => Promise<object | undefined>;
   /** Whether what is in the log stays; by default it is written anew. */
   readonly keepsLog?: boolean;
   /** How long it may take to stop before it is killed. */
@@ -42,6 +44,10 @@ export function startProcess(options: ProcessOptions): RunningProcess {
   for (const input of [child.stdout, child.stderr]) {
     if (input && options.onLine) createInterface({ input }).on("line", options.onLine);
   }
+  child.on("message", async (message) => {
+    const answer = await options.onMessage?.(message);
+    if (answer !== undefined) child.send(answer, () => undefined); // it may have ended meanwhile
+  });
   let running = true;
   const ended = whenEnded(child, options.logFile).finally(() => {
     running = false;

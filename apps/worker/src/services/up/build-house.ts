@@ -9,6 +9,7 @@ import { buildConsole } from "./build-console.ts";
 import { checkDatabase } from "./check-database.ts";
 import { type ConsoleAddress, claimPort } from "./claim-port.ts";
 import { type DataFolder, readOrCreateSecret } from "./data-folder.ts";
+import { ANNOUNCE_DRAINS_VARIABLE } from "./drain-notice.ts";
 import { CannotStartError } from "./errors.ts";
 import { createFirstAdminInvite } from "./first-admin-invite.ts";
 import {
@@ -165,7 +166,10 @@ async function startPrograms(house: House, plan: HousePlan, facts: HouseFacts): 
   await buildConsole({ ...build, root, signal, note: control.note });
   if (demo === "calm world") await start("world", programs.calmWorld);
   if (demo === "world and traffic") await start("world", programs.world);
-  await start("worker", programs.worker, buildWorkerEnv(settings, facts));
+  await start("worker", programs.worker, {
+    ...buildWorkerEnv(settings, facts),
+    ...(programs.worker.onMessage && { [ANNOUNCE_DRAINS_VARIABLE]: "1" }),
+  });
   await start("web", programs.web);
   await waitForHealth(localUrl(host, facts.port), { signal, timeoutMs: HEALTH_MS });
   if (demo === "world and traffic") await start("traffic", programs.traffic);

@@ -12,6 +12,8 @@ export interface DataFolder {
   readonly sealKeysFile: string;
   readonly authSecretFile: string;
   readonly ingestTokenFile: string;
+  /** Which queues `dev` may drain. */
+  readonly drainAnswersFile: string;
   /** The home of the embedded Postgres. */
   readonly postgresDir: string;
   /** Where a part's output goes. */
@@ -27,6 +29,7 @@ export function dataFolderAt(dir: string): DataFolder {
     sealKeysFile: path.join(dir, "seal.keys"),
     authSecretFile: path.join(dir, "auth.secret"),
     ingestTokenFile: path.join(dir, "ingest.token"),
+    drainAnswersFile: path.join(dir, "drain-answers.json"),
     postgresDir: path.join(dir, "postgres"),
     logFile: (part) => path.join(dir, "logs", `${part}.log`),
   };

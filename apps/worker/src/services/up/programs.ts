@@ -13,6 +13,7 @@ export interface Program {
   readonly cwd: string;
   /** How long it may take to stop; see `startProcess`. */
   readonly stopMs?: number;
+  readonly onMessage?: ProcessOptions["onMessage"];
   /** Starts it in place of `startProcess`. */
   readonly launch?: (options: ProcessOptions, signal: AbortSignal) => Promise<RunningProcess>;
 }

@@ -38,7 +38,11 @@ const SESSION_SWEEP_MS = 10_000;
 const CLEANUP_MS = 2_000;
 
 /** What a worker needs of the environment. */
-export type WorkerEnv = Env & { readonly databaseUrl: string };
+export type WorkerEnv = Env & {
+  readonly databaseUrl: string;
+  /** It was started by `up` or `dev`, which warn before it drains a queue. */
+  readonly announcesDrains?: boolean;
+};
 
 /** What outlives an engine. None of it was read from the database. */
 export interface WorkerContext {

@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { jsonLogger, type MonitoredEngine, parseSealKeys, SagascopeError } from "@sagascope/core";
 import { brokersOf, sqlStateOf } from "@sagascope/core/internal";
 import { checkDatabase } from "../up/check-database.ts";
+import { announceDrains } from "./announce-drains.ts";
 import { startHealthServer, type WorkerStatus } from "./health-server.ts";
 import { loadProject } from "./load-project.ts";
 import { readProcessFacts } from "./process-facts.ts";
@@ -48,7 +49,8 @@ async function work(env: WorkerEnv, signal: AbortSignal, state: WorkerState): Pr
   const logger = jsonLogger((line) => facts.writeLine(line), {
     level: env.debug ? "debug" : "info",
   });
-  const project = await loadProject(env.project);
+  const declared = await loadProject(env.project);
+  const project = env.announcesDrains ? await announceDrains(declared, signal) : declared;
   const keys = env.sealKeys === undefined ? undefined : parseSealKeys(env.sealKeys);
   await checkDatabase(env.databaseUrl);
   if (env.directDatabaseUrl !== undefined) await checkDatabase(env.directDatabaseUrl);

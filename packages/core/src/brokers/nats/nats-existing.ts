@@ -61,6 +61,11 @@ export function natsExisting(
       return {
         effect: `reads through durable consumer '${consumer}'`,
         check,
+        depth: () =>
+          nats.manage(
+            `consumer '${consumer}'`,
+            async ({ consumers }) => (await consumers.info(stream, consumer)).num_pending,
+          ),
         open: (inflow) =>
           createNatsSource(inflow, {
             ...{ use: nats.use, stream, consumers: [consumer], leaseMs, timeoutMs },

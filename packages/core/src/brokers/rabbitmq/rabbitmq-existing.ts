@@ -43,6 +43,11 @@ export function rabbitExisting(
             : `gets copies through its own queue '${queue}'`,
         layout: layoutOf({ queue }),
         check: () => check(address),
+        depth: () =>
+          consuming.ask(
+            `queue '${queue}'`,
+            async (on) => (await on.checkQueue(queue)).messageCount,
+          ),
         open: (inflow) =>
           createRabbitSource(inflow, {
             ...{ queues: [queue], ensure, onMissing: () => undefined },

@@ -35,6 +35,17 @@ export function sqsExisting(
       return {
         ...endpointOf(queue),
         effect: "takes messages from the queue, competing with any other consumer",
+        async depth() {
+          const request = {
+            QueueUrl: await urlOf(queue),
+            AttributeNames: ["ApproximateNumberOfMessages" as const],
+          };
+          const abortSignal = AbortSignal.timeout(timeoutMs);
+          const { Attributes } = await sqs.use(({ sdk, client }) =>
+            client.send(new sdk.GetQueueAttributesCommand(request), { abortSignal }),
+          );
+          return Number(Attributes?.ApproximateNumberOfMessages ?? 0);
+        },
         open: (inflow) =>
           createSqsSource(inflow, { use: sqs.use, leaseMs, timeoutMs, url: () => urlOf(queue) }),
       };

@@ -1,0 +1,30 @@
+import {
+  type InputStatus,
+  listInputs,
+  listOpenImports,
+  type OpenImports,
+} from "@sagascope/core/internal";
+import { fromPg, openPool } from "@sagascope/core/postgres";
+
+/** What the database knows about a project's sources and intakes. */
+export interface SourceState {
+  readonly imports: readonly OpenImports[];
+  readonly inputs: readonly InputStatus[];
+}
+
+/** Undefined if the database cannot be read, which is a finding of its own. */
+export async function readSourceState(
+  databaseUrl: string,
+  project: string,
+): Promise<SourceState | undefined> {
+  const pool = openPool(databaseUrl, { max: 1, name: "sagascope-cli" });
+  try {
+    const imports = await listOpenImports(fromPg(pool), project);
+    const inputs = await listInputs(fromPg(pool));
+    return { imports, inputs: inputs.filter((input) => input.project === project) };
+  } catch {
+    return undefined;
+  } finally {
+    await pool.end();
+  }
+}

@@ -1,0 +1,71 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { dataFolderAt } from "./data-folder.ts";
+import { createDrainNotice, type DrainNoticeOptions } from "./drain-notice.ts";
+
+const request = (...names: string[]) => ({
+  drains: names.map((source) => ({ source, place: `rabbitmq '${source}.dlq'`, effect: "removes" })),
+});
+
+/** Each `start` is another run in the same data folder. */
+function scene() {
+  const folder = dataFolderAt(mkdtempSync(path.join(os.tmpdir(), "sagascope-drains-")));
+  onTestFinished(() => rmSync(folder.dir, { recursive: true }));
+  const printed: string[] = [];
+  const start = (consent?: DrainNoticeOptions["consent"], given = {}) =>
+    createDrainNotice({
+      settings: { databaseUrl: undefined, sealKeys: undefined, variables: {}, ...given },
+      folder,
+      consent,
+      print: (text) => printed.push(text),
+    });
+  return { folder, printed, start };
+}
+
+const answering = (reply: string | undefined) => ({
+  isGiven: false,
+  ask: vi.fn(async () => reply),
+});
+
+it("names the queue, the embedded database, the key file and the safe settings, once per run", async () => {
+  const { folder, printed, start } = scene();
+  const notice = start();
+  expect(await notice(request("billing"))).toEqual({ paused: [] });
+  await notice(request("billing"));
+  expect(await notice("from the project's code")).toBeUndefined();
+  expect(printed).toHaveLength(1);
+  for (const text of ["billing.dlq", folder.postgresDir, folder.sealKeysFile, "'copy'", "'paused"])
+    expect(printed[0]).toContain(text);
+});
+
+it("names a given database and key without their secrets", async () => {
+  const { printed, start } = scene();
+  const given = { databaseUrl: "postgresql://ops:hunter2@db:5432/ops", sealKeys: "k1:hunter2" };
+  await start(undefined, given)(request("billing"));
+  expect(printed[0]).toMatch(/database db:5432\/ops\n.*SAGASCOPE_SEAL_KEYS\n/);
+  expect(printed[0]).not.toContain("hunter2");
+});
+
+it("asks once per data folder and queue, and keeps a declined one paused until --yes", async () => {
+  const { start } = scene();
+  const [yes, no] = [answering("Y"), answering("")];
+  expect(await start(yes)(request("a"))).toEqual({ paused: [] });
+  expect(await start(no)(request("a", "b"))).toEqual({ paused: ["b"] });
+  expect(no.ask.mock.calls).toEqual([["  Drain b? [y/N] "]]);
+  expect(await start(yes)(request("a", "b"))).toEqual({ paused: ["b"] });
+  expect(await start({ isGiven: false })(request("b"))).toEqual({ paused: ["b"] });
+  expect(await start({ isGiven: true })(request("b"))).toEqual({ paused: [] });
+  expect(await start(yes)(request("a", "b"))).toEqual({ paused: [] });
+  expect(yes.ask).toHaveBeenCalledTimes(1);
+});
+
+it("stores no answer without a terminal, or if input ends", async () => {
+  const { start } = scene();
+  expect(await start({ isGiven: false })(request("a"))).toEqual({ paused: [] });
+  expect(await start(answering(undefined))(request("a"))).toEqual({ paused: ["a"] });
+  const later = answering("y");
+  expect(await start(later)(request("a"))).toEqual({ paused: [] });
+  expect(later.ask).toHaveBeenCalled();
+});

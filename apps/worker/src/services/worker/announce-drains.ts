@@ -1,0 +1,53 @@
+import process from "node:process";
+import type { Project } from "@sagascope/core";
+import { openDeadLetterQueue } from "@sagascope/core/internal";
+import type { Drain, DrainAnswer, DrainRequest } from "../up/drain-notice.ts";
+
+/**
+ * Report the queues that this worker would drain to the `up` or `dev` that started it, and wait for its answer. Only the worker
+ * loads the project, and under `dev` every reload may add a source.
+ *
+ * @returns the project, with the sources paused that the answer names
+ */
+export async function announceDrains(project: Project, signal: AbortSignal): Promise<Project> {
+  const drains = await drainsOf(project);
+  if (drains.length === 0 || !process.connected || signal.aborted) return project;
+  const paused = await ask({ drains }, signal);
+  return {
+    ...project,
+    deadLetterSources: project.deadLetterSources?.map((source) =>
+      paused.includes(source.name) ? { ...source, paused: true } : source,
+    ),
+  };
+}
+
+async function drainsOf({ name, deadLetterSources = [] }: Project): Promise<readonly Drain[]> {
+  const drains: Drain[] = [];
+  for (const source of deadLetterSources.filter(({ paused }) => !paused)) {
+    const queue = openDeadLetterQueue(name, source);
+    await queue.close();
+    if (queue.leavesMessages) continue;
+    const url = source.url !== undefined && URL.canParse(source.url) && new URL(source.url);
+    const server = url ? ` on ${url.host}${url.pathname.replace(/^\/$/, "")}` : "";
+    const place = `${queue.kind} '${queue.name}'${server}`;
+    drains.push({ source: source.name, place, effect: queue.importEffect });
+  }
+  return drains;
+}
+
+function ask(request: DrainRequest, signal: AbortSignal): Promise<readonly string[]> {
+  return new Promise((resolve) => {
+    const end = (paused: readonly string[]) => {
+      process.off("message", onAnswer);
+      signal.removeEventListener("abort", onAbort);
+      process.channel?.unref();
+      resolve(paused);
+    };
+    const onAnswer = (answer: DrainAnswer) => end(answer.paused);
+    const onAbort = () => end(request.drains.map(({ source }) => source));
+    process.on("message", onAnswer);
+    signal.addEventListener("abort", onAbort);
+    process.channel?.ref(); // nothing else keeps the process alive meanwhile
+    process.send?.(request);
+  });
+}
