@@ -79,6 +79,7 @@ export {
   verifyApiToken,
 } from "./stores/postgres/access/api-tokens.ts";
 export { endTokensOf, PERSONAL_SCOPES } from "./stores/postgres/access/end-tokens-of.ts";
+export { findTokenOwners } from "./stores/postgres/access/find-token-owners.ts";
 export { type ApiTokenView, listApiTokens } from "./stores/postgres/access/list-api-tokens.ts";
 export { revokeApiToken } from "./stores/postgres/access/revoke-api-token.ts";
 export { forgetOldRateLimits, takePermits } from "./stores/postgres/access/take-permits.ts";

@@ -12,6 +12,8 @@ export interface Actor {
   readonly machines?: readonly string[];
   /** Of the session that the request came with; absent for a token. */
   readonly sessionId?: string;
+  /** Of the API token that the request came with; absent for a person. `findTokenOwners` gives the user behind it. */
+  readonly tokenId?: string;
   /** A rule asks for a second factor that this person has not set up: nothing but that is allowed until then. */
   readonly mustEnrol?: boolean;
 }

@@ -15,5 +15,6 @@ export async function findTokenActor(sql: Sql, token: string): Promise<Actor | u
   const found = await findApiToken(sql, token);
   const [, role] = ROLE_BY_SCOPE.find(([scope]) => found?.scopes.includes(scope)) ?? [];
   if (found === undefined || role === undefined) return undefined;
-  return actorInRole({ id: found.id, name: found.name, email: `token:${found.name}` }, role);
+  const { id, name } = found;
+  return { ...actorInRole({ id, name, email: `token:${name}` }, role), tokenId: id };
 }

@@ -1,6 +1,7 @@
-import { checkApiToken } from "@sagascope/core/internal";
+import { checkApiToken, createApiToken, findTokenOwners } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { Actor } from "../access/actor.ts";
 import { findTokenActor } from "../auth/find-token-actor.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { actorAs } from "../trpc/testing/caller-as.ts";
@@ -26,6 +27,12 @@ async function addAdmin(id: string, email: string): Promise<void> {
   await database.prisma.user.create({ data: person });
 }
 
+async function actorOf({ token }: { readonly token: string }): Promise<Actor> {
+  const actor = await findTokenActor(fromPg(database.pool), token);
+  if (actor === undefined) throw new Error("the token is not valid");
+  return actor;
+}
+
 const auditOf = (target: string) =>
   database.prisma.audit.findMany({ where: { target }, orderBy: { seq: "asc" } });
 
@@ -38,7 +45,7 @@ describe("tokens of somebody who may not administer any more", () => {
     const { pool } = database;
     const own = await createToken(pool, boss, { name: `own-${id}`, scopes: ["administer"] });
     const till = await createToken(pool, boss, { name: `till-${id}`, scopes: ["ingest"] });
-    const byToken = { ...boss, email: `token:own-${id}` };
+    const byToken = await actorOf(own);
     const child = await createToken(pool, byToken, { name: `child-${id}`, scopes: ["read"] });
     const actors = async () =>
       Promise.all([own, child].map(({ token }) => findTokenActor(fromPg(pool), token)));
@@ -76,6 +83,56 @@ describe("tokens of somebody who may not administer any more", () => {
     expect((await actors()).every(Boolean)).toBe(true);
     await saveRole(prisma, ADA, { ...keeper, permissions: ["view"] });
     expect(await actors()).toEqual([undefined, undefined]);
+  });
+
+  it("do not include the descendants of another admin's token with the same name", async () => {
+    const { pool, prisma } = database;
+    const { boss, child } = await adminWithTokens();
+    const namesake = await createToken(pool, ADA, {
+      name: `own-${boss.id}`,
+      scopes: ["administer"],
+    });
+    const adas = await createToken(pool, await actorOf(namesake), { name: "d", scopes: ["read"] });
+    expect(await findTokenOwners(fromPg(pool), adas.id)).toEqual([ADA.id]);
+    expect(await findTokenOwners(fromPg(pool), child.id)).toEqual([boss.id]);
+    await changeUser(prisma, ADA, boss.id, { kind: "disable" });
+    expect(await actorOf(adas)).toMatchObject({ tokenId: adas.id });
+    expect(await findTokenActor(fromPg(pool), child.token)).toBeUndefined();
+  });
+
+  it("cannot be created by a request that was admitted before the change", async () => {
+    const { pool, prisma } = database;
+    const { boss, own } = await adminWithTokens();
+    const admitted = [boss, await actorOf(own)];
+    await changeUser(prisma, ADA, boss.id, { kind: "disable" });
+    for (const actor of admitted) {
+      const late = createToken(pool, actor, { name: "late", scopes: ["administer"] });
+      await expect(late).rejects.toThrow("your access has changed");
+    }
+  });
+
+  it("are traced from the creator's name that an earlier release records", async () => {
+    const sql = fromPg(database.pool);
+    const { boss } = await adminWithTokens();
+    const byName = (createdBy: string) =>
+      createApiToken(sql, { name: "old", scopes: ["administer"], createdBy });
+    const ownersOfChild = async () =>
+      findTokenOwners(
+        sql,
+        (await createApiToken(sql, { name: "c", scopes: ["read"], createdBy: "token:old" })).id,
+      );
+    const [bosses, adas] = [await byName(boss.email), await byName(ADA.email)];
+    expect(await findTokenOwners(sql, (await byName("cli:root")).id)).toEqual([]);
+    await actorOf(bosses);
+    expect(await ownersOfChild()).toEqual([boss.id]); // the others were never used
+    await actorOf(adas);
+    expect(await ownersOfChild()).toEqual([ADA.id, boss.id].sort()); // ambiguous
+    await sql.query(
+      "revoke",
+      "UPDATE sagascope.api_token SET revoked_at = now() - interval '1 hour' WHERE id = $1",
+      [bosses.id],
+    );
+    expect(await ownersOfChild()).toEqual([ADA.id]);
   });
 
   it("go on while their maker may administer", async () => {

@@ -6,13 +6,18 @@ import {
   revokeApiToken,
   type TokenScope,
 } from "@sagascope/core/internal";
-import { fromPg, fromPgPool } from "@sagascope/core/postgres";
+import { fromPg, fromPgPool, type Sql } from "@sagascope/core/postgres";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
-import { AccessNotFoundError } from "../access/errors.ts";
+import { AccessNotFoundError, AccessRefusedError } from "../access/errors.ts";
 
 const TOKENS_MAX = 1_000;
 const DAY_MS = 86_400_000;
+
+const CREATOR_ENDED = `
+  SELECT 1 FROM sagascope.api_token WHERE id = $1 AND revoked_at IS NOT NULL
+  UNION ALL SELECT 1 FROM sagascope."user" WHERE id = $1 AND (banned OR role IS DISTINCT FROM $2)
+  UNION ALL SELECT 1 FROM sagascope.role WHERE name = $2 AND NOT 'administer' = ANY (permissions)`;
 
 /** API tokens, the newest first, never the tokens themselves. */
 export async function listTokens(
@@ -35,7 +40,16 @@ export async function createToken(
   const { name, scopes, days } = request;
   const expiresAt = days === undefined ? undefined : new Date(Date.now() + days * DAY_MS);
   return fromPgPool(pool).transaction("create api token", async (sql) => {
-    const made = await createApiToken(sql, { name, scopes, createdBy: actor.email, expiresAt });
+    await requireUnchanged(sql, actor);
+    const creator =
+      actor.tokenId === undefined ? { userId: actor.id } : { parentId: actor.tokenId };
+    const made = await createApiToken(sql, {
+      name,
+      scopes,
+      createdBy: actor.email,
+      expiresAt,
+      ...creator,
+    });
     const detail = { name, scopes, expiresAt: expiresAt?.toISOString() ?? null };
     const target = `token ${made.id}`;
     await appendAudit(sql, [
@@ -43,6 +57,14 @@ export async function createToken(
     ]);
     return made;
   });
+}
+
+/** A token created while its creator is being disabled would escape the revocation, so wait for such a change and check again. */
+async function requireUnchanged(sql: Sql, { id, role }: Actor): Promise<void> {
+  await sql.query("wait for access changes", "LOCK TABLE sagascope.role IN SHARE MODE");
+  const ended = await sql.query("check token creator", CREATOR_ENDED, [id, role]);
+  if (ended.length > 0)
+    throw new AccessRefusedError("your access has changed; no token was created");
 }
 
 /** Make a token good for nothing from now on. @throws {AccessNotFoundError} */

@@ -18,7 +18,8 @@ const TOKEN_PREFIX = "sgs_";
 const TOKEN_BYTES = 32;
 
 const INSERT_TOKEN = `
-  INSERT INTO sagascope.api_token (id, name, hash, scopes, created_by, expires_at) VALUES ($1, $2, $3, $4, $5, $6)`;
+  INSERT INTO sagascope.api_token (id, name, hash, scopes, created_by, expires_at, user_id, parent_ids)
+  VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`;
 
 const FIND_TOKEN = `
   SELECT id, name, scopes, coalesce(last_used_at < clock_timestamp() - interval '1 minute', true) AS stale
@@ -33,7 +34,12 @@ export async function createApiToken(
   request: {
     readonly name: string;
     readonly scopes: readonly TokenScope[];
+    /** For display. Ancestry goes by `userId` or `parentId`. */
     readonly createdBy: string;
+    /** The user who creates it. */
+    readonly userId?: string;
+    /** The token that creates it. */
+    readonly parentId?: string;
     readonly expiresAt?: Date;
   },
 ): Promise<{ readonly id: string; readonly token: string }> {
@@ -46,6 +52,8 @@ export async function createApiToken(
     request.scopes,
     request.createdBy,
     request.expiresAt ?? null,
+    request.userId ?? null,
+    request.parentId === undefined ? [] : [request.parentId],
   ]);
   return { id, token };
 }

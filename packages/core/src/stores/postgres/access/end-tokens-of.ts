@@ -11,22 +11,21 @@ export const PERSONAL_SCOPES = [
   "administer",
 ] as const satisfies readonly TokenScope[];
 
-/** Tokens that somebody made, and that a token of theirs made; named in `created_by` as actors are. */
 const END_TOKENS = `
   WITH RECURSIVE theirs AS (
-    SELECT id, name, scopes FROM sagascope.api_token WHERE created_by = $1
+    SELECT id FROM sagascope.api_token
+    WHERE created_by = $1 OR user_id = (SELECT id FROM sagascope."user" WHERE email = $1)
     UNION
-    SELECT made.id, made.name, made.scopes
-    FROM theirs JOIN sagascope.api_token made ON made.created_by = 'token:' || theirs.name
-    WHERE 'administer' = ANY (theirs.scopes)
+    SELECT child.id FROM theirs JOIN sagascope.api_token child ON theirs.id = ANY (child.parent_ids)
   )
   UPDATE sagascope.api_token t SET revoked_at = clock_timestamp()
   FROM theirs WHERE t.id = theirs.id AND t.revoked_at IS NULL AND t.scopes && $2::text[]
   RETURNING t.id`;
 
 /**
- * Revoke every token that a user created with a personal scope.
+ * Revoke every token with a personal scope that descends from a user, directly or through other tokens.
  *
+ * @param maker - the user's email address
  * @returns their ids
  */
 export async function endTokensOf(sql: Sql, maker: string): Promise<readonly string[]> {
