@@ -80,7 +80,8 @@ test("imports the example's RabbitMQ dead-letter queue, finds an order and repla
     await letter.reason.fill("billing accepts francs now");
     await letter.replay.click();
     await fixed.prints("billed order 42");
-    await expect(letter.resolved).toBeVisible();
+    await expect(letter.verdict).toContainText(/^(Sent|Not seen again)/);
+    await expect(letter.history).toContainText("replayed it: sent");
     await expect(letter.history).toContainText("billing accepts francs now");
   } finally {
     await Promise.all(stops.map((stop) => stop()));

@@ -32,6 +32,7 @@ export { structureHashOf } from "./charts/structure-hash.ts";
 export { choreographyOf } from "./choreography/choreography.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
+export type { SendStatus } from "./dead-letters/send-status.ts";
 export { isReservedEventName } from "./envelope/event-names.ts";
 export { childMachinesOf } from "./instances/actors/child-machines.ts";
 export { diffContext } from "./instances/context-diff.ts";
@@ -137,6 +138,7 @@ export {
   type OpenLetters,
 } from "./stores/postgres/dead-letters/measure-open-letters.ts";
 export { type LetterPurge, purgeLetters } from "./stores/postgres/dead-letters/purge-letters.ts";
+export { withSendStatus } from "./stores/postgres/dead-letters/read-send-status.ts";
 export { listSealKeyUse, resealLetters } from "./stores/postgres/dead-letters/reseal-letters.ts";
 export {
   type LetterSearchPage,

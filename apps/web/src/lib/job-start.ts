@@ -5,6 +5,7 @@ export const REHEARSED_MIN = 1_000;
 
 interface Numbers {
   readonly canary: number;
+  readonly canaryWaitMs?: number;
   readonly ratePerSecond?: number;
   readonly pauseShare: number;
 }
@@ -14,6 +15,8 @@ export function numbersOf(pace: {
   readonly canary: string;
   readonly rate: string;
   readonly pauseAt: string;
+  /** In seconds. */
+  readonly canaryWait?: string;
 }): Numbers | undefined {
   const canary = Number(pace.canary);
   const rate = pace.rate.trim() === "" ? undefined : Number(pace.rate);
@@ -21,10 +24,14 @@ export function numbersOf(pace: {
   const isWhole = pace.canary.trim() !== "" && Number.isInteger(canary) && canary >= 0;
   const isRate = rate === undefined || (Number.isFinite(rate) && rate > 0);
   const isShare = pace.pauseAt.trim() !== "" && pauseAt >= 0 && pauseAt <= 100;
-  if (!isWhole || !isRate || !isShare) return undefined;
+  const wait =
+    pace.canaryWait === undefined ? undefined : Number(pace.canaryWait.trim() || Number.NaN);
+  const isWait = wait === undefined || (Number.isFinite(wait) && wait >= 0);
+  if (!isWhole || !isRate || !isShare || !isWait) return undefined;
   return {
     canary,
     pauseShare: pauseAt / 100,
+    ...(wait === undefined ? {} : { canaryWaitMs: Math.round(wait * 1_000) }),
     ...(rate === undefined ? {} : { ratePerSecond: rate }),
   };
 }

@@ -13,16 +13,20 @@ import { createThrottle } from "./throttle.ts";
 
 const REFETCH_MS = 250; // a page that changes faster than this cannot be read
 const POLL_MS = 15_000; // hints can be lost; while the stream is there, it says itself when to read again
+const POLL_TIMED_MS = 5_000;
 const POLL_WITHOUT_HINTS_MS = 3_000;
 
 /**
  * `useQuery` that reads again when something of the filter may have changed, at most once in `intervalMs` (250 unless
- * told); without a stream it polls. Paused, it keeps what it shows.
+ * told); without a stream it polls. Paused, it keeps what it shows. `pollWhile` is for data that changes with time alone.
  */
 export function useLiveQuery<Data, Failure, Shown, Key extends QueryKey>(
   options: UseQueryOptions<Data, Failure, Shown, Key>,
   filter: LiveFilter,
-  { intervalMs = REFETCH_MS }: { readonly intervalMs?: number } = {},
+  {
+    intervalMs = REFETCH_MS,
+    pollWhile,
+  }: { readonly intervalMs?: number; readonly pollWhile?: (data: Data) => boolean } = {},
 ): UseQueryResult<Shown, Failure> {
   const queryClient = useQueryClient();
   const { state } = useLiveState();
@@ -31,7 +35,10 @@ export function useLiveQuery<Data, Failure, Shown, Key extends QueryKey>(
   useLive(filter, () => throttle.call(() => void readAgain(queryClient, options.queryKey)));
   return useQuery({
     ...options,
-    refetchInterval: (query) => pollMs(state, query.state.status === "error"),
+    refetchInterval: ({ state: { data, status } }) =>
+      state !== "paused" && data !== undefined && pollWhile?.(data)
+        ? POLL_TIMED_MS
+        : pollMs(state, status === "error"),
     refetchOnWindowFocus: state === "paused" ? false : "always",
   });
 }

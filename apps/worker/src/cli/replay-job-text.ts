@@ -41,35 +41,80 @@ export function jobText(job: ReplayJobView): string {
           ["instances", `${job.letters} (machine ${job.machineId})`],
         ] as const)
       : ([["dead letters", `${job.letters}, across ${plural(job.subjects, "subject")}`]] as const)),
-    ["succeeded", String(job.succeeded)],
+    ...successFields(job),
     ["failed", String(job.failed)],
     ["held back", String(job.held)],
     ["skipped", String(job.skipped)],
     ["in flight", String(job.open)],
     ["waiting", String(job.waiting)],
-    ["outcomes", countsText(job.outcomes) || "-"],
+    ["outcomes", countsText(outcomesOf(job)) || "-"],
     ["by", job.actor],
     ["reason", job.reason ?? "-"],
   ]);
 }
 
+/** An imported message is never shown as succeeded: its broker only confirmed it. */
+function successFields(job: ReplayJobView): readonly (readonly [string, string])[] {
+  const { succeeded, sent = 0, failedAgain = 0, replay, waitsUntil } = job;
+  const own =
+    sent === 0 || succeeded > sent ? [["succeeded", String(succeeded - sent)] as const] : [];
+  if (sent === 0) return own;
+  if (replay === undefined) return [...own, ["would be sent", String(sent)]];
+  const others = `${sent - failedAgain} ${replay.label.toLowerCase()}. ${replay.detail}`;
+  return [
+    ...own,
+    ["sent", String(sent)],
+    ["failed again", String(failedAgain)],
+    ...(failedAgain < sent ? [["note", others] as const] : []),
+    ...(waitsUntil
+      ? [
+          [
+            "waits for",
+            `failures to come back, until ${timeText(new Date(waitsUntil))} or later`,
+          ] as const,
+        ]
+      : []),
+  ];
+}
+
+/** Stored outcomes count an imported message as processed, or as a duplicate if another dead letter's replay sent it. */
+function outcomesOf({ outcomes, sent = 0 }: ReplayJobView): Readonly<Record<string, number>> {
+  if (sent === 0) return outcomes;
+  const { processed = 0, duplicate = 0, ...others } = outcomes;
+  const left = {
+    processed: processed - sent,
+    duplicate: duplicate - Math.max(0, sent - processed),
+  };
+  return { sent, ...withoutZeros(left), ...others };
+}
+
+function withoutZeros(counts: Readonly<Record<string, number>>): Readonly<Record<string, number>> {
+  return Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
+}
+
 /** Why a job that was waited for counts as a failure, and where to read the details. */
 export function shortfallText(job: ReplayJobView): string {
   const { id, state, why, letters, succeeded, failed, held, skipped, open, waiting } = job;
-  const ended =
+  const { sent = 0, failedAgain = 0, waitsUntil, replay } = job;
+  const stopped =
     state === "done"
       ? "finished with failures"
       : `${STOPPED[state]}${why === null ? "" : ` (${why})`}`;
+  const ended =
+    waitsUntil && failed + failedAgain === 0
+      ? `is still waiting for failures to come back${replay?.unwatched ? ` (${replay.unwatched})` : ""}`
+      : stopped;
   const counts = {
-    succeeded,
+    succeeded: succeeded - sent,
+    [job.dryRun ? "would be sent" : "sent"]: sent,
+    "failed again": failedAgain,
     failed,
     "held back": held,
     skipped,
     "in flight": open,
     "not attempted": waiting,
   };
-  const nonZero = Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
-  return `${job.dryRun ? "dry run" : "job"} ${id} ${ended}: ${countsText(nonZero)} (${letters} in total); see 'sagascope replay-job show ${id}'`;
+  return `${job.dryRun ? "dry run" : "job"} ${id} ${ended}: ${countsText(withoutZeros(counts))} (${letters} in total); see 'sagascope replay-job show ${id}'`;
 }
 
 const STOPPED = {
@@ -80,7 +125,7 @@ const STOPPED = {
 
 export function jobsText(jobs: readonly ReplayJobView[]): string {
   return tableText(
-    ["JOB", "STATE", "KIND", "TOTAL", "SUCCEEDED", "FAILED", "WAITING", "BY", "CREATED"],
+    ["JOB", "STATE", "KIND", "TOTAL", "SUCCEEDED", "SENT", "FAILED", "WAITING", "BY", "CREATED"],
     jobs.map((job) => [
       job.id,
       job.state,
@@ -90,8 +135,9 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
           ? "replay (dry run)"
           : "replay",
       String(job.letters),
-      String(job.succeeded),
-      String(job.failed + job.held),
+      String(job.succeeded - (job.sent ?? 0)),
+      String(job.sent ?? 0),
+      String(job.failed + job.held + (job.failedAgain ?? 0)),
       String(job.waiting + job.open),
       job.actor,
       timeText(job.createdAt),
@@ -123,14 +169,24 @@ function itemTableText(items: readonly ReplayItemView[]): string {
     items.map((item) => [
       item.letterId,
       item.subject ?? "-",
-      item.state,
-      item.reason === "unknown_outcome" && item.outcome === "retrying"
-        ? "runs the compensation"
-        : (item.outcome ?? "-"),
+      ...resultOf(item),
       item.causeTitle ?? "-",
     ]),
-    "every attempted replay succeeded",
+    "no failures to list",
   );
+}
+
+function resultOf({
+  state,
+  outcome,
+  reason,
+  sentAt,
+  replay,
+}: ReplayItemView): readonly [state: string, outcome: string] {
+  if (replay !== undefined) return ["sent", replay.label.toLowerCase()];
+  if (sentAt) return ["passed", "would be sent"];
+  const compensates = reason === "unknown_outcome" && outcome === "retrying";
+  return [state, compensates ? "runs the compensation" : (outcome ?? "-")];
 }
 
 function countsText(counts: Readonly<Record<string, number>>): string {

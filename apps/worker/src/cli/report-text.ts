@@ -8,8 +8,14 @@ type Field = readonly [name: string, value: string];
 export function reportText(kind: string, report: ReplayReport): string {
   const isCompensation =
     report.outcome === "retrying" && report.checks.some(({ name }) => name === "Compensation");
-  const outcome = isCompensation ? "runs the step's compensation" : report.outcome;
+  const outcome = isCompensation ? "runs the step's compensation" : outcomeText(report);
   return fieldsText([...fieldsOf(kind, report, outcome), ...deliveryFields(report)]);
+}
+
+/** For an imported message, `processed` means only that its broker confirmed it. */
+function outcomeText({ outcome, delivery, dryRun }: ReplayReport): string {
+  if (outcome !== "processed" || delivery === undefined) return outcome;
+  return `${dryRun ? "would be " : ""}${delivery.kind === "replay" ? "sent" : "put back"}`;
 }
 
 /** A note that the action `cancel` does not compensate, with the command that does; nothing for other actions. */
@@ -20,8 +26,12 @@ export function terminationFields(kind: unknown, instead: string): readonly Fiel
   ];
 }
 
-function deliveryFields({ delivery }: ReplayReport): readonly Field[] {
+function deliveryFields({ delivery, dryRun, outcome, letterId }: ReplayReport): readonly Field[] {
   if (delivery === undefined) return [];
+  const note =
+    dryRun || outcome !== "processed"
+      ? "what the other service's handler does with it cannot be predicted"
+      : `the broker confirmed it; 'sagascope dlq show ${letterId}' shows whether it fails again`;
   const { kind, destination, consumers, bytes, sha256, removedHeaders, message } = delivery;
   return [
     ["destination", destination],
@@ -29,9 +39,7 @@ function deliveryFields({ delivery }: ReplayReport): readonly Field[] {
     ["body", `${bytes} bytes, SHA-256 ${sha256}`],
     ["headers removed", removedHeaders.join(", ") || "none"],
     ...(message === undefined ? [] : [["message (masked)", stringifyTagged(message)] as const]),
-    ...(kind === "replay"
-      ? [["note", "what the other service's handler does with it cannot be predicted"] as const]
-      : []),
+    ...(kind === "replay" ? [["note", note] as const] : []),
   ];
 }
 

@@ -63,6 +63,8 @@ export interface JobSettings {
   readonly actor: string;
   /** This many letters first, and the rest only if none of them fails; 0 for none. */
   readonly canary: number;
+  /** How long a canary with imported messages waits for their failures to come back; 0 for not at all. Default 30 s. */
+  readonly canaryWaitMs?: number;
   /** Letters a second; absent: no limit. */
   readonly ratePerSecond?: number;
   /** Letters under way at once, never two of one subject. */
@@ -105,6 +107,13 @@ export interface ReplayJobRecord extends JobSettings {
   readonly lately: { readonly ended: number; readonly failed: number };
   /** How long its rate has not been used. */
   readonly unusedRateMs: number;
+  /** Of the imported messages among `counts.succeeded`; absent if the store does not follow them. */
+  readonly sends?: {
+    readonly sent: number;
+    readonly failedAgain: number;
+    /** For how long after the last was sent their sources have been read to the end. */
+    readonly watchedMs: number;
+  };
 }
 
 /** What is to become of a job now. */
@@ -114,6 +123,8 @@ export interface JobDecision {
   readonly state: JobState;
   readonly why?: string;
   readonly canaryPassed: boolean;
+  /** The canary waits for failures to come back, so nothing is gained by polling the job often. */
+  readonly isWaiting?: boolean;
 }
 
 /** One look at a job: what had ended, what was handed out, and where it stands. */
@@ -122,6 +133,8 @@ export interface JobAdvance {
   readonly ended: number;
   readonly handedOut: number;
   readonly state: JobState;
+  /** See {@link JobDecision}. */
+  readonly isWaiting?: boolean;
   /** The new commands that are already claimed for the caller, who must run them. */
   readonly claimed?: readonly CommandRecord[];
 }

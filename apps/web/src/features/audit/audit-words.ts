@@ -76,10 +76,18 @@ export function targetOf(row: Pick<AuditRow, "target" | "detail">): {
 }
 
 /** The outcome in words, and whether it is one that somebody should look at. */
-export function outcomeOf(outcome: string): {
+export function outcomeOf(
+  outcome: string,
+  row?: Pick<AuditRow, "action" | "detail">,
+): {
   readonly words: string;
   readonly tone: "green" | "red" | "amber" | "plain";
 } {
+  // Only an imported message's entry has the digest of what was sent.
+  const isDelivery =
+    (row?.detail.value as { readonly sha256?: unknown } | null)?.sha256 !== undefined;
+  if (outcome === "processed" && isDelivery)
+    return { words: row?.action === "put-back" ? "put back" : "sent", tone: "plain" };
   switch (outcome) {
     case "processed":
     case "resolved":

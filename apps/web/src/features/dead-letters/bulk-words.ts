@@ -84,6 +84,7 @@ export interface OutcomeLine {
 
 const OUTCOMES: Readonly<Record<string, { readonly label: string; readonly tone: Tone }>> = {
   processed: { label: REPLAY_OUTCOMES.processed.dry, tone: "green" },
+  sent: { label: "would be sent", tone: "teal" },
   retrying: { label: REPLAY_OUTCOMES.retrying.dry, tone: "teal" },
   duplicate: { label: REPLAY_OUTCOMES.duplicate.dry, tone: "faint" },
   ignored: { label: `${REPLAY_OUTCOMES.ignored.dry}, and stay open`, tone: "amber" },
@@ -95,11 +96,15 @@ const OUTCOMES: Readonly<Record<string, { readonly label: string; readonly tone:
 
 /** What a rehearsal has come to so far, the good news first. */
 export function outcomeLines(
-  { outcomes, skipped }: Pick<Job, "outcomes" | "skipped">,
+  { outcomes, skipped, sent = 0 }: Pick<Job, "outcomes" | "skipped" | "sent">,
   reasons: Selection["reasons"] = {},
 ): OutcomeLine[] {
   const order = Object.keys(OUTCOMES);
-  const lines = Object.entries(outcomes)
+  // Stored outcomes count an imported message as processed.
+  const { processed = 0 } = outcomes;
+  const counts = { ...outcomes, processed: processed - sent, sent: Math.min(sent, processed) };
+  const lines = Object.entries(counts)
+    .filter(([, count]) => count > 0)
     .map(([outcome, count]) => ({
       outcome,
       count,
@@ -152,9 +157,15 @@ export function bulkObstacle(form: {
 /** The same for whoever prefers a terminal. */
 export function commandWords(
   { purpose, id, hash }: Pick<Selection, "purpose" | "id" | "hash">,
-  pace: { readonly canary: string; readonly rate: string; readonly pauseAt: string },
+  pace: {
+    readonly canary: string;
+    readonly rate: string;
+    readonly pauseAt: string;
+    readonly canaryWait?: string;
+  },
 ): string | undefined {
   if (purpose !== "replay") return undefined;
   const rate = pace.rate === "" ? "" : ` --rate ${pace.rate}`;
-  return `sagascope replay-job start ${id} --hash ${hash} --canary ${pace.canary}${rate} --pause-at ${pace.pauseAt} --no-dry-run --yes --reason …`;
+  const wait = pace.canaryWait === undefined ? "" : ` --canary-wait ${pace.canaryWait}s`;
+  return `sagascope replay-job start ${id} --hash ${hash} --canary ${pace.canary}${wait}${rate} --pause-at ${pace.pauseAt} --no-dry-run --yes --reason …`;
 }

@@ -24,9 +24,15 @@ export function historyLines(
 ): HistoryLine[] {
   const known = new Set(history.commands.map(({ id }) => id));
   const lines = [
-    ...history.occurrences.map((occurrence) => captureLine(occurrence, originalWords(letter))),
+    ...history.occurrences.map((occurrence) =>
+      followsPutBack(occurrence, history)
+        ? { ...captureLine(occurrence, ""), text: "Imported again after it was put back." }
+        : captureLine(occurrence, originalWords(letter)),
+    ),
     ...foldDryRuns(history.commands).map((command) =>
-      commandLine(command, letter.reason === "unknown_outcome"),
+      letter.source === "external" && command.kind === "replay" && command.outcome === "processed"
+        ? sentLine(command)
+        : commandLine(command, letter.reason === "unknown_outcome"),
     ),
     ...history.audit
       .filter(({ commandId }) => commandId === null || !known.has(commandId))
@@ -41,6 +47,23 @@ export function historyLines(
       })),
   ];
   return lines.sort((one, other) => one.at.getTime() - other.at.getTime());
+}
+
+function followsPutBack(
+  { at, number }: History["occurrences"][number],
+  { commands, occurrences }: History,
+): boolean {
+  const previous = occurrences.find((other) => other.number === number - 1);
+  const last = commands.find(
+    ({ dryRun, status, requestedAt }) => !dryRun && status === "done" && requestedAt <= at,
+  );
+  return last?.kind === "put-back" && previous !== undefined && last.requestedAt >= previous.at;
+}
+
+/** Dated by its request, because the message may fail again before the command ends. */
+function sentLine(command: Folded): HistoryLine {
+  const text = `${whatWords(command)}: ${command.dryRun ? "would be sent" : "sent"}`;
+  return { ...commandLine(command, false), at: command.requestedAt, text };
 }
 
 function originalWords(letter: {

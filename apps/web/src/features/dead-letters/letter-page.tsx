@@ -4,6 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import Link from "next/link";
 import type { ReactNode } from "react";
 import { paths } from "@/lib/paths.ts";
+import { isWatched } from "@/lib/send-looks.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
@@ -21,6 +22,7 @@ import { HistoryCard } from "./components/history-card.tsx";
 import { ReasonAdvice } from "./components/reason-advice.tsx";
 import { ReplayCard } from "./components/replay-card.tsx";
 import { ResumeCard } from "./components/resume-card.tsx";
+import { currentSend, SendChip } from "./components/send-status.tsx";
 import { WhatWentWrong } from "./components/what-went-wrong.tsx";
 import { WhereItFailed } from "./components/where-it-failed.tsx";
 import { correlationPath } from "./correlation-path.ts";
@@ -36,9 +38,13 @@ export function LetterPage(props: {
   readonly renderChart: (chart: LetterChart) => ReactNode;
 }) {
   const trpc = useTRPC();
-  const query = useLiveQuery(trpc.deadLetters.get.queryOptions({ id: props.id }), {
-    deadLetters: true,
-  });
+  const query = useLiveQuery(
+    trpc.deadLetters.get.queryOptions({ id: props.id }),
+    {
+      deadLetters: true,
+    },
+    { pollWhile: isWatched },
+  );
   if (query.isError && isNotFound(query.error)) return <NoLetter id={props.id} />;
   return (
     <QueryView query={query} what="the dead letter" consequence="It may still exist." rows={12}>
@@ -86,6 +92,7 @@ function Shown(props: {
 function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: boolean }) {
   const { letter, mayArchive } = props;
   const { subject, eventType, capturedAt, resolvedAt, correlationId } = letter;
+  const send = currentSend(letter);
   return (
     <PageTitle
       title={
@@ -119,7 +126,8 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
       )}
       {eventType !== "" && <Chip mono>{eventType}</Chip>}
       {letter.archivedAt && <Chip>archived</Chip>}
-      {resolvedAt && (
+      {send && <SendChip send={send} />}
+      {resolvedAt && !send && (
         <Chip glyph="check" tone="green">
           resolved
         </Chip>

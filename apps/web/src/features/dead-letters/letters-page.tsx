@@ -6,6 +6,7 @@ import { formatCount, formatKnownCount, formatPlural } from "@/lib/format-number
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
+import { isWatched } from "@/lib/send-looks.ts";
 import { type UrlParams, useUrlParams } from "@/lib/use-url-params.ts";
 import { answerOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -53,7 +54,7 @@ export function LettersPage() {
       { placeholderData: (old) => old },
     ),
     LIVE,
-    live,
+    { ...live, pollWhile: ({ rows }) => rows.some(isWatched) },
   );
   const causes = useLiveQuery(
     trpc.deadLetters.causes.queryOptions(

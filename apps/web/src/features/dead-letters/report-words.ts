@@ -1,3 +1,4 @@
+import { SEND_LOOKS } from "@/lib/send-looks.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
@@ -115,7 +116,7 @@ function sentVerdict(
         detail: "The dry run cannot predict what the other service’s handler will do.",
       }
     : {
-        ...sent,
+        ...SEND_LOOKS.sent,
         title: "Sent",
         detail: `The broker confirmed the message for ${destination}. If it fails again, it is imported again.`,
       };

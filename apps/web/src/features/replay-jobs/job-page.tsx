@@ -4,6 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { isWatched } from "@/lib/send-looks.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
@@ -20,6 +21,7 @@ import { JobControls } from "./components/job-controls.tsx";
 import { JobFacts } from "./components/job-facts.tsx";
 import { JobItems } from "./components/job-items.tsx";
 import { JobProgress } from "./components/job-progress.tsx";
+import { SendsNote } from "./components/sends-note.tsx";
 import { isOfInstances } from "./instance-job-words.ts";
 import { isMoving, type Job, jobTitle, stateLook } from "./job-words.ts";
 import { useSpeed } from "./use-speed.ts";
@@ -27,7 +29,11 @@ import { useSpeed } from "./use-speed.ts";
 /** One job: how far it has come, what each letter came to, and how to slow, stop or end it. */
 export function JobPage({ id }: { readonly id: string }) {
   const trpc = useTRPC();
-  const query = useLiveQuery(trpc.replayJobs.get.queryOptions({ id }), { deadLetters: true });
+  const query = useLiveQuery(
+    trpc.replayJobs.get.queryOptions({ id }),
+    { deadLetters: true },
+    { pollWhile: isWatched },
+  );
   if (query.isError && isNotFound(query.error)) {
     return (
       <Card>
@@ -93,6 +99,7 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
             : "The job paused automatically. Check the failures before you resume; resuming resets the failure count."}
         </Note>
       )}
+      <SendsNote job={job} />
       <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">
         <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">
           <JobProgress job={job} />
@@ -107,7 +114,7 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
 }
 
 function SpeedLine({ job, speed }: { readonly job: Job; readonly speed: number | undefined }) {
-  if (job.state !== "running" || speed === undefined || speed <= 0) return null;
+  if (job.state !== "running" || job.waitsUntil || speed === undefined || speed <= 0) return null;
   const left = job.waiting + job.open;
   return (
     <p className="px-0.5 text-12 text-ink-3">

@@ -1,5 +1,6 @@
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
+import { SEND_LOOKS } from "@/lib/send-looks.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { RouterInputs, RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
@@ -9,6 +10,7 @@ import { isOfInstances } from "./instance-job-words.ts";
 
 /** A bulk replay, a rehearsal of one, or letters being resolved. */
 export type Job = RouterOutputs["replayJobs"]["get"];
+type Item = RouterOutputs["replayJobs"]["items"][number];
 /** Which letters of a job are listed. */
 export type Which = NonNullable<RouterInputs["replayJobs"]["items"]["which"]>;
 
@@ -42,10 +44,22 @@ interface StateLook {
   readonly glyph: GlyphName;
 }
 
-/** A job's status. A finished job is green only if nothing failed. */
+/** A job's status. A finished job is green only if nothing failed, and it sent no imported messages. */
 export function stateLook(
-  job: Pick<Job, "state" | "canaryPassed" | "succeeded" | "failed" | "held" | "skipped" | "dryRun">,
+  job: Pick<
+    Job,
+    | "state"
+    | "canaryPassed"
+    | "succeeded"
+    | "failed"
+    | "held"
+    | "skipped"
+    | "dryRun"
+    | "failedAgain"
+    | "replay"
+  >,
 ): StateLook {
+  const { failedAgain = 0, replay } = job;
   switch (job.state) {
     case "running":
       return job.canaryPassed
@@ -56,7 +70,10 @@ export function stateLook(
     case "cancelled":
       return { label: "Cancelled", tone: "plain", glyph: "x" };
     case "done":
-      if (job.failed + job.held === 0) {
+      if (failedAgain > 0 && failedAgain === job.succeeded)
+        return { ...SEND_LOOKS["failed-again"], label: "Failed again" };
+      if (job.failed + job.held + failedAgain === 0) {
+        if (replay) return { ...SEND_LOOKS[replay.state], label: replay.label };
         return job.succeeded === 0 && job.skipped > 0
           ? { label: "All skipped", tone: "plain", glyph: "minus" }
           : { label: "Done", tone: "green", glyph: "st-done" };
@@ -78,9 +95,28 @@ export function isMoving({ state, open }: Pick<Job, "state" | "open">): boolean 
 
 /** How the letters are spread, for one bar. */
 export function sharesOf(job: Job): readonly Share[] {
-  const { succeeded, failed, held, skipped, open, waiting } = job;
+  const {
+    succeeded,
+    failed,
+    held,
+    skipped,
+    open,
+    waiting,
+    sent = 0,
+    failedAgain = 0,
+    replay,
+  } = job;
+  const sends: readonly Share[] = [
+    {
+      label: replay?.label.toLowerCase() ?? "would be sent",
+      count: sent - failedAgain,
+      tone: "teal",
+    },
+    { label: "sent, and failed again", count: failedAgain, tone: "red" },
+  ];
   return [
-    { label: succeededWords(job), count: succeeded, tone: "green" },
+    { label: succeededWords(job), count: succeeded - sent, tone: "green" },
+    ...(sent > 0 ? sends : []),
     { label: failedWords(job), count: failed, tone: "red" },
     { label: "held back", count: held, tone: "amber" },
     { label: "skipped", count: skipped, tone: "plain" },
@@ -113,11 +149,23 @@ export function whichOptions(
   job: Job,
   chosen: Which,
 ): readonly { readonly value: Which; readonly label: string }[] {
-  const { letters, succeeded, failed, held, skipped, open, waiting } = job;
+  const {
+    letters,
+    succeeded,
+    failed,
+    held,
+    skipped,
+    open,
+    waiting,
+    sent = 0,
+    failedAgain = 0,
+  } = job;
+  const sentWords = sent === succeeded ? "sent" : "succeeded or sent";
   const counted: readonly (readonly [Which, string, number])[] = [
     ["all", "All", letters],
-    ["notThrough", "Unsuccessful", failed + held + skipped],
-    ["succeeded", succeededWords(job), succeeded],
+    ["notThrough", "Unsuccessful", failed + failedAgain + held + skipped],
+    ["succeeded", sent > 0 && !job.dryRun ? sentWords : succeededWords(job), succeeded],
+    ["failedAgain", "Failed again", failedAgain],
     ["failed", failedWords(job), failed],
     ["held", "Held back", held],
     ["skipped", "Skipped", skipped],
@@ -128,7 +176,10 @@ export function whichOptions(
     .filter(([value, , count]) =>
       value === "notThrough"
         ? value === chosen
-        : count > 0 || value === chosen || value === "all" || value === "failed",
+        : count > 0 ||
+          value === chosen ||
+          value === "all" ||
+          value === (sent > 0 && !job.dryRun ? "failedAgain" : "failed"),
     )
     .map(([value, label, count]) => ({
       value,
@@ -157,11 +208,15 @@ export function itemLook(
     state,
     outcome,
     reason,
-  }: { readonly state: string; readonly outcome: string | null; readonly reason?: string | null },
+    sentAt,
+    replay,
+  }: Pick<Item, "state" | "outcome" | "reason" | "sentAt" | "replay">,
   { kind, dryRun }: Pick<Job, "kind" | "dryRun">,
 ): { readonly label: string; readonly tone: Tone } {
   const look = ITEM_STATES[state] ?? { label: state, tone: "plain" as const };
   if (outcome === null) return look;
+  if (replay) return { label: replay.label.toLowerCase(), tone: SEND_LOOKS[replay.state].tone };
+  if (sentAt) return { label: "would be sent", tone: "teal" };
   if (kind === "compensate" && outcome === "processed")
     return { ...look, label: dryRun ? "would be cancelled" : "cancellation accepted" };
   if (kind === "replay" && reason === "unknown_outcome" && state === "succeeded")

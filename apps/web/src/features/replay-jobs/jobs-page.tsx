@@ -33,7 +33,7 @@ export function JobsPage() {
       { placeholderData: (old) => old },
     ),
     { deadLetters: true },
-    { intervalMs: REFRESH_MS },
+    { intervalMs: REFRESH_MS, pollWhile: (jobs) => jobs.some(({ waitsUntil }) => waitsUntil) },
   );
   const rows = query.data ?? [];
   const keys = useRowKeys(rows.map(({ id }) => ({ id, href: paths.replayJob(id) })));
@@ -155,6 +155,12 @@ function JobCells({ job }: { readonly job: Job }) {
           {formatCount(endedOf(job))} of {formatCount(job.letters)}
           {job.failed > 0 && (
             <b className="font-strong text-red"> {formatCount(job.failed)} failed</b>
+          )}
+          {(job.failedAgain ?? 0) > 0 && (
+            <b className="font-strong text-red">
+              {" "}
+              {formatCount(job.failedAgain ?? 0)} failed again
+            </b>
           )}
         </span>
         <Distribution shares={sharesOf(job)} />

@@ -107,7 +107,8 @@ async function act(invocation: Invocation, kind: LetterAct["kind"]): Promise<voi
     await getLetter(door, letterId);
     return door.act({ kind, letterId, ...consent, force, timeoutMs, ...edit });
   });
-  output.result(report, reportText(kind, report));
+  const isSent = !report.dryRun && report.outcome === "processed" && report.delivery !== undefined;
+  output.result(isSent ? { ...report, sent: true } : report, reportText(kind, report));
   throwUnlessDone(kind, report);
 }
 
@@ -123,8 +124,19 @@ function editOf(options: Invocation["options"]): Pick<LetterAct, "edit"> {
 }
 
 function lettersText(letters: readonly LetterSummary[]): string {
+  const hasReplays = letters.some(({ replay }) => replay !== undefined);
   return tableText(
-    ["ID", "REASON", "MACHINE", "SUBJECT", "EVENT", "ATTEMPTS", "CAPTURED", "RESOLVED"],
+    [
+      "ID",
+      "REASON",
+      "MACHINE",
+      "SUBJECT",
+      "EVENT",
+      "ATTEMPTS",
+      "CAPTURED",
+      "RESOLVED",
+      ...(hasReplays ? ["REPLAY"] : []),
+    ],
     letters.map((letter) => [
       letter.id,
       letter.reason,
@@ -134,6 +146,7 @@ function lettersText(letters: readonly LetterSummary[]): string {
       String(letter.attempts),
       timeText(letter.capturedAt),
       timeText(letter.resolvedAt),
+      ...(hasReplays ? [letter.replay?.label.toLowerCase() ?? "-"] : []),
     ]),
     "no dead letters",
   );
@@ -154,6 +167,9 @@ function letterText(letter: LetterView): string {
     ["seen", `${plural(letter.occurrences, "time")}, last ${timeText(letter.lastSeenAt)}`],
     ["captured", timeText(letter.capturedAt)],
     ["resolved", timeText(letter.resolvedAt)],
+    ...(letter.replay
+      ? [["replay", `${letter.replay.label}. ${letter.replay.detail}`] as const]
+      : []),
     ["original", letter.originalKept ? "kept, sealed" : "not kept"],
     ...nextSteps(letter),
   ]);

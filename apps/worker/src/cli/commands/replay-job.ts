@@ -70,7 +70,7 @@ export const replayJobPreview: Command = {
 export const replayJobStart: Command = {
   summary: "Run a frozen selection of dead letters or instances (dry run by default).",
   usage:
-    "SELECTION --hash HASH [--no-dry-run --yes --reason TEXT] [--canary 5] [--rate N] [--parallel 32] [--pause-at 20] [--force] [--wait 10m]",
+    "SELECTION --hash HASH [--no-dry-run --yes --reason TEXT] [--canary 5] [--canary-wait 30s] [--rate N] [--parallel 32] [--pause-at 20] [--force] [--wait 10m]",
   options: {
     ...DOOR_OPTIONS,
     hash: { type: "string" },
@@ -78,6 +78,7 @@ export const replayJobStart: Command = {
     yes: { type: "boolean" },
     reason: { type: "string" },
     canary: { type: "string" },
+    "canary-wait": { type: "string" },
     rate: { type: "string" },
     parallel: { type: "string" },
     "pause-at": { type: "string" },
@@ -89,6 +90,8 @@ export const replayJobStart: Command = {
     ...ACT_HELP,
     hash: "hash from the preview; ensures that exactly that selection is replayed",
     canary: "canary size: replay this many first, and the rest only if all succeed; 0 disables it",
+    "canary-wait":
+      "how long to wait for imported messages to fail again, after the canary and at the end; 0 disables it",
     rate: "rate limit, in dead letters per second",
     parallel: "maximum dead letters in flight; at most one per subject",
     "pause-at": "pause automatically when the failure rate exceeds this percentage",
@@ -102,12 +105,19 @@ export const replayJobStart: Command = {
     if (hash === undefined) throw new UsageError("--hash is missing: replay-job preview prints it");
     const percent = numberOf("--pause-at", textOf(options, "pause-at"), 0);
     const canary = numberOf("--canary", textOf(options, "canary"), 0);
+    const canaryWait = textOf(options, "canary-wait");
     const request = {
       selectionId,
       hash,
       ...readConsent(options),
       force: options.force === true,
       ...(canary === undefined ? {} : { canary }),
+      ...(canaryWait === undefined
+        ? {}
+        : {
+            canaryWaitMs:
+              canaryWait === "0" ? 0 : Math.round(durationMsOf("--canary-wait", canaryWait)),
+          }),
       ratePerSecond: numberOf("--rate", textOf(options, "rate"), 0.01),
       parallel: wholeNumberOf("--parallel", textOf(options, "parallel")),
       ...(percent === undefined ? {} : { pauseShare: percent / 100 }),
@@ -208,13 +218,13 @@ async function followed(
   return job;
 }
 
-function isMoving({ state, open }: ReplayJobView): boolean {
-  return state === "running" || open > 0;
+function isMoving({ state, open, waitsUntil }: ReplayJobView): boolean {
+  return state === "running" || open > 0 || waitsUntil !== undefined;
 }
 
-/** @throws {CommandFailedError} unless every letter of it came through */
+/** @throws {CommandFailedError} unless every dead letter succeeded, or was sent and has not failed again within the wait */
 function throwUnlessThrough(job: ReplayJobView): void {
-  const { state, letters, succeeded, skipped } = job;
-  if (state === "done" && succeeded + skipped === letters) return;
+  const { state, letters, succeeded, skipped, failedAgain = 0, waitsUntil } = job;
+  if (state === "done" && succeeded + skipped - failedAgain === letters && !waitsUntil) return;
   throw new CommandFailedError(shortfallText(job));
 }

@@ -88,7 +88,7 @@ it("workers killed during the import and the replay of 10,000 messages lose none
     actor: "test",
   });
   const real = { dryRun: false, reason: "fixed", actor: "test", parallel: IN_FLIGHT_MAX };
-  const job = await startReplayJob(sql, { selectionId, hash, ...real });
+  const job = await startReplayJob(sql, { selectionId, hash, ...real, canaryWaitMs: 1_000 });
   for (const share of REPLAY_KILLS)
     await workUntil("the replay", async () => handled.length >= MESSAGES * share);
   await workUntil("the job to end", async () => (await findReplayJob(sql, job))?.state === "done");

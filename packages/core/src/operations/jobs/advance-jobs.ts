@@ -28,6 +28,6 @@ export async function advanceJobs(
 }
 
 /** Whether something moved, so that it is worth looking again soon. */
-export function hasMoved({ ended, handedOut, state }: JobAdvance): boolean {
-  return ended > 0 || handedOut > 0 || state === "running";
+export function hasMoved({ ended, handedOut, state, isWaiting }: JobAdvance): boolean {
+  return ended > 0 || handedOut > 0 || (state === "running" && !isWaiting);
 }

@@ -54,3 +54,30 @@ export function withHandedOut(
     },
   };
 }
+
+/** A job after imported messages were sent. Nothing has been watched since the last of them. */
+export function withSent(job: ReplayJobRecord, count: number): ReplayJobRecord {
+  if (count === 0) return job;
+  const { sent = 0, failedAgain = 0 } = job.sends ?? {};
+  return { ...job, sends: { sent: sent + count, failedAgain, watchedMs: 0 } };
+}
+
+/**
+ * A job after messages that it sent were imported again. Those sent before it was last resumed do not count towards its failure limit.
+ *
+ * @param held - dead letters that are left alone because of them
+ */
+export function withFailedAgain(
+  job: ReplayJobRecord,
+  failures: readonly { readonly isSinceResume: boolean }[],
+  held: number,
+): ReplayJobRecord {
+  const { sent = 0, failedAgain = 0, watchedMs = 0 } = job.sends ?? {};
+  const counted = failures.filter(({ isSinceResume }) => isSinceResume).length;
+  return {
+    ...job,
+    counts: { ...job.counts, held: job.counts.held + held },
+    lately: { ...job.lately, failed: job.lately.failed + counted },
+    sends: { sent, failedAgain: failedAgain + failures.length, watchedMs },
+  };
+}

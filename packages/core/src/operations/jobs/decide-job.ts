@@ -21,16 +21,20 @@ export function decideJob(job: ReplayJobRecord): JobDecision {
   return { ...stay, handOut: roomOf(job) };
 }
 
-/** All of the canary goes, then everything waits until the last of it has ended. */
+/** The rest waits until all of the canary has ended, and its imported messages have had time to fail again. */
 function duringCanary(job: ReplayJobRecord, stay: JobDecision): JobDecision {
-  const { canary, handedOut, counts, letters } = job;
+  const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends } = job;
   if (counts.failed > 0 && counts.open === 0) {
     const of = counts.succeeded + counts.failed;
     return { ...stay, state: "paused", why: `${counts.failed} of the first ${of} failed` };
   }
+  if (sends !== undefined && sends.failedAgain > 0)
+    return { ...stay, state: "paused", why: "the canary failed again after it was sent" };
   const left = Math.min(canary, letters) - handedOut;
   if (left > 0 && counts.failed === 0) return { ...stay, handOut: Math.min(left, roomOf(job)) };
   if (counts.open > 0) return stay;
+  if (sends !== undefined && sends.sent > 0 && sends.watchedMs < canaryWaitMs)
+    return { ...stay, isWaiting: true };
   return { ...stay, canaryPassed: true, handOut: roomOf(job) };
 }
 

@@ -19,6 +19,7 @@ const RATE_MIN = 0.01;
 const RATE_MAX = 100_000;
 const DEFAULT_PARALLEL = 32;
 const DEFAULT_CANARY = 5;
+const CANARY_WAIT_MS_MAX = 86_400_000;
 const DEFAULT_PAUSE_SHARE = 0.2;
 
 /** A request to start a job. */
@@ -44,12 +45,16 @@ export function jobSettingsOf(request: JobRequest): JobSettings {
   const pauseShare = dryRun ? 1 : (request.pauseShare ?? DEFAULT_PAUSE_SHARE);
   const reason = checkedReason("replay-job", request.reason, !dryRun);
   requireWithin("canary", canary, 0, Number.MAX_SAFE_INTEGER);
+  const { canaryWaitMs } = request;
+  if (canaryWaitMs !== undefined)
+    requireWithin("canaryWaitMs", canaryWaitMs, 0, CANARY_WAIT_MS_MAX);
   requirePace({ parallel, ratePerSecond });
   if (!(pauseShare >= 0 && pauseShare <= 1)) {
     throw refused(`pauseShare must be between 0 and 1, got ${pauseShare}`);
   }
   const rate = ratePerSecond === undefined ? {} : { ratePerSecond };
-  return { dryRun, force, actor, canary, parallel, pauseShare, ...rate, ...reason };
+  const wait = canaryWaitMs === undefined ? {} : { canaryWaitMs };
+  return { dryRun, force, actor, canary, parallel, pauseShare, ...rate, ...wait, ...reason };
 }
 
 /** A job's concurrency and rate limit. */

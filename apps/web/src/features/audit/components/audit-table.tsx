@@ -69,7 +69,7 @@ function AuditCells(props: {
   readonly onToggle: () => void;
 }) {
   const { row, isUnfolded, onToggle } = props;
-  const { words, tone } = outcomeOf(row.outcome);
+  const { words, tone } = outcomeOf(row.outcome, row);
   return (
     <>
       <Td end className="w-0 text-ink-3">

@@ -7,6 +7,7 @@ import { Table, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { machineWords, resolutionWords } from "../letter-words.ts";
 import type { Chosen } from "../use-chosen.ts";
+import { currentSend, SendChip } from "./send-status.tsx";
 
 /** A letter of the list. */
 export type LetterRow = RouterOutputs["deadLetters"]["list"]["rows"][number];
@@ -70,6 +71,7 @@ export function LetterTable(props: {
 }
 
 function LetterCells({ row }: { readonly row: LetterRow }) {
+  const send = currentSend(row);
   return (
     <>
       <Td className="max-w-44 truncate">
@@ -83,12 +85,16 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
       <Td className="text-ink-2 max-narrow:hidden">{machineWords(row)}</Td>{" "}
       <Td className="max-narrow:hidden">
         <span className="flex gap-1.5">
-          {row.occurrences > 1 && (
+          {send && <SendChip send={send} />}
+          {row.occurrences > 1 && send && <Chip>{row.occurrences} failures</Chip>}
+          {row.occurrences > 1 && !send && (
             <Chip glyph="replay" className="text-amber">
               failed again, {row.occurrences}×
             </Chip>
           )}
-          {row.resolvedAt && <Chip glyph="check">resolved {resolutionWords(row.resolution)}</Chip>}
+          {row.resolvedAt && !send && (
+            <Chip glyph="check">resolved {resolutionWords(row.resolution)}</Chip>
+          )}
         </span>
       </Td>
       <Td end className="text-ink-3">

@@ -84,7 +84,13 @@ export function ReplayForm(props: {
   const last = { replay, resolve, "put-back": putBack }[asked];
   const answer = useCommand(letter.id, last.data);
   const isUnderWay = last.isPending || (answer !== undefined && !hasEnded(answer));
-  const isOpen = letter.resolvedAt === null && !closesLetter(answer);
+  const hasFailedAgain =
+    asked === "replay" &&
+    closesLetter(answer) &&
+    letter.replay?.state === "failed-again" &&
+    answer !== undefined &&
+    letter.replay.sentAt >= answer.requestedAt;
+  const isOpen = letter.resolvedAt === null && (hasFailedAgain || !closesLetter(answer));
   const obstacle = replayObstacle({ way, reason, dryRun, isUnderWay });
   const start = () => {
     focusOutcome();
@@ -100,7 +106,13 @@ export function ReplayForm(props: {
       aria-label="Replay or resolve"
       className="flex-none border-t border-line bg-surface-2 px-3.5 pt-3 pb-3.5"
     >
-      <Result answer={answer} isPending={last.isPending} error={last.error} />
+      {hasFailedAgain ? (
+        <Note kind="bad" className="mb-2.5" title="Sent, and failed again.">
+          {letter.replay?.detail} <Time at={letter.lastSeenAt} className="text-ink-3" />
+        </Note>
+      ) : (
+        <Result answer={answer} isPending={last.isPending} error={last.error} />
+      )}
       {isOpen && (
         <>
           {mayResolve && (

@@ -1,14 +1,24 @@
+import { SEND_LOOKS } from "@/lib/send-looks.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
+import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { resolutionWords } from "../letter-words.ts";
+import { currentSend } from "./send-status.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
 /** That nothing is left to do; nothing for a letter that is open. */
 export function Resolved({ letter }: { readonly letter: Letter }) {
   if (letter.resolvedAt === null) return null;
+  const send = currentSend(letter);
+  if (send)
+    return (
+      <VerdictBanner
+        verdict={{ ...SEND_LOOKS[send.state], title: send.label, detail: send.detail }}
+      />
+    );
   return (
     <div className="flex items-center gap-2.5 border-b border-green-line bg-green-tint px-3.5 py-2.5">
       <Glyph name="st-done" className="size-5! text-green" />

@@ -1,3 +1,4 @@
+import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { IdText } from "@/ui/id-text.tsx";
@@ -30,6 +31,14 @@ export function JobFacts({ job }: { readonly job: Job }) {
                   [
                     "excluded",
                     left.map(([source, count]) => `${formatCount(count)} of ${source}s`).join(", "),
+                  ] as const,
+                ]
+              : []),
+            ...(job.replay
+              ? [
+                  [
+                    "canary wait",
+                    job.canaryWaitMs ? formatDuration(job.canaryWaitMs) : "off",
                   ] as const,
                 ]
               : []),

@@ -2,6 +2,7 @@ import Link from "next/link";
 import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
+import { isWatched } from "@/lib/send-looks.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -19,7 +20,17 @@ type Item = RouterOutputs["replayJobs"]["items"][number];
 
 const PAGE_ROWS = 100;
 const REFRESH_MS = 1_000;
-const WHICH = ["all", "notThrough", "succeeded", "failed", "held", "skipped", "open", "waiting"];
+const WHICH = [
+  "all",
+  "notThrough",
+  "succeeded",
+  "failed",
+  "failedAgain",
+  "held",
+  "skipped",
+  "open",
+  "waiting",
+];
 
 /** What each letter came to; filter and place stand in the URL. */
 export function JobItems({ job }: { readonly job: Job }) {
@@ -33,7 +44,7 @@ export function JobItems({ job }: { readonly job: Job }) {
       { placeholderData: (old) => old },
     ),
     { deadLetters: true },
-    { intervalMs: REFRESH_MS },
+    { intervalMs: REFRESH_MS, pollWhile: (items) => items.some(isWatched) },
   );
   const rows = query.data ?? [];
   const keys = useRowKeys(rows.map((item) => ({ id: String(item.ordinal), href: hrefOf(item) })));
@@ -144,7 +155,7 @@ function ItemCells({ item, job }: { readonly item: Item; readonly job: Job }) {
           <span className="mono text-ink-3">{letterId}, deleted</span>
         ) : (
           <Link href={hrefOf(item)} className="mono font-strong hover:underline">
-            {subject}
+            {subject || "(no subject)"}
           </Link>
         )}
       </Td>

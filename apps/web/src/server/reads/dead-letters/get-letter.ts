@@ -1,5 +1,10 @@
 import { defaultEventName, type JsonObject, type JsonValue } from "@sagascope/core";
-import { countOpenLetters, maskLetter } from "@sagascope/core/internal";
+import {
+  countOpenLetters,
+  maskLetter,
+  type SendStatus,
+  withSendStatus,
+} from "@sagascope/core/internal";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { fromPg } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
@@ -70,6 +75,8 @@ export interface LetterView
   /** The chart's event for the type, if the letter is of an envelope. */
   readonly event: string | undefined;
   readonly call: LetterCall | undefined;
+  /** Of an imported message that was replayed. */
+  readonly replay?: SendStatus;
   /** Open letters of the same cause, this one included. */
   readonly openOfCause: number;
   /** Later work of the subject that waits for this consumer. */
@@ -107,6 +114,7 @@ export async function getLetter(
       select: { phase: true, status: true, states: true },
     }),
   ]);
+  const [{ replay } = { replay: undefined }] = await withSendStatus(fromPg(pool), [row]);
   const { errors: _errors, effectId: _effect, ...columns } = row;
   const redactor = redaction.of(row.machineId ?? undefined);
   const { redactedPaths, snapshot, ...shown } = maskLetter(
@@ -121,6 +129,7 @@ export async function getLetter(
   );
   return {
     ...shown,
+    ...(replay && { replay }),
     errors: letterErrors(row.errors, redactor),
     envelopeBytes: row.envelope === null ? 0 : Buffer.byteLength(stringifyTagged(row.envelope)),
     redacted: redactedPaths.length,

@@ -158,6 +158,7 @@ async function listLetters(
       capturedAt: true,
       resolvedAt: true,
       resolution: true,
+      source: true,
     },
     orderBy: { capturedAt: "desc" },
     take,
@@ -175,12 +176,15 @@ async function listLetters(
       detail: letterTitle(row, redaction),
     } as const;
     if (resolvedAt === null) return [captured];
-    const resolved = `Dead letter ${resolution ?? "resolved"}`;
+    const isSent = row.source === "external" && resolution === "replayed";
+    const resolved = isSent
+      ? "Dead letter sent to its broker"
+      : `Dead letter ${resolution ?? "resolved"}`;
     return [
       {
         ...shared,
         id: `resolution ${id}`,
-        kind: "resolution",
+        kind: isSent ? "event" : "resolution",
         at: resolvedAt,
         title: resolved,
         detail: eventType,

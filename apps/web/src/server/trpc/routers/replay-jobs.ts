@@ -100,6 +100,8 @@ export const replayJobsRouter = router({
       startInput.extend({
         reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX),
         canary: z.int().optional(),
+        /** How long to wait for imported messages to fail again; 0 for not at all. */
+        canaryWaitMs: z.int().optional(),
         pauseShare: z.number().optional(),
       }),
     )

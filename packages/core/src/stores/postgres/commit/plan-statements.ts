@@ -59,7 +59,7 @@ function endCauses({ project }: Committer, commits: readonly StepCommit[]): read
     ...finishCommands(ofKind("command-finished")),
     ...noteCommandProgress([...ofKind("effect-again"), ...ofKind("command-waits")]),
     ...concludeCommands(ofKind("command-concluded")),
-    ...resolveLetters(ofKind("letter-resolved")),
+    ...(ofKind("letter-resolved").length === 0 ? [] : resolveLetters(commits)),
     ...resolveLettersOfEffects(project, ofKind("letters-of-effect-resolved")),
   ];
 }

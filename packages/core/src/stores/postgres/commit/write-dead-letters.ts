@@ -1,6 +1,6 @@
 import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
-import type { Settlement } from "../../../ports/step-commit.ts";
+import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
 
 /** A redelivery is of a recent failure. */
@@ -47,10 +47,23 @@ const WRITE_LETTER = `
   INSERT INTO sagascope.dead_letter_occurrence (letter_id, number, reason, attempts, errors)
   SELECT id, occurrences, $6, $19::int, errors FROM letter`;
 
+const CLOSES = "l.resolved_at IS NULL AND s.occurrences IN (0, l.occurrences)";
+const IS_SENT = "l.source = 'external' AND s.resolution IN ('replayed', 'covered')";
+const IS_PUT_BACK = "s.resolution = 'put back'";
+const onSend = (column: string, value: string): string =>
+  `${column} = CASE WHEN ${IS_SENT} THEN ${value} WHEN NOT ${IS_PUT_BACK} THEN l.${column} END`;
+
+/** An imported message's replay is recorded even if it has already failed again. After a put-back, an import is not a new failure. */
 const RESOLVE_LETTERS = `
-  UPDATE sagascope.dead_letter SET resolved_at = clock_timestamp(), resolution = s.resolution
-  FROM unnest($1::text[], $2::text[], $3::int[]) AS s (id, resolution, occurrences)
-  WHERE dead_letter.id = s.id AND resolved_at IS NULL AND s.occurrences IN (0, dead_letter.occurrences)`;
+  UPDATE sagascope.dead_letter l
+  SET resolved_at = CASE WHEN ${CLOSES} THEN clock_timestamp() ELSE l.resolved_at END,
+      resolution = CASE WHEN ${CLOSES} THEN s.resolution ELSE l.resolution END,
+      ${onSend("sent_at", "clock_timestamp()")},
+      ${onSend("sent_occurrence", "coalesce(nullif(s.occurrences, 0), l.occurrences)")},
+      ${onSend("sent_command_id", "s.command_id")},
+      ${onSend("sent_job_id", "(SELECT c.parameters ->> 'jobId' FROM sagascope.operator_command c WHERE c.id = s.command_id)")}
+  FROM unnest($1::text[], $2::text[], $3::int[], $4::text[]) AS s (id, resolution, occurrences, command_id)
+  WHERE l.id = s.id AND (${CLOSES} OR ${IS_SENT} OR ${IS_PUT_BACK})`;
 
 const RESOLVE_LETTERS_OF_EFFECTS = `
   UPDATE sagascope.dead_letter l SET resolved_at = clock_timestamp(), resolution = s.resolution
@@ -105,12 +118,18 @@ function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
 type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
 /** Close letters whose replay came through. */
-export function resolveLetters(resolved: readonly Of<"letter-resolved">[]): readonly Statement[] {
-  if (resolved.length === 0) return [];
+export function resolveLetters(commits: readonly StepCommit[]): readonly Statement[] {
+  const resolved = commits.flatMap(({ settlements }) => {
+    const commandId = settlements.find((one) => one.kind === "command-finished")?.commandId ?? "";
+    return settlements.flatMap((one) =>
+      one.kind === "letter-resolved" ? [{ ...one, commandId }] : [],
+    );
+  });
   const values = [
     resolved.map((settlement) => settlement.letterId),
     resolved.map((settlement) => settlement.resolution),
     resolved.map((settlement) => settlement.occurrences ?? 0),
+    resolved.map((settlement) => settlement.commandId),
   ];
   return [{ operation: "resolve dead letters", text: RESOLVE_LETTERS, values }];
 }

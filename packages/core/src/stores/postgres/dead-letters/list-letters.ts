@@ -1,7 +1,9 @@
 import type { DeadLetterSource, ErrorRecord } from "../../../dead-letters/letter.ts";
+import type { SendStatus } from "../../../dead-letters/send-status.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { Sql } from "../sql.ts";
 import { maskTexts } from "./mask-texts.ts";
+import { withSendStatus } from "./read-send-status.ts";
 
 /** See {@link LetterSummary}. */
 export const SUMMARY_COLUMNS = `
@@ -42,6 +44,8 @@ export interface LetterSummary {
   readonly resolution: string | null;
   /** The cause's fingerprint. */
   readonly fingerprint: string;
+  /** Of an imported message that was replayed. */
+  readonly replay?: SendStatus;
 }
 
 /** A dead letter for display. Its contents were redacted at capture. */
@@ -82,11 +86,11 @@ export async function listLetters(
     filter.archived === true,
     filter.cause ?? null,
   ]);
-  return maskTexts(sql, letters, "causeTitle");
+  return withSendStatus(sql, await maskTexts(sql, letters, "causeTitle"));
 }
 
 /** One dead letter with its redacted envelope, snapshot and errors. */
 export async function findLetterView(sql: Sql, id: string): Promise<LetterView | undefined> {
-  const [row] = await sql.query<LetterView>("find dead letter", FIND_LETTER_VIEW, [id]);
-  return row;
+  const rows = await sql.query<LetterView>("find dead letter", FIND_LETTER_VIEW, [id]);
+  return (await withSendStatus(sql, rows))[0];
 }

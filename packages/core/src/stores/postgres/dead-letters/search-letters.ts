@@ -9,6 +9,7 @@ import {
 import type { LetterSummary } from "./list-letters.ts";
 import { SUMMARY_COLUMNS } from "./list-letters.ts";
 import { maskTexts } from "./mask-texts.ts";
+import { withSendStatus } from "./read-send-status.ts";
 
 /** A letter as a list shows it. */
 export interface FoundLetter extends LetterSummary {
@@ -81,7 +82,10 @@ export async function searchLetters(
   const lookedEnough = fitting.length <= limit && found.some(({ fits }) => !fits);
   const last = fitting.length > limit ? shown.at(-1) : lookedEnough ? found.at(-1) : undefined;
   return {
-    rows: shown.map(({ micros: _micros, fits: _fits, ...row }) => row),
+    rows: await withSendStatus(
+      sql,
+      shown.map(({ micros: _micros, fits: _fits, ...row }) => row),
+    ),
     nextCursor: last && `${last.micros}.${last.id}`,
     lookedEnough,
   };

@@ -3,21 +3,26 @@ import type { JobAdvance, JobDecision, ReplayJobRecord } from "../../../ports/re
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
+import { countFailedAgain, UNCOUNTED } from "./count-failed-again.ts";
 import { endItems } from "./end-items.ts";
 import { type Claimant, handOut } from "./hand-out.ts";
 import { JOB_COLUMNS, type JobRow, toJobRecord } from "./job-columns.ts";
 import { writeJob } from "./write-job.ts";
 
+/** Jobs with work in progress, and any whose messages have failed again, even after it ended. */
+const IS_DUE = `j.project = $1 AND j.id <> ALL ($2::text[]) AND (j.state = 'running' OR j.open > 0
+  OR j.id = ANY (ARRAY(SELECT DISTINCT sent_job_id FROM sagascope.dead_letter WHERE ${UNCOUNTED})))`;
+
 /** As a rule there is no job: then one statement says so, and no transaction is begun. */
 const HAS_JOBS = `
   SELECT 1 FROM sagascope.replay_job j
-  WHERE j.project = $1 AND (j.state = 'running' OR j.open > 0) AND j.id <> ALL ($2::text[]) LIMIT 1`;
+  WHERE ${IS_DUE} LIMIT 1`;
 
 /** Whoever looks at it has it until the end of the transaction; others pass it over. */
 const TAKE_JOB = `
   SELECT ${JOB_COLUMNS}
   FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
-  WHERE j.project = $1 AND (j.state = 'running' OR j.open > 0) AND j.id <> ALL ($2::text[])
+  WHERE ${IS_DUE}
   ORDER BY j.looked_at NULLS FIRST LIMIT 1 FOR UPDATE OF j SKIP LOCKED`;
 
 /** Notifies the console, and the workers of project `$1` unless it is null. */
@@ -49,22 +54,36 @@ async function advance(
 ): Promise<JobAdvance> {
   const before = toJobRecord(row);
   const seen = await endItems(sql, row.no, before);
-  const decision = decide(seen.job);
-  const given = await handOut(sql, row.no, seen.job, decision.handOut, worker);
-  await writeJob(sql, row.no, given.job, decision, given.handedOut);
+  const counted = await countFailedAgain(sql, row.no, seen.job);
+  const decision = decide(counted.job);
+  const given = await handOut(sql, row.no, counted.job, decision.handOut, worker);
+  await writeJob(sql, row.no, given.job, decision, {
+    handedOut: given.handedOut,
+    sources: seen.sources,
+  });
   if (decision.state !== before.state && !before.dryRun) {
     await appendAudit(sql, [changeAudit(given.job, decision)]);
   }
   const { handedOut, claimed } = given;
-  if (seen.ended + handedOut > 0 || decision.state !== before.state) {
+  if (seen.ended + counted.failed + handedOut > 0 || decision.state !== before.state) {
     await sql.query("wake workers", NOTIFY, [handedOut > claimed.length ? before.project : null]);
   }
-  const advanced = { id: before.id, ended: seen.ended, handedOut, state: decision.state };
+  const advanced = {
+    id: before.id,
+    ended: seen.ended,
+    handedOut,
+    state: decision.state,
+    ...(decision.isWaiting && { isWaiting: true }),
+  };
   return claimed.length === 0 ? advanced : { ...advanced, claimed };
 }
 
 /** What a job did by itself. */
-function changeAudit({ id, counts, outcomes }: ReplayJobRecord, { state, why }: JobDecision) {
-  const detail = { ...counts, outcomes, ...(why === undefined ? {} : { why }) };
+function changeAudit(
+  { id, counts, outcomes, sends }: ReplayJobRecord,
+  { state, why }: JobDecision,
+) {
+  const sent = sends?.sent ? { sent: sends.sent, failedAgain: sends.failedAgain } : undefined;
+  const detail = { ...counts, ...sent, outcomes, ...(why === undefined ? {} : { why }) };
   return jobAudit({ id }, { actor: "sagascope", outcome: state }, detail);
 }

@@ -18,7 +18,8 @@ const CHANGE = `
   UPDATE sagascope.replay_job
   SET state = $2, why = $3, canary_passed = canary_passed OR $2 = 'running',
       base_ended = CASE WHEN $2 = 'running' THEN succeeded + failed ELSE base_ended END,
-      base_failed = CASE WHEN $2 = 'running' THEN failed ELSE base_failed END,
+      base_failed = CASE WHEN $2 = 'running' THEN failed + failed_again ELSE base_failed END,
+      resumed_at = CASE WHEN $2 = 'running' THEN clock_timestamp() ELSE resumed_at END,
       rate_at = CASE WHEN $2 = 'running' THEN clock_timestamp() ELSE rate_at END,
       finished_at = CASE WHEN $2 = 'cancelled' THEN clock_timestamp() END
   WHERE no = $1`;

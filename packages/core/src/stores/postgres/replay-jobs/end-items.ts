@@ -1,4 +1,4 @@
-import { isSuccess, withEnded } from "../../../operations/jobs/count-job.ts";
+import { isSuccess, withEnded, withSent } from "../../../operations/jobs/count-job.ts";
 import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { Sql } from "../sql.ts";
 import { holdBack, passTurns } from "./pass-turns.ts";
@@ -7,13 +7,16 @@ import { updateItems } from "./update-items.ts";
 /** A command that is gone was taken away by somebody: nobody knows what came of it. */
 const LIST_ENDED = `
   SELECT i.ordinal, i.lane, i.turn, coalesce(c.status, 'failed') AS status,
-         coalesce(c.result ->> 'outcome', c.status, 'lost') AS outcome
+         coalesce(c.result ->> 'outcome', c.status, 'lost') AS outcome,
+         CASE WHEN c.result -> 'delivery' IS NOT NULL OR c.result ->> 'outcome' = 'duplicate' THEN (
+           SELECT l.consumer FROM sagascope.dead_letter l
+           WHERE l.id = i.letter_id AND (c.result -> 'delivery' IS NOT NULL OR l.sent_at IS NOT NULL)) END AS source
   FROM sagascope.replay_item i LEFT JOIN sagascope.operator_command c ON c.id = i.command_id
   WHERE i.job_no = $1 AND i.state = 'open' AND (c.id IS NULL OR c.status NOT IN ('waiting', 'running'))`;
 
 const END_ITEMS = updateItems(
-  "state = k.state, outcome = k.outcome",
-  "unnest($2::int[], $3::text[], $4::text[]) AS k (ordinal, state, outcome)",
+  "state = k.state, outcome = k.outcome, sent_at = CASE WHEN k.is_sent THEN clock_timestamp() END",
+  "unnest($2::int[], $3::text[], $4::text[], $5::boolean[]) AS k (ordinal, state, outcome, is_sent)",
   "m.ordinal = k.ordinal",
 );
 
@@ -23,6 +26,8 @@ interface EndedRow {
   readonly turn: number;
   readonly status: string;
   readonly outcome: string;
+  /** Of an imported message. */
+  readonly source: string | null;
 }
 
 /** Note which of the letters under way have ended; the next of their subjects may go, or are held back. */
@@ -30,25 +35,36 @@ export async function endItems(
   sql: Sql,
   jobNo: number,
   job: ReplayJobRecord,
-): Promise<{ readonly job: ReplayJobRecord; readonly ended: number }> {
+): Promise<{
+  readonly job: ReplayJobRecord;
+  readonly ended: number;
+  readonly sources: readonly string[];
+}> {
   const rows =
     job.counts.open === 0
       ? []
       : await sql.query<EndedRow>("list ended letters of job", LIST_ENDED, [jobNo]);
-  if (rows.length === 0) return { job, ended: 0 };
+  if (rows.length === 0) return { job, ended: 0, sources: [] };
   const ended = rows.map((row) => ({
     ...row,
     state: isSuccess(job, row) ? "succeeded" : "failed",
+    isSent: job.kind === "replay" && row.source !== null && isSuccess(job, row),
   }));
   await sql.query("end letters of job", END_ITEMS, [
     jobNo,
     ended.map(({ ordinal }) => ordinal),
     ended.map(({ state }) => state),
     ended.map(({ outcome }) => outcome),
+    ended.map(({ isSent }) => isSent),
   ]);
   const failed = ended.filter(({ state }) => state === "failed");
   const passing = job.dryRun ? ended : ended.filter(({ state }) => state === "succeeded");
   await passTurns(sql, jobNo, passing);
   const held = job.dryRun ? 0 : await holdBack(sql, jobNo, failed);
-  return { job: withEnded(job, ended, held), ended: ended.length };
+  const sources = ended.filter(({ isSent }) => isSent).map(({ source }) => source ?? "");
+  return {
+    job: withSent(withEnded(job, ended, held), sources.length),
+    ended: ended.length,
+    sources,
+  };
 }

@@ -4,7 +4,9 @@ import type { JobKind, JobState, ReplayJobRecord } from "../../../ports/replay-j
 export const JOB_COLUMNS = `
   j.no, j.id, j.kind, s.id AS selection_id, j.project, j.state, j.why, j.dry_run, j.force, j.reason, j.actor, j.canary,
   j.canary_passed, j.rate, j.parallel, j.pause_share, j.letters, j.handed_out, j.open, j.succeeded, j.failed, j.held,
-  j.skipped, j.outcomes, j.base_ended, j.base_failed,
+  j.skipped, j.outcomes, j.base_ended, j.base_failed, j.canary_wait_ms, j.sent, j.failed_again,
+  (SELECT min(greatest(0, extract(epoch FROM o.caught_up_at - j.last_sent_at)))::double precision * 1000
+   FROM unnest(j.sent_sources) AS n (name) LEFT JOIN sagascope.letter_source o ON o.project = j.project AND o.name = n.name) AS watched_ms,
   extract(epoch FROM clock_timestamp() - j.rate_at)::double precision * 1000 AS unused_ms`;
 
 /** One row of {@link JOB_COLUMNS}. */
@@ -36,6 +38,10 @@ export interface JobRow {
   readonly base_ended: number;
   readonly base_failed: number;
   readonly unused_ms: number;
+  readonly canary_wait_ms: number;
+  readonly sent: number;
+  readonly failed_again: number;
+  readonly watched_ms: number | null;
 }
 
 /** A job as the code that decides sees it. */
@@ -52,6 +58,7 @@ export function toJobRecord(row: JobRow): ReplayJobRecord {
     ...(row.reason === null ? {} : { reason: row.reason }),
     actor: row.actor,
     canary: row.canary,
+    canaryWaitMs: row.canary_wait_ms,
     canaryPassed: row.canary_passed,
     ...(row.rate === null ? {} : { ratePerSecond: row.rate }),
     parallel: row.parallel,
@@ -68,8 +75,9 @@ export function toJobRecord(row: JobRow): ReplayJobRecord {
     outcomes: row.outcomes,
     lately: {
       ended: row.succeeded + row.failed - row.base_ended,
-      failed: row.failed - row.base_failed,
+      failed: row.failed + row.failed_again - row.base_failed,
     },
     unusedRateMs: row.unused_ms,
+    sends: { sent: row.sent, failedAgain: row.failed_again, watchedMs: row.watched_ms ?? 0 },
   };
 }

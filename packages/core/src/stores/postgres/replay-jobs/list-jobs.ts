@@ -1,7 +1,10 @@
+import type { SendStatus } from "../../../dead-letters/send-status.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { JobKind, JobState } from "../../../ports/replay-jobs.ts";
 import { maskTexts } from "../dead-letters/mask-texts.ts";
+import { readSendJudge } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
+import { type JobSends, readWithSends, SEND_COLUMNS, type SendRow } from "./job-sends.ts";
 
 const VIEW_COLUMNS = `
   j.id, j.project, j.kind, j.state, j.why, j.dry_run AS "dryRun", j.force, j.reason, j.actor, j.canary,
@@ -9,7 +12,8 @@ const VIEW_COLUMNS = `
   j.open, j.succeeded, j.failed, j.held, j.skipped,
   j.letters - j.open - j.succeeded - j.failed - j.held - j.skipped AS waiting, j.outcomes,
   j.handed_out AS "handedOut", j.created_at AS "createdAt", j.finished_at AS "finishedAt", s.id AS "selectionId", s.hash, s.filter,
-  s.cut_off_at AS "cutOffAt", s.subjects, s.left_out AS "leftOut", s.machine_id AS "machineId", s.action`;
+  s.cut_off_at AS "cutOffAt", s.subjects, s.left_out AS "leftOut", s.machine_id AS "machineId", s.action,
+  ${SEND_COLUMNS}`;
 const FROM =
   "FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no";
 
@@ -20,6 +24,8 @@ const LIST_JOBS = `
     AND ($3::text IS NULL OR s.id = $3)
   ORDER BY j.created_at DESC, j.id DESC LIMIT $1`;
 const FIND_JOB = `SELECT ${VIEW_COLUMNS} ${FROM} WHERE j.id = $1`;
+
+const WITH_SENDS = `SELECT project, canary_wait_ms AS "waitMs" FROM sagascope.replay_job WHERE id = $1 AND sent > 0 AND NOT dry_run`;
 
 const MACHINE_OF_JOB = `SELECT s.machine_id ${FROM} WHERE j.id = $1`;
 const WHY_OF_INSTANCE = `
@@ -36,15 +42,20 @@ const NOTES = `
   SELECT string_agg(k ->> 'detail', '; ') FROM json_array_elements(c.result -> 'checks') k
   WHERE i.state = 'succeeded' AND (k ->> 'name' = 'Compensation' OR k ->> 'ok' = 'false')`;
 
+/** Also before the job has counted it, and for a duplicate, whose message another item sent. */
+const HAS_FAILED_AGAIN = `(i.failed_again_at IS NOT NULL OR i.sent_at IS NOT NULL AND NOT c.dry_run
+  AND (l.sent_command_id = i.command_id OR i.outcome = 'duplicate') AND l.occurrences > l.sent_occurrence) IS TRUE`;
+
 /** In the order of the selection. The failure is in the command's report or, for a retried service call, in the occurrence that followed. */
 const itemsText = (condition: string) => `
   SELECT i.ordinal, coalesce(i.letter_id, '') AS "letterId", coalesce(l.subject, i.subject) AS subject, l.consumer,
          coalesce(l.machine_id, CASE WHEN i.subject IS NOT NULL THEN (${MACHINE_OF_JOB}) END) AS "machineId",
          l.event_type AS "eventType", l.cause_title AS "causeTitle", i.state, i.outcome, i.command_id AS "commandId",
-         l.reason, (${NOTES}) AS notes,
+         l.reason, (${NOTES}) AS notes, i.sent_at AS "sentAt",
+         ${HAS_FAILED_AGAIN} AS "hasFailedAgain",
          coalesce(c.result -> 'error' ->> 'message', c.result -> 'refusals' ->> 0, ${WHY_OF_INSTANCE}, (
            SELECT o.errors -> -1 ->> 'message' FROM sagascope.dead_letter_occurrence o
-           WHERE i.outcome = 'dead_lettered' AND o.letter_id = i.letter_id AND o.at >= c.requested_at
+           WHERE (i.outcome = 'dead_lettered' OR ${HAS_FAILED_AGAIN}) AND o.letter_id = i.letter_id AND o.at >= c.requested_at
            ORDER BY o.number LIMIT 1)) AS why
   FROM sagascope.replay_item i
   LEFT JOIN sagascope.dead_letter l ON l.id = i.letter_id
@@ -55,21 +66,22 @@ const itemsText = (condition: string) => `
 /** Each in the words of one of the table's partial indexes. */
 const ITEM_CONDITIONS = {
   all: "true",
-  notThrough: "i.state IN ('failed', 'held', 'skipped')",
+  notThrough: "(i.state IN ('failed', 'held', 'skipped') OR i.failed_again_at IS NOT NULL)",
   succeeded: "i.state = 'succeeded'",
   failed: "i.state IN ('failed', 'held', 'skipped') AND i.state = 'failed'",
+  failedAgain: "i.failed_again_at IS NOT NULL",
   held: "i.state IN ('failed', 'held', 'skipped') AND i.state = 'held'",
   skipped: "i.state IN ('failed', 'held', 'skipped') AND i.state = 'skipped'",
   open: "i.state = 'open'",
   waiting: "i.state IN ('ready', 'blocked')",
 } as const;
 
-/** Which items of a job to list; `notThrough` means failed, held back or skipped. */
+/** Which items of a job to list; `notThrough` means failed, failed again, held back or skipped. */
 export type JobItemFilter = keyof typeof ITEM_CONDITIONS;
 export const JOB_ITEM_FILTERS = Object.keys(ITEM_CONDITIONS) as readonly JobItemFilter[];
 
 /** A bulk job for display. */
-export interface ReplayJobView {
+export interface ReplayJobView extends JobSends {
   readonly id: string;
   readonly project: string;
   readonly kind: JobKind;
@@ -126,6 +138,10 @@ export interface ReplayItemView {
   readonly reason?: string | null;
   /** Of an item that succeeded: what is compensated, and its warnings. */
   readonly notes?: string | null;
+  /** Of an imported message: when it was sent or, in a dry run, checked. */
+  readonly sentAt?: Date | null;
+  /** Of an imported message that was sent. Its `state` stays `succeeded`. */
+  readonly replay?: SendStatus;
 }
 
 /** Bulk jobs, newest first, optionally after a given job or for one selection. */
@@ -134,12 +150,20 @@ export function listReplayJobs(
   page: { readonly limit: number; readonly afterId?: string; readonly selectionId?: string },
 ): Promise<readonly ReplayJobView[]> {
   const { limit, afterId = null, selectionId = null } = page;
-  return sql.query<ReplayJobView>("list replay jobs", LIST_JOBS, [limit, afterId, selectionId]);
+  return readWithSends<ReplayJobView>(sql, () =>
+    sql.query<ReplayJobView & SendRow>("list replay jobs", LIST_JOBS, [
+      limit,
+      afterId,
+      selectionId,
+    ]),
+  );
 }
 
 /** A job by id, if it exists. */
 export async function findReplayJob(sql: Sql, id: string): Promise<ReplayJobView | undefined> {
-  const [row] = await sql.query<ReplayJobView>("find replay job", FIND_JOB, [id]);
+  const [row] = await readWithSends<ReplayJobView>(sql, () =>
+    sql.query<ReplayJobView & SendRow>("find replay job", FIND_JOB, [id]),
+  );
   return row;
 }
 
@@ -155,10 +179,19 @@ export async function listReplayItems(
 ): Promise<readonly ReplayItemView[]> {
   const { jobId, afterOrdinal = 0, which = "notThrough", limit } = page;
   const text = itemsText(ITEM_CONDITIONS[which]);
-  const items = await sql.query<ReplayItemView>("list letters of job", text, [
-    jobId,
-    afterOrdinal,
-    limit,
-  ]);
+  const [job] = await sql.query<{ project: string; waitMs: number }>(
+    "find job with sends",
+    WITH_SENDS,
+    [jobId],
+  );
+  const judge = job && (await readSendJudge(sql));
+  type Row = ReplayItemView & { readonly hasFailedAgain: boolean };
+  const rows = await sql.query<Row>("list letters of job", text, [jobId, afterOrdinal, limit]);
+  const items = rows.map(({ hasFailedAgain, ...item }): ReplayItemView => {
+    const { sentAt, consumer } = item;
+    if (!job || !judge || !sentAt) return item;
+    const sources = consumer === null ? [] : [consumer];
+    return { ...item, replay: judge({ ...job, sentAt, hasFailedAgain, sources }) };
+  });
   return maskTexts(sql, items, "causeTitle", "why", "notes");
 }

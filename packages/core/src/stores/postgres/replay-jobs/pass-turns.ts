@@ -7,7 +7,7 @@ const PASS_TURNS = `${updateItems("state = 'ready'", TURNS, "m.lane = k.lane AND
     AND found.state = 'blocked'`;
 
 const HOLD_BACK = `${updateItems("state = 'held'", TURNS, "m.lane = k.lane AND m.turn > k.turn")}
-    AND found.state = 'blocked'
+    AND found.state IN ('blocked', 'ready')
   RETURNING i.ordinal`;
 
 /** A letter's place among those of its subject. */

@@ -1,3 +1,4 @@
+import { DEFAULT_RETURN_WAIT_MS } from "../../../dead-letters/send-status.ts";
 import { newId } from "../../../kernel/ids.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import { ReplayRefusedError } from "../../../operations/errors.ts";
@@ -29,8 +30,9 @@ const FIND_RUNNING = `
 const START = `
   WITH job AS (
     INSERT INTO sagascope.replay_job (id, selection_no, project, kind, state, dry_run, force, reason, actor, canary,
-      canary_passed, rate, parallel, pause_share, letters, rate_at)
+      canary_passed, rate, parallel, pause_share, letters, canary_wait_ms, rate_at)
     SELECT $1, no, project, purpose, 'running', $3, $4, $5, $6, $7, $7::int = 0, $8::double precision, $9, $10, letters,
+      CASE WHEN purpose = 'replay' AND NOT $3 THEN $12::int ELSE 0 END,
       clock_timestamp() - coalesce(1 / $8::double precision, 0) * interval '1 second'
     FROM sagascope.letter_selection WHERE id = $2 AND hash = $11
     RETURNING no, selection_no
@@ -83,6 +85,7 @@ export async function startReplayJob(sql: SqlPool, request: JobRequest): Promise
         settings.parallel,
         settings.pauseShare,
         selection.hash,
+        settings.canaryWaitMs ?? DEFAULT_RETURN_WAIT_MS,
       ]);
       if (started.length === 0) throw new ReplayRefusedError(ANOTHER_HASH);
       const { dryRun, actor, reason, ...how } = settings;

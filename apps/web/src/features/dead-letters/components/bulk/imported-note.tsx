@@ -6,9 +6,10 @@ export function ImportedNote({ kinds }: Pick<Selection, "kinds">) {
   if (!kinds?.some(({ source }) => source === "external")) return null;
   return (
     <Note kind="warn" className="mt-3">
-      An imported message counts as processed once its broker confirms it. Neither the dry run nor
-      the canary can tell whether the other service handles it, so consider a rate limit. On Kafka
-      and NATS, every subscriber gets it again. If a worker crashes, a message may be sent twice.
+      The dry run cannot tell whether the other service handles an imported message. The job counts
+      failures that come back to the dead-letter queue, so set the canary wait above the service’s
+      retry time, and consider a rate limit. On Kafka and NATS, every subscriber gets it again. If a
+      worker crashes, a message may be sent twice.
     </Note>
   );
 }

@@ -36,7 +36,12 @@ export function ReplayManyForm(props: {
     trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
   );
   const may = (permission: string) => me.data?.permissions.includes(permission as never) ?? false;
-  const [pace, setPace] = useState({ canary: "5", rate: "", pauseAt: "20" });
+  const [typedPace, setPace] = useState({ canary: "5", rate: "", pauseAt: "20" });
+  const [canaryWait, setCanaryWait] = useState("30");
+  // A large or varied selection does not list all of its kinds.
+  const mayHaveImported =
+    selection.moreKinds || (selection.kinds?.some(({ source }) => source === "external") ?? true);
+  const pace = mayHaveImported ? { ...typedPace, canaryWait } : typedPace;
   const [force, setForce] = useState(false);
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
@@ -89,6 +94,19 @@ export function ReplayManyForm(props: {
               `About ${formatDuration((letters / numbers.ratePerSecond) * SECOND_MS)}. `}
             Dead letters of one subject run in order. Pause or cancel at any time.
           </p>
+          {mayHaveImported && (
+            <div className="mt-2.5 grid items-end gap-2.5 narrow:grid-cols-3">
+              <NumberField
+                label="Canary wait"
+                hint="seconds"
+                value={canaryWait}
+                onChange={setCanaryWait}
+              />
+              <p className="text-12 text-ink-3 narrow:col-span-2">
+                Time for imported messages to fail again before the rest is sent. 0 turns it off.
+              </p>
+            </div>
+          )}
           <Checkbox
             className="mt-2"
             label="Force: replay even if the chart changed or only the redacted data remains"

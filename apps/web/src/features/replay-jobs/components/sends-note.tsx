@@ -1,0 +1,36 @@
+import { formatPlural } from "@/lib/format-number.ts";
+import { Note } from "@/ui/note.tsx";
+import { Time } from "@/ui/time.tsx";
+import type { Job } from "../job-words.ts";
+
+/** What a job that sent imported messages is waiting for, or what is known of them. */
+export function SendsNote({ job }: { readonly job: Job }) {
+  const { replay, waitsUntil, sent = 0, failedAgain = 0 } = job;
+  if (replay === undefined || failedAgain === sent) return null;
+  if (waitsUntil === undefined) {
+    return (
+      <Note
+        kind={replay.unwatched ? "warn" : "info"}
+        title={`${formatPlural(sent - failedAgain, "message")} ${replay.label.toLowerCase()}.`}
+      >
+        {replay.detail}
+      </Note>
+    );
+  }
+  const isCanary = job.state === "running";
+  return (
+    <Note
+      kind={replay.unwatched ? "warn" : "info"}
+      title={
+        isCanary
+          ? "The canary was sent. Waiting for failures to come back."
+          : "Waiting for failures to come back."
+      }
+    >
+      The wait ends at <Time at={waitsUntil} show="clock" />, once the dead-letter queue has been
+      read up to then.
+      {replay.unwatched && ` Failures cannot be seen now: ${replay.unwatched}.`}
+      {isCanary && " To send the rest without waiting, pause and resume the job."}
+    </Note>
+  );
+}

@@ -1,0 +1,173 @@
+import { createTestDatabase, eventually } from "@sagascope/core/testing";
+import { describe, expect, it, type TestContext } from "vitest";
+import {
+  closing,
+  opsProject,
+} from "../../../../packages/core/src/testing/fixtures/failing-services/ops-project.ts";
+import { startRabbitService } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";
+import {
+  isServerMissing,
+  TEST_RABBITMQ_URL,
+} from "../../../../packages/core/src/testing/fixtures/test-servers.ts";
+import { runHere } from "./testing/run-here.ts";
+
+const REAL = ["--no-dry-run", "--yes", "--reason", "fixed"];
+
+/** Messages that a real consumer has rejected, imported. It keeps rejecting until `consumer.mode` changes. */
+async function imported(test: TestContext, count: number, source: object = {}) {
+  const database = await createTestDatabase();
+  test.onTestFinished(() => database.drop());
+  const service = await closing(test, startRabbitService());
+  const { channel, origin, adapter } = service;
+  const consumer = {
+    mode: "reject" as "reject" | "accept" | "hold",
+    received: 0,
+    held: [] as (() => void)[],
+  };
+  await channel.consume(origin, (message) => {
+    if (message === null) return;
+    consumer.received += 1;
+    if (consumer.mode === "accept") channel.ack(message);
+    else if (consumer.mode === "hold") consumer.held.push(() => channel.reject(message, false));
+    else channel.reject(message, false);
+  });
+  for (let order = 0; order < count; order += 1)
+    channel.sendToQueue(origin, Buffer.from(JSON.stringify({ order, customer: "c-1" })), {
+      messageId: `m-${order}`,
+    });
+  const ops = opsProject(database, test);
+  const engine = await ops.start({ adapter, ...source });
+  const letters = await ops.letters(count);
+  consumer.received = 0;
+  const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
+  const json = async (...argv: string[]) => JSON.parse((await cli(...argv, "--json")).stdout);
+  const start = async (...flags: string[]) => {
+    const { id, hash } = await json("replay-job", "preview");
+    const run = await cli("replay-job", "start", id, "--hash", hash, ...REAL, ...flags);
+    return { ...run, id: (await json("replay-job", "list")).jobs[0].id as string };
+  };
+  const jobWith = (id: string, wanted: Record<string, unknown>) =>
+    eventually(`a job with ${JSON.stringify(wanted)}`, async () => {
+      const job = await json("replay-job", "show", id);
+      return Object.entries(wanted).every(([name, value]) => job[name] === value) && job;
+    });
+  return { database, adapter, consumer, ops, engine, letters, cli, json, start, jobWith };
+}
+
+describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ consumer", () => {
+  it("send only the canary of 200 while it still fails, and the rest once resumed", async (test) => {
+    const { consumer, cli, start, jobWith } = await imported(test, 200);
+
+    const { id, code, stderr } = await start("--wait", "50s");
+
+    expect({ code, stderr }).toEqual({
+      code: 1,
+      stderr: expect.stringContaining("the canary failed again"),
+    });
+    const paused = await jobWith(id, { state: "paused", open: 0, failedAgain: 5 });
+    expect(paused).toMatchObject({ sent: 5, waiting: 195, canaryWaitMs: 30_000 });
+    expect(paused.items).toMatchObject(
+      Array(5).fill({ replay: { state: "failed-again" }, why: expect.any(String) }),
+    );
+    expect(consumer.received).toBe(5);
+    expect((await cli("replay-job", "show", id)).stdout).not.toMatch(/succeeded|processed/);
+
+    consumer.mode = "accept";
+    await cli("replay-job", "resume", id, "--reason", "deployed");
+    await jobWith(id, { state: "done", sent: 200, failedAgain: 5 });
+  });
+
+  it("pass a canary that is not seen again, and exit with 0 after the last wait", async (test) => {
+    const { consumer, letters, cli, json, start } = await imported(test, 8);
+    consumer.mode = "accept";
+
+    const { id, code, stdout } = await start("--canary-wait", "200ms", "--wait", "50s");
+
+    expect({ code, stdout }).toEqual({
+      code: 0,
+      stdout: expect.stringContaining("8 not seen again in"),
+    });
+    expect((await json("replay-job", "show", id, "--all")).items).toMatchObject(
+      Array(8).fill({ replay: { state: "not-seen-again" } }),
+    );
+    expect((await cli("dlq", "show", letters[0].id)).stdout).toMatch(
+      /^replay +(Sent|Not seen again)/m,
+    );
+  });
+
+  it("pause for failures after the canary, but not for those of messages sent before a resume", async (test) => {
+    const { consumer, cli, json, start, jobWith } = await imported(test, 500);
+    consumer.mode = "hold";
+    const { id } = await start("--canary", "0", "--rate", "10", "--pause-at", "0");
+    await eventually("ten messages", async () => consumer.held.length >= 10);
+
+    consumer.held.shift()?.();
+    const { sent } = await jobWith(id, { state: "paused", open: 0, failedAgain: 1 });
+    await eventually("what was sent", async () => consumer.received === sent);
+    consumer.mode = "accept";
+    await cli("replay-job", "resume", id, "--reason", "deployed");
+    for (const reject of consumer.held) reject();
+
+    const before = await jobWith(id, { failedAgain: sent });
+    await eventually(
+      "twenty more",
+      async () => (await json("replay-job", "show", id)).sent >= before.sent + 20,
+    );
+  });
+
+  it("count failures that arrive after the job has finished, once, through a failed write", async (test) => {
+    const { database, consumer, letters, cli, json, start, jobWith } = await imported(test, 3);
+    consumer.mode = "hold";
+    const { id, code } = await start("--canary-wait", "0", "--wait", "50s");
+    expect(code).toBe(0);
+    const { finishedAt } = await json("replay-job", "show", id);
+    await database.pool.query(`
+      CREATE SEQUENCE public.attempts;
+      CREATE FUNCTION public.fail_once() RETURNS trigger LANGUAGE plpgsql AS $$
+        BEGIN IF nextval('public.attempts') = 1 THEN RAISE 'injected'; END IF; RETURN NEW; END $$;
+      CREATE TRIGGER fail_once BEFORE UPDATE ON sagascope.replay_item FOR EACH ROW EXECUTE FUNCTION public.fail_once()`);
+
+    await eventually("three messages", async () => consumer.held.length === 3);
+    for (const reject of consumer.held) reject();
+
+    expect(await jobWith(id, { failedAgain: 3 })).toMatchObject({ state: "done", finishedAt });
+    expect((await cli("dlq", "list")).stdout).toMatch(/failed again$/m);
+    consumer.mode = "accept";
+    expect((await cli("dlq", "replay", letters[0].id, ...REAL)).stdout).toMatch(/^replay +sent$/m);
+    expect((await json("dlq", "show", letters[0].id)).replay.state).not.toBe("failed-again");
+    expect((await json("replay-job", "show", id)).failedAgain).toBe(3);
+  });
+
+  it("hold back the later messages of a subject that failed again", async (test) => {
+    const { start, jobWith } = await imported(test, 4, { subjectFrom: "/customer" });
+
+    const { id, code } = await start("--canary", "1", "--wait", "50s");
+
+    expect(code).toBe(1);
+    await jobWith(id, { state: "done", sent: 1, failedAgain: 1, held: 3 });
+  });
+
+  it("keep the canary waiting while the source is paused, and do not count a put-back as sent", async (test) => {
+    const { adapter, consumer, ops, engine, cli, json, start } = await imported(test, 8);
+    await engine.stop();
+    await ops.start({ adapter, paused: true });
+
+    const { id } = await start("--canary-wait", "1ms");
+
+    const job = await eventually("the wait", async () => {
+      const shown = await json("replay-job", "show", id);
+      return (
+        shown.waitsUntil !== undefined &&
+        shown.replay.unwatched === "source 'billing' is paused" &&
+        shown
+      );
+    });
+    expect(job).toMatchObject({ state: "running", sent: 5, waiting: 3, replay: { state: "sent" } });
+    const [open] = (await json("dlq", "list")).dead_letters;
+    expect((await cli("dlq", "put-back", open.id, ...REAL)).stdout).toMatch(
+      /^put-back +put back$/m,
+    );
+    expect(await json("dlq", "show", open.id)).not.toHaveProperty("replay");
+    expect(consumer.received).toBe(5);
+  });
+});

@@ -1,0 +1,93 @@
+import type { InputStatus } from "../intake/input-status.ts";
+
+/** How long a failure is given to come back, unless a job sets another time. */
+export const DEFAULT_RETURN_WAIT_MS = 30_000;
+/** A source that has not been drained for this long is behind. */
+const CAUGHT_UP_VALID_MS = 60_000;
+
+/** Whether a source would show a failure that came back. */
+export interface SourceWatch {
+  readonly name: string;
+  /** Absent if the project no longer declares it. */
+  readonly state?: InputStatus["state"];
+  /** When it last had nothing left to import. */
+  readonly caughtUpAt: Date | null;
+}
+
+/** What is known of an imported message's replay. The broker confirmed it; only the dead-letter queue shows what happened next. */
+export interface SendStatus {
+  readonly state: "sent" | "failed-again" | "not-seen-again";
+  readonly sentAt: Date;
+  /** For how long after it was sent the dead-letter queue has been read to its end. */
+  readonly watchedMs: number;
+  /** Why a failure would not be seen now; null if it would. */
+  readonly unwatched: string | null;
+  /** Such as `Not seen again in 5 min`. */
+  readonly label: string;
+  readonly detail: string;
+}
+
+/** One replay, or a job's last, and the sources in which a failure would show. */
+export interface SendFacts {
+  readonly sentAt: Date;
+  readonly hasFailedAgain: boolean;
+  readonly sources: readonly SourceWatch[];
+  readonly now: Date;
+  /** 0 or absent for the default. */
+  readonly waitMs?: number;
+}
+
+const UNWATCHED = {
+  paused: "is paused",
+  "no-worker": "has no worker",
+  failing: "cannot be read",
+  missing: "has no queue",
+  unknown: "has not reported yet",
+} as const;
+
+/** The one place that decides between sent, failed again and not seen again. */
+export function sendStatusOf(facts: SendFacts): SendStatus {
+  const { sentAt, sources, now } = facts;
+  const untilMs = sources.map(({ caughtUpAt }) => caughtUpAt?.getTime() ?? 0);
+  const watchedMs = sources.length === 0 ? 0 : Math.max(0, Math.min(...untilMs) - sentAt.getTime());
+  const [unwatched = null] = sources.flatMap((source) => problemOf(source, now) ?? []);
+  const known = { sentAt, watchedMs, unwatched };
+  if (facts.hasFailedAgain) {
+    const detail = "The replayed message came back to the dead-letter queue.";
+    return { ...known, state: "failed-again", label: "Failed again", detail };
+  }
+  if (unwatched === null && watchedMs >= (facts.waitMs || DEFAULT_RETURN_WAIT_MS)) {
+    const detail =
+      "Only the dead-letter queue is watched: whether the service handled it is not known.";
+    return {
+      ...known,
+      state: "not-seen-again",
+      label: `Not seen again in ${elapsedText(watchedMs)}`,
+      detail,
+    };
+  }
+  const detail =
+    unwatched === null
+      ? "The broker confirmed it. Watching the dead-letter queue for another failure."
+      : `The broker confirmed it. Another failure would not be seen now: ${unwatched}.`;
+  return { ...known, state: "sent", label: "Sent", detail };
+}
+
+function problemOf({ name, state, caughtUpAt }: SourceWatch, now: Date): string | undefined {
+  if (state === undefined) return `source '${name}' is no longer declared`;
+  if (state !== "reading") return `source '${name}' ${UNWATCHED[state]}`;
+  const isBehind = now.getTime() - (caughtUpAt?.getTime() ?? 0) > CAUGHT_UP_VALID_MS;
+  return isBehind ? `source '${name}' is behind` : undefined;
+}
+
+/** Rounded down, so that it never claims more than was watched. */
+function elapsedText(ms: number): string {
+  const units = [
+    ["d", 86_400_000],
+    ["h", 3_600_000],
+    ["min", 60_000],
+    ["s", 1_000],
+  ] as const;
+  const [unit, size] = units.find(([, length]) => ms >= length) ?? ["ms", 1];
+  return `${Math.floor(ms / size)} ${unit}`;
+}

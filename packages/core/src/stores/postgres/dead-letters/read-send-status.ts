@@ -1,0 +1,63 @@
+import {
+  type SendFacts,
+  type SendStatus,
+  sendStatusOf,
+} from "../../../dead-letters/send-status.ts";
+import type { Sql } from "../sql.ts";
+import { listInputs } from "../workers/list-inputs.ts";
+
+const CAUGHT_UP = `SELECT project, name, caught_up_at AS "caughtUpAt", clock_timestamp() AS now FROM sagascope.letter_source`;
+
+/** An earlier release recorded a replay only as the resolution. */
+const SENDS = `
+  SELECT id, project, consumer, coalesce(sent_at, resolved_at) AS "sentAt",
+         sent_at IS NOT NULL AND occurrences > sent_occurrence AS "hasFailedAgain"
+  FROM sagascope.dead_letter WHERE id = ANY ($1::text[]) AND (sent_at IS NOT NULL OR resolution = 'replayed')`;
+
+/** A replay, with the names of its sources. */
+export interface Send extends Omit<SendFacts, "sources" | "now"> {
+  readonly project: string;
+  readonly sources: readonly string[];
+}
+
+/** Read the status of all sources once. @returns a function that judges replays by it */
+export async function readSendJudge(sql: Sql): Promise<(send: Send) => SendStatus> {
+  type Row = { project: string; name: string; caughtUpAt: Date | null; now: Date };
+  const rows = await sql.query<Row>("list when sources caught up", CAUGHT_UP);
+  const inputs = (await listInputs(sql)).filter(({ kind }) => kind === "source");
+  return ({ project, sources, ...send }) =>
+    sendStatusOf({
+      ...send,
+      now: rows[0]?.now ?? send.sentAt,
+      sources: sources.map((name) => {
+        const isIt = (one: { project: string; name: string }) =>
+          one.project === project && one.name === name;
+        return {
+          name,
+          state: inputs.find(isIt)?.state,
+          caughtUpAt: rows.find(isIt)?.caughtUpAt ?? null,
+        };
+      }),
+    });
+}
+
+/** The dead letters, with `replay` on each imported one that was sent. */
+export async function withSendStatus<
+  Letter extends { readonly id: string; readonly source: string },
+>(
+  sql: Sql,
+  letters: readonly Letter[],
+): Promise<readonly (Letter & { readonly replay?: SendStatus })[]> {
+  const ids = letters.filter(({ source }) => source === "external").map(({ id }) => id);
+  if (ids.length === 0) return letters;
+  // Sources first: whatever they had imported by then is in the dead letters that are read next.
+  const judge = await readSendJudge(sql);
+  type Row = Omit<Send, "sources"> & { readonly id: string; readonly consumer: string };
+  const sends = await sql.query<Row>("list sent dead letters", SENDS, [ids]);
+  const byId = new Map(
+    sends.map((send) => [send.id, judge({ ...send, sources: [send.consumer] })]),
+  );
+  return letters.map((letter) =>
+    byId.has(letter.id) ? { ...letter, replay: byId.get(letter.id) } : letter,
+  );
+}

@@ -1,0 +1,68 @@
+import type { SendStatus } from "../../../dead-letters/send-status.ts";
+import type { JobState } from "../../../ports/replay-jobs.ts";
+import { readSendJudge } from "../dead-letters/read-send-status.ts";
+import type { Sql } from "../sql.ts";
+import { UNCOUNTED } from "./count-failed-again.ts";
+
+/** Of `replay_job j`. `hasUncounted` covers the moment between an import and the job's next poll. */
+export const SEND_COLUMNS = `
+  j.canary_wait_ms AS "canaryWaitMs", j.sent, j.failed_again AS "failedAgain", j.last_sent_at AS "lastSentAt",
+  j.sent_sources AS "sentSources",
+  j.sent > 0 AND EXISTS (SELECT FROM sagascope.dead_letter WHERE ${UNCOUNTED} AND sent_job_id = j.id) AS "hasUncounted"`;
+
+/** What a job shows of the imported messages that it sent. */
+export interface JobSends {
+  readonly canaryWaitMs?: number;
+  /** The imported messages among `succeeded`, which for them means only that the broker confirmed them. */
+  readonly sent?: number;
+  /** Those of `sent` that were imported again. */
+  readonly failedAgain?: number;
+  /** The status of those of `sent` that have not failed again. */
+  readonly replay?: SendStatus;
+  /** While the job waits for failures of its canary or of its last messages: the earliest time at which that ends. */
+  readonly waitsUntil?: Date;
+}
+
+/** A row with {@link SEND_COLUMNS}. */
+export interface SendRow extends Required<Pick<JobSends, "canaryWaitMs" | "sent" | "failedAgain">> {
+  readonly project: string;
+  readonly state: JobState;
+  readonly dryRun: boolean;
+  readonly canaryPassed: boolean;
+  readonly open: number;
+  readonly canary: number;
+  readonly handedOut: number;
+  readonly lastSentAt: Date | null;
+  readonly sentSources: readonly string[] | null;
+  readonly hasUncounted: boolean;
+}
+
+/** Read jobs, and add the status of what they sent. */
+export async function readWithSends<Job>(
+  sql: Sql,
+  read: () => Promise<readonly (Job & SendRow)[]>,
+): Promise<readonly (Job & JobSends)[]> {
+  const first = await read();
+  // Read again after the sources, so that everything they had imported by then is counted.
+  const judge = first.some(({ sent, dryRun }) => sent > 0 && !dryRun)
+    ? await readSendJudge(sql)
+    : undefined;
+  return (judge === undefined ? first : await read()).map((row) => {
+    const { lastSentAt: sentAt, sentSources, hasUncounted, ...rest } = row;
+    const job = rest as Job & JobSends;
+    if (judge === undefined || sentAt === null || row.dryRun) return job;
+    const { project, state, canaryWaitMs: waitMs } = row;
+    const send = { project, sentAt, sources: sentSources ?? [], hasFailedAgain: false };
+    const replay = judge({ ...send, waitMs: hasUncounted ? Number.POSITIVE_INFINITY : waitMs });
+    const isCanaryWaiting =
+      state === "running" && !row.canaryPassed && row.open === 0 && row.handedOut >= row.canary;
+    const isEndWaiting =
+      state === "done" && row.failedAgain < row.sent && (hasUncounted || replay.watchedMs < waitMs);
+    const isWaiting = waitMs > 0 && (isCanaryWaiting || isEndWaiting);
+    return {
+      ...job,
+      replay,
+      ...(isWaiting && { waitsUntil: new Date(sentAt.getTime() + waitMs) }),
+    };
+  });
+}
