@@ -2,12 +2,6 @@ import { MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import {
-  ensureMessageKeys,
-  findStoredMessage,
-  type KeyedSource,
-  messageKeyOf,
-} from "../dead-letters/message-keys.ts";
-import {
   digest,
   markedOccurrence,
   workKeyOf,
@@ -16,6 +10,12 @@ import {
 import { packMessage } from "../dead-letters/stored-message.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
 import type { ImportedLetter } from "../ports/imported-letter-store.ts";
+import {
+  ensureMessageKeys,
+  findStoredMessage,
+  type KeyedSource,
+  messageKeyOf,
+} from "./message-keys.ts";
 
 /** A source, and what seals its messages. */
 export interface JoiningSource extends KeyedSource {

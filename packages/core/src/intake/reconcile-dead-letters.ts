@@ -1,9 +1,9 @@
 import type { KeptState } from "../brokers/dead-letter-queue.ts";
 import { waitUnlessAborted } from "../brokers/wait-unless-aborted.ts";
-import { findStoredMessage, type KeyedSource } from "../dead-letters/message-keys.ts";
 import { watchDestination } from "../kernel/destination-outage.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { ImportedLetter, LetterClosure } from "../ports/imported-letter-store.ts";
+import { findStoredMessage, type KeyedSource } from "./message-keys.ts";
 
 const PAGE = 200;
 /** Between scans: at least this, and so long that scanning takes at most 5% of the time. */

@@ -4,7 +4,7 @@ import {
   backfillMessageKeys,
   ensureMessageKeys,
   findStoredMessage,
-} from "../dead-letters/message-keys.ts";
+} from "../intake/message-keys.ts";
 import type { ImportedLetterStore } from "../ports/imported-letter-store.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, type StepCommit, settleOnly } from "../ports/step-commit.ts";

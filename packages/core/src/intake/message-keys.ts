@@ -1,10 +1,10 @@
 import type { DeadLetterQueue } from "../brokers/dead-letter-queue.ts";
+import { digest, workKeyParts } from "../dead-letters/replay-marker.ts";
+import { unpackMessage } from "../dead-letters/stored-message.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { ImportedLetterStore } from "../ports/imported-letter-store.ts";
 import type { LetterRecord } from "../ports/records.ts";
-import { digest, workKeyParts } from "./replay-marker.ts";
-import { unpackMessage } from "./stored-message.ts";
 
 const BACKFILL_BATCH = 200;
 
