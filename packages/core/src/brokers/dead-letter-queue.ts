@@ -32,7 +32,12 @@ export interface DeadLetterQueue {
     message: RawMessage,
     destination: string,
     marker: string,
-    options?: { /** An operator changed the body. */ readonly isEdited?: boolean },
+    options?: {
+      /** An operator changed the body. */
+      readonly isEdited?: boolean;
+      /** The message as it was imported, before any edit or removal of headers. */
+      readonly original?: RawMessage;
+    },
   ): Promise<Redelivery>;
   /**
    * Where a replay reaches every consumer: identifies the message that failed, with the same text for each consumer's failure of it.

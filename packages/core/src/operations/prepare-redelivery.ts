@@ -47,7 +47,10 @@ export async function prepareRedelivery(
   const edited = edit === undefined ? undefined : editedMessage(stored, edit, env.capture);
   const message = withoutHeaders(edited?.message ?? stored, (name) => dropsHeader(source, name));
   const marker = markerOf(letter, { body: message.body, destination: to });
-  const planned = await queue.planReplay(message, to, marker, { isEdited: edited?.isBodyEdited });
+  const planned = await queue.planReplay(message, to, marker, {
+    isEdited: edited?.isBodyEdited,
+    original: stored,
+  });
   if (edited !== undefined) requireEditSent(edited, stored, planned.message, queue.kind);
   const all = [...warnings, ...(edited?.isBodyEdited ? [BODY_REWRITTEN] : []), ...planned.warnings];
   return {

@@ -68,7 +68,6 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
       const { fields, properties } = await rabbit.next(dlq);
       context.expect(fields.routingKey).toBe(key);
       context.expect(properties.headers?.["x-death"]).toHaveLength(1);
-      context.expect(await rabbit.exists("exchange", fields.exchange)).toBe(false);
     }
     context.expect([await rabbit.depth(archive), await rabbit.depth(namesake)]).toEqual([1, 0]);
   });
@@ -85,15 +84,29 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     context.expect((await take(queue)).origin).toBe(work);
   });
 
-  it("deletes the exchange that a crash left, when the replay is attempted again", async (context) => {
-    const { rabbit, key, work, source } = await service(context);
-    const left = replayExchange(work, "marker");
-    await rabbit.channel.assertExchange(left, "fanout", { durable: false, autoDelete: true });
-    await rabbit.channel.bindQueue(work, left, "");
-    const death = { queue: work, reason: "rejected", exchange: "events", "routing-keys": [key] };
-    await (await source().planReplay(stored({ "x-death": [death] }), work, "marker")).send();
+  it("lets any consumer retry through the exchange that it sees, until its queue is deleted", async (context) => {
+    const { rabbit, key, work, source, fail, take } = await service(context);
+    const queue = source();
+    await fail();
+    await (await queue.planReplay((await take(queue)).message, work, "marker")).send();
+    const { fields } = await rabbit.next(work);
+    rabbit.channel.publish(fields.exchange, fields.routingKey, BODY);
     context.expect((await rabbit.next(work)).fields.routingKey).toBe(key);
-    context.expect(await rabbit.exists("exchange", left)).toBe(false);
+    await rabbit.channel.deleteQueue(work);
+    await eventually(
+      "no exchange",
+      async () => !(await rabbit.exists("exchange", fields.exchange)),
+    );
+  });
+
+  it("keeps the routing key if an operator removes the header that records it", async (context) => {
+    const { rabbit, key, work, source, fail, take } = await service(context);
+    const queue = source();
+    await fail();
+    const { message: original } = await take(queue);
+    const bare = { ...original, headers: {}, rawHeaders: [] };
+    await (await queue.planReplay(bare, work, "marker", { original })).send();
+    context.expect((await rabbit.next(work)).fields.routingKey).toBe(key);
   });
 
   it("fails a replay whose queue is deleted after the check, and leaves no exchange", async (context) => {
@@ -103,7 +116,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     const plan = await queue.planReplay((await take(queue)).message, work, "marker");
     await rabbit.channel.deleteQueue(work);
     await context.expect(plan.send()).rejects.toThrow(`queue '${work}' does not exist`);
-    context.expect(await rabbit.exists("exchange", replayExchange(work, "marker"))).toBe(false);
+    context.expect(await rabbit.exists("exchange", replayExchange(work))).toBe(false);
   });
 
   it("refuses a delay queue that release 0.2.0 stored as the origin", async (context) => {

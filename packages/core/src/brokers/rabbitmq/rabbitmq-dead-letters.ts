@@ -71,7 +71,8 @@ function draining(sender: RabbitSender): Mode {
       const { messageCount, consumerCount } = await sender.inspector.getQueue(sender.queue);
       return { messages: messageCount, consumers: consumerCount };
     },
-    planReplay: (message, to, marker) => planRabbitReplay(sender, message, to, marker),
+    planReplay: (message, to, marker, options) =>
+      planRabbitReplay(sender, message, to, marker, options?.original),
     planPutBack: (message, marker) => planRabbitPutBack(sender, message, marker),
   };
 }
@@ -86,10 +87,10 @@ function copying(sender: RabbitSender, copy: RabbitCopy): Mode {
       const own = await sender.inspector.findQueue(copy.queue);
       return { messages: own?.messageCount ?? 0, consumers: own?.consumerCount ?? 0 };
     },
-    async planReplay(message, to, marker) {
+    async planReplay(message, to, marker, options) {
       if (to === copy.queue)
         throw new BrokerRefusedError(NAME, `'${to}' is the queue that this source imports from`);
-      const plan = await planRabbitReplay(sender, message, to, marker);
+      const plan = await planRabbitReplay(sender, message, to, marker, options?.original);
       const stays = `the original stays in queue '${sender.queue}': if it is also replayed from there, it is handled twice`;
       return { ...plan, warnings: [...plan.warnings, stays] };
     },

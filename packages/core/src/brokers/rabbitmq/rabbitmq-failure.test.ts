@@ -28,7 +28,7 @@ const death = (queue: string, reason: string, exchange: string, key: string): ob
 it.each([
   ["", "ledger", "ledger"],
   ["orders", "", "exchange:orders"],
-  [replayExchange("a.b", "marker"), "order.placed", "a.b"],
+  [replayExchange("a.b"), "order.placed", "a.b"],
 ])(
   "reads Spring's cause, and the origin of exchange '%s' and key '%s'",
   (exchange, key, origin) => {

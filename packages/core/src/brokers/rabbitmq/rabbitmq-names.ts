@@ -7,9 +7,9 @@ const EXCHANGE_DESTINATION = /^exchange:(.+)$/s;
 /**
  * The name of a private exchange that leads to one queue. It ends with the queue's name, for frameworks that record only the exchange.
  *
- * @param use - equal for every attempt of one replay, so that the next attempt deletes what a crash left
+ * @param use - gives another name, for a permission check that must not touch the real exchange
  */
-export function replayExchange(queue: string, use: string): string {
+export function replayExchange(queue: string, use = "replay"): string {
   const digest = createHash("sha256").update(`${use}\n${queue}`).digest("hex");
   const prefix = `sagascope.replay.${digest.slice(0, 16)}`;
   return isAmqpName(`${prefix}.${queue}`) ? `${prefix}.${queue}` : prefix;

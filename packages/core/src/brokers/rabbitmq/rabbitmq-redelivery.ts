@@ -22,19 +22,24 @@ export interface RabbitSender extends RabbitClient {
   readonly queue: string;
 }
 
-/** Prepare sending a message to the consumer that failed, as that consumer first received it. */
+/**
+ * Prepare sending a message to the consumer that failed, as that consumer first received it.
+ *
+ * @param stored - as it was imported: it still records its routing if an operator removed those headers from `given`
+ */
 export async function planRabbitReplay(
   sender: RabbitSender,
-  stored: RawMessage,
+  given: RawMessage,
   destination: string,
   marker: string,
+  stored: RawMessage = given,
 ): Promise<Redelivery> {
-  const task = celeryTask(stored);
+  const task = celeryTask(given);
   if (task?.expiresAt !== undefined && task.expiresAt.getTime() <= Date.now())
     refuse(
       `Celery would discard the task, which expired at ${task.expiresAt.toISOString()}; to run it anyway, remove the header 'expires'`,
     );
-  const message = replayedMessage(stored, marker);
+  const message = replayedMessage(given, marker);
   const exchange = exchangeOfDestination(destination);
   if (exchange !== undefined) {
     const routingKey =
@@ -52,7 +57,6 @@ export async function planRabbitReplay(
   const route = await routeToQueue(sender, {
     queue: destination,
     routingKey: routingKey ?? destination,
-    use: marker,
     isRetryAddress: task !== undefined,
   });
   // MassTransit and NServiceBus do not use routing keys.
@@ -76,7 +80,7 @@ export async function planRabbitPutBack(
   // Release 0.2.0 did not store the key.
   const routingKey =
     shortString(stored.properties.routingKey) ?? deathsOf(stored)[0]?.routingKey ?? queue;
-  const route = await routeToQueue(sender, { queue, routingKey, use: marker });
+  const route = await routeToQueue(sender, { queue, routingKey });
   const sent = sending(sender, route, withMarker(stored, marker));
   return { destination: `queue '${queue}'`, consumers, ...sent };
 }

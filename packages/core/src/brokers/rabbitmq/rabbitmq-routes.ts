@@ -26,9 +26,7 @@ export interface Route {
 export interface QueueTarget {
   readonly queue: string;
   readonly routingKey: string;
-  /** Identifies the replay across its attempts. */
-  readonly use: string;
-  /** The consumer retries by publishing to the exchange and key of the delivery, so these must still lead to the queue afterwards. */
+  /** The consumer is known to retry by publishing to the exchange and key of the delivery, which `BCC` would not lead back to the queue. */
   readonly isRetryAddress?: boolean;
 }
 
@@ -104,34 +102,33 @@ function byName(client: RabbitClient, queue: string, warnings: readonly string[]
   };
 }
 
-/** The exchange exists for one message, unless it is a retry address; RabbitMQ then deletes it with the queue. */
-function byPrivateExchange(client: RabbitClient, target: QueueTarget): Route {
-  const { queue, routingKey, use, isRetryAddress: isKept = false } = target;
-  const exchange = replayExchange(queue, isKept ? "kept" : use);
-  const remove = (): Promise<unknown> =>
+/**
+ * The exchange stays until RabbitMQ deletes it with the queue. Many consumers retry by publishing to the exchange of the delivery, and
+ * would lose their channel if it were gone.
+ */
+function byPrivateExchange(client: RabbitClient, { queue, routingKey }: QueueTarget): Route {
+  const exchange = replayExchange(queue);
+  /** Auto-delete does not apply to an exchange that was never bound. */
+  const removeUnbound = (): Promise<unknown> =>
     client.consuming
-      .ask(`exchange '${exchange}'`, (channel) => channel.deleteExchange(exchange))
+      .ask(`exchange '${exchange}'`, (channel) =>
+        channel.deleteExchange(exchange, { ifUnused: true }),
+      )
       .catch(() => undefined); // the outcome of the publish is what the caller needs
   return {
-    warnings: isKept
-      ? [
-          `the exchange '${exchange}' stays bound to the queue, because the consumer retries through it`,
-        ]
-      : [],
+    warnings: [],
     ignoresCc: true,
     async send(message) {
       try {
         // On the connection that publishes, since another node of a cluster may see the binding later.
         await client.publishing.ask(`queue '${queue}'`, async (channel) => {
-          await channel.assertExchange(exchange, "fanout", { durable: isKept, autoDelete: true });
+          await channel.assertExchange(exchange, "fanout", { durable: true, autoDelete: true });
           await channel.bindQueue(queue, exchange, "");
         });
         if (!(await publish(client, exchange, routingKey, message))) throw gone(queue);
       } catch (error) {
-        if (isKept && error instanceof BrokerAddressMissingError) await remove();
+        if (error instanceof BrokerAddressMissingError) await removeUnbound();
         throw error;
-      } finally {
-        if (!isKept) await remove();
       }
     },
   };
