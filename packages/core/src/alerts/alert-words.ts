@@ -14,7 +14,7 @@ const WORDS: Readonly<Record<AlertSignal, (subject: string, value: number) => st
   "oldest-waiting": (subject, value) =>
     `${subject}: the oldest pending envelope has waited ${Math.round(value)} s`,
   "no-worker": (subject) => `${subject}: no worker is alive`,
-  "source-failing": (subject, value) => `${subject}: cannot be read, for ${Math.round(value)} s`,
+  "source-failing": (subject, value) => `${subject}: unreadable for ${Math.round(value)} s`,
   "compensation-ratio": (subject, value) =>
     `${subject}: ${Math.round(value * 100)} % of the last hour's instances were compensated`,
 };

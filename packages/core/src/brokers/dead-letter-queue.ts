@@ -13,6 +13,8 @@ export interface DeadLetterQueue {
   readonly importEffect: string;
   /** True if importing leaves the service's dead letters where they are. A source with `copy` accepts no other queue. */
   readonly leavesMessages?: boolean;
+  /** True if `inspect` also counts messages that are already imported, so that its count is not a backlog. */
+  readonly countsImported?: boolean;
   /** The destination that delivers to this queue itself, if there is one. Replays to it are refused. */
   readonly ownDestination?: string;
   /** Check that it exists, without reading or creating anything. */

@@ -7,7 +7,7 @@ const SOURCE = { kind: "source", name: "billing", broker: "b", queue: "q" } as c
 const worker = (report: Partial<InputReport> | null, isAlive = true): WorkerInputs => ({
   project: "ops",
   isAlive,
-  inputs: report && [{ ...SOURCE, state: "reading", isDraining: true, ...report }],
+  inputs: report && [{ ...SOURCE, state: "reading", ...report }],
   at: NOW,
   now: NOW,
 });
@@ -27,8 +27,8 @@ it.each<[string, WorkerInputs[], object]>([
     { state: "failing" },
   ],
   [
-    "a queue that keeps its messages",
-    [worker({ isDraining: false, depth: 9 })],
+    "a count that includes imported messages",
+    [worker({ countsImported: true, depth: 9 })],
     { depth: 9, backlog: null },
   ],
   [

@@ -1,8 +1,7 @@
 import type { InputReport } from "../ports/input-report.ts";
 
 /** A dead-letter source or an intake, across all workers. */
-export interface InputStatus
-  extends Pick<InputReport, "kind" | "name" | "isOptional" | "isDraining"> {
+export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOptional"> {
   readonly project: string;
   /** Null until a worker has reported it. */
   readonly broker: string | null;
@@ -109,13 +108,12 @@ function statusOf(
     broker: described?.broker ?? null,
     queue: described?.queue ?? null,
     isOptional: described?.isOptional,
-    isDraining: described?.isDraining,
     state,
     lastSuccessAt,
     lastError,
     failingMs: isBroken ? Math.max(...failingMs) : null,
     depth,
-    backlog: state !== "paused" && described?.isDraining ? depth : null,
+    backlog: state === "paused" || described?.countsImported ? null : depth,
     workers: { reading: inState("reading").length, failing: failing.length },
   };
 }

@@ -4,10 +4,10 @@ import { PROBE_TIMEOUT_MS, READ_TIMEOUT_MS, watchInput } from "./input-watch.ts"
 
 afterEach(() => vi.useRealTimers());
 
-function scene({ isDraining = true, isPaused = false } = {}) {
+function scene({ countsImported = false, isPaused = false } = {}) {
   const world = { nowMs: 0, answer: async (): Promise<{ messages?: number }> => ({ messages: 0 }) };
   const watch = watchInput({
-    input: { kind: "source", name: "billing", broker: "b", queue: "q", isDraining },
+    input: { kind: "source", name: "billing", broker: "b", queue: "q", countsImported },
     isPaused,
     inspect: () => world.answer(),
     scrub: (text) => text.replace("hunter2", "***"),
@@ -61,18 +61,19 @@ it("calls a silent reader stalled only if messages may be waiting", async () => 
   expect((await probeAfter(0, { messages: 3 })).state).toBe("failing");
 });
 
-it("has caught up only when a draining queue is empty", async () => {
+it("has caught up only when there is no backlog", async () => {
   const { watch, probeAfter } = scene();
   watch.worked(0);
   expect((await probeAfter(1_000, { messages: 500 })).caughtUpAgoMs).toBeUndefined();
+  expect((await probeAfter(1_000, {})).caughtUpAgoMs).toBeUndefined();
   const steady = scene();
   steady.watch.worked(5);
   await steady.probeAfter(0);
   steady.watch.worked(5);
   expect((await steady.probeAfter(1_000)).caughtUpAgoMs).toBe(1_000);
-  const keeping = scene({ isDraining: false });
+  const keeping = scene({ countsImported: true });
   keeping.watch.worked(0);
-  expect((await keeping.probeAfter(1_000, { messages: 500 })).caughtUpAgoMs).toBe(1_000);
+  expect((await keeping.probeAfter(1_000, { messages: 500 })).caughtUpAgoMs).toBe(1_500);
 });
 
 it("accepts an account that may never inspect, but not one that loses its access", async () => {

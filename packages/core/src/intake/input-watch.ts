@@ -27,7 +27,7 @@ export interface InputWatch extends ReadOutcomes {
 export interface InputWatchOptions {
   readonly input: Pick<
     InputReport,
-    "kind" | "name" | "broker" | "queue" | "isOptional" | "isDraining"
+    "kind" | "name" | "broker" | "queue" | "isOptional" | "countsImported"
   >;
   readonly isPaused?: boolean;
   /** A round trip to the broker. */
@@ -51,6 +51,7 @@ export function watchInput(options: InputWatchOptions): InputWatch {
   const startedMs = nowMs();
   let depth: number | undefined;
   let hasAnswered = false;
+  let hasCounted = false;
   let probing: Promise<void> | undefined;
 
   const fail = (part: "read" | "probe", error: unknown): void => {
@@ -67,10 +68,10 @@ export function watchInput(options: InputWatchOptions): InputWatch {
     if ((problems.read ?? problems.probe) === undefined) problems.sinceMs = undefined;
   };
 
-  /** A reader that scans the whole queue waits longer for a larger one. */
+  /** A reader without a cursor scans the whole queue, which takes up to a millisecond per message. */
+  const scanMs = (): number => (input.countsImported ? (depth ?? 0) : 0);
   const isReadOverdue = (): boolean =>
-    nowMs() - (times.returned ?? startedMs) >
-    READ_TIMEOUT_MS + (input.isDraining ? 0 : (depth ?? 0));
+    nowMs() - (times.returned ?? startedMs) > READ_TIMEOUT_MS + scanMs();
 
   const answered = (askedMs: number, emptyMs: number | undefined): void => {
     recover("probe");
@@ -84,7 +85,9 @@ export function watchInput(options: InputWatchOptions): InputWatch {
     times.read = Math.max(times.read ?? askedMs, askedMs);
     // Under a steady flow no read is empty. What was in flight when the queue was last empty is stored by now.
     const candidates = [times.caughtUp, times.zero];
-    if (!input.isDraining || !depth) candidates.push(emptyMs);
+    // An empty read is not enough: the rest may be assigned to another reader.
+    const mayHaveBacklog = !input.countsImported && hasCounted && depth !== 0;
+    if (emptyMs !== undefined && !mayHaveBacklog) candidates.push(emptyMs - scanMs());
     const known = candidates.filter((atMs) => atMs !== undefined);
     if (known.length > 0) times.caughtUp = Math.max(...known);
     times.zero = depth === 0 ? askedMs : undefined;
@@ -95,6 +98,7 @@ export function watchInput(options: InputWatchOptions): InputWatch {
     try {
       ({ messages: depth } = await withinTime({ timeoutMs: PROBE_TIMEOUT_MS }, options.inspect));
       hasAnswered = true;
+      hasCounted ||= depth !== undefined;
     } catch (error) {
       depth = undefined;
       // An account may be allowed to read a queue but not to inspect it. Then only its reads count.

@@ -75,7 +75,6 @@ export function createIntake(options: IntakeOptions): Intake {
       name: intakeName(intake),
       broker: broker.name,
       queue: from,
-      isDraining: true,
     },
     scrub: (text) => options.capture.scrub(text),
     async inspect() {

@@ -9,8 +9,8 @@ export interface InputReport {
   /** `unknown` until the first attempt has ended. */
   readonly state: "reading" | "paused" | "failing" | "missing" | "unknown";
   readonly isOptional?: boolean;
-  /** Whether importing removes messages from the queue. */
-  readonly isDraining?: boolean;
+  /** Whether `depth` includes messages that are already imported. */
+  readonly countsImported?: boolean;
   /** Since the broker last delivered messages, or answered while the reader was working. */
   readonly readAgoMs?: number;
   /** Since there was last nothing left to import. */

@@ -91,7 +91,7 @@ function watchSource({ source, queue }: OpenSource, capture: LetterCapture): Inp
       broker: queue.kind,
       queue: queue.name,
       isOptional: source.optional === true,
-      isDraining: queue.leavesMessages !== true,
+      countsImported: queue.countsImported,
     },
     isPaused: source.paused,
     inspect: () => queue.inspect(),

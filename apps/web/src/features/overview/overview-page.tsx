@@ -26,7 +26,8 @@ export function OverviewPage() {
   const query = useLiveQuery(
     trpc.overview.get.queryOptions({ range: chosen }, { placeholderData: (old) => old }),
     { anyInstance: true, deadLetters: true, workers: true },
-    { intervalMs: REFRESH_MS },
+    // No notification announces a change in a source's status.
+    { intervalMs: REFRESH_MS, pollWhile: ({ inputs }) => inputs.length > 0 },
   );
   return (
     <>

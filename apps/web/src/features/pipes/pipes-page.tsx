@@ -44,7 +44,8 @@ export function PipesPage() {
   const query = useLiveQuery(
     trpc.pipes.get.queryOptions({ range }, { placeholderData: (old) => old }),
     { anyInstance: true, anyCorrelation: true, deadLetters: true, workers: true, audit: true },
-    { intervalMs: REFRESH_MS },
+    // No notification announces a change in a source's status.
+    { intervalMs: REFRESH_MS, pollWhile: ({ inputs }) => inputs.length > 0 },
   );
   return (
     <>

@@ -194,7 +194,7 @@ function inputGauges(inputs: MetricFacts["inputs"], ageOf: (at: Date) => number)
     },
     {
       name: "sagascope_input_backlog",
-      help: "Messages waiting in a queue that is being drained",
+      help: "Messages that should have been read and have not been",
       labels,
       values: values(({ backlog }) => backlog),
     },

@@ -5,7 +5,7 @@ export async function seedInputs(
   pool: pg.Pool,
   inputs: readonly { readonly name: string; readonly [field: string]: unknown }[],
 ): Promise<void> {
-  const reports = inputs.map((input) => ({ kind: "source", isDraining: true, ...input }));
+  const reports = inputs.map((input) => ({ kind: "source", ...input }));
   await pool.query("INSERT INTO sagascope.letter_source SELECT 'ops', unnest($1::text[])", [
     reports.filter(({ kind }) => kind === "source").map(({ name }) => name),
   ]);

@@ -42,6 +42,7 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
       kind: NAME,
       name: queue,
       leavesMessages: true,
+      countsImported: true,
       importEffect: "leaves jobs in the failed set",
       inspect,
       checkPermissions: () => checkBullMqPermissions(keys),
