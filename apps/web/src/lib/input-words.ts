@@ -1,13 +1,18 @@
-import type { InputStatus } from "@sagascope/core/internal";
 import { formatPlural } from "./format-number.ts";
 
+interface Input {
+  readonly kind: "source" | "intake";
+  readonly state: string;
+  readonly failingMs: number | null;
+}
+
 /** Whether a source or an intake should be read and is not. */
-export function isUnread({ state, failingMs }: InputStatus): boolean {
+export function isUnread({ state, failingMs }: Input): boolean {
   return failingMs !== null || state === "no-worker";
 }
 
 /** `2 sources and 1 intake` */
-export function countInputs(inputs: readonly InputStatus[]): string {
+export function countInputs(inputs: readonly Input[]): string {
   return (["source", "intake"] as const)
     .map((kind) => [kind, inputs.filter((input) => input.kind === kind).length] as const)
     .filter(([, count]) => count > 0)

@@ -1,4 +1,4 @@
-import type { InputStatus } from "../intake/input-status.ts";
+import type { InputStatus } from "./input-status.ts";
 
 /** How long a failure is given to come back, unless a job sets another time. */
 export const DEFAULT_RETURN_WAIT_MS = 30_000;

@@ -1,7 +1,7 @@
 import { isAddressMissing } from "../brokers/errors.ts";
+import type { InputReport } from "../dead-letters/input-report.ts";
 import { storable } from "../dead-letters/message-view.ts";
 import { withinTime } from "../kernel/within-time.ts";
-import type { InputReport } from "../ports/input-report.ts";
 
 /** A broker that takes longer to answer a probe is unreachable. */
 export const PROBE_TIMEOUT_MS = 10_000;

@@ -1,9 +1,9 @@
+import type { InputReport } from "../dead-letters/input-report.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
-import type { InputReport } from "./input-report.ts";
 import type {
   ChartRecord,
   CommandRecord,

@@ -1,5 +1,6 @@
 import querystring from "node:querystring";
 import type { LetterCapture } from "../dead-letters/capture.ts";
+import type { InputReport } from "../dead-letters/input-report.ts";
 import { importDeadLetters } from "../intake/import-dead-letters.ts";
 import { type InputWatch, watchInput } from "../intake/input-watch.ts";
 import { createIntake } from "../intake/intake.ts";
@@ -11,7 +12,6 @@ import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { OpenSource } from "../operations/operation-dependencies.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
-import type { InputReport } from "../ports/input-report.ts";
 import type { Project } from "../projects/define-project.ts";
 import { reportInputs } from "./input-reporter.ts";
 import type { ProjectSources } from "./project-sources.ts";

@@ -1,3 +1,4 @@
+import type { InputReport } from "../dead-letters/input-report.ts";
 import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { createDispatcher } from "../dispatcher/dispatcher.ts";
 import { DEFAULT_LIMITS, type DispatcherLimits } from "../dispatcher/dispatcher-limits.ts";
@@ -13,7 +14,6 @@ import { groupLoads } from "../operations/group-loads.ts";
 import { advanceJobs, hasMoved } from "../operations/jobs/advance-jobs.ts";
 import { runCommand } from "../operations/run-command.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
-import type { InputReport } from "../ports/input-report.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
 import { serviceLimitsOf } from "../projects/service-limits.ts";

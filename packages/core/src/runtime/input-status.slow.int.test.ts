@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
 import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
 import { rabbitMqDeadLetters } from "../brokers/rabbitmq/rabbitmq-dead-letters.ts";
-import type { InputStatus } from "../intake/input-status.ts";
+import type { InputStatus } from "../dead-letters/input-status.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { createSignalReader } from "../stores/postgres/alerts/read-signals.ts";

@@ -4,7 +4,7 @@ import {
   type InputStatus,
   inputStatusesOf,
   type WorkerInputs,
-} from "../../../intake/input-status.ts";
+} from "../../../dead-letters/input-status.ts";
 import type { Sql } from "../sql.ts";
 
 /** Stopped workers per project whose reports still supply the last success and error. */

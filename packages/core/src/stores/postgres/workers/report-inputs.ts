@@ -1,4 +1,4 @@
-import type { InputReport } from "../../../ports/input-report.ts";
+import type { InputReport } from "../../../dead-letters/input-report.ts";
 import type { Sql } from "../sql.ts";
 
 /** A source that another worker is updating is skipped, so that no report waits or deadlocks; the next report repeats it. */

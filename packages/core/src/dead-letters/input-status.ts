@@ -1,4 +1,4 @@
-import type { InputReport } from "../ports/input-report.ts";
+import type { InputReport } from "./input-report.ts";
 
 /** A dead-letter source or an intake, across all workers. */
 export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOptional"> {

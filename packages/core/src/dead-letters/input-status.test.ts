@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { InputReport } from "../ports/input-report.ts";
+import type { InputReport } from "./input-report.ts";
 import { inputStatusesOf, type WorkerInputs } from "./input-status.ts";
 
 const NOW = new Date(1_000_000);
