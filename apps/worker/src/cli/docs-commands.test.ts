@@ -39,7 +39,7 @@ describe("commands that the documentation tells readers to run", () => {
     const commands = commandsIn(read("docs/how-to/troubleshooting.md"));
     expect(new Set(commands)).toEqual(
       new Set([
-        ...["outbox stats", "migrate", "instances migrate", "feeds list", "dlq groups"],
+        ...["dev", "outbox stats", "migrate", "instances migrate", "feeds list", "dlq groups"],
         "outbox dead-letters",
       ]),
     );
