@@ -95,11 +95,44 @@ it("reads Spring Kafka's first origin, last error and binary numbers", () => {
     ["kafka_exception-fqcn", "ListenerExecutionFailedException"],
     ["kafka_exception-cause-fqcn", "java.io.IOException"],
     ["kafka_exception-message", "last"],
-    ["retry_topic-attempts", Buffer.from([0, 0, 0, 3])],
+    ["retry_topic-attempts", Buffer.from([0, 0, 0, 4])],
   ];
   expect(kafkaFailure(message(headers), "orders-dlt")).toMatchObject({
     ...{ origin: "orders", partition: 258, attempts: 3 },
     error: { name: "java.io.IOException", message: "last" },
+  });
+});
+
+it("reads the error of a key that Spring Kafka could not deserialize, and the time of failure", () => {
+  const failed = message([
+    ["kafka_dlt-original-topic", "orders"],
+    ["kafka_dlt-key-exception-fqcn", "DeserializationException"],
+    ["kafka_dlt-key-exception-message", "failed to deserialize"],
+  ]);
+  expect(kafkaFailure({ ...failed, properties: { timestamp: 5_000 } }, "dlt")).toMatchObject({
+    error: { name: "DeserializationException", message: "failed to deserialize" },
+    failedAt: new Date(5_000),
+  });
+});
+
+it("reads the root cause that Spring Cloud Stream's Kafka binder wrapped", () => {
+  const wrapper = "org.springframework.kafka.listener.ListenerExecutionFailedException";
+  const headers: RawHeaders = [
+    ["x-original-topic", Buffer.from("orders")],
+    ["x-original-partition", Buffer.from([0, 0, 0, 2])],
+    ["x-exception-fqcn", wrapper],
+    ["x-exception-message", "Listener failed"],
+  ];
+  const stack = `${wrapper}: Listener failed\r\nCaused by: a.Handling: in handler@1f\r\n\tat a.B\r\nCaused by: shop.OutOfStock: no stock\r\n\t... 9 more`;
+  const withStack = message([...headers, ["x-exception-stacktrace", stack]]);
+  expect(kafkaFailure(withStack, "error.orders.shop")).toMatchObject({
+    origin: "orders",
+    partition: 2,
+    error: { name: "shop.OutOfStock", message: "no stock", stack },
+  });
+  expect(kafkaFailure(message(headers), "error.orders.shop").error).toEqual({
+    name: wrapper,
+    message: "Listener failed",
   });
 });
 

@@ -9,6 +9,7 @@ import { kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { kafkaExisting } from "./kafka-existing.ts";
 import type { KafkaOptions, KafkaSettingsInUse } from "./kafka-options.ts";
+import { ignoredProperties } from "./kafka-settings.ts";
 
 const GROUP = "sagascope";
 const PARTITIONS = 16;
@@ -44,6 +45,7 @@ export function kafkaSettingsOf(options: KafkaOptions): KafkaSettingsInUse {
   checkWhole("handoverMs", settings.handoverMs, 0, 240_000);
   checkWhole("aheadMax", settings.aheadMax, 1, 1_000_000);
   checkWhole("timeoutMs", settings.timeoutMs, 100, 600_000);
+  for (const warning of ignoredProperties(options.connection)) process.emitWarning(warning);
   return settings;
 }
 

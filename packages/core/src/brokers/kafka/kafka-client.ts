@@ -50,6 +50,11 @@ interface KafkaHandle {
   on(event: "event.error", hear: (error: KafkaError) => void): unknown;
 }
 
+/** A client's log events. They are not part of the public {@link KafkaPackage}, which a user's stand-in may implement. */
+export interface KafkaLog {
+  on(event: "event.log", hear: (entry: { readonly message: string }) => void): unknown;
+}
+
 export interface KafkaMetadata {
   readonly topics: readonly { readonly name: string; readonly partitions: readonly unknown[] }[];
 }
@@ -108,6 +113,40 @@ export interface KafkaAdmin {
     done: Done,
   ): void;
   disconnect(): void;
+}
+
+/** The admin client's queries. They are not part of the public {@link KafkaPackage}, which a user's stand-in may implement. */
+export interface KafkaQueries {
+  listOffsets(
+    partitions: readonly (KafkaPartition & { readonly offset: { readonly timestamp: number } })[],
+    options: { readonly timeout: number; readonly isolationLevel: number },
+    answer: Answer<KafkaOffsets>,
+  ): void;
+  listConsumerGroupOffsets(
+    groups: readonly { readonly groupId: string; readonly partitions: readonly KafkaPartition[] }[],
+    options: { readonly timeout: number },
+    answer: Answer<readonly KafkaGroupOffsets[]>,
+  ): void;
+  describeTopics(
+    topics: readonly string[],
+    options: { readonly timeout: number; readonly includeAuthorizedOperations: boolean },
+    answer: Answer<readonly KafkaDescription[]>,
+  ): void;
+}
+
+/** One topic, group or partition of an admin response. */
+export interface KafkaResult {
+  readonly error?: Pick<KafkaError, "code" | "message">;
+}
+
+export type KafkaOffsets = readonly (KafkaResult & KafkaPartition & { readonly offset?: number })[];
+
+export interface KafkaGroupOffsets extends KafkaResult {
+  readonly partitions: KafkaOffsets;
+}
+
+export interface KafkaDescription extends KafkaResult {
+  readonly authorizedOperations?: readonly number[];
 }
 
 /** A name of its own: whoever bundles or checks these sources need not have the package. */

@@ -1,13 +1,25 @@
+import { SagascopeError } from "../../kernel/errors.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { BrokerSource, Inflow } from "../broker-driver.ts";
-import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
+import {
+  BrokerAddressMissingError,
+  BrokerDeniedError,
+  BrokerUnavailableError,
+  isOutage,
+} from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { loadKafka } from "./kafka-client.ts";
 import { openConsumer } from "./kafka-consumer.ts";
 import { blame, CODES, NAME } from "./kafka-errors.ts";
+import { type KafkaInspector, openInspector } from "./kafka-inspector.ts";
 import type { KafkaSettingsInUse } from "./kafka-options.ts";
 import { type KafkaRecord, openProducer, type ProducerSession } from "./kafka-producer.ts";
-import { clientSettings, consumerSettings, producerSettings } from "./kafka-settings.ts";
+import {
+  clientSettings,
+  consumerSettings,
+  producerSettings,
+  startsAtEnd,
+} from "./kafka-settings.ts";
 import { createKafkaSource, type KafkaSourceParts } from "./kafka-source.ts";
 
 /** The library keeps the time of a publish itself; ours is there in case it does not. */
@@ -16,14 +28,17 @@ const GRACE_MS = 1_000;
 /** A producer that connects on first use, and consumers with the same settings. It throws the broker errors. */
 export interface KafkaConnection {
   use<Result>(act: (producer: ProducerSession) => Promise<Result>): Promise<Result>;
+  inspect<Result>(act: (inspector: KafkaInspector) => Promise<Result>): Promise<Result>;
   produce(topic: string, record: KafkaRecord): Promise<void>;
+  /** The producer's own limit on a record's size. */
+  readonly recordMaxBytes: number;
   /** A topic's number of partitions. Never creates it. @throws {BrokerAddressMissingError} */
   partitionsOf(topic: string): Promise<number>;
   consume(
     inflow: Inflow,
     from: { readonly topic: string; readonly group: string } & Pick<
       KafkaSourceParts,
-      "ensure" | "onMissing"
+      "ensure" | "onMissing" | "commitsEnds"
     >,
   ): BrokerSource;
   close(): Promise<void>;
@@ -34,11 +49,12 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
   const { timeoutMs, handoverMs, aheadMax, leaseMs, connection = {} } = options;
   const client = { url: options.url, timeoutMs, connection };
   const load = async () => options.client ?? (await loadKafka());
+  const settings = producerSettings(client, options.maxBytes);
   const producers = createReconnecting<ProducerSession>({
     broker: NAME,
     open: async () =>
       openProducer(await load(), {
-        settings: producerSettings(client, options.maxBytes),
+        settings,
         adminSettings: clientSettings(client),
         timeoutMs,
       }),
@@ -47,11 +63,25 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     isDenied: (error) => blame(error) instanceof BrokerDeniedError,
   });
   const use: KafkaConnection["use"] = (act) =>
-    producers.use(act).catch((error: unknown) => {
-      throw blame(error);
-    });
+    producers
+      .use((producer) => producer.explain(() => act(producer)))
+      .catch((error: unknown) => {
+        throw blame(error);
+      });
+  const inspectors = createReconnecting<KafkaInspector>({
+    broker: NAME,
+    open: async () => openInspector(await load(), clientSettings(client), timeoutMs),
+    close: (inspector) => inspector.close(),
+    isAnswer: (error) => !(blame(error) instanceof BrokerUnavailableError),
+    isDenied: () => false, // it does not connect before the first request
+  });
   return {
     use,
+    inspect: (act) =>
+      inspectors.use(act).catch((error: unknown) => {
+        throw blame(error);
+      }),
+    recordMaxBytes: Number(settings["message.max.bytes"]),
     produce: (topic, record) =>
       use((producer) =>
         withinTime({ timeoutMs: timeoutMs + GRACE_MS }, () => producer.produce(topic, record)),
@@ -61,21 +91,27 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
       if (partitions === 0) throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
       return partitions;
     },
-    consume: (inflow, { topic, group, ensure, onMissing }) =>
+    consume: (inflow, { topic, group, ensure, onMissing, commitsEnds = startsAtEnd(connection) }) =>
       createKafkaSource(inflow, {
-        ...{ timeoutMs, handoverMs, aheadMax, ensure, onMissing },
+        timeoutMs,
+        handoverMs,
+        aheadMax,
+        ensure,
+        onMissing,
+        commitsEnds,
         async open(events) {
           const protocol = options.groupProtocol ?? "classic";
-          const settings = consumerSettings(client, { group, leaseMs, protocol });
-          return openConsumer(await load(), { topic, settings, timeoutMs }, events);
+          const member = consumerSettings(client, { group, leaseMs, protocol });
+          return openConsumer(await load(), { topic, settings: member, timeoutMs }, events);
         },
       }),
-    close: producers.close,
+    close: async () => void (await Promise.all([producers.close(), inspectors.close()])),
   };
 }
 
 /** Whether a producer that says this can be used on: it reconnects by itself, and gives up for good only after a fatal error. */
 function isSound(error: unknown): boolean {
+  if (error instanceof SagascopeError) return !isOutage(error); // a failed login, which it retries
   const { code } = (error ?? {}) as { readonly code?: unknown };
   return typeof code === "number" && code !== CODES.fatal && !(error instanceof DOMException);
 }

@@ -2,6 +2,7 @@ import { withinTime } from "../../kernel/within-time.ts";
 import type {
   KafkaConsumer,
   KafkaError,
+  KafkaLog,
   KafkaMessage,
   KafkaMetadata,
   KafkaOffset,
@@ -10,8 +11,8 @@ import type {
   KafkaSettings,
 } from "./kafka-client.ts";
 import { CODES } from "./kafka-errors.ts";
+import { watchLogin } from "./kafka-login.ts";
 import { ask, call } from "./kafka-producer.ts";
-import { CONSUMER_TOPIC } from "./kafka-settings.ts";
 
 /** How long a closing consumer waits for a revocation to follow an assignment that it refused. */
 const REVOCATION_WAIT_MS = 1_000;
@@ -97,18 +98,19 @@ export async function openConsumer(
   };
   // `commitCb` would be simpler, but says that offsets are committed once they are on their way.
   let hearCommit: (error: KafkaError | undefined, of: readonly KafkaOffset[]) => void = () => {};
-  const consumer: KafkaConsumer = new KafkaConsumer(
-    {
-      ...settings,
-      rebalance_cb: rebalance,
-      offset_commit_cb: (error: KafkaError | undefined, of: readonly KafkaOffset[]) =>
-        hearCommit(error, of),
-    },
-    CONSUMER_TOPIC,
-  );
+  const login = watchLogin(settings, timeoutMs);
+  const consumer: KafkaConsumer & KafkaLog = new KafkaConsumer({
+    ...login.settings,
+    rebalance_cb: rebalance,
+    offset_commit_cb: (error: KafkaError | undefined, of: readonly KafkaOffset[]) =>
+      hearCommit(error, of),
+  }) as KafkaConsumer & KafkaLog;
+  consumer.on("event.log", login.hear);
   consumer.on("event.error", events.onTrouble);
   consumer.on("partition.eof", ({ partition, offset }) => events.onEnd(partition, offset));
-  await call((done) => consumer.connect({ timeout: timeoutMs, allTopics: false }, done));
+  await login.explain(() =>
+    call((done) => consumer.connect({ timeout: timeoutMs, allTopics: false }, done)),
+  );
   consumer.setDefaultConsumeTimeout(0); // waiting would take a thread of Node's few for each consumer
   consumer.subscribe([topic]);
 
@@ -132,8 +134,8 @@ export async function openConsumer(
     pause: (partitions) => void consumer.pause(partitions.map(toPartition)),
     resume: (partitions) => void consumer.resume(partitions.map(toPartition)),
     async probe() {
-      await ask<KafkaMetadata>((answer) =>
-        consumer.getMetadata({ topic, timeout: timeoutMs }, answer),
+      await login.explain(() =>
+        ask<KafkaMetadata>((answer) => consumer.getMetadata({ topic, timeout: timeoutMs }, answer)),
       );
     },
     async endOf(partition) {

@@ -1,16 +1,19 @@
 import type { Arrival, Inflow } from "../broker-driver.ts";
 import type { DeadLetterAdapter, DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
-import { textHeaders, withMarker } from "../raw-headers.ts";
+import { textHeaders } from "../raw-headers.ts";
 import { rawMessageOf } from "../read-arrival.ts";
 import { waitUnlessAborted } from "../wait-unless-aborted.ts";
 import { kafkaSettingsOf } from "./kafka-broker.ts";
 import { type KafkaConnection, kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
-import { KAFKA_FAILURE_HEADERS, kafkaFailure } from "./kafka-failure.ts";
+import { kafkaFailure } from "./kafka-failure.ts";
 import { identifyKafkaRecord } from "./kafka-identity.ts";
 import type { KafkaOptions } from "./kafka-options.ts";
+import { checkKafkaPermissions } from "./kafka-permissions.ts";
+import { planKafkaReplay } from "./kafka-replay.ts";
+import { startsAtEnd } from "./kafka-settings.ts";
 
-/** A dead-letter topic of Spring Kafka, Kafka Connect or any other producer. */
+/** A dead-letter topic of Spring Kafka, Spring Cloud Stream, Kafka Connect or any other producer. */
 export interface KafkaDeadLetterOptions
   extends Pick<
     KafkaOptions,
@@ -21,6 +24,8 @@ export interface KafkaDeadLetterOptions
 
 const BATCH_MAX = 50;
 const POLL_MS = 50;
+/** The default limit of a replay: as much as the producer's queue holds, so that the topic's own limit decides. */
+const REPLAY_MAX_BYTES = 60 * 2 ** 20;
 
 /**
  * Imports through a consumer group of its own. A replay produces to the original topic and partition.
@@ -29,7 +34,7 @@ const POLL_MS = 50;
  */
 export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAdapter {
   const { topic } = options;
-  const settings = kafkaSettingsOf(options);
+  const settings = kafkaSettingsOf({ ...options, maxBytes: options.maxBytes ?? REPLAY_MAX_BYTES });
   return (group) => {
     const kafka = kafkaConnection(settings);
     return {
@@ -38,42 +43,22 @@ export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAda
       ownDestination: topic,
       leavesMessages: true,
       importEffect: "reads through its own consumer group and leaves records in the topic",
-      inspect: () => kafka.partitionsOf(topic).then(() => ({})),
+      async inspect() {
+        const partitions = await kafka.partitionsOf(topic);
+        const of = { group, topic, partitions, startsAtEnd: startsAtEnd(options.connection) };
+        // The lag is unknown while a partition has no leader, but the other partitions are still imported.
+        const lag = kafka.inspect((inspector) => inspector.lag(of));
+        return { messages: await lag.catch(() => undefined) };
+      },
+      checkPermissions: (destinations) =>
+        checkKafkaPermissions(kafka, { topic, group }, destinations),
       open: () => openReader(kafka, topic, group),
       identify: identifyKafkaRecord,
-      async planReplay(stored, to, marker) {
-        const partitions = await kafka.partitionsOf(to);
-        const failure = kafkaFailure(stored, topic);
-        const isSamePlace = failure.origin === to && (failure.partition ?? Infinity) < partitions;
-        const partition = isSamePlace ? failure.partition : undefined;
-        const { key, isTombstone } = stored.properties;
-        const message = {
-          ...withMarker(stored, marker, KAFKA_FAILURE_HEADERS),
-          properties: { key, partition, isTombstone },
-        };
-        return {
-          destination: `topic '${to}'`,
-          warnings: ["Kafka cannot address one consumer: every group on the topic gets it again"],
-          message,
-          send: () =>
-            kafka.produce(to, {
-              partition,
-              key: bytesOf(key) ?? null,
-              value: isTombstone === true ? null : Buffer.from(message.body),
-              headers: message.rawHeaders.map(([name, value]) => ({
-                [name]: bytesOf(value) ?? "",
-              })),
-            }),
-        };
-      },
+      planReplay: (stored, to, marker) =>
+        planKafkaReplay(kafka, { stored, from: topic, to, marker }),
       close: kafka.close,
     };
   };
-}
-
-function bytesOf(value: unknown): Buffer | undefined {
-  if (typeof value === "string") return Buffer.from(value);
-  return value instanceof Uint8Array ? Buffer.from(value) : undefined;
 }
 
 async function openReader(
@@ -109,7 +94,13 @@ async function openReader(
     recall: remove,
     lost: remove,
   };
-  const source = kafka.consume(inflow, { topic, group, ensure: async () => {}, onMissing() {} });
+  const source = kafka.consume(inflow, {
+    topic,
+    group,
+    commitsEnds: true,
+    ensure: async () => {},
+    onMissing() {},
+  });
   return {
     async read(signal) {
       if (signal.aborted) return [];

@@ -16,6 +16,7 @@ export const CODES = {
   fatal: -150,
   unsupported: -165,
   unknownTopic: 3,
+  tooLarge: 10,
   topicForbidden: 29,
   clusterForbidden: 31,
   topicExists: 36,
@@ -32,7 +33,7 @@ const LOCAL_REFUSALS: ReadonlySet<number> = new Set([
 ]);
 /** The only codes that a message itself causes. */
 const MESSAGE_FAULTS: ReadonlySet<number> = new Set([
-  10, // message too large
+  CODES.tooLarge,
   18, // batch larger than a log segment
   87, // invalid record
 ]);

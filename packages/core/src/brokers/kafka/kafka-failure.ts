@@ -1,43 +1,83 @@
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { type Failure, unrecordedError } from "../dead-letter-queue.ts";
-import { countOf, textOf } from "../raw-headers.ts";
+import { countOf, textOf, timeOf } from "../raw-headers.ts";
 
-/** What Spring Kafka, its retry topics and Kafka Connect add to a failed record. */
+/** What Spring Kafka, its retry topics, Spring Cloud Stream and Kafka Connect add to a failed record. */
 export const KAFKA_FAILURE_HEADERS =
-  /^(kafka_(dlt-|original-|exception-)|retry_topic-|__connect\.errors\.)/;
+  /^(kafka_(dlt-|original-|exception-|key-exception-)|retry_topic-|__connect\.errors\.|x-original-(topic|partition|offset|timestamp|timestamp-type)$|x-exception-(fqcn|message|stacktrace)$)/;
 
 /** A {@link Failure}, with the partition where it happened. */
 export interface KafkaFailure extends Failure {
   readonly partition?: number;
 }
 
-/** Why and where a record failed, by the headers of Spring Kafka or Kafka Connect. */
-export function kafkaFailure({ rawHeaders, headers }: RawMessage, topic: string): KafkaFailure {
-  // Spring appends a set of headers at each hop: the first names the origin, the last the latest error.
+type Headers = RawMessage["headers"];
+type RecordedError = Partial<Failure["error"]>;
+
+/** Why and where a record failed, by the headers of Spring Kafka, Spring Cloud Stream or Kafka Connect. */
+export function kafkaFailure(message: RawMessage, topic: string): KafkaFailure {
+  const { rawHeaders, headers, properties } = message;
   const first = (name: string) => rawHeaders.find(([key]) => key === name)?.[1];
+  const last = (name: string) => rawHeaders.findLast(([key]) => key === name)?.[1];
+  // Spring Kafka appends a set of headers at each retry topic: the first names the origin, the last the latest error.
   const origin = (name: string) =>
-    first(`kafka_original-${name}`) ?? first(`kafka_dlt-original-${name}`);
-  const spring = (name: string) =>
-    headers[`kafka_dlt-exception-${name}`] ?? headers[`kafka_exception-${name}`];
-  const connect = (name: string) => headers[`__connect.errors.${name}`];
-  const name = spring("cause-fqcn") ?? spring("fqcn") ?? connect("exception.class.name");
-  const message = spring("message") ?? connect("exception.message");
+    first(`kafka_original-${name}`) ??
+    first(`kafka_dlt-original-${name}`) ??
+    last(`x-original-${name}`) ??
+    last(`__connect.errors.${name}`);
+  const error = [
+    springError(headers, "exception"),
+    springError(headers, "key-exception"),
+    cloudStreamError(headers),
+    connectError(headers),
+  ].find((found) => (found.name ?? found.message) !== undefined);
+  // The header holds the number of the next attempt, also on the way to the dead-letter topic.
+  const nextAttempt = int32Of(last("retry_topic-attempts"));
+  // Kafka Connect copies the original record's timestamp, and an unknown producer may too.
+  const isFromSpring = textOf(origin("topic")) !== headers["__connect.errors.topic"];
+  const { timestamp } = properties;
   return {
-    origin: textOf(origin("topic")) ?? connect("topic"),
-    partition: int32Of(origin("partition")) ?? countOf(connect("partition")),
+    origin: textOf(origin("topic")),
+    partition: countOf(origin("partition")) ?? int32Of(origin("partition")),
     error:
-      (name ?? message) === undefined
+      error === undefined
         ? unrecordedError(topic)
         : {
-            name: name ?? "Error",
-            message: message ?? "no message recorded",
-            stack: spring("stacktrace") ?? connect("exception.stacktrace"),
+            name: error.name ?? "Error",
+            message: error.message ?? "no message recorded",
+            stack: error.stack,
           },
-    attempts: int32Of(rawHeaders.findLast(([key]) => key === "retry_topic-attempts")?.[1]),
+    attempts: nextAttempt === undefined ? undefined : Math.max(1, nextAttempt - 1),
+    failedAt: isFromSpring && typeof timestamp === "number" ? timeOf(timestamp) : undefined,
     type: headers.ce_type ?? headers.__TypeId__,
     messageId: headers.ce_id,
     correlationId: headers.ce_correlationid ?? headers.correlation_id,
   };
+}
+
+/** A key that cannot be deserialized gets only the `key-exception` headers. */
+function springError(headers: Headers, kind: "exception" | "key-exception"): RecordedError {
+  const header = (name: string) =>
+    headers[`kafka_dlt-${kind}-${name}`] ?? headers[`kafka_${kind}-${name}`];
+  return {
+    name: header("cause-fqcn") ?? header("fqcn"),
+    message: header("message"),
+    stack: header("stacktrace"),
+  };
+}
+
+/** The binder records its own wrapper exception, which is the same for every failure, so the root cause is read from the stack trace. */
+function cloudStreamError(headers: Headers): RecordedError {
+  const stack = headers["x-exception-stacktrace"];
+  const cause = [...(stack ?? "").matchAll(/^Caused by: ([\w.$]+)(?:: (.+))?/gm)].at(-1);
+  return cause === undefined
+    ? { name: headers["x-exception-fqcn"], message: headers["x-exception-message"], stack }
+    : { name: cause[1], message: cause[2], stack };
+}
+
+function connectError(headers: Headers): RecordedError {
+  const header = (name: string) => headers[`__connect.errors.exception.${name}`];
+  return { name: header("class.name"), message: header("message"), stack: header("stacktrace") };
 }
 
 /** Spring writes numbers as big-endian bytes. */

@@ -12,6 +12,8 @@ interface Owned {
   /** What was brought and is neither settled nor given back, with its offset. */
   readonly out: Map<Arrival, number>;
   isLeaving: boolean;
+  /** The end that was last committed without a message. */
+  committedEnd?: number;
 }
 
 /** The partitions that a consumer has: what of them is out, and what of that may be committed. */
@@ -22,6 +24,8 @@ export interface KafkaPartitions {
   receive(messages: readonly KafkaMessage[]): readonly Arrival[];
   /** There is nothing to come before this offset. */
   reached(partition: number, offset: number): void;
+  /** Commit the ends that were reached, where all is settled. Every message that was fetched must have been received. */
+  commitEnds(): void;
   /**
    * Others are to have these. What waits goes back; what is in somebody's hands may be settled until all of it is, or until `isOver`
    * settles. What is settled by then is committed; the rest is lost to whoever has it.
@@ -102,6 +106,16 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
         return owned === undefined || owned.isLeaving ? [] : [toArrival(owned, message)];
       }),
     reached: (partition, offset) => all.get(partition)?.progress.reached(offset),
+    commitEnds() {
+      for (const owned of all.values()) {
+        const { partition, progress, isLeaving, committedEnd } = owned;
+        const end = progress.next();
+        if (end === undefined || isLeaving || progress.ahead() > 0) continue;
+        if (end === committedEnd || end === progress.committable()) continue;
+        owned.committedEnd = end;
+        commits.commit(partition, end).catch(() => undefined); // the next message's commit reports a lasting fault
+      }
+    },
     async handOver(partitions, isOver) {
       const leaving = partitions.flatMap((partition) => all.get(partition) ?? []);
       for (const owned of leaving) {

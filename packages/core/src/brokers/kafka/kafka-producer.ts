@@ -1,15 +1,18 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type {
   KafkaError,
+  KafkaLog,
   KafkaMetadata,
   KafkaPackage,
   KafkaProducer,
   KafkaSettings,
 } from "./kafka-client.ts";
 import { CODES, hasCode } from "./kafka-errors.ts";
+import { type LoginWatch, watchLogin } from "./kafka-login.ts";
+import { withSafeTokenRefresh } from "./token-refresh.ts";
 
 /** A producer, connected. It reconnects by itself. */
-export interface ProducerSession {
+export interface ProducerSession extends Pick<LoginWatch, "explain"> {
   /** @throws {KafkaError} unless the server has it */
   produce(topic: string, record: KafkaRecord): Promise<void>;
   /** 0 if the topic does not exist. Lists all topics, because asking for one may create it. */
@@ -55,15 +58,20 @@ export async function openProducer(
   { Producer, AdminClient }: KafkaPackage,
   { settings, adminSettings, timeoutMs }: ProducerOptions,
 ): Promise<ProducerSession> {
-  const producer = new Producer(settings);
+  const login = watchLogin(settings, timeoutMs);
+  const producer = new Producer(login.settings) as KafkaProducer & KafkaLog;
+  producer.on("event.log", login.hear);
   /** Publishes without an answer yet. */
   const pending = new Set<Settle>();
   producer.on("event.error", ignore);
   producer.on("delivery-report", (error, { opaque }) => (opaque as Settle)(error ?? undefined));
-  await call((done) => producer.connect({ timeout: timeoutMs, allTopics: false }, done));
+  await login.explain(() =>
+    call((done) => producer.connect({ timeout: timeoutMs, allTopics: false }, done)),
+  );
   producer.setPollInBackground(true);
 
   return {
+    explain: login.explain,
     produce: (topic, { partition, key, value, headers }) =>
       new Promise((resolve, reject) => {
         const settle: Settle = (error) => {
@@ -87,7 +95,7 @@ export async function openProducer(
     },
     async createTopic(topic) {
       // Not made from the producer: that copies the producer's lock, which blocks for ever if it is held just then.
-      const admin = AdminClient.create(adminSettings);
+      const admin = AdminClient.create(withSafeTokenRefresh(adminSettings, timeoutMs));
       try {
         await call((done) => admin.createTopic(topic, timeoutMs, done));
       } catch (error) {

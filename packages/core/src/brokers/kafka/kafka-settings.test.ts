@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { clientSettings, consumerSettings, producerSettings } from "./kafka-settings.ts";
+import {
+  clientSettings,
+  consumerSettings,
+  ignoredProperties,
+  producerSettings,
+} from "./kafka-settings.ts";
 
 const of = (url: string, connection = {}) => ({ url, timeoutMs: 5_000, connection });
 
@@ -47,6 +52,30 @@ describe("settings of Kafka's client", () => {
       protocol: "classic",
     });
     expect(settings["enable.auto.commit"]).toBe(false);
+  });
+
+  it("take every other property from the connection", () => {
+    const own = {
+      "auto.offset.reset": "latest",
+      "session.timeout.ms": 45_000,
+      "heartbeat.interval.ms": 3_000,
+      "max.poll.interval.ms": 600_000,
+      "topic.metadata.refresh.interval.ms": 1_000,
+      "message.max.bytes": 5_000_000,
+    };
+    const group = { group: "g", leaseMs: 9_000, protocol: "classic" } as const;
+    expect(consumerSettings(of("kafka://h", own), group)).toMatchObject(own);
+    expect(producerSettings(of("kafka://h", own), 1)).toMatchObject(own);
+    expect(ignoredProperties(own)).toEqual([]);
+  });
+
+  it("name each property that is ignored, unless it agrees", () => {
+    expect(
+      ignoredProperties({ acks: -1, "delivery.timeout.ms": 1, "enable.auto.commit": true }),
+    ).toEqual([
+      "Kafka's connection property 'delivery.timeout.ms' is ignored: set 'timeoutMs' instead",
+      "Kafka's connection property 'enable.auto.commit' is ignored: only settled records are committed",
+    ]);
   });
 
   it("make publishing idempotent, acknowledged by all replicas and limited in time [BRK-30][BRK-10]", () => {

@@ -21,6 +21,33 @@ const REFRESH_MS = 30_000;
 /** A consumer that has not looked for so long is taken for hung. It looks far more often, whatever its user does. */
 const MAX_POLL_MS = 300_000;
 
+/** Properties that `connection` cannot change, with the reason, and the values that agree with it. */
+const FIXED: readonly (readonly [names: RegExp, reason: string, agreeing?: RegExp])[] = [
+  [/^(request\.required\.)?acks$/, "publishing always waits for all replicas", /^(all|-1)$/],
+  [/^enable\.idempotence$/, "publishing is always idempotent", /^true$/],
+  [/^(message|delivery)\.timeout\.ms$/, "set 'timeoutMs' instead"],
+  [/^partitioner$/, "keys are always partitioned as by the Java client", /^murmur2$/],
+  [/^enable\.auto\.(commit|offset\.store)$/, "only settled records are committed", /^false$/],
+  [/^enable\.partition\.eof$/, "consumers need it", /^true$/],
+  [/^group\.id$/, "the group is named by 'group', or after the dead-letter source"],
+  [/^group\.protocol$/, "set 'groupProtocol' instead"],
+  [/^partition\.assignment\.strategy$/, "rebalancing is incremental", /^cooperative-sticky$/],
+];
+
+/** One sentence for each property of `connection` that has no effect. */
+export function ignoredProperties(connection: KafkaSettings = {}): readonly string[] {
+  return Object.entries(connection).flatMap(([name, value]) =>
+    FIXED.filter(([names, , agreeing]) => names.test(name) && !agreeing?.test(String(value))).map(
+      ([, reason]) => `Kafka's connection property '${name}' is ignored: ${reason}`,
+    ),
+  );
+}
+
+/** Whether a group without a valid offset skips the existing records. */
+export function startsAtEnd(connection: KafkaSettings = {}): boolean {
+  return /^(latest|largest|end)$/i.test(String(connection["auto.offset.reset"]));
+}
+
 /** What both kinds of clients are told. */
 export interface ClientSettings {
   readonly url: string;
@@ -33,6 +60,9 @@ export function clientSettings({ url, timeoutMs, connection }: ClientSettings): 
   const { protocol, host, username, password, searchParams } = new URL(url);
   const isSecure = protocol === "kafkas:";
   const hasUser = username !== "";
+  const allowed = Object.entries(connection).filter(
+    ([name]) => !FIXED.some(([names]) => names.test(name)),
+  );
   const login = {
     "sasl.mechanism": searchParams.get("mechanism") ?? "PLAIN",
     "sasl.username": decodeURIComponent(username),
@@ -48,7 +78,7 @@ export function clientSettings({ url, timeoutMs, connection }: ClientSettings): 
     "reconnect.backoff.ms": AGAIN_MIN_MS,
     "reconnect.backoff.max.ms": AGAIN_MAX_MS,
     log_level: 0, // what goes wrong is told by calls and events; the library would write it to standard error
-    ...connection,
+    ...Object.fromEntries(allowed),
   };
 }
 
@@ -60,12 +90,12 @@ export function producerSettings(settings: ClientSettings, maxBytes: number): Ka
   return {
     "linger.ms": 1,
     "queue.buffering.max.kbytes": QUEUE_KBYTES,
+    "message.max.bytes": maxBytes + FRAME_BYTES,
     ...clientSettings(settings),
     "enable.idempotence": true,
     acks: "all",
     "message.timeout.ms": settings.timeoutMs,
     partitioner: "murmur2",
-    "message.max.bytes": maxBytes + FRAME_BYTES,
     dr_cb: true,
   };
 }
@@ -86,12 +116,13 @@ export function consumerSettings(
     "fetch.wait.max.ms": FETCH_WAIT_MS,
     "queued.max.messages.kbytes": AHEAD_KBYTES,
     "queued.min.messages": AHEAD_MESSAGES,
+    "auto.offset.reset": "earliest", // a group that is new, or whose offsets are gone, skips nothing
+    ...(protocol === "classic" ? sharedByMembers(leaseMs) : {}),
+    "topic.metadata.refresh.interval.ms": REFRESH_MS,
+    "max.poll.interval.ms": Math.max(MAX_POLL_MS, leaseMs), // the library refuses less than the session timeout
     ...clientSettings(settings),
     "group.id": group,
     "group.protocol": protocol,
-    ...(protocol === "classic" ? sharedByMembers(leaseMs) : {}),
-    "topic.metadata.refresh.interval.ms": REFRESH_MS,
-    "max.poll.interval.ms": MAX_POLL_MS,
     "enable.auto.commit": false,
     "enable.auto.offset.store": false,
     "enable.partition.eof": true,
@@ -106,6 +137,3 @@ function sharedByMembers(leaseMs: number): KafkaSettings {
     "heartbeat.interval.ms": Math.floor(leaseMs / HEARTBEATS),
   };
 }
-
-/** A group that is new, or whose offsets are gone, begins at the first message: none is skipped. */
-export const CONSUMER_TOPIC: KafkaSettings = { "auto.offset.reset": "earliest" };

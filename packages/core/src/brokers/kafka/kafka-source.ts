@@ -18,6 +18,11 @@ export interface KafkaSourceParts {
   readonly handoverMs: number;
   /** Offsets of a partition that may be brought beyond its first unsettled one. */
   readonly aheadMax: number;
+  /**
+   * Also commit the end of a partition that has nothing unsettled. Without that, a group that starts at the end skips what arrives
+   * while it is stopped, and a transaction's marker counts as lag.
+   */
+  readonly commitsEnds?: boolean;
 }
 
 /** Between looks at what the library has fetched. */
@@ -194,6 +199,8 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     if (room === 0 && !isHolding && !commits.isBusy()) return LOOK_MS;
     regulate(session);
     const messages = await session.take(room === 0 ? 1 : Math.min(room, BATCH_MAX));
+    if (parts.commitsEnds && isBringing && messages.length + spare.length === 0)
+      partitions.commitEnds();
     if (messages.length === 0) return commits.isBusy() ? COMMIT_LOOK_MS : LOOK_MS;
     inflow.worked();
     if (room > 0) push(messages);

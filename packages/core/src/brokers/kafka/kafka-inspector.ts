@@ -1,0 +1,105 @@
+import type {
+  KafkaAdmin,
+  KafkaDescription,
+  KafkaGroupOffsets,
+  KafkaOffsets,
+  KafkaPackage,
+  KafkaPartition,
+  KafkaQueries,
+  KafkaResult,
+  KafkaSettings,
+} from "./kafka-client.ts";
+import { ask } from "./kafka-producer.ts";
+import { withSafeTokenRefresh } from "./token-refresh.ts";
+
+/** Kafka's codes for the start and the end of a partition, and for the isolation level that consumers use. */
+const EARLIEST = -2;
+const LATEST = -1;
+const READ_COMMITTED = 1;
+
+/** A consumer group on a topic. */
+export interface GroupOnTopic {
+  readonly group: string;
+  readonly topic: string;
+  readonly partitions: number;
+  /** Whether the group skips existing records where it has no offset. */
+  readonly startsAtEnd: boolean;
+}
+
+/** Asks about topics and groups without joining or creating any. It throws the client's errors. */
+export interface KafkaInspector {
+  /** Offsets that the group has not committed; more than the records if the topic is compacted or transactional. */
+  lag(of: GroupOnTopic): Promise<number>;
+  /** The codes of the ACL operations that the account has on a topic; undefined if the server does not report them. */
+  operationsOn(topic: string): Promise<readonly number[] | undefined>;
+  /** Rejects if the account may not see the group's offsets. The client's `describeGroups` would say more, but it crashes the process on any error. */
+  checkGroup(group: string, topic: string): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** See {@link KafkaInspector}. It connects on first use. */
+export function openInspector(
+  { AdminClient }: KafkaPackage,
+  settings: KafkaSettings,
+  timeout: number,
+): KafkaInspector {
+  const readOnly = {
+    ...withSafeTokenRefresh(settings, timeout),
+    "allow.auto.create.topics": false,
+  };
+  const admin = AdminClient.create(readOnly) as KafkaAdmin & KafkaQueries;
+  const pending = new Set<Promise<unknown>>();
+  const request: typeof ask = (run) => {
+    const answer = ask(run);
+    pending.add(answer);
+    return answer.finally(() => pending.delete(answer));
+  };
+  const committedOf = async (groupId: string, partitions: readonly KafkaPartition[]) => {
+    const [found = { partitions: [] }] = await request<readonly KafkaGroupOffsets[]>((answer) =>
+      admin.listConsumerGroupOffsets([{ groupId, partitions }], { timeout }, answer),
+    );
+    return byPartition(checked(found).partitions);
+  };
+  return {
+    async lag({ group, topic, partitions: count, startsAtEnd }) {
+      const partitions = Array.from({ length: count }, (_, partition) => ({ topic, partition }));
+      const offsetsAt = async (timestamp: number) => {
+        const specs = partitions.map((partition) => ({ ...partition, offset: { timestamp } }));
+        const options = { timeout, isolationLevel: READ_COMMITTED };
+        return byPartition(await request((answer) => admin.listOffsets(specs, options, answer)));
+      };
+      const committed = await committedOf(group, partitions);
+      const starts = await offsetsAt(EARLIEST);
+      let lag = 0;
+      for (const [partition, end] of await offsetsAt(LATEST)) {
+        const start = starts.get(partition) ?? 0;
+        const offset = committed.get(partition) ?? -1;
+        const isValid = offset >= start && offset <= end;
+        if (isValid || !startsAtEnd) lag += Math.max(0, end - (isValid ? offset : start));
+      }
+      return lag;
+    },
+    async operationsOn(topic) {
+      const [found = {}] = await request<readonly KafkaDescription[]>((answer) =>
+        admin.describeTopics([topic], { timeout, includeAuthorizedOperations: true }, answer),
+      );
+      return checked(found).authorizedOperations;
+    },
+    checkGroup: async (group, topic) => void (await committedOf(group, [{ topic, partition: 0 }])),
+    async close() {
+      // Disconnecting blocks the event loop until requests in flight have ended.
+      while (pending.size > 0) await Promise.allSettled(pending);
+      admin.disconnect();
+    },
+  };
+}
+
+function byPartition(offsets: KafkaOffsets): ReadonlyMap<number, number> {
+  return new Map(offsets.map(checked).map(({ partition, offset = -1 }) => [partition, offset]));
+}
+
+/** A successful response can hold an error for each of its parts. */
+function checked<Part extends KafkaResult>(part: Part): Part {
+  if (!part.error?.code) return part;
+  throw Object.assign(new Error(part.error.message), { code: part.error.code });
+}

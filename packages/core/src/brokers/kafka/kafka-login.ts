@@ -1,0 +1,67 @@
+import { BrokerDeniedError, BrokerNotReadyError, BrokerUnavailableError } from "../errors.ts";
+import type { KafkaSettings } from "./kafka-client.ts";
+import { blame, CODES, hasCode, NAME } from "./kafka-errors.ts";
+import { withSafeTokenRefresh } from "./token-refresh.ts";
+
+/** librdkafka logs an identical error every 30 seconds, so an older one is over. */
+const REPEATED_MS = 35_000;
+const LOG_ERRORS = 3;
+
+/**
+ * The client reports a failed login or TLS handshake only in its log, and its calls fail like those to an unreachable server. This
+ * keeps the reason for one client.
+ */
+export interface LoginWatch {
+  /** The settings to make the client with. */
+  readonly settings: KafkaSettings;
+  /** Takes the client's log events. */
+  hear(entry: { readonly message: string }): void;
+  /** Run a call. If it gets no answer, it rejects with the login's failure, if there was one. */
+  explain<Result>(act: () => Promise<Result>): Promise<Result>;
+}
+
+/** See {@link LoginWatch}. */
+export function watchLogin(settings: KafkaSettings, timeoutMs: number): LoginWatch {
+  let logged: { readonly error: Error; readonly atMs: number } | undefined;
+  let tokenProblem: string | undefined;
+  const reason = (): Error | undefined => {
+    if (tokenProblem !== undefined)
+      return new BrokerUnavailableError(NAME, `the OAuth token refresh failed: ${tokenProblem}`);
+    return logged && performance.now() - logged.atMs < REPEATED_MS ? logged.error : undefined;
+  };
+  return {
+    settings: {
+      ...withSafeTokenRefresh(settings, timeoutMs, (problem) => {
+        tokenProblem = problem;
+      }),
+      log_level: LOG_ERRORS, // as events, not to standard error
+    },
+    hear({ message }) {
+      const error = loginFailure(message.replace(/^\[thrd:.*?\]: /, ""));
+      if (error !== undefined) logged = { error, atMs: performance.now() };
+    },
+    async explain(act) {
+      try {
+        const result = await act();
+        logged = undefined;
+        return result;
+      } catch (error) {
+        if (!(blame(error) instanceof BrokerUnavailableError) || hasCode(error, CODES.fatal))
+          throw error;
+        // A certificate file that cannot be read fails the call itself.
+        throw reason() ?? loginFailure((error as Error).message) ?? error;
+      }
+    },
+  };
+}
+
+function loginFailure(message: string): Error | undefined {
+  if (/alert (\w+ )?certificate|alert unknown ca/.test(message))
+    return new BrokerDeniedError(NAME, `it rejected the client certificate: ${message}`);
+  if (/\bcertificate |\bssl\.(ca|certificate|key|keystore)\./.test(message))
+    return new BrokerNotReadyError(NAME, `TLS certificate problem: ${message}`);
+  const isCutOff = /Local: (Broker transport failure|Timed out)/.test(message);
+  return /SASL (authentication error|\S+ mechanism handshake failed)/.test(message) && !isCutOff
+    ? new BrokerDeniedError(NAME, message)
+    : undefined;
+}

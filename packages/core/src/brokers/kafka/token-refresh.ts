@@ -1,0 +1,50 @@
+import type { KafkaSettings } from "./kafka-client.ts";
+
+const CALLBACK = "oauthbearer_token_refresh_cb";
+/** Of a call's timeout, so that the call can still report a callback that hangs. */
+const TIMEOUT_SHARE = 0.8;
+
+type Done = (error: unknown, token?: unknown) => void;
+
+/**
+ * The settings with an OAuth token callback that cannot end the process. The client's own handler throws when a refresh fails, and
+ * when any result arrives after the client was closed. After a failure, librdkafka asks again in 10 seconds.
+ *
+ * @param onResult - called with the reason of a failed refresh, and with undefined after a successful one
+ */
+export function withSafeTokenRefresh(
+  settings: KafkaSettings,
+  timeoutMs: number,
+  onResult?: (problem: string | undefined) => void,
+): KafkaSettings {
+  const refresh = settings[CALLBACK];
+  if (typeof refresh !== "function") return settings;
+  const waitMs = Math.round(timeoutMs * TIMEOUT_SHARE);
+  const safeRefresh = (config: unknown, done: Done): void => {
+    const finish: Done = (error, token) => {
+      clearTimeout(timer);
+      try {
+        // The client rewrites the error's message, so it gets a copy.
+        done(error ? new Error(messageOf(error)) : null, token);
+        onResult?.(error ? messageOf(error) : undefined);
+      } catch (thrown) {
+        onResult?.(messageOf(error || thrown));
+      }
+    };
+    const fail = (error: unknown) => finish(error || "no reason given");
+    // librdkafka never asks again while a refresh is unanswered.
+    const timer = setTimeout(fail, waitMs, `no token within ${waitMs} ms`).unref();
+    try {
+      const result = refresh(config, finish);
+      if (typeof result?.then === "function")
+        result.then((token: unknown) => finish(null, token), fail);
+    } catch (error) {
+      fail(error);
+    }
+  };
+  return { ...settings, [CALLBACK]: safeRefresh };
+}
+
+function messageOf(error: unknown): string {
+  return String((error as { readonly message?: unknown } | undefined)?.message ?? error);
+}
