@@ -1,16 +1,13 @@
+import { openAdmin } from "./kafka-admin.ts";
 import type {
-  KafkaAdmin,
   KafkaDescription,
   KafkaGroupOffsets,
   KafkaOffsets,
   KafkaPackage,
   KafkaPartition,
-  KafkaQueries,
   KafkaResult,
   KafkaSettings,
 } from "./kafka-client.ts";
-import { ask } from "./kafka-producer.ts";
-import { withSafeTokenRefresh } from "./token-refresh.ts";
 
 /** Kafka's codes for the start and the end of a partition, and for the isolation level that consumers use. */
 const EARLIEST = -2;
@@ -39,24 +36,19 @@ export interface KafkaInspector {
 
 /** See {@link KafkaInspector}. It connects on first use. */
 export function openInspector(
-  { AdminClient }: KafkaPackage,
+  client: KafkaPackage,
   settings: KafkaSettings,
   timeout: number,
 ): KafkaInspector {
-  const readOnly = {
-    ...withSafeTokenRefresh(settings, timeout),
-    "allow.auto.create.topics": false,
-  };
-  const admin = AdminClient.create(readOnly) as KafkaAdmin & KafkaQueries;
-  const pending = new Set<Promise<unknown>>();
-  const request: typeof ask = (run) => {
-    const answer = ask(run);
-    pending.add(answer);
-    return answer.finally(() => pending.delete(answer));
-  };
+  const { request, close } = openAdmin(
+    client,
+    { ...settings, "allow.auto.create.topics": false },
+    timeout,
+  );
   const committedOf = async (groupId: string, partitions: readonly KafkaPartition[]) => {
-    const [found = { partitions: [] }] = await request<readonly KafkaGroupOffsets[]>((answer) =>
-      admin.listConsumerGroupOffsets([{ groupId, partitions }], { timeout }, answer),
+    const [found = { partitions: [] }] = await request<readonly KafkaGroupOffsets[]>(
+      (admin, answer) =>
+        admin.listConsumerGroupOffsets([{ groupId, partitions }], { timeout }, answer),
     );
     return byPartition(checked(found).partitions);
   };
@@ -66,7 +58,9 @@ export function openInspector(
       const offsetsAt = async (timestamp: number) => {
         const specs = partitions.map((partition) => ({ ...partition, offset: { timestamp } }));
         const options = { timeout, isolationLevel: READ_COMMITTED };
-        return byPartition(await request((answer) => admin.listOffsets(specs, options, answer)));
+        return byPartition(
+          await request<KafkaOffsets>((admin, answer) => admin.listOffsets(specs, options, answer)),
+        );
       };
       const committed = await committedOf(group, partitions);
       const starts = await offsetsAt(EARLIEST);
@@ -80,17 +74,13 @@ export function openInspector(
       return lag;
     },
     async operationsOn(topic) {
-      const [found = {}] = await request<readonly KafkaDescription[]>((answer) =>
+      const [found = {}] = await request<readonly KafkaDescription[]>((admin, answer) =>
         admin.describeTopics([topic], { timeout, includeAuthorizedOperations: true }, answer),
       );
       return checked(found).authorizedOperations;
     },
     checkGroup: async (group, topic) => void (await committedOf(group, [{ topic, partition: 0 }])),
-    async close() {
-      // Disconnecting blocks the event loop until requests in flight have ended.
-      while (pending.size > 0) await Promise.allSettled(pending);
-      admin.disconnect();
-    },
+    close,
   };
 }
 

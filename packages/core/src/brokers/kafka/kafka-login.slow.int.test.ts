@@ -121,11 +121,21 @@ describe.skipIf(isMissing)(
       let isFixed = false;
       const refresh = (_config: unknown, done: (error: unknown) => void) =>
         isFixed ? Promise.resolve(TOKEN) : fail(done);
-      const { broker, queue } = open(`kafka://127.0.0.1:${port}`, { connection: oauth(refresh) });
+      const { queue, ping } = open(`kafka://127.0.0.1:${port}`, { connection: oauth(refresh) });
       expect((await failure(text, queue.inspect)).message).toContain("OAuth token refresh failed");
       isFixed = true;
-      await success(() => broker.publish("dlt", envelopeOf("a", 1)));
-      await success(async () => expect((await queue.inspect()).messages).toBeGreaterThan(0));
+      await success(ping);
+    });
+
+    it("creates a topic and counts its records with a token", async () => {
+      const { port } = closedAfterTest(await startKafkaGate());
+      const connection = oauth(async () => TOKEN);
+      const { broker, queue } = open(`kafka://127.0.0.1:${port}`, {
+        connection,
+        timeoutMs: 20_000,
+      });
+      await broker.publish("dlt", envelopeOf("a", 1));
+      expect(await queue.inspect()).toEqual({ messages: 1 });
     });
 
     it("survives a token that arrives after the client was closed", async () => {

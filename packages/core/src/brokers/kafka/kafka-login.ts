@@ -25,14 +25,15 @@ export function watchLogin(settings: KafkaSettings, timeoutMs: number): LoginWat
   let logged: { readonly error: Error; readonly atMs: number } | undefined;
   let tokenProblem: string | undefined;
   const reason = (): Error | undefined => {
-    if (tokenProblem !== undefined)
-      return new BrokerUnavailableError(NAME, `the OAuth token refresh failed: ${tokenProblem}`);
+    if (tokenProblem !== undefined) return new BrokerUnavailableError(NAME, tokenProblem);
     return logged && performance.now() - logged.atMs < REPEATED_MS ? logged.error : undefined;
   };
   return {
     settings: {
-      ...withSafeTokenRefresh(settings, timeoutMs, (problem) => {
-        tokenProblem = problem;
+      ...withSafeTokenRefresh(settings, timeoutMs, {
+        onResult(problem) {
+          tokenProblem = problem;
+        },
       }),
       log_level: LOG_ERRORS, // as events, not to standard error
     },

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { openAdmin } from "./kafka-admin.ts";
 import type {
   KafkaError,
   KafkaLog,
@@ -9,7 +10,6 @@ import type {
 } from "./kafka-client.ts";
 import { CODES, hasCode } from "./kafka-errors.ts";
 import { type LoginWatch, watchLogin } from "./kafka-login.ts";
-import { withSafeTokenRefresh } from "./token-refresh.ts";
 
 /** A producer, connected. It reconnects by itself. */
 export interface ProducerSession extends Pick<LoginWatch, "explain"> {
@@ -55,11 +55,11 @@ type Settle = (error?: Error) => void;
 
 /** Open a producer; rejects if no server answers in time. */
 export async function openProducer(
-  { Producer, AdminClient }: KafkaPackage,
+  client: KafkaPackage,
   { settings, adminSettings, timeoutMs }: ProducerOptions,
 ): Promise<ProducerSession> {
   const login = watchLogin(settings, timeoutMs);
-  const producer = new Producer(login.settings) as KafkaProducer & KafkaLog;
+  const producer = new client.Producer(login.settings) as KafkaProducer & KafkaLog;
   producer.on("event.log", login.hear);
   /** Publishes without an answer yet. */
   const pending = new Set<Settle>();
@@ -94,17 +94,16 @@ export async function openProducer(
       return topics.find(({ name }) => name === topic)?.partitions.length ?? 0;
     },
     async createTopic(topic) {
-      // Not made from the producer: that copies the producer's lock, which blocks for ever if it is held just then.
-      const admin = AdminClient.create(withSafeTokenRefresh(adminSettings, timeoutMs));
+      const session = openAdmin(client, adminSettings, timeoutMs);
       try {
-        await call((done) => admin.createTopic(topic, timeoutMs, done));
+        await session.request((admin, done) => admin.createTopic(topic, timeoutMs, done));
       } catch (error) {
         if (hasCode(error, CODES.topicExists)) return;
         const { unsupported, topicForbidden, clusterForbidden } = CODES;
         const mayBeThere = hasCode(error, unsupported, topicForbidden, clusterForbidden);
         if (!mayBeThere || !(await exists(producer, topic.topic, timeoutMs))) throw error;
       } finally {
-        admin.disconnect();
+        await session.close();
       }
     },
     async ping() {

@@ -6,16 +6,27 @@ const TIMEOUT_SHARE = 0.8;
 
 type Done = (error: unknown, token?: unknown) => void;
 
+interface RefreshHooks {
+  /** Called with the error message of a failed refresh, and with undefined after a successful one. */
+  onResult(problem: string | undefined): void;
+  /** Decides when a result is passed to the client; default at once. */
+  readonly schedule?: (act: () => void) => unknown;
+}
+
+/** Whether the client will ask a callback for its token. */
+export function hasTokenCallback(settings: KafkaSettings): boolean {
+  const mechanism = settings["sasl.mechanisms"] ?? settings["sasl.mechanism"];
+  return typeof settings[CALLBACK] === "function" && mechanism === "OAUTHBEARER";
+}
+
 /**
  * The settings with an OAuth token callback that cannot end the process. The client's own handler throws when a refresh fails, and
  * when any result arrives after the client was closed. After a failure, librdkafka asks again in 10 seconds.
- *
- * @param onResult - called with the reason of a failed refresh, and with undefined after a successful one
  */
 export function withSafeTokenRefresh(
   settings: KafkaSettings,
   timeoutMs: number,
-  onResult?: (problem: string | undefined) => void,
+  { onResult, schedule = (act) => act() }: RefreshHooks,
 ): KafkaSettings {
   const refresh = settings[CALLBACK];
   if (typeof refresh !== "function") return settings;
@@ -23,13 +34,16 @@ export function withSafeTokenRefresh(
   const safeRefresh = (config: unknown, done: Done): void => {
     const finish: Done = (error, token) => {
       clearTimeout(timer);
-      try {
-        // The client rewrites the error's message, so it gets a copy.
-        done(error ? new Error(messageOf(error)) : null, token);
-        onResult?.(error ? messageOf(error) : undefined);
-      } catch (thrown) {
-        onResult?.(messageOf(error || thrown));
-      }
+      schedule(() => {
+        let problem = error;
+        try {
+          // The client rewrites the error's message, so it gets a copy.
+          done(error ? new Error(messageOf(error)) : null, token);
+        } catch (thrown) {
+          problem ||= thrown;
+        }
+        onResult(problem ? `the OAuth token refresh failed: ${messageOf(problem)}` : undefined);
+      });
     };
     const fail = (error: unknown) => finish(error || "no reason given");
     // librdkafka never asks again while a refresh is unanswered.
