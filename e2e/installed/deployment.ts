@@ -38,6 +38,8 @@ export async function buildImage(context: Folder, scratch: Folder): Promise<Imag
     else if (instruction === "ENV")
       image = { ...image, env: { ...image.env, ...Object.fromEntries([rest.split("=")]) } };
     else if (instruction === "USER") image = { ...image, ...(process.getuid?.() === 0 && NOBODY) };
+    // The base image's CA certificates; here the machine's own are in that place.
+    else if (instruction === "COPY" && rest.endsWith(" /etc/ssl/certs/")) continue;
     else if (instruction === "COPY") {
       const [, stage] = /^--from=(\w+) \/app \.$/.exec(rest) ?? [];
       if (stage === undefined) expect(rest).toBe(". .");

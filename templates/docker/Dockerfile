@@ -9,6 +9,9 @@ FROM node:24-slim
 WORKDIR /app
 ENV NODE_ENV=production
 ENV HOST=0.0.0.0
+# The slim image has no CA certificates. Node brings its own, but Kafka's client uses the system's.
+COPY --from=install /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
+ENV SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt
 COPY --from=install /app .
 USER node
 EXPOSE 4280 4281
