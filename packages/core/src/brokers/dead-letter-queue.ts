@@ -29,6 +29,8 @@ export interface DeadLetterQueue {
   open(): Promise<DeadLetterReader>;
   /** The origin of a stored message that had none when it was imported, if the broker can confirm one now. */
   findOrigin?(message: RawMessage): Promise<string | undefined>;
+  /** Whether the origin that was stored with a message can only have been a wrong guess. It then counts as having none. */
+  doubtsOrigin?(message: RawMessage): Promise<boolean>;
   /** Prepare sending a message to the consumer that failed. Sends nothing. */
   planReplay(
     message: RawMessage,

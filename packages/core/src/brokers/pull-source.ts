@@ -3,8 +3,12 @@ import type { Arrival, BrokerSource, Inflow } from "./broker-driver.ts";
 /** What a driver whose broker is asked for messages says of a topic. */
 export interface PullSource {
   readonly leaseMs: number | undefined;
-  /** Up to so many messages that wait; may wait a moment itself for the first one. */
-  pull(max: number, signal: AbortSignal): Promise<readonly Arrival[]>;
+  /**
+   * Up to so many messages that wait. It may wait a moment for the first one, or longer until `hurry` is aborted.
+   *
+   * @param hurry - aborted when a caller waits for this pull to end; if that is so from the start, the result must be accurate
+   */
+  pull(max: number, signal: AbortSignal, hurry?: AbortSignal): Promise<readonly Arrival[]>;
   renew?(arrivals: readonly Arrival[]): Promise<void>;
   /** Let go of the connection. */
   close(): Promise<void>;
@@ -25,6 +29,8 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
   const lookers: ((isEmpty: boolean) => void)[] = [];
   let endWait: (() => void) | undefined;
   let failures = 0;
+  let hurry = new AbortController();
+  signal.addEventListener("abort", () => hurry.abort());
   let turning: Promise<number | undefined> | undefined;
 
   const wait = (ms: number): Promise<void> =>
@@ -40,6 +46,8 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
   /** @returns how long to wait before the next pull; undefined: until there is room */
   const turn = async (): Promise<number | undefined> => {
     const asked = lookers.splice(0);
+    hurry = new AbortController();
+    if (asked.length > 0) hurry.abort();
     const answer = (isEmpty: boolean) => {
       for (const tell of asked) tell(isEmpty);
     };
@@ -49,7 +57,7 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
       return undefined;
     }
     try {
-      const arrivals = await source.pull(room, signal);
+      const arrivals = await source.pull(room, signal, hurry.signal);
       failures = 0;
       inflow.worked();
       if (arrivals.length > 0) inflow.push(arrivals);
@@ -81,11 +89,15 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
   return {
     leaseMs: source.leaseMs,
     ...(source.renew === undefined ? {} : { renew: source.renew }),
-    fetched: async () => void (await turning),
+    async fetched() {
+      hurry.abort();
+      await turning;
+    },
     isEmpty: () =>
       new Promise((resolve) => {
         if (signal.aborted) return resolve(true);
         lookers.push(resolve);
+        hurry.abort();
         endWait?.();
       }),
     async pause() {

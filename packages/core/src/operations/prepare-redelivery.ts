@@ -41,7 +41,8 @@ export async function prepareRedelivery(
   if (command.kind === "put-back")
     return { stored, redelivery: await planPutBack(open, stored, markerOf(letter)) };
 
-  const failedIn = origin.failedIn ?? (await queue.findOrigin?.(stored));
+  const isDoubted = origin.failedIn !== undefined && (await queue.doubtsOrigin?.(stored));
+  const failedIn = (isDoubted ? undefined : origin.failedIn) ?? (await queue.findOrigin?.(stored));
   const { to, warnings } = destinationOf(open, stored, failedIn);
   const { edit } = command.parameters;
   const edited = edit === undefined ? undefined : editedMessage(stored, edit, env.capture);

@@ -19,7 +19,10 @@ export function sqsConnection(settings: SQSClientConfig = {}, timeoutMs: number)
     broker: NAME,
     async open() {
       const sdk = await loadExtra("@aws-sdk/client-sqs", () => import("@aws-sdk/client-sqs"));
-      const defaults = { maxAttempts: 2, requestHandler: { connectionTimeout: timeoutMs } };
+      // Each long poll holds a socket, and must not make other calls wait for one.
+      const agent = { maxSockets: Infinity };
+      const requestHandler = { connectionTimeout: timeoutMs, httpAgent: agent, httpsAgent: agent };
+      const defaults = { maxAttempts: 2, requestHandler };
       return { sdk, client: new sdk.SQSClient({ ...defaults, ...settings }) };
     },
     close: async ({ client }) => client.destroy(),

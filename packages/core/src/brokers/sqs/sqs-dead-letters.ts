@@ -1,19 +1,24 @@
-import type { Message, MessageAttributeValue, SendMessageRequest } from "@aws-sdk/client-sqs";
+import type {
+  MessageAttributeValue,
+  QueueAttributeName,
+  SendMessageRequest,
+} from "@aws-sdk/client-sqs";
 import type { HeaderValue, RawMessage } from "../../envelope/messages/raw-message.ts";
 import { newId } from "../../kernel/ids.ts";
-import {
-  type DeadLetterAdapter,
-  type DeadLetterReader,
-  type FailedMessage,
-  type Redelivery,
-  unrecordedError,
-} from "../dead-letter-queue.ts";
-import { BrokerNotReadyError } from "../errors.ts";
+import type { DeadLetterAdapter, Redelivery } from "../dead-letter-queue.ts";
+import { BrokerRefusedError } from "../errors.ts";
 import { textOf, withMarker } from "../raw-headers.ts";
 import type { SqsOptions } from "./sqs-broker.ts";
-import { type SqsConnection, sqsConnection } from "./sqs-connection.ts";
+import { sqsConnection } from "./sqs-connection.ts";
+import { createSqsReader } from "./sqs-dead-letter-reader.ts";
 import { NAME } from "./sqs-errors.ts";
-import { detailsOf, headersOf } from "./sqs-source.ts";
+import {
+  admitsServices,
+  recordedSource,
+  SERVICE_FAILURE_ATTRIBUTES,
+  serviceFailure,
+} from "./sqs-failure.ts";
+import { checkSqsPermissions } from "./sqs-permissions.ts";
 
 /** A standard or FIFO dead-letter queue. */
 export interface SqsDeadLetterOptions extends Pick<SqsOptions, "client" | "timeoutMs"> {
@@ -21,21 +26,42 @@ export interface SqsDeadLetterOptions extends Pick<SqsOptions, "client" | "timeo
   readonly queue: string;
 }
 
-/** SQS's limits on a batch and on a message's attributes. */
-const BATCH_MAX = 10;
+/** SQS's limit on a message's attributes. */
 const ATTRIBUTES_MAX = 10;
-const WAIT_S = 2;
-const VISIBILITY_S = 60;
 
 /** Imports by receiving and deleting. A replay is a new message in the source queue. */
 export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter {
   const { queue, timeoutMs = 5_000 } = options;
-  const limit = () => ({ abortSignal: AbortSignal.timeout(timeoutMs + WAIT_S * 1_000) });
+  const limit = () => ({ abortSignal: AbortSignal.timeout(timeoutMs) });
   return () => {
     const sqs = sqsConnection(options.client, timeoutMs);
 
+    const attribute = async (name: QueueAttributeName): Promise<string | undefined> => {
+      const request = { QueueUrl: await sqs.urlOf(queue), AttributeNames: [name] };
+      const { Attributes } = await sqs.use(({ sdk, client }) =>
+        client.send(new sdk.GetQueueAttributesCommand(request), limit()),
+      );
+      return Attributes?.[name];
+    };
+    const isShared = async () => admitsServices(await attribute("Policy"));
+
+    /** The queue whose redrive policy names this one, if nothing else is known to send here. */
+    const findOnlySource = async (QueueUrl: string): Promise<string | undefined> => {
+      const { queueUrls = [] } = await sqs.use(({ sdk, client }) =>
+        client.send(new sdk.ListDeadLetterSourceQueuesCommand({ QueueUrl }), limit()),
+      );
+      return queueUrls.length !== 1 || (await isShared())
+        ? undefined
+        : queueUrls[0]?.split("/").at(-1);
+    };
+
     const plan = async (to: string, stored: RawMessage, marker: string): Promise<Redelivery> => {
       const QueueUrl = await sqs.urlOf(to);
+      if (to.endsWith(".fifo") && textOf(stored.properties.MessageGroupId) === undefined)
+        throw new BrokerRefusedError(
+          NAME,
+          `FIFO queue '${to}' needs a message group, and the message has none`,
+        );
       const hasRoom = withMarker(stored, undefined).rawHeaders.length < ATTRIBUTES_MAX;
       const { MessageGroupId, AWSTraceHeader } = stored.properties;
       const message = {
@@ -62,94 +88,26 @@ export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter
       name: queue,
       ownDestination: queue,
       importEffect: "removes messages from the queue",
-      async inspect() {
-        const QueueUrl = await sqs.urlOf(queue);
-        const AttributeNames = ["ApproximateNumberOfMessages" as const];
-        const { Attributes } = await sqs.use(({ sdk, client }) =>
-          client.send(new sdk.GetQueueAttributesCommand({ QueueUrl, AttributeNames }), limit()),
-        );
-        return { messages: Number(Attributes?.ApproximateNumberOfMessages ?? 0) };
+      inspect: async () => ({
+        messages: Number((await attribute("ApproximateNumberOfMessages")) ?? 0),
+      }),
+      checkPermissions: (destinations) =>
+        checkSqsPermissions(sqs, { queue, timeoutMs }, destinations),
+      async open() {
+        const url = await sqs.urlOf(queue);
+        const onlySource = await findOnlySource(url).catch(() => undefined);
+        return createSqsReader(sqs, { queue, url, timeoutMs, onlySource });
       },
-      open: () => openReader(sqs, queue, limit),
-      planReplay: (message, to, marker) => plan(to, message, marker),
+      doubtsOrigin: async (message) =>
+        recordedSource(message) === undefined &&
+        (serviceFailure(message) !== undefined || (await isShared())),
+      planReplay(message, to, marker) {
+        const removed = serviceFailure(message) && SERVICE_FAILURE_ATTRIBUTES;
+        return plan(to, withMarker(message, undefined, removed), marker);
+      },
       planPutBack: (message, marker) => plan(queue, message, marker),
       close: sqs.close,
     };
-  };
-}
-
-async function openReader(
-  sqs: SqsConnection,
-  queue: string,
-  limit: () => { readonly abortSignal: AbortSignal },
-): Promise<DeadLetterReader> {
-  const QueueUrl = await sqs.urlOf(queue);
-  let batch: readonly Message[] = [];
-  const takeEntries = () => {
-    const entries = batch.map(({ ReceiptHandle }, at) => ({ Id: String(at), ReceiptHandle }));
-    batch = [];
-    return entries;
-  };
-  const onlySource = await findOnlySource(sqs, QueueUrl, limit);
-  return {
-    async read(signal) {
-      if (signal.aborted) return [];
-      const request = {
-        ...{ QueueUrl, MaxNumberOfMessages: BATCH_MAX, MessageAttributeNames: ["All"] },
-        ...{ WaitTimeSeconds: WAIT_S, VisibilityTimeout: VISIBILITY_S },
-        MessageSystemAttributeNames: ["All" as const],
-      };
-      const { Messages = [] } = await sqs.use(({ sdk, client }) =>
-        client.send(new sdk.ReceiveMessageCommand(request), limit()),
-      );
-      batch = Messages;
-      return Messages.map((message) => failedMessageOf(message, queue, onlySource));
-    },
-    async ack() {
-      const Entries = takeEntries();
-      if (Entries.length === 0) return;
-      const { Failed = [] } = await sqs.use(({ sdk, client }) =>
-        client.send(new sdk.DeleteMessageBatchCommand({ QueueUrl, Entries }), limit()),
-      );
-      if (Failed.length > 0)
-        throw new BrokerNotReadyError(NAME, `messages were not deleted: ${Failed[0]?.Code}`);
-    },
-    async close() {
-      const Entries = takeEntries().map((entry) => ({ ...entry, VisibilityTimeout: 0 }));
-      if (Entries.length === 0) return;
-      await sqs.use(({ sdk, client }) =>
-        client.send(new sdk.ChangeMessageVisibilityBatchCommand({ QueueUrl, Entries }), limit()),
-      );
-    },
-  };
-}
-
-/** The queue whose redrive policy names this one, if there is exactly one and the account may ask. */
-async function findOnlySource(
-  sqs: SqsConnection,
-  QueueUrl: string,
-  limit: () => { readonly abortSignal: AbortSignal },
-): Promise<string | undefined> {
-  const found = await sqs
-    .use(({ sdk, client }) =>
-      client.send(new sdk.ListDeadLetterSourceQueuesCommand({ QueueUrl }), limit()),
-    )
-    .catch(() => undefined);
-  return found?.queueUrls?.length === 1 ? found.queueUrls[0]?.split("/").at(-1) : undefined;
-}
-
-function failedMessageOf(received: Message, queue: string, onlySource?: string): FailedMessage {
-  const { MessageId, Body = "", Attributes = {} } = received;
-  const origin = Attributes.DeadLetterQueueSourceArn?.split(":").at(-1);
-  return {
-    message: { body: Buffer.from(Body), headers: headersOf(received), ...detailsOf(received) },
-    id: `${MessageId} ${Attributes.SentTimestamp}`,
-    messageId: MessageId,
-    origin: origin ?? onlySource,
-    error:
-      origin === undefined
-        ? unrecordedError(queue)
-        : { name: "MaxReceiveCount", message: `reached the maxReceiveCount of ${origin}` },
   };
 }
 

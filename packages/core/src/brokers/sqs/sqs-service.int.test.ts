@@ -1,43 +1,17 @@
-import { SQS } from "@aws-sdk/client-sqs";
-import { buildApp } from "fauxqs";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it } from "vitest";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
+import { startScriptedSqs } from "../../testing/fixtures/scripted-sqs.ts";
 import { envelopeOf, numberOf } from "../contract/contract-bench.ts";
 import { type SqsOptions, sqsBroker } from "./sqs-broker.ts";
 
 const QueueName = "sagascope-t.fifo";
 
-/** The stand-in, with scripted answers for the actions in `answers`. */
 async function startSqs() {
-  const app = buildApp({ logger: false });
-  const answers = new Map<string, readonly [status: number, body: object]>();
-  app.addHook(
-    "preHandler",
-    async (
-      request: { headers: Record<string, unknown> },
-      reply: { code(status: number): { send(body: object): unknown } },
-    ) => {
-      const answer = answers.get(String(request.headers["x-amz-target"]).replace("AmazonSQS.", ""));
-      if (answer !== undefined) await reply.code(answer[0]).send(answer[1]);
-    },
-  );
-  const client = {
-    endpoint: await app.listen({ host: "127.0.0.1", port: 0 }),
-    region: "us-east-1",
-    credentials: { accessKeyId: "test", secretAccessKey: "test" },
-    useQueueUrlAsEndpoint: false,
-  };
-  const sqs = new SQS(client);
-  onTestFinished(async () => {
-    sqs.destroy();
-    await app.close();
-  });
-  return {
-    sqs,
-    answers,
-    open: (options: SqsOptions = {}) => closedAfterTest(sqsBroker({ client, ...options })),
-  };
+  const server = await startScriptedSqs();
+  const open = (options: SqsOptions = {}) =>
+    closedAfterTest(sqsBroker({ client: server.client, ...options }));
+  return { ...server, open };
 }
 
 describe("Amazon SQS", () => {
@@ -75,6 +49,27 @@ describe("Amazon SQS", () => {
       fault,
       message: expect.stringContaining(name),
     });
+  });
+
+  it("long-polls an idle queue with a short visibility, extends what arrives, and stops at once", async () => {
+    const { open, requests } = await startSqs();
+    const broker = open({ leaseMs: 600_000 });
+    const subscription = broker.subscribe("t");
+    const longPolls = () =>
+      requests("ReceiveMessage").filter(({ WaitTimeSeconds }) => WaitTimeSeconds === 20);
+    expect(await eventually("a long poll", async () => longPolls()[0])).toMatchObject({
+      VisibilityTimeout: 5,
+    });
+    await broker.publish("t", envelopeOf("a", 1));
+    const [delivery] = await subscription.take(1);
+    expect(requests("ChangeMessageVisibilityBatch")).toMatchObject([
+      { Entries: [{ VisibilityTimeout: 600 }] },
+    ]);
+    await delivery?.ack();
+    await eventually("another long poll", async () => longPolls()[1]);
+    const startedMs = performance.now();
+    await subscription.close();
+    expect(performance.now() - startedMs).toBeLessThan(15_000);
   });
 
   it("recreates a deleted queue", async () => {

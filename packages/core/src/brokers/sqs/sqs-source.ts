@@ -1,9 +1,10 @@
 import type { Message, SQSClient } from "@aws-sdk/client-sqs";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
-import { BrokerNotReadyError } from "../errors.ts";
-import { createPullSource } from "../pull-source.ts";
+import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
+import { createPullSource, type PullSource } from "../pull-source.ts";
 import { NAME } from "./sqs-errors.ts";
+import { LONG_POLL_S, receiveMessages } from "./sqs-receive.ts";
 
 /** The package, and a client of it. */
 export interface SqsParts {
@@ -20,8 +21,10 @@ export interface SqsSourceParts {
 
 /** As many as one request brings or changes. */
 const PER_REQUEST = 10;
-/** How long the service waits for a first message. */
+/** The wait of a poll while the queue is busy. Such a poll is never aborted; one that finds nothing is followed by long polls. */
 const WAIT_S = 1;
+/** How long a long poll that was aborted can hide a message. */
+const LONG_POLL_VISIBLE_S = 5;
 
 /**
  * Receives messages of a queue. One that is handed back stays here, invisible to others: were it made visible, those behind it
@@ -30,6 +33,8 @@ const WAIT_S = 1;
 export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSource {
   const { use, leaseMs, timeoutMs } = parts;
   const visibleS = Math.ceil(leaseMs / 1_000);
+  let longPollVisibleS = Math.min(visibleS, LONG_POLL_VISIBLE_S);
+  let isIdle = false;
   const receipts = new Map<Arrival, string>();
   const groups = new WeakMap<Arrival, string | undefined>();
   const limit = () => ({ abortSignal: AbortSignal.timeout(timeoutMs + WAIT_S * 1_000) });
@@ -75,23 +80,45 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     return arrival;
   };
 
-  const pull = async (max: number, signal: AbortSignal): Promise<readonly Arrival[]> => {
-    const QueueUrl = await parts.url();
-    const { Messages = [] } = await use(({ sdk, client }) =>
-      client.send(
-        new sdk.ReceiveMessageCommand({
-          ...{ QueueUrl, MaxNumberOfMessages: Math.min(PER_REQUEST, max), WaitTimeSeconds: WAIT_S },
-          ...{ MessageSystemAttributeNames: ["All"], MessageAttributeNames: ["All"] },
-          VisibilityTimeout: visibleS,
-        }),
-        limit(),
-      ),
-    );
-    const arrivals = Messages.map(toArrival);
-    if (!signal.aborted) return arrivals;
-    // Came when nobody wanted them any more: last first, so that none is seen before those it follows.
+  /** Last first, so that none is seen before those it follows. */
+  const releaseAll = async (arrivals: readonly Arrival[]): Promise<void> => {
+    for (const arrival of arrivals) receipts.delete(arrival);
     for (const arrival of [...arrivals].reverse()) await arrival.release(false);
-    return [];
+  };
+
+  /** Turn the short visibility timeout of a long poll into a full lease. */
+  const extend = async (arrivals: readonly Arrival[]): Promise<void> => {
+    const startedMs = performance.now();
+    try {
+      await renew(arrivals);
+      // Another consumer may have received them meanwhile.
+      if (performance.now() - startedMs > longPollVisibleS * 1_000)
+        throw new BrokerNotReadyError(NAME, "lease renewal came too late");
+    } catch (error) {
+      if (error instanceof BrokerDeniedError) longPollVisibleS = visibleS;
+      await releaseAll(arrivals).catch(() => undefined);
+      throw error;
+    }
+  };
+
+  const pull: PullSource["pull"] = async (room, signal, hurry) => {
+    const request = { url: await parts.url(), max: Math.min(PER_REQUEST, room), timeoutMs };
+    const isLong = isIdle && !hurry?.aborted;
+    isIdle = false;
+    const messages = await receiveMessages(
+      use,
+      isLong
+        ? { ...request, waitS: LONG_POLL_S, visibleS: longPollVisibleS, interrupt: hurry }
+        : { ...request, waitS: WAIT_S, visibleS },
+    );
+    isIdle = messages.length === 0 && !hurry?.aborted;
+    const arrivals = messages.map(toArrival);
+    if (signal.aborted) {
+      await releaseAll(arrivals);
+      return [];
+    }
+    if (isLong && longPollVisibleS < visibleS && arrivals.length > 0) await extend(arrivals);
+    return arrivals;
   };
 
   /** SQS will redeliver this message, so the rest of its group must not be handled ahead of it. */

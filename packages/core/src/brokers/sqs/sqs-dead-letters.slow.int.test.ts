@@ -1,0 +1,146 @@
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
+import { startScriptedSqs } from "../../testing/fixtures/scripted-sqs.ts";
+import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+import type { DeadLetterAdapter } from "../dead-letter-queue.ts";
+import { sqsDeadLetters } from "./sqs-dead-letters.ts";
+
+const NEVER = new AbortController().signal;
+const text = (StringValue: string) => ({ DataType: "String", StringValue });
+const LAMBDA = { RequestID: text("r-1"), ErrorCode: text("200"), ErrorMessage: text("corrupt") };
+
+let database: TestDatabase;
+beforeAll(async () => {
+  database = await createTestDatabase();
+});
+afterAll(() => database?.drop());
+
+/** The dead-letter queue `dlq`, to which only `emails` redrives. */
+async function openScene(Attributes = {}) {
+  const server = await startScriptedSqs();
+  const { sqs, client, answers } = server;
+  const create = async (QueueName: string) => (await sqs.createQueue({ QueueName })).QueueUrl;
+  const { QueueUrl: dlq } = await sqs.createQueue({ QueueName: "dlq", Attributes });
+  const [emails, images] = [await create("emails"), await create("images")];
+  answers.set("ListDeadLetterSourceQueues", [200, { queueUrls: [emails] }]);
+  const adapter = sqsDeadLetters({ client, queue: "dlq", timeoutMs: 20_000 });
+  const send = (MessageAttributes = {}) =>
+    sqs.sendMessage({ QueueUrl: dlq, MessageBody: "{}", MessageAttributes });
+  const receive = async (QueueUrl: string | undefined) =>
+    (
+      await sqs.receiveMessage({
+        QueueUrl,
+        MessageAttributeNames: ["All"],
+        MessageSystemAttributeNames: ["All"],
+      })
+    ).Messages ?? [];
+  return {
+    ...server,
+    adapter,
+    queue: closedAfterTest(adapter("ops")),
+    send,
+    receive,
+    dlq,
+    emails,
+    images,
+  };
+}
+
+it.each([
+  [{}, "emails"],
+  [{ Policy: '{"Statement":[{"Principal":{"Service":"sns.amazonaws.com"}}]}' }, undefined],
+])(
+  "with the queue attributes %j, an unmarked message has the origin %s",
+  async (attributes, origin) => {
+    const { queue, send } = await openScene(attributes);
+    await send();
+    const [failed] = await closedAfterTest(await queue.open()).read(NEVER);
+    expect([failed?.error.name, failed?.origin]).toEqual(["DeadLettered", origin]);
+    expect(failed && (await queue.doubtsOrigin?.(failed.message))).toBe(origin === undefined);
+  },
+);
+
+it("does not replay a Lambda message to the queue that 0.2.0 stored as its origin", async (context) => {
+  const { adapter, send, receive, emails, images } = await openScene();
+  const guessing: DeadLetterAdapter = (consumer) => {
+    const queue = adapter(consumer);
+    const open = async () => {
+      const reader = await queue.open();
+      const read = async (signal: AbortSignal) =>
+        (await reader.read(signal)).map((failed) => ({ ...failed, origin: "emails" }));
+      return { ...reader, read };
+    };
+    return { ...queue, open };
+  };
+  const ops = opsProject(database, context);
+  await send({ ...LAMBDA, tenant: text("acme") });
+  const first = await ops.start({ adapter: guessing });
+  const [{ id }] = await ops.letters(1);
+  expect((await ops.act(id)).refusals).toEqual([expect.stringContaining("names no destination")]);
+  await first.stop();
+
+  await ops.start({ adapter, replayFallback: "images" });
+  const edit = [{ op: "remove", path: "/headers/tenant" }] as const;
+  expect(await ops.act(id, false, "replay", edit)).toMatchObject({ outcome: "processed" });
+  expect(await receive(emails)).toEqual([]);
+  const [replayed] = await receive(images);
+  expect(Object.keys(replayed?.MessageAttributes ?? {})).toEqual(["sagascope-replay"]);
+});
+
+it("sends the body that it is given, and puts back the recorded error", async () => {
+  const { queue, send, receive, dlq, images } = await openScene();
+  await send(LAMBDA);
+  const reader = closedAfterTest(await queue.open());
+  const message = (await reader.read(NEVER))[0]?.message ?? expect.unreachable();
+  await reader.ack();
+  await (await queue.planReplay({ ...message, body: Buffer.from("edited") }, "images", "m")).send();
+  expect(await receive(images)).toMatchObject([{ Body: "edited" }]);
+  await (await queue.planPutBack?.(message, "m"))?.send();
+  expect(await receive(dlq)).toMatchObject([{ Body: "{}", MessageAttributes: LAMBDA }]);
+});
+
+it("polls for 20 seconds, stops at once, and renews the short visibility of a batch", async () => {
+  const { queue, send, requests } = await openScene();
+  const reader = closedAfterTest(await queue.open());
+  await send();
+  await reader.read(NEVER);
+  await eventually("a renewal", async () => requests("ChangeMessageVisibilityBatch")[0]);
+  await reader.ack();
+
+  const stop = new AbortController();
+  const reading = reader.read(stop.signal);
+  expect(await eventually("a poll", async () => requests("ReceiveMessage")[1])).toMatchObject({
+    WaitTimeSeconds: 20,
+    VisibilityTimeout: 10,
+  });
+  stop.abort();
+  await send(); // a poll that was still open would return it
+  expect(await reading).toEqual([]);
+});
+
+it("names each denied action, and neither sends nor receives a message to find out", async () => {
+  const { queue, send, receive, answers, dlq, emails } = await openScene();
+  await send();
+  expect(await queue.checkPermissions?.(["emails"])).toEqual([]);
+  const denied = [403, { __type: "com.amazon.coral.service#AccessDeniedException" }] as const;
+  answers.set("SendMessageBatch", denied).set("DeleteMessageBatch", denied);
+  expect(await queue.checkPermissions?.(["emails", "none"])).toEqual([
+    "cannot import: the account lacks sqs:DeleteMessage on queue 'dlq'",
+    "cannot put back: the account lacks sqs:SendMessage on queue 'dlq'",
+    "cannot replay: the account lacks sqs:SendMessage on queue 'emails'",
+    "cannot replay: queue 'none' does not exist, or the account lacks sqs:GetQueueUrl on it",
+  ]);
+  expect(await receive(emails)).toEqual([]);
+  expect(await receive(dlq)).toMatchObject([{ Attributes: { ApproximateReceiveCount: "1" } }]);
+});
+
+it("refuses in the dry run to send a message without a group to a FIFO queue", async () => {
+  const { sqs, queue } = await openScene();
+  await sqs.createQueue({ QueueName: "orders.fifo", Attributes: { FifoQueue: "true" } });
+  const message = { body: Buffer.from("{}"), headers: {}, rawHeaders: [], properties: {} };
+  await expect(queue.planReplay(message, "orders.fifo", "m")).rejects.toThrow(
+    "needs a message group",
+  );
+});

@@ -1,0 +1,73 @@
+import { expect, it } from "vitest";
+import { admitsServices, sqsFailure } from "./sqs-failure.ts";
+
+function failure(headers: Record<string, string>, body: object = {}, properties = {}) {
+  const rawHeaders = Object.entries(headers).map(
+    ([name, value]) => [name, { type: "String", value }] as const,
+  );
+  const message = { body: Buffer.from(JSON.stringify(body)), headers, rawHeaders, properties };
+  return sqsFailure(message, "dlq", "emails");
+}
+
+const SNS_BODY = { Type: "Notification", TopicArn: "arn:aws:sns:us-east-1:000000000000:orders" };
+
+it.each([
+  [
+    "Lambda",
+    failure({ RequestID: "r-1", ErrorCode: "200", ErrorMessage: "corrupt" }),
+    { error: { name: "InvocationFailed", message: "corrupt" }, correlationId: "r-1" },
+  ],
+  [
+    "a Lambda on-failure destination",
+    failure(
+      {},
+      {
+        requestContext: {
+          functionArn: "arn",
+          condition: "RetriesExhausted",
+          approximateInvokeCount: 3,
+        },
+        responsePayload: { errorType: "TypeError", errorMessage: "no price" },
+      },
+    ),
+    { error: { name: "TypeError", message: "no price" }, attempts: 3 },
+  ],
+  [
+    "EventBridge",
+    failure(
+      { RULE_ARN: "arn", ERROR_CODE: "THROTTLING", ERROR_MESSAGE: "slow", RETRY_ATTEMPTS: "2" },
+      { "detail-type": "refund" },
+    ),
+    { error: { name: "THROTTLING", message: "slow" }, attempts: 3, type: "refund" },
+  ],
+  [
+    "EventBridge Scheduler",
+    failure({ SCHEDULE_ARN: "arn", ERROR_CODE: "AccessDenied", ERROR_MESSAGE: "denied" }),
+    { error: { name: "AccessDenied", message: "denied" } },
+  ],
+  [
+    "SNS",
+    failure({}, SNS_BODY),
+    { error: { name: "DeliveryFailed", message: "SNS could not deliver it from orders" } },
+  ],
+])("a message from %s has its error and no origin", (_, found, expected) => {
+  expect(found).toEqual(expected);
+});
+
+it("a notification that failed in a queue has that queue as its origin", () => {
+  const properties = { DeadLetterQueueSourceArn: "arn:aws:sqs:us-east-1:000000000000:billing" };
+  expect(failure({}, SNS_BODY, properties).origin).toBe("billing");
+});
+
+it("any other message is assumed to come from the only source queue", () => {
+  expect(failure({ RequestID: "r-1" }).origin).toBe("emails");
+});
+
+it.each([
+  [undefined, false],
+  ['{"Principal":{"AWS":"arn:aws:iam::000000000000:root"}}', false],
+  ['{"Principal":{"Service":"events.amazonaws.com"}}', true],
+  ['{"Condition":{"ArnEquals":{"aws:SourceArn":"arn:aws-cn:sns:cn-north-1:0:orders"}}}', true],
+])("the policy %s admits SNS or EventBridge: %s", (policy, expected) => {
+  expect(admitsServices(policy)).toBe(expected);
+});

@@ -1,0 +1,34 @@
+import { afterAll, beforeAll, describe } from "vitest";
+import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
+import { connectSqs, sqsServiceOn } from "../../testing/fixtures/failing-services/sqs-service.ts";
+import { isMotoMissing, startMoto } from "../../testing/fixtures/moto.ts";
+import { startMotoFifoProxy } from "../../testing/fixtures/moto-fifo-proxy.ts";
+import { skipReason } from "../../testing/fixtures/skip-reason.ts";
+import { sqsContractServer } from "../../testing/fixtures/sqs-contract-server.ts";
+import { brokerContract } from "../broker.contract.ts";
+import { deadLetterQueueContract } from "../dead-letter-queue.contract.ts";
+
+const isMissing = isMotoMissing();
+
+describe.skipIf(isMissing)(`Amazon SQS on moto${skipReason(isMissing, "moto_server")}`, () => {
+  let moto: Awaited<ReturnType<typeof startMoto>>;
+  beforeAll(async () => {
+    moto = await startMoto();
+    // moto loads a service at its first request, which takes seconds.
+    const { sqs, close } = connectSqs(moto.endpoint);
+    await sqs.listQueues().finally(close);
+  }, 120_000);
+  afterAll(() => moto?.close());
+
+  brokerContract({
+    concurrent: true,
+    async open() {
+      const proxy = await startMotoFifoProxy(moto.endpoint);
+      const server = connectSqs(proxy.endpoint);
+      return sqsContractServer({ ...server, close: () => server.close().then(proxy.close) });
+    },
+  });
+
+  // Unlike SQS, moto sets no DeadLetterQueueSourceArn, so the origin here is the only queue that redrives to the dead-letter queue.
+  deadLetterQueueContract("SQS", () => sqsServiceOn(connectSqs(moto.endpoint), uniqueName()));
+});
