@@ -2,6 +2,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { register } from "tsx/esm/api";
 import { fromRoot, ROOT } from "../steps/paths.mjs";
+import { removeBuildKeys } from "./build-keys.mjs";
 
 /** Traced by Next.js but never loaded: the native image optimizer, and the broker clients that only workers use. */
 const UNUSED =
@@ -50,6 +51,7 @@ export function copyConsole(target) {
   });
   importByRealName(path.join(target, "apps/web/.next/server"), links);
   for (const file of UNTRACED) cpSync(fromRoot(file), path.join(target, file), { recursive: true });
+  removeBuildKeys(path.join(target, "apps/web/.next"));
 
   const config = path.join(target, "apps/web/.next/required-server-files.json");
   const root = path.resolve(ROOT);

@@ -1,4 +1,5 @@
 import { createServer } from "node:http";
+import { discardUnreadBody, forbidCaching, refuseInvalidUrl } from "./request-hygiene.mjs";
 
 /**
  * How long a client may take, in ms, and how much it may say. Streams to browsers are answers, which may last.
@@ -48,7 +49,9 @@ export function createGuardedServer(handle, { proxies = 0, limits = {} } = {}) {
         delete request.headers["x-forwarded-host"];
         delete request.headers["x-forwarded-proto"];
       }
-      handle(request, response);
+      discardUnreadBody(request, response);
+      if (request.url?.startsWith("/api/")) forbidCaching(response);
+      if (!refuseInvalidUrl(request, response)) handle(request, response);
     },
   );
   server.maxConnections = all.connectionsMax;

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import next from "next";
 import { createGuardedServer, stopServer } from "./guarded-server.mjs";
+import { installOwnKeys } from "./own-keys.mjs";
 
 const [port = "3000", hostname = "127.0.0.1"] = process.argv.slice(2);
 const proxies = Number(process.env.SAGASCOPE_PROXIES || 0);
@@ -12,6 +13,8 @@ const dir = path.resolve(import.meta.dirname, "..");
 const built = JSON.parse(readFileSync(path.join(dir, ".next/required-server-files.json"), "utf8"));
 built.config.experimental.isrFlushToDisk = false; // the installed package is read-only
 process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(built.config);
+
+installOwnKeys(path.join(dir, ".next"));
 
 const app = next({ dev: false, dir, hostname, port: Number(port) });
 await app.prepare();

@@ -1,9 +1,10 @@
 // @vitest-environment node
-import type { Server } from "node:http";
+import type { IncomingMessage, RequestListener, Server } from "node:http";
 import { type AddressInfo, connect, type Socket } from "node:net";
 import { eventually } from "@sagascope/core/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { createGuardedServer, stopServer } from "../../../serve/guarded-server.mjs";
+import { readBody } from "./read-body.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -112,5 +113,64 @@ describe("a server for clients that cannot be trusted", () => {
     await eventually("the stream to begin", async () => seen.text.includes("data: 1"));
     await stopServer(server, 50);
     await eventually("it to be cut", async () => seen.isClosed);
+  });
+});
+
+async function listen(handle: RequestListener): Promise<number> {
+  const server = createGuardedServer(handle);
+  servers.push(server);
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  return (server.address() as AddressInfo).port;
+}
+
+describe("a connection whose request was refused early", () => {
+  /** As Next.js passes a request to a route. */
+  const webBody = (body: IncomingMessage) =>
+    new Request("http://x", { method: "POST", body, duplex: "half" } as unknown as RequestInit);
+
+  it.each<[string, (request: IncomingMessage) => Promise<unknown>]>([
+    ["not read", async () => {}],
+    ["read in part", async (request) => webBody(request).body?.getReader().read()],
+    ["cancelled as too large", (request) => readBody(webBody(request), 10).catch(() => {})],
+    ["too large for a direct route", (body) => readBody({ body }, 10).catch(() => {})],
+  ])("serves the next request if the body was %s", async (_how, read) => {
+    const port = await listen(async (request, response) => {
+      if (request.method === "POST") await read(request);
+      response.writeHead(request.method === "POST" ? 413 : 200).end();
+    });
+    const { socket, seen } = client(port);
+    socket.write(`POST / HTTP/1.1\r\nhost: x\r\ncontent-length: 2000000\r\n\r\n${"x".repeat(2e6)}`);
+    await eventually("the refusal", async () => seen.text.includes("HTTP/1.1 413"));
+    socket.write("GET / HTTP/1.1\r\nhost: x\r\n\r\n");
+    await eventually("the next response", async () => seen.text.includes("HTTP/1.1 200"));
+  });
+});
+
+describe("every route", () => {
+  it.each([
+    ["/api/v1/machines/order/instances/a%00b", 400],
+    ["/api/export/instances?format=csv&q=a%00", 400],
+    ["/instances/order/a%00b", 400],
+    ["/instances/order/%E0%A4%A", 400],
+    ["/api/events/%ff", 400],
+    ["/instances/order/100%2500", 200],
+    ["/search?q=100%", 200],
+  ])("answers %s with %i", async (path, status) => {
+    const port = await listen((_request, response) => response.end());
+    expect((await fetch(`http://127.0.0.1:${port}${path}`)).status).toBe(status);
+  });
+
+  it.each([
+    ["/api/trpc/x", "", "no-store"],
+    ["/api/%00", "", "no-store"],
+    ["/api/trpc/live", "no-transform", "no-store, no-transform"],
+    ["/_next/static/x.js", "immutable", "immutable"],
+  ])("at %s that sets the caching '%s' is sent with '%s'", async (path, own, sent) => {
+    const port = await listen((_request, response) => {
+      if (own !== "") response.setHeader("cache-control", own);
+      response.end();
+    });
+    const { headers } = await fetch(`http://127.0.0.1:${port}${path}`);
+    expect(headers.get("cache-control")).toBe(sent);
   });
 });
