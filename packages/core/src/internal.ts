@@ -173,6 +173,12 @@ export {
 export { listenOn } from "./stores/postgres/listen-on.ts";
 export { findCommand } from "./stores/postgres/operations/find-command.ts";
 export { cancelScheduledByHand } from "./stores/postgres/outbox/cancel-scheduled-by-hand.ts";
+export {
+  causeSeqOf,
+  isCauseOfStep,
+  isEventOfLetter,
+  isOnlyCandidate,
+} from "./stores/postgres/outbox/event-identity.ts";
 export { listRelays, type RelayView } from "./stores/postgres/outbox/list-relays.ts";
 export { listScheduled, type ScheduledEventView } from "./stores/postgres/outbox/list-scheduled.ts";
 export { type Backlog, measureBacklog } from "./stores/postgres/outbox/measure-backlog.ts";

@@ -34,9 +34,8 @@ function forgetAll(db: MemoryDatabase): void {
     for (const { machineId, subject, revision } of db.history.rows()) {
       db.history.remove(keyOf(machineId, subject, revision));
     }
-    for (const { seq, id } of db.events.rows()) {
+    for (const { seq } of db.events.rows()) {
       db.events.remove(keyOf(seq));
-      db.eventsById.remove(id);
       db.untaken.remove(keyOf(seq));
     }
     for (const { id } of db.effects.rows()) db.effects.remove(keyOf(id));

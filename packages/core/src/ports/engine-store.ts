@@ -107,9 +107,22 @@ export interface LaneStore {
    */
   countTimerTry(timer: TimerRecord, change: "begins" | "is over"): Promise<void>;
 
-  /** The envelope with this id, as it was sent. */
-  findEnvelope(envelopeId: string): Promise<string | undefined>;
+  /**
+   * The envelope with this id, as it was sent. Different events may share an id: `use` says which is meant, and nothing is returned
+   * if that is ambiguous. Without it, the first is returned.
+   */
+  findEnvelope(envelopeId: string, use?: EnvelopeUse): Promise<string | undefined>;
 }
+
+/** An instance that had taken the envelope by this revision, or the dead letter of a delivery of it. */
+export type EnvelopeUse =
+  | { readonly machineId: string; readonly subject: string; readonly revision: number }
+  | {
+      readonly workKey: string;
+      readonly subject: string;
+      readonly topic?: string | undefined;
+      readonly eventType: string;
+    };
 
 /** A place among timers in the order in which they fall due; only the store that gave it reads it. */
 export interface TimerPlace {

@@ -26,6 +26,8 @@ export interface DeliveryRecord {
   readonly topic: string;
   /** The envelope as it was sent. */
   readonly envelope: string;
+  /** Where the store recorded the event. Unlike the envelope's id, it is unique. */
+  readonly eventSeq?: string;
   /** The chart's event by route; undefined means the type's default name. */
   readonly event?: string;
   readonly deliveries: number;

@@ -117,6 +117,8 @@ export interface HistoryWrite {
   readonly chartId: number;
   readonly causeKind: "event" | "effect" | "timer" | "command";
   readonly causeId: string;
+  /** The `eventSeq` of the delivery that caused it. */
+  readonly causeSeq?: string;
   readonly event: string;
   readonly transitions: readonly TakenTransition[];
   readonly entered: readonly string[];

@@ -1,3 +1,4 @@
+import { envelopeWorkKey } from "../dead-letters/envelope-work-key.ts";
 import { offerToRelay } from "../dispatcher/relays/relay-runner.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import { createSinkInUse } from "../feeds/sink-in-use.ts";
@@ -52,6 +53,8 @@ async function findFeed(parts: FarSideParts, letter: LetterRecord): Promise<FarS
   });
   if (found === undefined)
     return none("the event, or its position in the topic, is no longer stored");
+  if (sourceOf(letter) === undefined && envelopeWorkKey(found.record) !== letter.workKey)
+    return none("its source is masked, and another source's event has the same id");
   const { record, shard } = found;
   const { partitions, timeoutMs } = feedSettingsOf(feed, `feeds[${index}]`);
   const place = { feed: feed.name, topic: feed.topic, partition: shard % partitions, partitions };
@@ -88,7 +91,9 @@ async function originalOf(
       // sealed under a key that is gone: the event may still be there
     }
   }
-  return letter.envelopeId === undefined ? undefined : await lanes.findEnvelope(letter.envelopeId);
+  return letter.envelopeId === undefined
+    ? undefined
+    : await lanes.findEnvelope(letter.envelopeId, letter);
 }
 
 function none(why: string): FarSide {

@@ -77,7 +77,7 @@ export function watchStore(
       commit: (commits) => track("commit", lanes.commit(commits)),
       dueTimers: (shards, limit, after) => track("timers", lanes.dueTimers(shards, limit, after)),
       countTimerTry: (timer, change) => track("timer attempt", lanes.countTimerTry(timer, change)),
-      findEnvelope: (envelopeId) => lanes.findEnvelope(envelopeId),
+      findEnvelope: (envelopeId, use) => lanes.findEnvelope(envelopeId, use),
     },
     isUnavailable: () => failing.size > 0,
     stalledMs: () =>

@@ -1,3 +1,4 @@
+import { isCauseOfStep, isEventOfLetter } from "@sagascope/core/internal";
 import pg from "pg";
 import { sourcesAmong } from "../../lib/role-scope.ts";
 import { NotByMachineError } from "./errors.ts";
@@ -32,10 +33,9 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   // Sent by one of the machines, or taken by one, whether it worked or not. Senders choose ids: one alone proves nothing.
   event: `machine_id = ANY($M)
     OR EXISTS (SELECT 1 FROM sagascope.history h
-               WHERE h.cause_kind = 'event' AND h.cause_id = event.id AND h.subject = event.subject
-                 AND h.machine_id = ANY($M))
+               WHERE h.machine_id = ANY($M) AND h.subject = event.subject AND ${isCauseOfStep("event", "h")})
     OR EXISTS (SELECT 1 FROM sagascope.dead_letter d
-               WHERE d.envelope_id = event.id AND d.subject = event.subject AND d.machine_id = ANY($M))`,
+               WHERE d.machine_id = ANY($M) AND d.subject = event.subject AND ${isEventOfLetter("event", "d")})`,
   asyncapi_document: "kind = 'machine' AND name = ANY($M)",
   operator_command: "target->>'machineId' = ANY($M) OR target->>'letterId' IN ($LETTERS)",
   audit: "target IN (SELECT 'dead letter ' || id FROM sagascope.dead_letter WHERE $OWN)",

@@ -25,7 +25,7 @@ export interface DeliveryWork {
   /** The delivery it came by; a replay makes one up. */
   readonly delivery: Pick<
     DeliveryRecord,
-    "sink" | "subject" | "topic" | "envelope" | "event" | "attempts" | "errors"
+    "sink" | "subject" | "topic" | "envelope" | "eventSeq" | "event" | "attempts" | "errors"
   >;
   readonly instance: InstanceRecord | undefined;
   readonly receipt: { readonly fingerprint: string } | undefined;

@@ -1,4 +1,5 @@
 import type { LaneStore } from "../../ports/engine-store.ts";
+import type { EffectRecord } from "../../ports/records.ts";
 import type { PlanEnvironment } from "../planning/plan-environment.ts";
 import type { PreparedWork } from "../planning/plan-work.ts";
 import { dedupOf } from "./dedup.ts";
@@ -17,11 +18,12 @@ export async function prepareAll(
 ): Promise<readonly PreparedWork[]> {
   const decoded = works.map((work) => prepare(env, work));
   const prepared = env.markNewerRoutes?.(decoded) ?? decoded;
-  if (works.every((work) => causeToRead(work) === undefined)) return prepared;
+  if (works.every((work) => failedCallOf(work) === undefined)) return prepared;
   return Promise.all(
     (await prepared).map(async (item) => {
-      const id = causeToRead(item.work);
-      return id === undefined ? item : { causeEnvelope: await store.findEnvelope(id), ...item };
+      const call = failedCallOf(item.work);
+      if (call === undefined) return item;
+      return { causeEnvelope: await store.findEnvelope(call.causeEventId, call), ...item };
     }),
   );
 }
@@ -33,8 +35,6 @@ function prepare({ machines }: PlanEnvironment, work: BatchWork): PreparedWork {
   return { work, span, decoded, dedup: dedupOf(machines, laneOf(work), decoded) };
 }
 
-function causeToRead(work: BatchWork): string | undefined {
-  return work.kind === "effect-result" && work.outcome.kind === "failed"
-    ? work.effect.causeEventId
-    : undefined;
+function failedCallOf(work: BatchWork): EffectRecord | undefined {
+  return work.kind === "effect-result" && work.outcome.kind === "failed" ? work.effect : undefined;
 }

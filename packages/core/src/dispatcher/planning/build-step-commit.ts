@@ -28,6 +28,7 @@ import { unusedEventLetters } from "./unused-events.ts";
 export interface StepCause {
   readonly kind: HistoryWrite["causeKind"];
   readonly id: string;
+  readonly seq?: HistoryWrite["causeSeq"];
   /** The chart's event as people read it. */
   readonly event: string;
   /** The envelope that led here, directly or through a call or timer. */
@@ -70,6 +71,7 @@ export function buildStepCommit(
       chartId: runtime.chartId,
       causeKind: cause.kind,
       causeId: cause.id,
+      causeSeq: cause.seq,
       event: cause.event,
       transitions: step.transitions,
       entered: step.entered,

@@ -163,6 +163,7 @@ function processedPlan(handling: Understood, event: MachineEvent, fingerprint: s
     {
       kind: "event",
       id: envelope.id,
+      seq: delivery.eventSeq,
       event: event.type,
       causeEventId: envelope.id,
       causeDepth: causationDepthOf(envelope),

@@ -142,7 +142,10 @@ function wasMissed(facts: SubjectFacts, { instance, subject }: Visit, route: Rou
     (event) =>
       event.subject === subject && event.topic === route.topic && event.type === route.type,
   );
-  return sent.length > 0 && !sent.some(({ id }) => consumed.includes(id));
+  return (
+    sent.length > 0 &&
+    !sent.some(({ seq, id }) => consumed.includes(`${seq} ${id}`) || consumed.includes(id))
+  );
 }
 
 function fromOwn(facts: SubjectFacts, visit: Visit, own: OwnCause): FollowedCause {

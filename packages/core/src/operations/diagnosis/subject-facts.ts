@@ -21,7 +21,7 @@ export interface InstanceFacts extends Position {
   readonly calls: readonly CallFacts[];
   /** Labels of its running timers: `after.5000`. */
   readonly timers: readonly string[];
-  /** Ids of the events that caused a transition; undefined if part of its history has expired. */
+  /** The events that caused a transition, as `<seq> <id>` or else by id; undefined if part of its history has expired. */
   readonly consumed: readonly string[] | undefined;
   /** Why the worker that owns it has no code for its version. */
   readonly heldBecause?: string | undefined;
@@ -94,6 +94,7 @@ export interface SubjectFacts {
   readonly deliveries: readonly DeliveryFacts[];
   /** The most recent events of those subjects. */
   readonly events: readonly {
+    readonly seq?: string;
     readonly id: string;
     readonly subject: string;
     readonly topic: string;

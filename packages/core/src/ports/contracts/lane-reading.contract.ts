@@ -1,11 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { envelopeWorkKey } from "../../dead-letters/envelope-work-key.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import {
   type ContractBench,
   contractBench,
   type EngineContractOptions,
 } from "../../testing/fixtures/contract-stores.ts";
-import type { DeliveryRequest } from "../engine-store.ts";
+import type { DeliveryRequest, EnvelopeUse } from "../engine-store.ts";
 
 const SUBJECTS = ["o-1", "o-2", "o-3", "o-4", "o-5"];
 
@@ -203,6 +204,20 @@ export function laneReadingContract(options: EngineContractOptions): void {
       const found = await stores.lanes.findEnvelope("e-1");
 
       expect(JSON.parse(found ?? "")).toMatchObject({ id: "e-1", source: "/1" });
+    });
+
+    it("tells envelopes with one id apart, and finds none where that is ambiguous", async () => {
+      const { under, stores } = bench();
+      const first = createEnvelope({ id: "e-1", type: "a", source: "/1", subject: "o-1" });
+      const second = { ...first, source: "/2" };
+      await under.publish("events", [first, second, { ...first, source: "/3", subject: "o-3" }]);
+      const sourceFor = async (use: EnvelopeUse) =>
+        JSON.parse((await stores.lanes.findEnvelope("e-1", use)) ?? "{}").source;
+
+      const letter = { subject: "o-1", topic: "events", eventType: "a" };
+      expect(await sourceFor({ ...letter, workKey: envelopeWorkKey(second) })).toBe("/2");
+      expect(await sourceFor({ machineId: "order", subject: "o-3", revision: 1 })).toBe("/3");
+      expect(await sourceFor({ machineId: "order", subject: "o-1", revision: 1 })).toBeUndefined();
     });
 
     it("finds registered chart versions", async () => {

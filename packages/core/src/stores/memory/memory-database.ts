@@ -39,7 +39,6 @@ export interface MemoryTables {
   readonly charts: Table<ChartRow>;
   readonly machines: Table<MachineRow>;
   readonly events: Table<EventRow>;
-  readonly eventsById: Table<EventRow>;
   /** Events that nobody was handed, until somebody asks for them. */
   readonly untaken: Table<EventRow>;
   readonly scheduled: Table<ScheduledEventRow>;
@@ -160,7 +159,6 @@ function createTables(journal: Journal): MemoryTables {
     charts: createTable(journal),
     machines: createTable(journal),
     events: createTable(journal),
-    eventsById: createTable(journal),
     untaken: createTable(journal),
     scheduled: createTable(journal),
     deliveries: createTable(journal),

@@ -36,6 +36,7 @@ export interface EventRow {
   readonly seq: number;
   readonly atMs: number;
   readonly id: string;
+  readonly source: string;
   readonly type: string;
   readonly subject: string;
   readonly topic: string;
@@ -66,6 +67,7 @@ export interface DeliveryRow {
   readonly topic: string;
   readonly type: string;
   readonly envelopeId: string;
+  readonly eventSeq: number;
   readonly envelope: string;
   /** For a scheduled event, when it became due. */
   readonly storedAtMs: number;

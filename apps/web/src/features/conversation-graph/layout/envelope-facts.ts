@@ -1,4 +1,9 @@
-import { decodeSkeleton, type SkeletonPage } from "../../../lib/conversation-skeleton.ts";
+import {
+  decodeSkeleton,
+  type SkeletonEnvelope,
+  type SkeletonPage,
+} from "../../../lib/conversation-skeleton.ts";
+import { namesakeRef } from "../../../lib/event-ref.ts";
 
 /** What became of an envelope, as far as it is known: every one of them was recorded. */
 export type EnvelopeStatus = "recorded" | "waiting" | "dead-letter";
@@ -60,10 +65,14 @@ export interface ConversationSource {
 export function readEnvelopes({ pages, marks }: ConversationSource): EnvelopeFacts[] {
   const letters = groupBy(marks.letters, ({ envelopeId }) => envelopeId);
   const waiting = groupBy(marks.waiting, ({ eventId }) => eventId);
-  const seen = new Set<string>();
-  return pages.flatMap(decodeSkeleton).flatMap((row): EnvelopeFacts[] => {
-    if (seen.has(row.id)) return []; // its sender repeated it
-    seen.add(row.id);
+  const seen = new Map<string, SkeletonEnvelope[]>();
+  return pages.flatMap(decodeSkeleton).flatMap((recorded): EnvelopeFacts[] => {
+    const { id, seq, source, topic, type } = recorded;
+    const namesakes = seen.get(id) ?? [];
+    if (namesakes.some((one) => one.source === source && one.topic === topic && one.type === type))
+      return []; // its sender repeated it
+    seen.set(id, [...namesakes, recorded]);
+    const row = namesakes.length === 0 ? recorded : { ...recorded, id: namesakeRef(id, seq) };
     const { machineId, machineVersion, service, causationId, ...facts } = row;
     const dead = letters.get(row.id) ?? [];
     const held = waiting.get(row.id) ?? [];

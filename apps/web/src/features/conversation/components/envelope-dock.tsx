@@ -24,7 +24,7 @@ export function EnvelopeDock(props: {
   const { id, correlationId, deeds } = props;
   const trpc = useTRPC();
   const query = useLiveQuery(
-    trpc.envelopes.get.queryOptions({ id }, { placeholderData: (old) => old }),
+    trpc.envelopes.get.queryOptions({ id, correlationId }, { placeholderData: (old) => old }),
     { correlations: [correlationId], deadLetters: true },
   );
   return (
@@ -86,7 +86,11 @@ function Identity({ envelope }: { readonly envelope: Envelope }) {
           [
             "caused by",
             causationId ? (
-              <EnvelopeLink key="cause" id={causationId} correlationId={envelope.correlationId}>
+              <EnvelopeLink
+                key="cause"
+                id={envelope.causationRef ?? causationId}
+                correlationId={envelope.correlationId}
+              >
                 {causationType ?? `${causationId}, not recorded`}
               </EnvelopeLink>
             ) : (

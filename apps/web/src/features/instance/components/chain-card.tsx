@@ -26,7 +26,7 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
         <dt className="text-ink-3">caused by</dt>
         <dd className="truncate">
           {step?.causeKind === "event" ? (
-            <EventLink correlationId={correlationId} id={step.causeId}>
+            <EventLink correlationId={correlationId} id={step.causeRef ?? step.causeId}>
               {step.causeType ?? cutMiddle(step.causeId)}
             </EventLink>
           ) : (

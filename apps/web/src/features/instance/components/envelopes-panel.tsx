@@ -19,7 +19,7 @@ export function EnvelopesPanel({ moment: { instance } }: { readonly moment: Mome
               className="border-line not-last:border-b"
             >
               <Link
-                href={paths.conversation(row.correlationId, { event: row.id })}
+                href={paths.conversation(row.correlationId, { event: row.ref })}
                 className="block px-3.5 py-1.5 hover:bg-surface-2"
               >
                 <span className="flex gap-2">

@@ -1,8 +1,11 @@
+import { isEventOfLetter } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
+import { readEventRefs } from "../envelopes/event-refs.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";
 
 /** An envelope that a consumer or relay still has to act on. */
 export interface WaitingDelivery {
+  /** The id, or the `namesakeRef` if another event of the conversation has it too. So is `envelopeId` below. */
   readonly eventId: string;
   readonly sink: string;
   readonly kind: string;
@@ -71,12 +74,7 @@ export async function getConversation(
         _max: { recordedAt: true },
       }),
       listWaiting(prisma, correlationId),
-      prisma.deadLetter.findMany({
-        where: open,
-        select: { id: true, envelopeId: true, consumer: true, causeTitle: true, attempts: true },
-        orderBy: { capturedAt: "asc" },
-        take: LETTERS_MAX,
-      }),
+      listLetters(prisma, correlationId),
       prisma.deadLetter.count({ where: open }),
       listParticipants(prisma, correlationId),
       prisma.instance.count({ where: { correlationId } }),
@@ -103,16 +101,57 @@ async function listWaiting(
   prisma: PrismaClient,
   correlationId: string,
 ): Promise<Pick<Conversation, "waiting" | "waitingCount">> {
-  const rows = await prisma.$queryRaw<(WaitingDelivery & { readonly total: number })[]>`
-    SELECT e.id AS "eventId", d.sink, d.kind, d.attempts, d.due_at AS "dueAt", count(*) OVER ()::int AS total
+  const rows = await prisma.$queryRaw<
+    (WaitingDelivery & { readonly seq: bigint; readonly total: number })[]
+  >`
+    SELECT e.seq, e.id AS "eventId", d.sink, d.kind, d.attempts, d.due_at AS "dueAt", count(*) OVER ()::int AS total
     FROM sagascope.event e
     JOIN sagascope.delivery d ON d.event_seq = e.seq AND d.event_at = e.recorded_at
     WHERE e.correlation_id = ${correlationId}
     ORDER BY d.id LIMIT ${WAITING_MAX}`;
+  const refOf = await readEventRefs(
+    prisma,
+    rows.map(({ seq, eventId }) => ({ seq, id: eventId })),
+  );
   return {
-    waiting: rows.map(({ total: _total, ...row }) => row),
+    waiting: rows.map(({ total: _total, seq, ...row }) => ({
+      ...row,
+      eventId: refOf({ seq, id: row.eventId }),
+    })),
     waitingCount: rows[0]?.total ?? 0,
   };
+}
+
+/** `envelope_id` is withheld if the conversation has an event with that id which is not known to be this letter's. */
+const LIST_LETTERS = `
+  SELECT d.id, d.consumer, d.cause_title AS "causeTitle", d.attempts, e.seq,
+         CASE WHEN e.seq IS NULL OR e.is_own THEN d.envelope_id END AS "envelopeId"
+  FROM (SELECT * FROM sagascope.dead_letter WHERE correlation_id = $1 AND resolved_at IS NULL
+        ORDER BY captured_at LIMIT ${LETTERS_MAX}) d
+  LEFT JOIN LATERAL (
+    SELECT e.seq, ${isEventOfLetter("e", "d")} IS TRUE AS is_own FROM sagascope.event e
+    WHERE e.id = d.envelope_id AND e.correlation_id = $1 ORDER BY is_own DESC, e.seq LIMIT 1) e ON true
+  ORDER BY d.captured_at`;
+
+async function listLetters(
+  prisma: PrismaClient,
+  correlationId: string,
+): Promise<ConversationLetter[]> {
+  const rows = await prisma.$queryRawUnsafe<(ConversationLetter & { seq: bigint | null })[]>(
+    LIST_LETTERS,
+    correlationId,
+  );
+  const eventOf = ({ seq, envelopeId: id }: (typeof rows)[number]) =>
+    seq === null || id === null ? undefined : { seq, id };
+  const refOf = await readEventRefs(
+    prisma,
+    rows.flatMap((row) => eventOf(row) ?? []),
+  );
+  return rows.map((row) => {
+    const { seq: _seq, ...letter } = row;
+    const event = eventOf(row);
+    return event === undefined ? letter : { ...letter, envelopeId: refOf(event) };
+  });
 }
 
 async function listParticipants(

@@ -1,6 +1,8 @@
+import { causeSeqOf } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { encodeSkeleton, type SkeletonPage } from "../../../lib/conversation-skeleton.ts";
+import { readEventRefs } from "../envelopes/event-refs.ts";
 import { nameObserved } from "../observers/name-observed.ts";
 
 /** More would keep the console's one thread from others for longer than a tenth of a second. */
@@ -33,7 +35,7 @@ export async function getSkeleton(
   input: { readonly correlationId: string; readonly after: string },
 ): Promise<SkeletonPage> {
   const { rows } = await pool.query<Row>(READ_PAGE, [input.correlationId, input.after, PAGE + 1]);
-  const page = rows.slice(0, PAGE);
+  const page = await withOwnCauses({ pool, prisma }, rows.slice(0, PAGE));
   const nameOf = await nameObserved(
     prisma,
     page.map(({ topic }) => topic),
@@ -42,4 +44,30 @@ export async function getSkeleton(
     page.map((row) => ({ ...row, service: nameOf(row) })),
     rows.length > PAGE,
   );
+}
+
+const FIND_CAUSES = `
+  SELECT e.seq::text AS effect, e.causation_id AS id, ${causeSeqOf("e.causation_id", "e.machine_id", "e.subject", "e.revision")}::text AS seq
+  FROM sagascope.event e WHERE e.seq = ANY($1::bigint[])`;
+
+/** Where several events have a cause's id, refer to the one that the publishing instance took. */
+async function withOwnCauses(
+  { pool, prisma }: { readonly pool: pg.Pool; readonly prisma: PrismaClient },
+  rows: readonly Row[],
+): Promise<readonly Row[]> {
+  const counts = new Map<string | null, number>();
+  for (const { id } of rows) counts.set(id, (counts.get(id) ?? 0) + 1);
+  const seqs = rows
+    .filter(({ causationId }) => (counts.get(causationId) ?? 0) > 1)
+    .map(({ seq }) => seq);
+  if (seqs.length === 0) return rows;
+  const found = await pool.query<{ effect: string; id: string; seq: string | null }>(FIND_CAUSES, [
+    seqs,
+  ]);
+  const causes = found.rows.flatMap(({ seq, ...cause }) =>
+    seq === null ? [] : [{ ...cause, seq }],
+  );
+  const refOf = await readEventRefs(prisma, causes);
+  const refs = new Map(causes.map((cause) => [cause.effect, refOf(cause)]));
+  return rows.map((row) => ({ ...row, causationId: refs.get(row.seq) ?? row.causationId }));
 }

@@ -1,3 +1,4 @@
+import { isCauseOfStep } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** What a machine did with an envelope. */
@@ -14,26 +15,12 @@ export interface ConsumptionView {
 
 const ROWS_MAX = 4_000;
 
-/** The steps that these envelopes caused. */
-export async function listConsumptions(
-  prisma: PrismaClient,
-  eventIds: readonly string[],
-): Promise<ConsumptionView[]> {
-  if (eventIds.length === 0) return [];
-  const rows = await prisma.history.findMany({
-    where: { causeKind: "event", causeId: { in: [...eventIds] } },
-    select: {
-      causeId: true,
-      machineId: true,
-      subject: true,
-      revision: true,
-      at: true,
-      event: true,
-      states: true,
-      phase: true,
-    },
-    orderBy: { at: "asc" },
-    take: ROWS_MAX,
-  });
-  return rows.map(({ causeId, ...row }) => ({ ...row, eventId: causeId }));
+const LIST_STEPS = `
+  SELECT e.id AS "eventId", h.machine_id AS "machineId", h.subject, h.revision, h.at, h.event, h.states, h.phase
+  FROM sagascope.event e JOIN sagascope.history h ON ${isCauseOfStep("e", "h")}
+  WHERE e.seq = $1::bigint ORDER BY h.at LIMIT ${ROWS_MAX}`;
+
+/** The steps that the event at this position caused. */
+export function listConsumptions(prisma: PrismaClient, seq: bigint): Promise<ConsumptionView[]> {
+  return prisma.$queryRawUnsafe<ConsumptionView[]>(LIST_STEPS, seq);
 }

@@ -1,3 +1,4 @@
+import { isCauseOfStep } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** A service call that an envelope led to, directly or through calls and timers after it. */
@@ -44,6 +45,11 @@ export interface Deeds {
 export const DEEDS_MAX = 100;
 const ROWS_MAX = 2_000;
 
+const LIST_TAKEN = `
+  SELECT e.seq::text, h.machine_id AS "machineId", h.subject, h.revision, floor(extract(epoch FROM h.at) * 1000)::float8 AS "atMs"
+  FROM sagascope.event e JOIN sagascope.history h ON ${isCauseOfStep("e", "h")}
+  WHERE e.seq = ANY($1::bigint[]) ORDER BY h.at LIMIT ${ROWS_MAX}`;
+
 type Of<Row> = Row & { readonly causeId: string };
 
 /** What was done with some envelopes of a conversation, in a fixed number of statements. An unknown position has no answer. */
@@ -58,9 +64,10 @@ export async function listDeeds(
     WHERE e.correlation_id = ${input.correlationId} AND e.seq = ANY(${input.seqs.map(BigInt)}::bigint[])
     ORDER BY e.seq`;
   const ids = events.map(({ id }) => id);
-  const taken = await prisma.$queryRaw<Of<Deeds["taken"][number]>[]>`
-    SELECT cause_id AS "causeId", machine_id AS "machineId", subject, revision, floor(extract(epoch FROM at) * 1000)::float8 AS "atMs"
-    FROM sagascope.history WHERE cause_kind = 'event' AND cause_id = ANY(${ids}) ORDER BY at LIMIT ${ROWS_MAX}`;
+  const taken = await prisma.$queryRawUnsafe<(Deeds["taken"][number] & { seq: string })[]>(
+    LIST_TAKEN,
+    events.map(({ seq }) => seq),
+  );
   const instances = [
     ...new Map(taken.map((one) => [`${one.machineId}\n${one.subject}`, one])).values(),
   ];
@@ -78,22 +85,29 @@ export async function listDeeds(
       FROM unnest(${machines}::text[], ${subjects}::text[]) AS i (machine_id, subject)
       JOIN sagascope.effect USING (machine_id, subject)
       WHERE cause_event_id = ANY(${ids}) ORDER BY id LIMIT ${ROWS_MAX}`,
-    prisma.$queryRaw<Of<Deeds["timers"][number]>[]>`
-      SELECT cause_event_id AS "causeId", machine_id AS "machineId", label,
+    prisma.$queryRaw<Of<Deeds["timers"][number] & { subject: string }>[]>`
+      SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, label,
              floor(extract(epoch FROM scheduled_at) * 1000)::float8 AS "scheduledAtMs",
              floor(extract(epoch FROM due_at) * 1000)::float8 AS "dueAtMs"
       FROM unnest(${machines}::text[], ${subjects}::text[]) AS i (machine_id, subject)
       JOIN sagascope.timer USING (machine_id, subject)
       WHERE cause_event_id = ANY(${ids}) ORDER BY due_at LIMIT ${ROWS_MAX}`,
   ]);
-  return events.map(({ seq, id, revision, event, kind }) => ({
-    seq,
-    publishedBy:
-      revision === null || event === null || kind === null ? null : { revision, event, kind },
-    taken: ownOf(taken, id),
-    calls: ownOf(calls, id),
-    timers: ownOf(timers, id),
-  }));
+  return events.map(({ seq, id, revision, event, kind }) => {
+    const steps = taken.filter((step) => step.seq === seq);
+    // Calls and timers name their cause by id only: they are this event's if their instance took it.
+    const takers = new Set(steps.map(({ machineId, subject }) => `${machineId}\n${subject}`));
+    const isOwn = ({ machineId, subject }: { machineId: string; subject: string }) =>
+      takers.has(`${machineId}\n${subject}`);
+    return {
+      seq,
+      publishedBy:
+        revision === null || event === null || kind === null ? null : { revision, event, kind },
+      taken: steps.map(({ seq: _seq, ...step }) => step),
+      calls: ownOf(calls.filter(isOwn), id),
+      timers: ownOf(timers.filter(isOwn), id).map(({ subject: _subject, ...timer }) => timer),
+    };
+  });
 }
 
 interface EventRow {

@@ -1,9 +1,12 @@
+import { causeSeqOf, isEventOfLetter, isOnlyCandidate } from "@sagascope/core/internal";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import type { PrismaClient } from "@sagascope/database";
+import type { Prisma, PrismaClient } from "@sagascope/database";
+import { parseNamesakeRef } from "../../../lib/event-ref.ts";
 import { type ConsumptionView, listConsumptions } from "../conversations/list-consumptions.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";
 import { nameObserved } from "../observers/name-observed.ts";
 import { readRedaction, type Shown, shown } from "../redacted.ts";
+import { readEventRefs } from "./event-refs.ts";
 import { readExactEnvelopes } from "./read-exact-envelopes.ts";
 
 /** An envelope with its data masked, and what became of it. */
@@ -18,6 +21,8 @@ export interface EnvelopeView {
   readonly correlationId: string;
   readonly causationId: string | null;
   readonly causationType: string | undefined;
+  /** Selects the cause on the conversation page. */
+  readonly causationRef?: string | undefined;
   readonly machineId: string | null;
   readonly machineVersion: string | null;
   /** The observed service that sent it, by the name its project gives it. */
@@ -49,50 +54,80 @@ export interface EnvelopeView {
 const ROWS_MAX = 100;
 const EFFECTS_MAX = 20;
 
-/** @throws {EnvelopeNotFoundError} */
-export async function getEnvelope(prisma: PrismaClient, id: string): Promise<EnvelopeView> {
-  const row = await prisma.event.findFirst({
-    where: { id },
-    omit: { envelope: true },
-    orderBy: { seq: "asc" },
-  });
-  if (!row) throw new EnvelopeNotFoundError("id", id);
-  const [
-    envelopes,
-    redaction,
-    nameOf,
-    consumptions,
-    waiting,
-    letters,
-    effects,
-    effectCount,
-    cause,
-  ] = await Promise.all([
-    readExactEnvelopes(prisma, [row.seq]),
-    readRedaction(prisma),
-    nameObserved(prisma, [row.topic]),
-    listConsumptions(prisma, [id]),
-    prisma.delivery.findMany({
-      where: { eventSeq: row.seq },
-      select: { sink: true, attempts: true, dueAt: true },
-      take: ROWS_MAX,
-    }),
-    prisma.deadLetter.findMany({
-      where: { envelopeId: id },
-      select: { id: true, consumer: true, causeTitle: true, resolvedAt: true },
-      take: ROWS_MAX,
-    }),
-    prisma.event.findMany({
-      where: { causationId: id },
-      select: { id: true, type: true },
+const LIST_LETTERS = `
+  SELECT d.id, d.consumer, d.cause_title AS "causeTitle", d.resolved_at AS "resolvedAt"
+  FROM sagascope.event e JOIN sagascope.dead_letter d ON ${isEventOfLetter("e", "d")}
+  WHERE e.seq = $1::bigint LIMIT ${ROWS_MAX}`;
+
+/**
+ * Whether `cause` caused `effect`. `causationid` is only an id, so the publishing machine's history decides. Without one, the cause is
+ * taken from the same conversation, or else must be the only event with that id.
+ */
+const IS_CAUSE = `effect.causation_id = cause.id AND coalesce(
+  ${causeSeqOf("cause.id", "effect.machine_id", "effect.subject", "effect.revision")} = cause.seq,
+  effect.correlation_id = cause.correlation_id OR ${isOnlyCandidate("cause", "effect.subject", "clock_timestamp()")})`;
+
+const LIST_EFFECTS = `
+  SELECT effect.id, effect.type, count(*) OVER ()::int AS total
+  FROM sagascope.event cause JOIN sagascope.event effect ON ${IS_CAUSE}
+  WHERE cause.seq = $1::bigint ORDER BY effect.seq LIMIT ${EFFECTS_MAX}`;
+
+const FIND_CAUSE = `
+  SELECT cause.seq, cause.id, cause.type FROM sagascope.event effect JOIN sagascope.event cause ON ${IS_CAUSE}
+  WHERE effect.seq = $1::bigint ORDER BY cause.seq LIMIT 1`;
+
+/** Narrows the choice among events that share an id. */
+export interface EnvelopeChoice {
+  readonly source?: string | undefined;
+  /** Prefer this conversation's event. */
+  readonly correlationId?: string | undefined;
+}
+
+async function findEvent(
+  prisma: PrismaClient,
+  ref: string,
+  { source, correlationId }: EnvelopeChoice,
+) {
+  const first = (where: Prisma.EventWhereInput) =>
+    prisma.event.findFirst({
+      where: { ...where, source },
+      omit: { envelope: true },
       orderBy: { seq: "asc" },
-      take: EFFECTS_MAX,
-    }),
-    prisma.event.count({ where: { causationId: id } }),
-    row.causationId
-      ? prisma.event.findFirst({ where: { id: row.causationId }, select: { type: true } })
-      : null,
-  ]);
+    });
+  const namesake = parseNamesakeRef(ref);
+  return (
+    (correlationId === undefined ? null : await first({ id: ref, correlationId })) ??
+    (namesake && (await first({ id: namesake.id, seq: BigInt(namesake.seq) }))) ??
+    (await first({ id: ref }))
+  );
+}
+
+/**
+ * @param id - an event's id, or a `namesakeRef`
+ * @throws {EnvelopeNotFoundError}
+ */
+export async function getEnvelope(
+  prisma: PrismaClient,
+  id: string,
+  choice: EnvelopeChoice = {},
+): Promise<EnvelopeView> {
+  const row = await findEvent(prisma, id, choice);
+  if (!row) throw new EnvelopeNotFoundError("id", id);
+  const [envelopes, redaction, nameOf, consumptions, waiting, letters, effects, [cause]] =
+    await Promise.all([
+      readExactEnvelopes(prisma, [row.seq]),
+      readRedaction(prisma),
+      nameObserved(prisma, [row.topic]),
+      listConsumptions(prisma, row.seq),
+      prisma.delivery.findMany({
+        where: { eventSeq: row.seq },
+        select: { sink: true, attempts: true, dueAt: true },
+        take: ROWS_MAX,
+      }),
+      prisma.$queryRawUnsafe<EnvelopeView["letters"]>(LIST_LETTERS, row.seq),
+      prisma.$queryRawUnsafe<{ id: string; type: string; total: number }[]>(LIST_EFFECTS, row.seq),
+      prisma.$queryRawUnsafe<{ seq: bigint; id: string; type: string }[]>(FIND_CAUSE, row.seq),
+    ]);
   const { seq, ...columns } = row;
   const envelope = envelopes.get(seq);
   if (envelope === undefined) throw new EnvelopeNotFoundError("id", id);
@@ -102,13 +137,14 @@ export async function getEnvelope(prisma: PrismaClient, id: string): Promise<Env
     seq: String(seq),
     service: nameOf(row),
     causationType: cause?.type,
+    causationRef: cause && (await readEventRefs(prisma, [cause]))(cause),
     time,
     data: shown(data ?? null, redaction.shared),
     dataBytes: data === undefined ? 0 : Buffer.byteLength(stringifyTagged(data)),
     consumptions,
     waiting,
     letters,
-    effects,
-    effectCount,
+    effects: effects.map(({ id, type }) => ({ id, type })),
+    effectCount: effects[0]?.total ?? 0,
   };
 }

@@ -1,8 +1,11 @@
 import type { PrismaClient } from "@sagascope/database";
+import { readEventRefs } from "./event-refs.ts";
 
 /** An envelope of a subject, as a list shows it. */
 export interface EnvelopeRow {
   readonly id: string;
+  /** Selects it on the conversation page. */
+  readonly ref: string;
   readonly type: string;
   readonly source: string;
   readonly correlationId: string;
@@ -21,6 +24,7 @@ export async function listEnvelopes(
   const rows = await prisma.event.findMany({
     where: { subject },
     select: {
+      seq: true,
       id: true,
       type: true,
       source: true,
@@ -32,5 +36,9 @@ export async function listEnvelopes(
     orderBy: { seq: "desc" },
     take: ROWS_MAX + 1,
   });
-  return { rows: rows.slice(0, ROWS_MAX), more: rows.length > ROWS_MAX };
+  const refOf = await readEventRefs(prisma, rows);
+  const listed = rows
+    .slice(0, ROWS_MAX)
+    .map(({ seq, ...row }) => ({ ...row, ref: refOf({ seq, id: row.id }) }));
+  return { rows: listed, more: rows.length > ROWS_MAX };
 }

@@ -1,7 +1,13 @@
 import type { ContextChange, JsonValue, TakenTransition } from "@sagascope/core";
-import { deferredEventsOf, diffContext, restoreSnapshots } from "@sagascope/core/internal";
+import {
+  deferredEventsOf,
+  diffContext,
+  isCauseOfStep,
+  restoreSnapshots,
+} from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
+import { readEventRefs } from "../envelopes/event-refs.ts";
 import { readRedaction, shownContext } from "../redacted.ts";
 import { listPublished, type PublishedView } from "./list-published.ts";
 import { type Tally, tallySteps } from "./tally-steps.ts";
@@ -16,6 +22,8 @@ export interface StepView {
   readonly causeId: string;
   /** Type of the envelope that caused it, when one did and it is recorded. */
   readonly causeType: string | undefined;
+  /** Selects that envelope on the conversation page. */
+  readonly causeRef?: string | undefined;
   readonly event: string;
   readonly transitions: readonly TakenTransition[];
   readonly entered: readonly string[];
@@ -62,14 +70,14 @@ export async function listHistory(
   const rows = await restoreSnapshots(fromPrisma(prisma), { machineId, subject }, stored);
   const shown = rows.length > STEPS_MAX ? rows.slice(1) : rows;
   const more = rows.length > STEPS_MAX;
-  const [redaction, published, causeTypes, earlier] = await Promise.all([
+  const [redaction, published, causes, earlier] = await Promise.all([
     readRedaction(prisma),
     listPublished(
       prisma,
       { machineId, subject },
       { from: shown[0]?.revision ?? 0, to: shown.at(-1)?.revision ?? 0 },
     ),
-    findCauseTypes(prisma, shown),
+    findCauses(prisma, shown),
     more ? tallySteps(prisma, { machineId, subject }, shown[0]?.revision ?? 0) : undefined,
   ]);
   const redactor = redaction.of(machineId);
@@ -91,7 +99,8 @@ export async function listHistory(
     return {
       ...step,
       ...(withoutEffect === undefined ? {} : { withoutEffect }),
-      causeType: causeTypes.get(row.causeId),
+      causeType: causes.get(row.revision)?.type,
+      causeRef: causes.get(row.revision)?.ref,
       published: published.get(row.revision)?.published ?? [],
       morePublished: published.get(row.revision)?.more ?? 0,
     };
@@ -129,16 +138,30 @@ function changesNothing({ causeKind, entered, transitions }: ReturnType<typeof t
   return causeKind === "event" && entered.length === 0 && isInert;
 }
 
-async function findCauseTypes(
+const FIND_CAUSES = `
+  SELECT h.revision, e.seq, e.id, e.type FROM sagascope.history h
+  CROSS JOIN LATERAL (
+    SELECT e.seq, e.id, e.type FROM sagascope.event e
+    WHERE e.seq = h.cause_seq
+    UNION ALL
+    (SELECT e.seq, e.id, e.type FROM sagascope.event e WHERE h.cause_seq IS NULL AND ${isCauseOfStep("e", "h")} LIMIT 1)) e
+  WHERE h.machine_id = $1 AND h.subject = $2 AND h.revision = ANY($3::int[])`;
+
+/** The events that caused these steps of one instance, by revision. */
+async function findCauses(
   prisma: PrismaClient,
   rows: readonly HistoryRow[],
-): Promise<ReadonlyMap<string, string>> {
-  const ids = rows.filter(({ causeKind }) => causeKind === "event").map(({ causeId }) => causeId);
-  if (ids.length === 0) return new Map();
-  const events = await prisma.event.findMany({
-    where: { id: { in: ids } },
-    select: { id: true, type: true },
-    take: STEPS_MAX * 2, // an id may be recorded more than once, when its sender repeated it
-  });
-  return new Map(events.map(({ id, type }) => [id, type]));
+): Promise<ReadonlyMap<number, { readonly type: string; readonly ref: string }>> {
+  const steps = rows.filter(({ causeKind }) => causeKind === "event");
+  if (steps[0] === undefined) return new Map();
+  const events = await prisma.$queryRawUnsafe<
+    { revision: number; seq: bigint; id: string; type: string }[]
+  >(
+    FIND_CAUSES,
+    steps[0].machineId,
+    steps[0].subject,
+    steps.map(({ revision }) => revision),
+  );
+  const refOf = await readEventRefs(prisma, events);
+  return new Map(events.map((event) => [event.revision, { type: event.type, ref: refOf(event) }]));
 }

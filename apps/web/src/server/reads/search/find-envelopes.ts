@@ -1,9 +1,11 @@
 import type { PrismaClient } from "@sagascope/database";
+import { namesakeRef } from "@/lib/event-ref.ts";
 import { paths } from "@/lib/paths.ts";
+import { readEventRefs } from "../envelopes/event-refs.ts";
 import type { SearchHit } from "./search-hit.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
-/** The envelope with this id, or else the newest ones of the subject that was typed. */
+/** The envelopes with this id, or else the newest ones of the subject that was typed. */
 export async function findEnvelopes(
   prisma: PrismaClient,
   text: string,
@@ -11,6 +13,7 @@ export async function findEnvelopes(
   limit: number,
 ): Promise<SearchHit[]> {
   const select = {
+    seq: true,
     id: true,
     type: true,
     subject: true,
@@ -18,7 +21,7 @@ export async function findEnvelopes(
     recordedAt: true,
   } as const;
   const [byId, bySubject] = await Promise.all([
-    prisma.event.findFirst({ where: { id: text }, select, orderBy: { seq: "asc" } }),
+    prisma.event.findMany({ where: { id: text }, select, orderBy: { seq: "asc" }, take: limit }),
     prisma.event.findMany({
       where: { subject: { in: [...patterns.exact] } },
       select,
@@ -26,12 +29,23 @@ export async function findEnvelopes(
       take: limit,
     }),
   ]);
-  return [...(byId ? [byId] : []), ...bySubject].slice(0, limit).map((event) => ({
+  const found = [...byId, ...bySubject];
+  const refOf = await readEventRefs(prisma, found);
+  const hrefOf = (event: (typeof found)[number]) =>
+    paths.conversation(event.correlationId, { event: refOf(event) });
+  // A sender may have repeated an event.
+  const events = found.filter(
+    (event, at) => found.findIndex((other) => hrefOf(other) === hrefOf(event)) === at,
+  );
+  return events.slice(0, limit).map((event, at) => ({
     kind: "envelope",
-    id: event.id,
+    id:
+      events.findIndex(({ id }) => id === event.id) === at
+        ? event.id
+        : namesakeRef(event.id, String(event.seq)),
     title: event.type,
     subtitle: `${event.id}, ${event.subject}`,
-    href: paths.conversation(event.correlationId, { event: event.id }),
+    href: hrefOf(event),
     exact: event.id === text,
     at: event.recordedAt,
   }));

@@ -3,6 +3,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { TERMINATE_EVENT, triggerWords } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
+import { readEventRefs } from "../envelopes/event-refs.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
 
 const ENTRIES_MAX = 200;
@@ -94,6 +95,7 @@ async function listEvents(prisma: PrismaClient, subject: string): Promise<Timeli
     orderBy: { seq: "desc" },
     take,
   });
+  const refOf = await readEventRefs(prisma, rows);
   return rows.map((row) => ({
     id: `event ${row.seq}`,
     kind: "event",
@@ -101,7 +103,7 @@ async function listEvents(prisma: PrismaClient, subject: string): Promise<Timeli
     actor: row.machineId ?? row.source,
     title: row.type,
     detail: `${row.machineId === null ? "received on" : "published to"} ${row.topic}`,
-    href: paths.conversation(row.correlationId, { event: row.id }),
+    href: paths.conversation(row.correlationId, { event: refOf(row) }),
   }));
 }
 

@@ -12,6 +12,6 @@ export const envelopesRouter = router({
     .query(({ ctx, input }) => listEnvelopes(ctx.prisma, input.subject)),
 
   get: readProcedure()
-    .input(z.object({ id: text }))
-    .query(({ ctx, input }) => getEnvelope(ctx.prisma, input.id)),
+    .input(z.object({ id: text, source: text.optional(), correlationId: text.optional() }))
+    .query(({ ctx, input }) => getEnvelope(ctx.prisma, input.id, input)),
 });

@@ -5,6 +5,7 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import type { TimerRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
+import { findEnvelope } from "./find-envelope.ts";
 import { loadWork, toInstanceRecord } from "./load-work.ts";
 import { readDeliveries } from "./read-deliveries.ts";
 import { readTimerOrder } from "./timer-order.ts";
@@ -30,7 +31,7 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
     dueTimers: async (shards, limit, after) =>
       db.transaction(() => dueTimers(db, worker, new Set(shards), limit, after)),
     countTimerTry: async (timer, change) => db.transaction(() => countTimerTry(db, timer, change)),
-    findEnvelope: async (envelopeId) => db.eventsById.get(envelopeId)?.envelope,
+    findEnvelope: async (envelopeId, use) => findEnvelope(db, envelopeId, use),
   };
 }
 

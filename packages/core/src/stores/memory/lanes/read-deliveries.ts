@@ -45,6 +45,7 @@ function toRecord(db: MemoryDatabase, row: DeliveryRow, fence: ShardFence): Deli
     subject,
     topic,
     envelope,
+    eventSeq: String(row.eventSeq),
     ...(event === undefined ? {} : { event }),
     deliveries,
     attempts,

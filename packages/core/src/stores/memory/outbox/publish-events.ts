@@ -102,6 +102,7 @@ function insertEvent(
     seq: db.next("event"),
     atMs: db.nowMs(),
     id,
+    source: envelope.source,
     type,
     subject: eventKeyOf(db, topic, envelope, text),
     topic,
@@ -110,7 +111,6 @@ function insertEvent(
     envelope: text,
   };
   db.events.put(keyOf(row.seq), row);
-  if (db.eventsById.get(id) === undefined) db.eventsById.put(id, row);
   if (consumers.length === 0) db.untaken.put(keyOf(row.seq), row);
   for (const consumer of consumers) insertDelivery(db, row, consumer, storedAtMs);
   return consumers;
@@ -132,6 +132,7 @@ export function insertText(
       seq: db.next("event"),
       atMs: db.nowMs(),
       id: "",
+      source: "",
       type: "",
       subject: "",
       topic,
@@ -206,6 +207,7 @@ function insertDelivery(
     topic,
     type,
     envelopeId: event.id,
+    eventSeq: event.seq,
     envelope,
     storedAtMs,
     dueAtMs: db.nowMs(),

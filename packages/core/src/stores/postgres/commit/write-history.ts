@@ -11,9 +11,9 @@ const insertHistory = overRows(
   STEP_COLUMNS,
   (rows) => `
   INSERT INTO sagascope.history
-    (machine_id, subject, revision, chart_id, cause_kind, cause_id, event, transitions, entered, states, phase, snapshot,
-     worker_id)
-  SELECT h.*, $13 FROM ${rows} h`,
+    (machine_id, subject, revision, chart_id, cause_kind, cause_id, cause_seq, event, transitions, entered, states, phase,
+     snapshot, worker_id)
+  SELECT h.*, $14 FROM ${rows} h`,
 );
 
 /** One row a step, for timelines and time travel. */
@@ -34,6 +34,7 @@ export function writeHistory(
       history.chartId,
       history.causeKind,
       history.causeId,
+      history.causeSeq ?? null,
       history.event,
       texts.json(history.transitions),
       texts.list(history.entered),

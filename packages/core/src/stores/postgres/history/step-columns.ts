@@ -6,6 +6,7 @@ export const STEP_COLUMNS = {
   chart_id: "int",
   cause_kind: "text",
   cause_id: "text",
+  cause_seq: "bigint",
   event: "text",
   transitions: "json",
   entered: "text[]",

@@ -10,7 +10,7 @@ export const DELIVERY_COLUMNS = `
     SELECT r.event FROM sagascope.subscription r WHERE r.topic = d.topic AND r.type = e.type AND r.sink = d.sink) END,
   nullif(d.deliveries, 0), nullif(d.attempts, 0), nullif(d.errors::text, '[]'),
   CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END,
-  ${waitsForTimer("d")}`;
+  ${waitsForTimer("d")}, d.event_seq`;
 
 /** Of its instance `i`, behind those. */
 export const INSTANCE_COLUMNS =
@@ -31,7 +31,8 @@ const AT = {
   errors: 11,
   dueInMs: 12,
   waitsForTimer: 13,
-  instance: 14,
+  eventSeq: 14,
+  instance: 15,
 } as const;
 
 /** Whether there is a delivery in the row. */
@@ -55,6 +56,7 @@ export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[
     subject: row[AT.subject] ?? "",
     topic: row[AT.topic] ?? "",
     envelope: row[AT.envelope] ?? "",
+    eventSeq: row[AT.eventSeq] ?? undefined,
     event: row[AT.event] ?? undefined,
     deliveries: Number(row[AT.deliveries] ?? 0),
     attempts: Number(row[AT.attempts] ?? 0),

@@ -35,6 +35,6 @@ export function postgresLaneStore(
     },
     dueTimers: (shards, limit, after) => dueTimers(relaxed, committer, shards, limit, after),
     countTimerTry: (timer, change) => countTimerTry(relaxed, timer, change),
-    findEnvelope: (envelopeId) => findEnvelope(sql, envelopeId),
+    findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),
   };
 }

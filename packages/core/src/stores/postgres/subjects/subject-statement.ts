@@ -31,7 +31,8 @@ const INSTANCES = `
          ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
          CASE WHEN i.status = 'active' AND i.revision <= ${EVENTS_MAX} AND EXISTS (SELECT ${STEPS} AND h.revision = 1)
-           THEN ARRAY(SELECT h.cause_id ${STEPS} AND h.cause_kind = 'event' AND h.transitions::text <> '[]') END AS consumed
+           THEN ARRAY(SELECT coalesce(h.cause_seq || ' ', '') || h.cause_id ${STEPS}
+                      AND h.cause_kind = 'event' AND h.transitions::text <> '[]') END AS consumed
   FROM involved i ORDER BY i.started_at, i.machine_id`;
 
 const LETTERS = `
@@ -51,7 +52,8 @@ const DELIVERIES = `
 
 const EVENTS = `
   SELECT e.* FROM subjects s CROSS JOIN LATERAL (
-    SELECT id, subject, topic, type FROM sagascope.event WHERE subject = s.subject ORDER BY seq DESC LIMIT ${EVENTS_MAX}) e`;
+    SELECT seq::text, id, subject, topic, type FROM sagascope.event
+    WHERE subject = s.subject ORDER BY event.seq DESC LIMIT ${EVENTS_MAX}) e`;
 
 const MACHINES = `
   SELECT m.machine_id AS "machineId", m.chart_id AS "chartId", m.topic,

@@ -1,0 +1,142 @@
+import {
+  createEnvelope,
+  defineProject,
+  fromXState,
+  NonRetryableError,
+  sagaBuilder,
+} from "@sagascope/core";
+import { fromPg, publishEvents } from "@sagascope/core/postgres";
+import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { createMachine, fromPromise } from "xstate";
+import { readEnvelopes } from "@/features/conversation-graph/layout/envelope-facts.ts";
+import { narrowDoors } from "../../access/narrow-doors.ts";
+import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
+import { getConversation } from "../conversations/get-conversation.ts";
+import { getSkeleton } from "../conversations/get-skeleton.ts";
+import { listDeeds } from "../conversations/list-deeds.ts";
+import { listHistory } from "../instances/list-history.ts";
+import { listTimeline } from "../subjects/list-timeline.ts";
+import { getEnvelope } from "./get-envelope.ts";
+
+const SUBJECT = "order-1042";
+const credit = sagaBuilder("credit", { startEvent: "START" })
+  .step("score", { invoke: async () => ({}) })
+  .machine();
+const parcel = createMachine({
+  id: "parcel",
+  initial: "idle",
+  states: { idle: { on: { START: "packed" } }, packed: { type: "final" } },
+});
+const label = createMachine(
+  {
+    id: "label",
+    initial: "idle",
+    states: { idle: { on: { START: "printing" } }, printing: { invoke: { src: "print" } } },
+  },
+  { actors: { print: fromPromise(() => Promise.reject(new NonRetryableError("no paper"))) } },
+);
+
+let database: WebTestDatabase;
+
+beforeAll(async () => {
+  database = await openTestDatabase();
+  const route = (topic: string, type: string, machine: string) => ({
+    topic,
+    type,
+    machine,
+    event: "START",
+  });
+  const { stop } = await startTestEngine(
+    database,
+    defineProject({
+      name: "shop",
+      topics: ["finance", "warehouse", "events"],
+      machines: [credit, fromXState(parcel), fromXState(label)],
+      routes: [
+        route("finance", "credit.scored", "credit"),
+        route("warehouse", "parcel.packed", "parcel"),
+        route("warehouse", "label.ordered", "label"),
+      ],
+    }),
+  );
+  for (const [topic, type, source] of [
+    ["finance", "credit.scored", "/finance"],
+    ["warehouse", "parcel.packed", "/warehouse"],
+    ["warehouse", "label.ordered", "/printer"],
+  ] as const) {
+    const envelope = createEnvelope({
+      id: "1042",
+      source,
+      type,
+      subject: SUBJECT,
+      data: { source },
+    });
+    await publishEvents(fromPg(database.pool), {
+      topic,
+      envelopes: [envelope],
+      direction: "received",
+    });
+  }
+  const { instance, deadLetter } = database.prisma;
+  await eventually(
+    "all three to be handled",
+    async () =>
+      (await instance.count({ where: { status: "done" } })) === 2 &&
+      (await deadLetter.count()) === 1,
+  );
+  await stop();
+});
+afterAll(() => database.drop());
+
+const seenBy = (machine: string) => narrowDoors(database.pool, [machine]).prisma;
+
+describe("events of three sources with one id and one subject", () => {
+  it("show a limited role only its machine's event", async () => {
+    expect(await getEnvelope(seenBy("parcel"), "1042")).toMatchObject({ source: "/warehouse" });
+    expect(await getEnvelope(seenBy("label"), "1042")).toMatchObject({ source: "/printer" });
+    const timeline = JSON.stringify(await listTimeline(seenBy("parcel"), SUBJECT));
+    expect(timeline).toContain("parcel.packed");
+    expect(timeline).not.toMatch(/credit|label/);
+  });
+
+  it("put the right event into a failed call's dead letter", async () => {
+    const { envelope } = await database.prisma.deadLetter.findFirstOrThrow();
+    expect(envelope).toMatchObject({ source: "/printer" });
+  });
+
+  it("each have their own box, steps and dead letters in the conversation", async () => {
+    const { prisma } = database;
+    const correlationId = "1042";
+    const marks = await getConversation(prisma, correlationId);
+    const pages = [await getSkeleton(database, { correlationId, after: "0" })];
+    const boxes = readEnvelopes({ pages, marks }).filter(({ machineId }) => !machineId);
+    expect(boxes.map(({ status }) => status)).toEqual(["recorded", "recorded", "dead-letter"]);
+    const shown = await Promise.all(
+      boxes.map(({ id }) => getEnvelope(prisma, id, { correlationId })),
+    );
+    const takers = [["credit"], ["parcel"], ["label"]];
+    expect(shown.map(({ consumptions }) => consumptions.map(({ machineId }) => machineId))).toEqual(
+      takers,
+    );
+    expect(shown.map(({ letters }) => letters.length)).toEqual([0, 0, 1]);
+    const deeds = await listDeeds(prisma, { correlationId, seqs: boxes.map(({ seq }) => seq) });
+    expect(deeds.map(({ taken }) => taken.map(({ machineId }) => machineId))).toEqual(takers);
+    expect(deeds.map(({ calls }) => calls.map(({ src }) => src))).toEqual([
+      ["score"],
+      [],
+      ["print"],
+    ]);
+    const { steps } = await listHistory(prisma, "parcel", SUBJECT);
+    expect(steps[0]).toMatchObject({ causeType: "parcel.packed", causeRef: boxes[1]?.id });
+  });
+
+  it("are hidden from a limited role where an earlier release recorded only the id", async () => {
+    await database.pool.query(
+      "UPDATE sagascope.history SET cause_seq = NULL, at = clock_timestamp()",
+    );
+    await expect(getEnvelope(seenBy("parcel"), "1042")).rejects.toThrow("1042");
+    await database.prisma.event.deleteMany({ where: { source: { not: "/warehouse" } } });
+    expect(await getEnvelope(seenBy("parcel"), "1042")).toMatchObject({ source: "/warehouse" });
+  });
+});

@@ -1,0 +1,58 @@
+// SQL conditions that relate a row to an event. Senders choose ids, so an id alone identifies nothing: two sources may use the
+// same one, and clients reuse theirs across machines and instances. Each function takes table aliases or SQL expressions.
+
+/** Whether two rows with one id are the same event, which its sender repeated. */
+function isRepeat(one: string, other: string): string {
+  const columns = (event: string) =>
+    `(${event}.source, ${event}.topic, ${event}.type, ${event}.subject)`;
+  return `${columns(one)} = ${columns(other)}`;
+}
+
+/**
+ * Whether `event` is the only one that its id can have meant for `subject` at the time `at`. False where that is ambiguous. Events of
+ * other subjects are candidates only if `event` is one of them, as with a keyed route.
+ */
+export function isOnlyCandidate(event: string, subject: string, at: string): string {
+  const rivals = `SELECT FROM sagascope.event rival
+    WHERE rival.id = ${event}.id AND rival.recorded_at <= ${at} AND NOT ${isRepeat("rival", event)}`;
+  return `(${event}.recorded_at <= ${at} AND CASE WHEN ${event}.subject = ${subject}
+    THEN NOT EXISTS (${rivals} AND rival.subject = ${event}.subject) ELSE NOT EXISTS (${rivals}) END)`;
+}
+
+/** Whether `event` caused the history row `step`. */
+export function isCauseOfStep(event: string, step: string): string {
+  return `(${step}.cause_kind = 'event' AND ${step}.cause_id = ${event}.id AND CASE
+    WHEN ${step}.cause_seq IS NULL THEN ${isOnlyCandidate(event, `${step}.subject`, `${step}.at`)}
+    WHEN ${step}.cause_seq = ${event}.seq THEN true
+    ELSE EXISTS (SELECT FROM sagascope.event taken WHERE taken.seq = ${step}.cause_seq AND ${isRepeat("taken", event)}) END)`;
+}
+
+/** Whether the dead letter `letter` is a failed delivery of `event`. The work key is that of `envelopeWorkKey`. */
+export function isDeliveredAs(event: string, letter: string): string {
+  const digest = `left(encode(sha256(convert_to(${event}.source, 'UTF8')), 'hex'), 16)`;
+  return `(${letter}.work_key = 'envelope:' || ${event}.id || '@' || ${digest}
+    AND ${letter}.topic = ${event}.topic AND ${letter}.event_type = ${event}.type
+    AND (${letter}.subject = ${event}.subject OR NOT starts_with(${event}.topic, '@')))`;
+}
+
+/** Whether the dead letter `letter` is of `event` itself, or of a call, timer or state that it led to. */
+export function isEventOfLetter(event: string, letter: string): string {
+  return `(${letter}.envelope_id = ${event}.id AND (${isDeliveredAs(event, letter)}
+    OR (${letter}.source <> 'envelope' AND EXISTS (
+      SELECT FROM sagascope.history own
+      WHERE own.machine_id = ${letter}.machine_id AND own.subject = ${letter}.subject AND ${isCauseOfStep(event, "own")}))
+    OR ${isOnlyCandidate(event, `${letter}.subject`, `${letter}.captured_at`)}))`;
+}
+
+/** The `cause_seq` of an instance's latest step, up to a revision, whose cause has the id; null if none is recorded. */
+export function causeSeqOf(
+  id: string,
+  machineId: string,
+  subject: string,
+  revision: string,
+): string {
+  return `(SELECT step.cause_seq FROM sagascope.history step
+    WHERE step.machine_id = ${machineId} AND step.subject = ${subject} AND step.revision <= ${revision}
+      AND step.cause_kind = 'event' AND step.cause_id = ${id}
+    ORDER BY step.revision DESC LIMIT 1)`;
+}
