@@ -113,11 +113,11 @@ function withoutStepCalls(snapshot: JsonValue): JsonValue {
 function eventOf(
   engine: MemoryEngine,
   machine: CompiledMachine,
-  { causeKind, causeId, event }: HistoryWrite,
+  { causeKind, causeId, causeSeq, event }: HistoryWrite,
   effects: readonly EffectState[],
 ): EngineEvent | undefined {
   if (causeKind === "timer") return timerFired({ event: timerEventOf(machine, causeId, event) });
-  if (causeKind === "event") return storedEventOf(engine, machine, causeId, event);
+  if (causeKind === "event") return storedEventOf(engine, machine, causeId, event, causeSeq);
   const effect = effects.find(({ id }) => id === causeId);
   if (causeKind !== "effect" || effect === undefined) return undefined;
   if (!event.startsWith(FAILED_CALL)) return serviceDone(effect.ref, effect.output);
@@ -142,8 +142,11 @@ function storedEventOf(
   machine: CompiledMachine,
   id: string,
   name?: string,
+  seq?: string,
 ): EngineEvent | undefined {
-  const found = database.events.rows().find((row) => row.id === id);
+  const found = database.events
+    .rows()
+    .find((row) => (seq === undefined ? row.id === id : String(row.seq) === seq));
   if (found === undefined) return undefined;
   const mapped = toMachineEvent(
     readEnvelope(found.envelope),
