@@ -68,6 +68,7 @@ beforeAll(async () => {
     type: "order.placed",
     subject: "order-42",
     correlationId: "c-1",
+    recordedAt: at(-5),
   });
   const published = {
     subject: "order-42",
