@@ -5,6 +5,7 @@ import type { DeadLetterAdapter } from "../brokers/dead-letter-queue.ts";
 import { kafkaDeadLetters } from "../brokers/kafka/kafka-dead-letters.ts";
 import { natsDeadLetters } from "../brokers/nats/nats-dead-letters.ts";
 import { defineProject } from "../projects/define-project.ts";
+import { withSendStatus } from "../stores/postgres/dead-letters/read-send-status.ts";
 import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
 import { startKafka } from "../testing/fixtures/failing-services/kafka-service.ts";
 import { closing, opsProject } from "../testing/fixtures/failing-services/ops-project.ts";
@@ -115,9 +116,13 @@ describe.skipIf(await isServerMissing(url))(
       ]);
       expect(await service.published()).toBe(2);
 
+      const states = async () =>
+        (await withSendStatus(ops.sql, letters)).map(({ replay }) => replay?.state);
+      expect(await states()).not.toContain("failed-again");
       await service.consume("succeed", ["billing"]);
       await service.consume("fail", ["mail", "stock"]);
       const open = (await ops.letters(4, 5)).filter((row) => row.resolved_at === null);
+      expect(await states()).toEqual(Array(3).fill("failed-again"));
       expect(open[0]).toMatchObject({ id: sent, occurrences: 2 });
       expect(
         open.map((row) => `${row.envelope.properties.consumer}: ${row.errors[0].message}`).sort(),

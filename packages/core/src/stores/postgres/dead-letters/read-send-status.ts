@@ -8,11 +8,17 @@ import { listInputs } from "../workers/list-inputs.ts";
 
 const CAUGHT_UP = `SELECT project, name, caught_up_at AS "caughtUpAt", clock_timestamp() AS now FROM sagascope.letter_source`;
 
+/** Of `dead_letter l`. The failure of a replay that covered it reopens the dead letter that was sent instead. */
+export const COVERING_REPLAY_FAILED = `(l.resolution = 'covered' AND EXISTS (
+  SELECT FROM sagascope.dead_letter r
+  WHERE r.message_key = l.message_key AND r.source = 'external' AND r.project = l.project AND r.id <> l.id
+    AND (r.occurrences > r.sent_occurrence AND r.resolved_at IS NULL OR r.occurrences > 1 AND r.last_seen_at > l.sent_at)))`;
+
 /** An earlier release recorded a replay only as the resolution. */
 const SENDS = `
   SELECT id, project, consumer, coalesce(sent_at, resolved_at) AS "sentAt",
-         sent_at IS NOT NULL AND occurrences > sent_occurrence AS "hasFailedAgain"
-  FROM sagascope.dead_letter WHERE id = ANY ($1::text[]) AND (sent_at IS NOT NULL OR resolution = 'replayed')`;
+         (occurrences > sent_occurrence OR ${COVERING_REPLAY_FAILED}) IS TRUE AS "hasFailedAgain"
+  FROM sagascope.dead_letter l WHERE id = ANY ($1::text[]) AND (sent_at IS NOT NULL OR resolution = 'replayed')`;
 
 /** A replay, with the names of its sources. */
 export interface Send extends Omit<SendFacts, "sources" | "now"> {

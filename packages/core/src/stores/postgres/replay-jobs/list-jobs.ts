@@ -2,7 +2,7 @@ import type { SendStatus } from "../../../dead-letters/send-status.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { JobKind, JobState } from "../../../ports/replay-jobs.ts";
 import { maskTexts } from "../dead-letters/mask-texts.ts";
-import { readSendJudge } from "../dead-letters/read-send-status.ts";
+import { COVERING_REPLAY_FAILED, readSendJudge } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
 import { type JobSends, readWithSends, SEND_COLUMNS, type SendRow } from "./job-sends.ts";
 
@@ -44,7 +44,8 @@ const NOTES = `
 
 /** Also before the job has counted it, and for a duplicate, whose message another item sent. */
 const HAS_FAILED_AGAIN = `(i.failed_again_at IS NOT NULL OR i.sent_at IS NOT NULL AND NOT c.dry_run
-  AND (l.sent_command_id = i.command_id OR i.outcome = 'duplicate') AND l.occurrences > l.sent_occurrence) IS TRUE`;
+  AND (l.sent_command_id = i.command_id OR i.outcome = 'duplicate')
+  AND (l.occurrences > l.sent_occurrence OR ${COVERING_REPLAY_FAILED})) IS TRUE`;
 
 /** In the order of the selection. The failure is in the command's report or, for a retried service call, in the occurrence that followed. */
 const itemsText = (condition: string) => `
