@@ -48,6 +48,13 @@ export { hasAcceptedCancellation, isTerminated } from "./operations/diagnosis/ca
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { Diagnosis } from "./operations/diagnosis/diagnosis.ts";
 export {
+  ERASED_KINDS,
+  ERASED_SUBJECTS_MAX,
+  type Erasure,
+  type ErasurePlan,
+  type ErasureTarget,
+} from "./operations/erasure/erasure.ts";
+export {
   appliesToFailed,
   type BulkAction,
   type InstanceTarget,
@@ -160,6 +167,9 @@ export {
 } from "./stores/postgres/documents/list-documents.ts";
 export { arePagesPublic, setPagesPublic } from "./stores/postgres/documents/public-pages.ts";
 export { sampleEnvelopes } from "./stores/postgres/documents/sample-envelopes.ts";
+export { findErasure } from "./stores/postgres/erasure/find-erasure.ts";
+export { planErasure } from "./stores/postgres/erasure/plan-erasure.ts";
+export { type ErasureRequest, runErasure } from "./stores/postgres/erasure/run-erasure.ts";
 export { forgetFeed } from "./stores/postgres/feeds/forget-feed.ts";
 export { type FeedHolder, listFeedHolders } from "./stores/postgres/feeds/list-feed-holders.ts";
 export { type FeedView, listFeeds } from "./stores/postgres/feeds/list-feeds.ts";

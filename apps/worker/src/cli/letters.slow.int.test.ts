@@ -88,7 +88,7 @@ async function letterOf(subject: string, type = "pay"): Promise<string> {
 
 const auditOf = (target: string) =>
   rows<{ action: string; outcome: string; reason: string; detail: object }>(
-    "SELECT action, outcome, reason, detail FROM sagascope.audit WHERE target = $1 ORDER BY seq",
+    "SELECT action, outcome, reason, detail FROM sagascope.audit_entry WHERE target = $1 ORDER BY seq",
     target,
   );
 

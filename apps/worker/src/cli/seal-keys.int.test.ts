@@ -41,7 +41,7 @@ const json = (text: string) => JSON.parse(text) as Record<string, unknown>;
 const lastAudit = async () =>
   (
     await database.pool.query(
-      "SELECT actor, action, target, reason, outcome, detail FROM sagascope.audit ORDER BY seq DESC LIMIT 1",
+      "SELECT actor, action, target, reason, outcome, detail FROM sagascope.audit_entry ORDER BY seq DESC LIMIT 1",
     )
   ).rows[0];
 const WHY = ["--yes", "--reason", "the bank asks"];

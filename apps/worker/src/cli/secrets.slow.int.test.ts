@@ -90,7 +90,7 @@ async function seeEverything(): Promise<string> {
 const SHOWN_COLUMNS = [
   "SELECT to_jsonb(l) - 'sealed' AS row FROM sagascope.dead_letter l",
   "SELECT to_jsonb(o) AS row FROM sagascope.dead_letter_occurrence o",
-  "SELECT to_jsonb(a) AS row FROM sagascope.audit a",
+  "SELECT to_jsonb(a) AS row FROM sagascope.audit_entry a",
   "SELECT to_jsonb(c) - 'parameters' AS row FROM sagascope.operator_command c",
   "SELECT e.errors AS row FROM sagascope.effect e",
   "SELECT to_jsonb(n) AS row FROM sagascope.letter_note n",

@@ -42,7 +42,7 @@ describe("sagascope workers", () => {
     expect(await sagascope(...handBack, "--yes")).toMatchObject({ code: 2 });
     const { out } = await sagascope(...handBack, "--yes", "--reason", "it hangs");
     expect(out).toBe("released 1 shards, 0 deliveries, 0 service calls");
-    const { rows } = await database.pool.query("SELECT action, reason FROM sagascope.audit");
+    const { rows } = await database.pool.query("SELECT action, reason FROM sagascope.audit_entry");
     expect(rows).toEqual([{ action: "worker hand-back", reason: "it hangs" }]);
   });
 });

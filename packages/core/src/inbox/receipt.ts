@@ -20,6 +20,9 @@ export interface ReceiptResult {
 /** How long a receipt answers for its envelope unless a machine says otherwise: 7 days. */
 export const DEFAULT_RECEIPT_TTL_MS = 7 * 24 * 60 * 60 * 1000;
 
+/** Stands for the fingerprint of a receipt that was erased within its deduplication window. */
+export const ERASED_FINGERPRINT = "erased";
+
 export type ReceiptMatch = "new" | "duplicate" | "mismatch";
 
 /** Compare an arriving envelope's fingerprint with what the inbox holds for its key. */

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { type AuditValue, fitsDigest } from "./erasable-audit.ts";
 
 /** What the first row of the chain points back to. */
 export const AUDIT_GENESIS_HASH = "0".repeat(64);
@@ -33,12 +34,14 @@ export function auditHash(row: AuditRowFields): string {
 }
 
 /**
- * The first row that does not fit the chain, or undefined if all do.
+ * The first row that does not fit the chain, or undefined if all do. A row that comes with its erasable `value` must also match that.
  *
  * @param after - the row before the first one given; by default they start the chain. So a long chain can be read in pages.
  */
 export function findBrokenRow(
-  rows: Iterable<AuditRowFields & { readonly hash: string }>,
+  rows: Iterable<
+    AuditRowFields & { readonly hash: string; readonly value?: AuditValue | "erased" | null }
+  >,
   after: { readonly seq: string; readonly hash: string } = { seq: "0", hash: AUDIT_GENESIS_HASH },
 ): string | undefined {
   let prevHash = after.hash;
@@ -47,7 +50,7 @@ export function findBrokenRow(
     seq += 1n;
     const fits =
       BigInt(row.seq) === seq && row.prevHash === prevHash && row.hash === auditHash(row);
-    if (!fits) return row.seq;
+    if (!fits || (row.value !== undefined && !fitsDigest(row.detail, row.value))) return row.seq;
     prevHash = row.hash;
   }
   return undefined;

@@ -167,7 +167,7 @@ describe("an action on an instance over Postgres", () => {
     const keys = shop.calls.filter((call) => call.includes("/r-1/"));
     expect(keys).toEqual(Array(2).fill("chargeCard order/r-1/charge/1"));
     const { rows: audit } = await database.pool.query(
-      "SELECT action, outcome FROM sagascope.audit WHERE target = 'instance order/r-1' ORDER BY seq",
+      "SELECT action, outcome FROM sagascope.audit_entry WHERE target = 'instance order/r-1' ORDER BY seq",
     );
     expect(audit).toEqual(
       ["requested", "retrying", "processed"].map((outcome) => ({ action: "resume", outcome })),
@@ -306,7 +306,7 @@ describe("a request about an instance", () => {
           result: { outcome: "processed" },
         });
         const { rows: audit } = await database.pool.query(
-          "SELECT outcome FROM sagascope.audit WHERE target = $1 ORDER BY seq",
+          "SELECT outcome FROM sagascope.audit_entry WHERE target = $1 ORDER BY seq",
           [`instance order/${subject}`],
         );
         expect(audit.map(({ outcome }) => outcome)).toEqual(["requested", "processed"]);

@@ -26,7 +26,13 @@ export interface ShardFence {
  * ended it first and the whole commit is void.
  */
 export type Settlement =
-  | { readonly kind: "delivery-done"; readonly deliveryId: string; readonly fence: ShardFence }
+  | {
+      readonly kind: "delivery-done";
+      readonly deliveryId: string;
+      readonly fence: ShardFence;
+      /** It repeats an erased event, so its event is deleted too. */
+      readonly isErased?: boolean;
+    }
   | {
       readonly kind: "delivery-retry";
       readonly deliveryId: string;

@@ -269,7 +269,7 @@ describe("the engine over Postgres", () => {
     await instanceIn("payment", "o-7", ["captured"]);
     expect(await letters("o-7")).toEqual([]);
     const { rows: audit } = await database.pool.query(
-      "SELECT actor, reason, outcome FROM sagascope.audit WHERE target = $1 ORDER BY seq",
+      "SELECT actor, reason, outcome FROM sagascope.audit_entry WHERE target = $1 ORDER BY seq",
       [`dead letter ${letter.id}`],
     );
     const asked = { actor: "mara", reason: "the card service is back" };

@@ -35,7 +35,7 @@ for (const [name, isMissing, start] of await failingServices(() => database)) {
       expect(body.toString()).toBe('{"orderId":43,"password":"hunter22"}');
       expect(await ops.letters(1, 2)).toMatchObject([{ id, resolved_at: null }]);
       const { rows } = await database.pool.query(
-        "SELECT detail FROM sagascope.audit WHERE target = $1 AND outcome = 'processed'",
+        "SELECT detail FROM sagascope.audit_entry WHERE target = $1 AND outcome = 'processed'",
         [`dead letter ${id}`],
       );
       expect(rows).toMatchObject([{ detail: { edit: report.edit } }]);

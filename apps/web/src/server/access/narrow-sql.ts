@@ -38,7 +38,8 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
                WHERE d.machine_id = ANY($M) AND d.subject = event.subject AND ${isEventOfLetter("event", "d")})`,
   asyncapi_document: "kind = 'machine' AND name = ANY($M)",
   operator_command: "target->>'machineId' = ANY($M) OR target->>'letterId' IN ($LETTERS)",
-  audit: "target IN (SELECT 'dead letter ' || id FROM sagascope.dead_letter WHERE $OWN)",
+  audit_entry:
+    "chain_target IN (SELECT 'dead letter ' || id FROM sagascope.dead_letter WHERE $OWN)",
   delivery: "sink = ANY($M)",
   subscription: "sink = ANY($M)",
   // Who outside sends what on a topic that one of the machines reads: names senders, and no machine.

@@ -8,6 +8,7 @@ export const PERMISSIONS = [
   "readAudit",
   "unseal", // see masked fields of a dead letter as they were sent
   "replayEdited", // replay with other data than was sent
+  "erase", // permanently delete one customer's data
   "administer", // users, roles, tokens, settings
 ] as const;
 

@@ -60,7 +60,7 @@ describe("actions on an instance", () => {
       },
     });
     expect(await instanceOf("o-1")).toEqual(before);
-    expect(await database.prisma.audit.count()).toBe(0);
+    expect(await database.prisma.auditEntry.count()).toBe(0);
     expect(JSON.stringify(answer)).not.toContain("4111");
     expect(await caller().command({ id: answer.commandId })).toEqual(answer);
   });
@@ -73,7 +73,7 @@ describe("actions on an instance", () => {
 
     expect(answer).toMatchObject({ status: "done", report: { outcome: "processed" } });
     expect(await instanceOf("o-2")).toMatchObject({ states: ["captured"], status: "done" });
-    const rows = await database.prisma.audit.findMany({
+    const rows = await database.prisma.auditEntry.findMany({
       where: { target: "instance payment/o-2" },
       orderBy: { seq: "asc" },
     });
@@ -151,8 +151,8 @@ describe("actions on an instance", () => {
     await expect(caller().command({ id: "nothing" })).rejects.toMatchObject({ code: "NOT_FOUND" });
     const viewer = callerAs("viewer", database).operations;
     await expect(viewer.cancel(key)).rejects.toMatchObject({ code: "FORBIDDEN" });
-    expect(await database.prisma.audit.count({ where: { target: "instance payment/o-6" } })).toBe(
-      0,
-    );
+    expect(
+      await database.prisma.auditEntry.count({ where: { target: "instance payment/o-6" } }),
+    ).toBe(0);
   });
 });

@@ -94,7 +94,7 @@ describe("a bulk action on instances", () => {
     shop.cardIsDown = false;
     await api().instanceJobs.change({ id: job.id, change: "resume", reason: "now it is" });
     expect(await settled(job)).toMatchObject({ state: "done", succeeded: 3, failed: 1 });
-    const audit = await database.prisma.audit.findMany({
+    const audit = await database.prisma.auditEntry.findMany({
       where: { reason: "the card service is back" },
       orderBy: { seq: "asc" },
     });

@@ -17,7 +17,7 @@ const as = (role: Role, id: string) =>
 const names = async (caller: ReturnType<typeof as>) =>
   (await caller.views.list({ page: "instances" })).views.map(({ name }) => name);
 const audit = () =>
-  database.prisma.audit.findMany({
+  database.prisma.auditEntry.findMany({
     orderBy: { seq: "asc" },
     select: { action: true, actor: true, target: true },
   });

@@ -90,7 +90,7 @@ describe("selections of the console", () => {
     const request = { selectionId, hash, assignee: "Jonas", reason: "on call" };
     expect(await deadLetters.assignSelection(request)).toEqual(["fp-mail", "fp-pay"]);
     expect(await deadLetters.care({ cause: "fp-pay" })).toMatchObject({ assignee: "Jonas" });
-    const audit = await database.prisma.audit.findMany({ where: { action: "group" } });
+    const audit = await database.prisma.auditEntry.findMany({ where: { action: "group" } });
     expect(audit.map(({ reason, outcome }) => [reason, outcome])).toEqual([
       ["on call", "assigned"],
       ["on call", "assigned"],

@@ -42,7 +42,7 @@ async function invited(role = "viewer") {
 }
 
 const auditOf = (target: string) =>
-  database.prisma.audit.findMany({ where: { target }, orderBy: { seq: "asc" } });
+  database.prisma.auditEntry.findMany({ where: { target }, orderBy: { seq: "asc" } });
 
 describe("an invitation", () => {
   it("gives a password to whom it is for, once, and stands in the audit without its secret", async () => {

@@ -34,7 +34,7 @@ async function actorOf({ token }: { readonly token: string }): Promise<Actor> {
 }
 
 const auditOf = (target: string) =>
-  database.prisma.audit.findMany({ where: { target }, orderBy: { seq: "asc" } });
+  database.prisma.auditEntry.findMany({ where: { target }, orderBy: { seq: "asc" } });
 
 describe("tokens of somebody who may not administer any more", () => {
   async function adminWithTokens() {

@@ -15,7 +15,7 @@ it.each<[string, string, Read]>([
   ["queues and workers", "pipe_sample", (caller) => caller.pipes.get({ range: "1h" })],
   ["alerts", "alert", (caller) => caller.alerts.list()],
   ["channels", "alert_channel", (caller) => caller.alerts.channels()],
-  ["the audit", "audit", (caller) => caller.audit.list({ filter: {} })],
+  ["the audit", "audit_entry", (caller) => caller.audit.list({ filter: {} })],
   ["dead letters", "dead_letter", (caller) => caller.deadLetters.list({ filter: {} })],
   ["a dead letter", "dead_letter", (caller) => caller.deadLetters.get({ id: "l-1" })],
   ["replay jobs", "replay_job", (caller) => caller.replayJobs.list({})],

@@ -8,6 +8,7 @@ import { commandLineRouter } from "./routers/command-line.ts";
 import { conversationsRouter } from "./routers/conversations.ts";
 import { deadLettersRouter } from "./routers/dead-letters.ts";
 import { envelopesRouter } from "./routers/envelopes.ts";
+import { erasureRouter } from "./routers/erasure.ts";
 import { instanceJobsRouter } from "./routers/instance-jobs.ts";
 import { instancesRouter } from "./routers/instances.ts";
 import { liveRouter } from "./routers/live.ts";
@@ -39,6 +40,7 @@ export const appRouter = router({
   conversations: conversationsRouter,
   deadLetters: deadLettersRouter,
   envelopes: envelopesRouter,
+  erasure: erasureRouter,
   instanceJobs: instanceJobsRouter,
   instances: instancesRouter,
   live: liveRouter,

@@ -2,7 +2,12 @@ import { roundedDataOf } from "../../envelope/data-text.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
 import { fingerprintOf } from "../../inbox/fingerprint.ts";
-import { DEFAULT_RECEIPT_TTL_MS, matchReceipt, type Receipt } from "../../inbox/receipt.ts";
+import {
+  DEFAULT_RECEIPT_TTL_MS,
+  ERASED_FINGERPRINT,
+  matchReceipt,
+  type Receipt,
+} from "../../inbox/receipt.ts";
 import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
@@ -76,6 +81,11 @@ export function planDelivery(
 function planUnderstood(handling: Understood): Plan {
   const { env, work, settlements, runtime, envelope } = handling;
   const { delivery, dedup } = work;
+  // The store refuses an erased id itself. This catches the same `dedupKey` under a new id.
+  if (work.receipt?.fingerprint === ERASED_FINGERPRINT) {
+    const done = settlements.done.map((one) => ({ ...one, isErased: true }));
+    return settledPlan("duplicate", work, { ...settlements, done });
+  }
   const mapped = toMachineEvent(envelope, delivery.event, runtime, delivery.topic);
   if (mapped.kind !== "event") {
     return refusedPlan(handling, { reason: mapped.kind, error: mapped.error });

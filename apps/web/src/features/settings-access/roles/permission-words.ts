@@ -12,6 +12,7 @@ export const PERMISSION_WORDS = {
   readAudit: "read the audit",
   unseal: "see masked fields",
   replayEdited: "edit and replay",
+  erase: "erase a customer's data",
   administer: "administer users, roles, tokens and settings",
 } as const satisfies Record<Permission, string>;
 

@@ -18,7 +18,13 @@ export const auditFilterSchema = z.object({
 export type AuditFilter = z.infer<typeof auditFilterSchema>;
 
 /** A filter as a condition. */
-export function whereOf({ actor, action, q, from, before }: AuditFilter): Prisma.AuditWhereInput {
+export function whereOf({
+  actor,
+  action,
+  q,
+  from,
+  before,
+}: AuditFilter): Prisma.AuditEntryWhereInput {
   const part = { contains: q && escapeLike(q), mode: "insensitive" } as const;
   return {
     ...(actor && { actor }),

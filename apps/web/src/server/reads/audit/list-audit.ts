@@ -40,12 +40,12 @@ export async function listAudit(
   const where = whereOf(filter);
   const before = page.cursor === undefined ? {} : { seq: { lt: BigInt(page.cursor) } };
   const [rows, count] = await Promise.all([
-    prisma.audit.findMany({
+    prisma.auditEntry.findMany({
       where: { AND: [where, before] },
       orderBy: { seq: "desc" },
       take: page.limit + 1,
     }),
-    prisma.audit.count({ where, take: COUNT_MAX }),
+    prisma.auditEntry.count({ where, take: COUNT_MAX }),
   ]);
   const kept = rows.slice(0, page.limit);
   return {

@@ -1,4 +1,5 @@
-import { findBrokenRow } from "@sagascope/core/internal";
+import { findBrokenRow, listAudit } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 
 /** What checking the chain of the audit came to. */
@@ -11,8 +12,6 @@ export interface AuditVerification {
   readonly brokenSeq: string | undefined;
   readonly checkedAt: Date;
 }
-
-type ChainRow = Parameters<typeof findBrokenRow>[0] extends Iterable<infer Row> ? Row : never;
 
 const ROWS_MAX = 20_000; // about a third of a second; more belongs into a job, not behind a page
 const PAGE_ROWS = 2_000;
@@ -33,7 +32,7 @@ export async function verifyAudit(
   let checked = 0;
   let brokenSeq: string | undefined;
   while (brokenSeq === undefined) {
-    const rows = await readChain(prisma, last?.seq ?? "0", pageRows);
+    const rows = await listAudit(fromPrisma(prisma), { afterSeq: last?.seq, limit: pageRows });
     const end = rows.at(-1);
     if (!end) break;
     brokenSeq = findBrokenRow(rows, last);
@@ -41,15 +40,4 @@ export async function verifyAudit(
     last = { seq: end.seq, hash: end.hash };
   }
   return { checked, isPartial: skipped !== null, brokenSeq, checkedAt: new Date() };
-}
-
-/** Rows as their hashes cover them: the instant with microseconds, the detail as it is stored. */
-function readChain(prisma: PrismaClient, after: string, limit: number): Promise<ChainRow[]> {
-  return prisma.$queryRaw<ChainRow[]>`
-    SELECT seq::text, to_char(at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS at, actor, action, target,
-      reason, outcome, detail::text AS detail, prev_hash AS "prevHash", hash
-    FROM sagascope.audit
-    WHERE seq > ${after}::bigint
-    ORDER BY audit.seq
-    LIMIT ${limit}`;
 }

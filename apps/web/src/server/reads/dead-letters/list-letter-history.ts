@@ -85,8 +85,8 @@ function listCommands(prisma: PrismaClient, id: string): Promise<LetterCommandVi
 function listAudit(prisma: PrismaClient, id: string): Promise<LetterAuditView[]> {
   return prisma.$queryRaw<LetterAuditView[]>`
     SELECT seq::text, at, actor, action, reason, outcome, detail->>'commandId' AS "commandId"
-    FROM sagascope.audit
-    WHERE target = ${`dead letter ${id}`}
-    ORDER BY audit.seq DESC
+    FROM sagascope.audit_entry a
+    WHERE chain_target = ${`dead letter ${id}`}
+    ORDER BY a.seq DESC
     LIMIT ${ROWS_MAX + 1}`;
 }

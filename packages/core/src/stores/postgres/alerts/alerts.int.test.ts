@@ -253,7 +253,7 @@ describe("channels", () => {
 
   it("keep their secrets sealed, and out of the audit", async () => {
     const channels = await rows<object>("SELECT *, sealed::text FROM sagascope.alert_channel");
-    const audit = await rows<object>("SELECT * FROM sagascope.audit");
+    const audit = await rows<object>("SELECT * FROM sagascope.audit_entry");
     expect(JSON.stringify([channels, audit])).not.toContain(SECRET);
     expect(JSON.stringify(audit)).toContain("alerts.channel");
   });

@@ -3,6 +3,7 @@ import {
   type AuditRowFields,
   auditHash,
 } from "../../../operations/audit-chain.ts";
+import { type AuditValue, splitAuditEntry } from "../../../operations/erasable-audit.ts";
 import type { AuditEntry } from "../../../ports/step-commit.ts";
 import type { Sql, SqlSession } from "../sql.ts";
 import { type Statement, type TextRow, toArrayLiteral } from "../statement.ts";
@@ -13,6 +14,12 @@ const LAST_ROW = `
   SELECT a.seq, a.hash, to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS now
   FROM (SELECT 1) one LEFT JOIN LATERAL (SELECT seq, hash FROM sagascope.audit ORDER BY seq DESC LIMIT 1) a ON true`;
 const INSERT_ROWS = `
+  WITH erasable AS (
+    INSERT INTO sagascope.audit_value (seq, salt, target, reason, detail)
+    SELECT seq, salt, target, reason, detail::json
+    FROM unnest($1::bigint[], $11::text[], $12::text[], $13::text[], $14::text[]) AS v (seq, salt, target, reason, detail)
+    WHERE salt IS NOT NULL
+  )
   INSERT INTO sagascope.audit (seq, at, actor, action, target, reason, outcome, detail, prev_hash, hash)
   SELECT seq, at, actor, action, target, reason, outcome, detail::json, prev_hash, hash
   FROM unnest($1::bigint[], $2::timestamptz[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
@@ -25,17 +32,23 @@ interface LastRow {
   readonly now: string;
 }
 
-type ChainRow = AuditRowFields & { readonly hash: string };
+type ChainRow = AuditRowFields & { readonly hash: string; readonly value: AuditValue | undefined };
 
 /**
  * Append to the audit chain in the caller's transaction, so that the entry commits with the change it records.
+ * What may be customer data is stored beside the chain, where an erasure can delete it.
  * Needs an open transaction. The chain stays locked until that ends, so call this last.
  */
 export async function appendAudit(sql: Sql, entries: readonly AuditEntry[]): Promise<void> {
   if (entries.length === 0) return;
-  await sql.query("lock audit chain", LOCK_CHAIN);
+  await lockAuditChain(sql);
   const [last] = await sql.query<LastRow>("read audit chain", LAST_ROW);
   await insertAfter(sql, last ?? { seq: null, hash: null, now: "" }, entries);
+}
+
+/** Keep others from appending until the caller's transaction ends. */
+export async function lockAuditChain(sql: Sql): Promise<void> {
+  await sql.query("lock audit chain", LOCK_CHAIN);
 }
 
 /**
@@ -73,6 +86,10 @@ async function insertAfter(sql: Sql, last: LastRow, entries: readonly AuditEntry
     column(({ detail }) => detail),
     column(({ prevHash }) => prevHash),
     column(({ hash }) => hash),
+    column(({ value }) => value?.salt ?? null),
+    column(({ value }) => value?.target ?? null),
+    column(({ value }) => value?.reason ?? null),
+    column(({ value }) => value?.detail ?? null),
   ]);
 }
 
@@ -80,7 +97,9 @@ async function insertAfter(sql: Sql, last: LastRow, entries: readonly AuditEntry
 function linked(entries: readonly AuditEntry[], last: LastRow): readonly ChainRow[] {
   const rows: ChainRow[] = [];
   let seq = BigInt(last.seq ?? "0");
-  for (const { actor, action, target, reason = null, outcome, detail } of entries) {
+  for (const entry of entries) {
+    const { actor, action, outcome } = entry;
+    const { chain, value } = splitAuditEntry(entry);
     seq += 1n;
     const prevHash = rows.at(-1)?.hash ?? last.hash ?? AUDIT_GENESIS_HASH;
     const row = {
@@ -88,10 +107,9 @@ function linked(entries: readonly AuditEntry[], last: LastRow): readonly ChainRo
       at: last.now,
       actor,
       action,
-      target,
-      reason,
       outcome,
-      detail: JSON.stringify(detail),
+      ...chain,
+      value,
       prevHash,
       hash: "",
     };

@@ -1,4 +1,5 @@
 import type { AuditRowFields } from "../../../operations/audit-chain.ts";
+import type { AuditValue } from "../../../operations/erasable-audit.ts";
 import type { Sql } from "../sql.ts";
 
 /** One row of the audit chain; see `findBrokenRow`. */
@@ -8,15 +9,30 @@ export interface AuditRow extends AuditRowFields {
 
 /** `at` and `detail` as text: the hash covers exactly these bytes. */
 export const AUDIT_COLUMNS = `
-  a.seq::text AS seq, to_char(at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS at, actor, action, target, reason,
-  outcome, detail::text AS detail, prev_hash AS "prevHash", hash`;
+  a.seq::text AS seq, to_char(a.at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS at, a.actor, a.action, a.target,
+  a.reason, a.outcome, a.detail::text AS detail, a.prev_hash AS "prevHash", a.hash`;
 
-const LIST_AUDIT = `SELECT ${AUDIT_COLUMNS} FROM sagascope.audit a WHERE a.seq > $1 ORDER BY a.seq LIMIT $2`;
+/** A value counts as erased only if the chain says so. Otherwise anybody who can write to the table could hide one. */
+const LIST_AUDIT = `
+  WITH page AS MATERIALIZED (
+    SELECT * FROM sagascope.audit WHERE seq > $1::bigint ORDER BY seq LIMIT $2::int
+  ), beside AS MATERIALIZED (
+    SELECT * FROM sagascope.audit_value WHERE seq > $1::bigint AND seq <= (SELECT max(seq) FROM page)
+  ), erased AS (
+    SELECT json_array_elements_text(e.detail -> 'auditEntries')::bigint AS seq FROM sagascope.audit e
+    WHERE e.action = 'erase' AND e.target = ANY (ARRAY(SELECT DISTINCT 'erasure ' || erasure_id FROM beside WHERE salt IS NULL))
+  )
+  SELECT ${AUDIT_COLUMNS},
+         CASE WHEN v.erasure_id IS NULL AND v.seq IS NOT NULL
+                THEN json_build_object('salt', v.salt, 'target', v.target, 'reason', v.reason, 'detail', v.detail::text)
+              WHEN v.seq IN (SELECT seq FROM erased) THEN '"erased"'::json
+              WHEN v.seq IS NOT NULL THEN '{}'::json END AS value
+  FROM page a LEFT JOIN beside v ON v.seq = a.seq ORDER BY a.seq`;
 
-/** A page of the audit chain in order, after a given row. */
+/** A page of the audit chain in order, after a given row. `value` holds a row's erasable parts. */
 export function listAudit(
   sql: Sql,
   { afterSeq = "0", limit }: { readonly afterSeq?: string; readonly limit: number },
-): Promise<readonly AuditRow[]> {
+): Promise<readonly (AuditRow & { readonly value?: AuditValue | "erased" | null })[]> {
   return sql.query<AuditRow>("list audit", LIST_AUDIT, [afterSeq, limit]);
 }

@@ -4,7 +4,7 @@ import type { Sql } from "../sql.ts";
 import { AUDIT_COLUMNS, type AuditRow } from "./list-audit.ts";
 
 const SEARCH = `
-  SELECT ${AUDIT_COLUMNS} FROM sagascope.audit a
+  SELECT ${AUDIT_COLUMNS} FROM sagascope.audit_entry a
   WHERE ($1::text IS NULL OR actor = $1) AND ($2::text IS NULL OR action = $2)
     AND ($3::text IS NULL OR position(lower($3) IN lower(target || ' ' || coalesce(reason, '') || ' ' || outcome)) > 0)
     AND ($4::timestamptz IS NULL OR at >= $4) AND ($5::timestamptz IS NULL OR at < $5)

@@ -56,8 +56,8 @@ type Nullable<Fields> = { readonly [Key in keyof Fields]: NonNullable<Fields[Key
 export function postgresClientStore(sql: Sql): ClientStore {
   const known = new Map<string, Promise<void>>();
 
-  const findMachine = async (machineId: string): Promise<void> => {
-    const rows = await sql.query("find machine", FIND_MACHINE, [machineId]);
+  const findMachine = async (machineId: string, on: Sql = sql): Promise<void> => {
+    const rows = await on.query("find machine", FIND_MACHINE, [machineId]);
     if (rows.length === 0) throw new UnknownMachineError(machineId);
   };
 
@@ -76,7 +76,8 @@ export function postgresClientStore(sql: Sql): ClientStore {
         [{ topic: directTopicOf(machineId), envelope }],
         "received",
       );
-      if (deliveries === 0) throw new UnknownMachineError(machineId);
+      // The redelivery of an erased event has no delivery either.
+      if (deliveries === 0) await findMachine(machineId, on);
     },
 
     async read(keys, settledOnly = false) {

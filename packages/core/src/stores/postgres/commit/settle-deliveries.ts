@@ -29,6 +29,16 @@ const RETRY_DELIVERIES = checked(
   6,
 );
 
+/** The event stays if it is also for another subject. */
+const DELETE_ERASED_EVENTS = `
+  WITH erased AS (
+    DELETE FROM sagascope.event e USING sagascope.delivery d
+    WHERE d.id = ANY ($1::bigint[]) AND e.seq = d.event_seq AND e.recorded_at = d.event_at
+      AND NOT EXISTS (SELECT FROM sagascope.delivery o WHERE o.event_seq = d.event_seq AND o.subject <> d.subject)
+    RETURNING e.seq
+  )
+  DELETE FROM sagascope.delivery WHERE event_seq = ANY (ARRAY(SELECT seq FROM erased)) AND id <> ALL ($2::bigint[])`;
+
 type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
 /** Fails if a delivery is gone or its shard has a new owner. */
@@ -36,7 +46,11 @@ export function endDeliveries(done: readonly Of<"delivery-done">[]): readonly St
   if (done.length === 0) return [];
   const ids = done.map((settlement) => settlement.deliveryId);
   const tokens = tokensByShard(done.map((settlement) => settlement.fence));
+  const erased = done.filter(({ isErased }) => isErased).map(({ deliveryId }) => deliveryId);
   return [
+    ...(erased.length === 0
+      ? []
+      : [{ operation: "delete erased events", text: DELETE_ERASED_EVENTS, values: [erased, ids] }]),
     { operation: "end deliveries", text: DELETE_DELIVERIES, values: [ids, tokens, done.length] },
   ];
 }

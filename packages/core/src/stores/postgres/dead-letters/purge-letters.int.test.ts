@@ -27,7 +27,7 @@ const putLetters = (prefix: string, letters: number, days: number, isResolved: b
   );
 async function purged(): Promise<readonly number[]> {
   const { rows } = await database.pool.query(
-    `SELECT (detail ->> 'deleted')::int AS deleted FROM sagascope.audit WHERE action = 'purge' ORDER BY seq`,
+    `SELECT (detail ->> 'deleted')::int AS deleted FROM sagascope.audit_entry WHERE action = 'purge' ORDER BY seq`,
   );
   return rows.map(({ deleted }) => deleted);
 }

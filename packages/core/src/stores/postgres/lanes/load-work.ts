@@ -1,3 +1,4 @@
+import { ERASED_FINGERPRINT } from "../../../inbox/receipt.ts";
 import type { InstanceKey, LoadedWork, ReceiptKey } from "../../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../../ports/records.ts";
 import type { SqlSession } from "../sql.ts";
@@ -14,7 +15,10 @@ const LOAD_RECEIPTS = `
   SELECT i.scope, i.key, i.fingerprint
   FROM unnest($1::text[], $2::text[]) AS k (scope, key)
   JOIN sagascope.inbox i ON i.scope = k.scope AND i.key = k.key
-  WHERE i.expires_at IS NULL OR i.expires_at > clock_timestamp()`;
+  WHERE i.expires_at IS NULL OR i.expires_at > clock_timestamp()
+  UNION ALL
+  SELECT k.scope, k.key, '${ERASED_FINGERPRINT}' FROM unnest($1::text[], $2::text[]) AS k (scope, key)
+  WHERE EXISTS (SELECT FROM sagascope.erased_message) AND sagascope.is_erased('receipt', k.scope, k.key)`;
 
 /** What planning a batch needs to know: one statement for instances, one for receipts, sent together. */
 export async function loadWork(

@@ -1,6 +1,7 @@
 import type { UpkeepStore } from "../../../ports/engine-stores.ts";
 import { foldCounts, forgetOldCounts } from "../counts/fold-counts.ts";
 import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts";
+import { expireErasures } from "../erasure/find-erasure.ts";
 import { NOW } from "../now.ts";
 import { forgetOldSamples, recordPipes } from "../pipes/record-pipes.ts";
 import { indexFields } from "../search/index-fields.ts";
@@ -43,6 +44,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
       ]);
     },
     forgetExpiredReceipts: async () => {
+      await expireErasures(sql);
       let forgotten = 0;
       for (;;) {
         const [row] = await sql.query<{ count: number }>("forget receipts", FORGET_RECEIPTS, [

@@ -1,0 +1,51 @@
+import {
+  ERASED_SUBJECTS_MAX,
+  findErasure,
+  planErasure,
+  runErasure,
+} from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
+import { z } from "zod";
+import { protectedProcedure, router } from "../init.ts";
+
+const name = z.string().min(1).max(1_024);
+const id = z.string().min(1).max(200);
+
+/** Strict: a mistyped option must not change what is erased. */
+const target = z.strictObject({
+  subjects: z.array(name).max(ERASED_SUBJECTS_MAX).optional(),
+  field: name.optional(),
+  value: name.optional(),
+  includeMentions: z.boolean().optional(),
+  endRunning: z.boolean().optional(),
+});
+
+/** Erasing one customer. Only mutations take a name, so that none is ever part of a URL. */
+export const erasureRouter = router({
+  /** Find and freeze what would be erased. */
+  dryRun: protectedProcedure("erase")
+    .input(target)
+    .mutation(({ ctx, input }) =>
+      planErasure(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email }),
+    ),
+
+  /** A dry run or a finished erasure; null if the id names none. */
+  get: protectedProcedure("erase")
+    .input(z.object({ id }))
+    .query(async ({ ctx, input }) => (await findErasure(fromPgPool(ctx.pool), input.id)) ?? null),
+
+  /** Apply a dry run. */
+  run: protectedProcedure("erase")
+    .input(
+      z.object({
+        id,
+        hash: z.string().length(64),
+        reason: z.string().trim().min(1, "a reason is required").max(1_000),
+      }),
+    )
+    .mutation(async ({ ctx, input }) => {
+      const erasure = await runErasure(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email });
+      ctx.reads.clear();
+      return erasure;
+    }),
+});

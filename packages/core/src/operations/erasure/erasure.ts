@@ -1,0 +1,133 @@
+import { createHash } from "node:crypto";
+import { fieldKeyOf } from "../../projects/searchable-fields.ts";
+import { OperationRefusedError } from "../errors.ts";
+
+/** An erasure is one transaction, so its size is bounded. A single subject is erased whatever its size. */
+export const ERASED_SUBJECTS_MAX = 1_000;
+export const ERASED_ROWS_MAX = 200_000;
+/** How long a dry run can be applied. */
+export const ERASURE_PLAN_TTL_MS = 24 * 60 * 60 * 1000;
+
+/** Whose data to erase: some subjects, the subjects whose searchable field has a value, or both. */
+export interface ErasureTarget {
+  readonly subjects?: readonly string[];
+  readonly field?: string;
+  readonly value?: string;
+  /** Also erase the other subjects whose data mentions the customer. */
+  readonly includeMentions?: boolean;
+  /** Delete running instances too. They are not compensated. */
+  readonly endRunning?: boolean;
+}
+
+/** What an erasure counts, with the words for it. */
+export const ERASED_KINDS = {
+  instances: "Instances",
+  history: "History steps",
+  events: "Events",
+  deliveries: "Pending deliveries",
+  scheduledEvents: "Scheduled events",
+  timers: "Timers",
+  calls: "Service calls",
+  receipts: "Receipts",
+  deadLetters: "Dead letters",
+  outboxMessages: "Outbox messages",
+  commands: "Operator commands",
+  bulkJobs: "Rows of selections and bulk jobs",
+  searchFields: "Search index entries",
+  notes: "Notes, saved views and recent places",
+  auditEntries: "Audit entries (their values)",
+} as const;
+
+export type ErasedKind = keyof typeof ERASED_KINDS;
+
+/** Rows that are deleted, or from which the customer's data is removed. */
+export type ErasureCounts = Readonly<Record<ErasedKind, number>>;
+
+/** Work that an erasure abandons. Any of it may be money that is still owed. */
+export interface UnfinishedWork {
+  readonly runningInstances: number;
+  readonly openDeadLetters: number;
+  /** In flight, or waiting for their next attempt. */
+  readonly pendingCalls: number;
+  /** Deliveries, scheduled events and outbox messages. */
+  readonly pendingMessages: number;
+}
+
+/** What a dry run found. It names the customer. */
+export interface ErasurePlan {
+  readonly target: ErasureTarget;
+  readonly subjects: readonly string[];
+  /** The first instances, running ones first. */
+  readonly instances: readonly {
+    readonly machineId: string;
+    readonly subject: string;
+    readonly isRunning: boolean;
+    /** It is included only because another instance with this subject has the value. */
+    readonly isBySubjectOnly: boolean;
+  }[];
+  readonly unfinished: UnfinishedWork;
+  readonly remaining: {
+    /** Other subjects whose data mentions the customer. An empty one stands for messages without a subject. */
+    readonly mentions: readonly string[];
+    /** Other subjects in the same conversations, such as child instances. */
+    readonly related: readonly string[];
+    /** Entries that mention the customer and were not written in erasable form. */
+    readonly auditEntries: number;
+  };
+}
+
+/** A dry run, or the erasure that it became. */
+export interface Erasure {
+  readonly id: string;
+  /** Salted SHA-256 in hex over the target and the subjects. */
+  readonly hash: string;
+  /** `expired` also if another erasure removed the same customer. */
+  readonly status: "planned" | "done" | "expired";
+  readonly counts: ErasureCounts;
+  /** Null unless the status is `planned`. */
+  readonly plan: ErasurePlan | null;
+  readonly createdBy: string;
+  readonly createdAt: Date;
+  readonly expiresAt: Date;
+  readonly erasedBy: string | null;
+  readonly finishedAt: Date | null;
+}
+
+/** Messages never quote the target, because they may be logged. */
+export function erasureRefused(problem: string): OperationRefusedError {
+  return new OperationRefusedError(`erase: ${problem}`);
+}
+
+/** @throws {OperationRefusedError} if the target names nobody, or could match everybody */
+export function checkedTarget(target: ErasureTarget): ErasureTarget {
+  const { field, includeMentions = false, endRunning = false } = target;
+  const subjects = [...new Set(target.subjects)].sort();
+  const value = target.value?.trim();
+  if ((field === undefined) !== (value === undefined)) {
+    throw erasureRefused("a field and a value must be given together");
+  }
+  if (value === undefined && subjects.length === 0) {
+    throw erasureRefused("give a subject, or a searchable field and its value");
+  }
+  if (value !== undefined && fieldKeyOf(value) === "") {
+    throw erasureRefused("the value must contain a letter or a digit");
+  }
+  if (subjects.some((subject) => subject.trim() === "")) {
+    throw erasureRefused("a subject must not be blank");
+  }
+  if ([...subjects, value ?? ""].some((text) => /[\p{Cc}\p{Cs}]/u.test(text))) {
+    throw erasureRefused("subjects and values must be printable text");
+  }
+  return { subjects, field, value, includeMentions, endRunning };
+}
+
+/** See {@link Erasure.hash}. */
+export function erasureHash(
+  salt: string,
+  target: ErasureTarget,
+  subjects: readonly string[],
+): string {
+  return createHash("sha256")
+    .update(JSON.stringify([salt, target, subjects]))
+    .digest("hex");
+}

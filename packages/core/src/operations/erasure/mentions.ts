@@ -1,0 +1,88 @@
+/** What stands in place of erased text. */
+export const ERASED = "[erased]";
+
+/** Scripts without spaces between words are left out, so that a name is found inside a sentence. */
+const WORD = "0-9A-Za-z\\u00c0-\\u024f";
+/** These join the parts of one name: `order-1` is not mentioned by `order-1-b`, nor `li@x.org` by `a.li@x.org`. */
+const JOINER = "_.@\\-";
+const BEFORE = `(^|[^${WORD}${JOINER}]|(?:^|[^${WORD}])[${JOINER}]|\\\\[nrt]|%[0-9A-F][0-9A-F])`;
+const AFTER = `($|[^${WORD}${JOINER}]|[${JOINER}](?:$|[^${WORD}]))`;
+/** PostgreSQL caches 32 compiled expressions, and refuses very large ones. */
+const PATTERNS_MAX = 24;
+const TERMS_PER_PATTERN = 25;
+
+/** Whether finding a text in free text means something. `42` and `DE` are everywhere. */
+export function isDistinctive(term: string): boolean {
+  if (!/\p{L}/u.test(term)) return term.length >= 6;
+  return Buffer.byteLength(term) >= 4;
+}
+
+/**
+ * Regular expressions that find any of these texts as a whole word, in any case, also inside JSON or a URL. They mean the same in
+ * PostgreSQL (with `~*`) and in JavaScript.
+ */
+export function mentionPatterns(terms: readonly string[]): string[] {
+  const distinct = [...new Set(terms.filter(isDistinctive))];
+  const size = Math.max(TERMS_PER_PATTERN, Math.ceil(distinct.length / PATTERNS_MAX));
+  const patterns: string[] = [];
+  for (let at = 0; at < distinct.length; at += size) {
+    const spellings = distinct.slice(at, at + size).flatMap(spellingsOf);
+    patterns.push(`${BEFORE}(?:${spellings.join("|")})${AFTER}`);
+  }
+  return patterns;
+}
+
+/** A regular expression for JSON text in which a dotted path has exactly this value. */
+export function fieldPattern(field: string, value: string): string {
+  const path = field.split(".").map((name) => `"${literal(name)}"\\s*:`);
+  return `${path.join(".*")}\\s*"?(?:${spellingsOf(value).join("|")})"?\\s*[,}]`;
+}
+
+/** A text with each mention replaced. */
+export function withoutMentions(text: string, patterns: readonly string[]): string {
+  const replaceAll = (within: string) =>
+    patterns.reduce((rest, one) => rest.replace(new RegExp(one, "gi"), `$1${ERASED}$2`), within);
+  // Twice, because a match consumes the character that may separate it from the next.
+  return replaceAll(replaceAll(text));
+}
+
+function spellingsOf(term: string): string[] {
+  const json = JSON.stringify(term).slice(1, -1);
+  const asciiJson = json.replace(
+    /[\u0080-\uffff]/g,
+    (unit) => `\\u${digits(unit.charCodeAt(0), 16, 4)}`,
+  );
+  const form = new URLSearchParams({ q: term }).toString().slice("q=".length);
+  const all = [
+    term,
+    term.normalize("NFD"),
+    json,
+    asciiJson,
+    ...[term, json].map(asBytes),
+    encodeURIComponent(term),
+    form,
+  ];
+  return [...new Set(all)].map(literal);
+}
+
+/** As `encode(…, 'escape')` shows it. */
+function asBytes(text: string): string {
+  return [...Buffer.from(text.replaceAll("\\", "\\\\"))]
+    .map((byte) => (byte < 128 ? String.fromCharCode(byte) : `\\${digits(byte, 8, 3)}`))
+    .join("");
+}
+
+function digits(value: number, radix: number, length: number): string {
+  return value.toString(radix).padStart(length, "0");
+}
+
+/** A database with the C locale folds the case of ASCII letters only. */
+function literal(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]|[\u0080-\uffff]/g, (character) => {
+    if (character < "\u0080") return `\\${character}`;
+    const cases = new Set([character, character.toLowerCase(), character.toUpperCase()]);
+    return cases.size === 1
+      ? character
+      : `[${[...cases].filter((one) => one.length === 1).join("")}]`;
+  });
+}

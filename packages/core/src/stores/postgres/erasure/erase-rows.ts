@@ -1,0 +1,110 @@
+import { DEFAULT_RECEIPT_TTL_MS } from "../../../inbox/receipt.ts";
+import type { ErasedKind } from "../../../operations/erasure/erasure.ts";
+import type { Sql } from "../sql.ts";
+import { ANNOTATIONS, type ErasedRows, IS_RECEIPT, RECORDS, WORK } from "./erased-tables.ts";
+import type { ErasureScope } from "./find-scope.ts";
+import { namedQuery } from "./named-query.ts";
+import { noCounts } from "./plan-erasure.ts";
+
+const ENSURE_SALT = `
+  INSERT INTO sagascope.setting (key, value) VALUES ('erasure.salt', to_json(gen_random_uuid()::text)) ON CONFLICT DO NOTHING`;
+
+/** The longest deduplication window among the subjects' receipts, counted from now. */
+const FIND_WINDOW_END = `
+  SELECT greatest(clock_timestamp() + interval '${DEFAULT_RECEIPT_TTL_MS} milliseconds',
+                  max(coalesce(clock_timestamp() + (expires_at - recorded_at), 'infinity')))::text AS until
+  FROM sagascope.inbox x WHERE ${IS_RECEIPT}`;
+
+const EVENT_DIGESTS = `
+  (sagascope.event_identity(g.topic, g.source, g.subject, g.id, g.type, g.envelope), :until),
+  (ARRAY['copy', g.subject, g.id], :until)`;
+
+/** What each deleted row `g` leaves in `erased_message`, and until when. The triggers of that table's migration look these up. */
+const DIGESTS: Readonly<Record<string, string>> = {
+  event: EVENT_DIGESTS,
+  scheduled_event: EVENT_DIGESTS,
+  inbox: "(ARRAY['receipt', g.scope, g.key], coalesce(g.expires_at, 'infinity'))",
+  dead_letter: `
+    (CASE WHEN g.source = 'external' THEN ARRAY['import', g.consumer, g.work_key] END, :until),
+    (CASE WHEN g.envelope_id IS NOT NULL THEN ARRAY['copy', g.subject, g.envelope_id] END, :until)`,
+  // Only a step that was in flight can still hold the snapshot.
+  instance:
+    "(ARRAY['instance', g.machine_id, g.subject, g.revision::text], clock_timestamp() + interval '1 hour')",
+};
+
+/** So that started and ended instances still add up. */
+const COUNT_ENDED = `, ended AS (
+  INSERT INTO sagascope.work_entry (project, machine_id, cancelled)
+  SELECT project, machine_id, count(*) FROM changed WHERE status = 'active' GROUP BY 1, 2)`;
+
+/** What {@link eraseRows} did. */
+export interface ErasedTotals {
+  readonly counts: Record<ErasedKind, number>;
+  /** Instances that were running when they were deleted. */
+  readonly running: number;
+}
+
+/**
+ * Delete a scope's rows in the caller's transaction, except those of the audit log.
+ *
+ * A statement waits for a worker that is committing, and does not see what that commit adds. So work is deleted until none is left.
+ * A worker that commits later finds its delivery, call, timer or command gone, and writes nothing.
+ */
+export async function eraseRows(sql: Sql, scope: ErasureScope): Promise<ErasedTotals> {
+  await sql.query("ensure erasure salt", ENSURE_SALT);
+  const [window] = await namedQuery<{ until: string }>(
+    sql,
+    "find deduplication window",
+    FIND_WINDOW_END,
+    scope,
+  );
+  const values = { ...scope, until: window?.until };
+  const counts = noCounts();
+  let running = 0;
+
+  const change = async (steps: readonly ErasedRows[]): Promise<number> => {
+    let changed = 0;
+    for (const step of steps) {
+      const [row] = await namedQuery<{ n: number; running: number }>(
+        sql,
+        `erase from ${step.table}`,
+        statementOf(step),
+        values,
+      );
+      if (step.kind !== undefined) counts[step.kind] += row?.n ?? 0;
+      changed += row?.n ?? 0;
+      running += row?.running ?? 0;
+    }
+    return changed;
+  };
+
+  await change(ANNOTATIONS);
+  let isSettled = false;
+  while (!isSettled) {
+    while ((await change(WORK)) > 0);
+    await change(RECORDS);
+    // An event that arrived meanwhile may have been deleted without its delivery.
+    isSettled = (await change(WORK)) === 0;
+  }
+  return { counts, running };
+}
+
+function statementOf({ table, where, set }: ErasedRows): string {
+  const change =
+    set === undefined
+      ? `DELETE FROM sagascope.${table} x`
+      : `UPDATE sagascope.${table} x SET ${set}`;
+  const digests = DIGESTS[table];
+  const remembered = `, remembered AS (
+    INSERT INTO sagascope.erased_message AS m (digest, expires_at)
+    SELECT sagascope.erased_digest(VARIADIC d.parts), max(d.until)
+    FROM changed g, LATERAL (VALUES ${digests}) d (parts, until) WHERE d.parts IS NOT NULL GROUP BY 1
+    ON CONFLICT (digest) DO UPDATE SET expires_at = greatest(m.expires_at, excluded.expires_at))`;
+  // Another consumer's delivery of an event that arrived just now is found only through the event.
+  const undelivered =
+    ", undelivered AS (DELETE FROM sagascope.delivery WHERE event_seq = ANY (ARRAY(SELECT seq FROM changed)))";
+  return `
+    WITH changed AS (${change} WHERE ${where} RETURNING x.*)
+    ${digests === undefined ? "" : remembered} ${table === "instance" ? COUNT_ENDED : ""} ${table === "event" ? undelivered : ""}
+    SELECT count(*)::int AS n, ${table === "instance" ? "count(*) FILTER (WHERE status = 'active')::int" : "0"} AS running FROM changed`;
+}

@@ -1,0 +1,181 @@
+import type { ErasedKind } from "../../../operations/erasure/erasure.ts";
+import { ERASED } from "../../../operations/erasure/mentions.ts";
+import { mentions } from "./named-query.ts";
+
+/** The rows `x` of one table that an erasure changes. */
+export interface ErasedRows {
+  readonly table: string;
+  /** Absent if the rows are not worth showing. */
+  readonly kind?: ErasedKind;
+  readonly where: string;
+  /** The rows are kept with these assignments; otherwise they are deleted. */
+  readonly set?: string;
+}
+
+/** The columns of each table that can quote a customer. */
+export const TEXT_OF = {
+  instance: "subject, correlation_id, snapshot",
+  history: "cause_id, snapshot",
+  effect: "call, output, errors, late",
+  event: "envelope",
+  scheduled_event: "key, envelope",
+  dead_letter: "subject, envelope_id, correlation_id, cause_title, errors, envelope, snapshot",
+  outbox_message: "key, encode(payload, 'escape'), headers, last_error",
+} as const;
+
+const OF_SUBJECT = "x.subject = ANY (:subjects)";
+export const OF_INSTANCE = `x.machine_id = ANY (:machines) AND ${OF_SUBJECT}`;
+export const IS_EVENT = `(${OF_SUBJECT} OR x.seq = ANY (:eventSeqs))`;
+export const IS_LETTER = `(${OF_SUBJECT} OR x.id = ANY (:letterIds))`;
+export const IS_RECEIPT = "split_part(x.scope, '/', 3) = ANY (:scopeSubjects)";
+export const IS_SCHEDULED = `(${OF_SUBJECT} OR ${isKeyedBySubject("x")}
+  OR (x.subject = '' AND ${mentions(TEXT_OF.scheduled_event, ":ownPatterns")}))`;
+export const IS_OUTBOX_MESSAGE = `(x.key = ANY (:subjects) OR (x.key IS NULL AND ${mentions(TEXT_OF.outbox_message, ":ownPatterns")}))`;
+/** Another consumer's delivery of an erased event goes too: without its event it would stay forever. */
+export const IS_DELIVERY = `x.id IN (
+  SELECT d.id FROM sagascope.delivery d
+  WHERE hashtext(d.subject) = ANY (ARRAY(SELECT hashtext(unnest(:subjects)))) AND d.subject = ANY (:subjects)
+  UNION ALL
+  SELECT d.id FROM sagascope.delivery d WHERE d.event_seq = ANY (ARRAY(SELECT x.seq FROM sagascope.event x WHERE ${IS_EVENT})))`;
+
+/** The event is stored under another key, but its own subject or a route's `keyFrom` names one of the subjects. */
+export function isKeyedBySubject(event: string): string {
+  return `(${event}.topic, true) IN (
+    SELECT k.topic, sagascope.event_key(${event}.envelope, k.key_from) = ANY (:subjects)
+    FROM (SELECT topic, key_from FROM sagascope.subscription WHERE key_from IS NOT NULL
+          UNION SELECT name, '/subject' FROM sagascope.topic WHERE key_from IS NOT NULL) k
+    WHERE k.topic = ${event}.topic)`;
+}
+
+const LETTERS = `SELECT x.id FROM sagascope.dead_letter x WHERE ${IS_LETTER}`;
+/** Causes that are named after the customer and have nobody else's dead letters. */
+const OWN_CAUSES = `
+  SELECT fingerprint FROM sagascope.dead_letter x WHERE ${IS_LETTER} AND ${mentions("cause_title")}
+    AND NOT EXISTS (SELECT FROM sagascope.dead_letter o
+                    WHERE o.fingerprint = x.fingerprint AND o.subject <> ALL (:subjects) AND o.id <> ALL (:letterIds))`;
+const IS_OWN_COMMAND = `(x.target ->> 'subject' = ANY (:subjects) OR x.target ->> 'letterId' IN (${LETTERS}))`;
+const HAS_SUBJECT_HASH = `x.subject_hash = ANY (ARRAY(SELECT hashtextextended(unnest(:subjects), 0)))`;
+/** A job skips an item whose revision no instance has. Its counts stay as they are. */
+const ANONYMOUS_ITEM = `subject = '${ERASED}', revision = 0`;
+
+/** Read as text, because JSON operators fail on some escapes. */
+export const IS_AUDIT_ENTRY = `(
+  substring(x.target FROM '^instance [^/]*/(.*)$') = ANY (:subjects)
+  OR substring(x.detail::text FROM '"subject":("(?:[^"\\\\]|\\\\.)*")') = ANY (:jsonSubjects)
+  OR x.target IN (SELECT 'dead letter ' || unnest(:letterIds))
+  OR substring(x.detail::text FROM '"selectionId":"([^"]*)"') IN (SELECT id FROM sagascope.letter_selection WHERE no = ANY (:selections))
+  OR ${mentions("x.target, x.reason, x.detail")})`;
+
+/** What operators left behind. These need scans, so they come before any row that a worker waits for is locked. */
+export const ANNOTATIONS: readonly ErasedRows[] = [
+  {
+    table: "letter_selection",
+    kind: "bulkJobs",
+    where: "x.no = ANY (:selections)",
+    // Without its hash, a selection cannot be started again.
+    set: `hash = '', filter = '{"erased":true}', parameters = CASE WHEN machine_id IS NOT NULL THEN '{}'::json END,
+          action = CASE WHEN purpose = 'send' THEN (replace(action::text, '\\u0000', '\\u0020')::jsonb - 'payload')::json ELSE action END`,
+  },
+  { table: "letter_selection_item", kind: "bulkJobs", where: OF_SUBJECT, set: ANONYMOUS_ITEM },
+  { table: "replay_item", kind: "bulkJobs", where: OF_SUBJECT, set: ANONYMOUS_ITEM },
+  { table: "replay_job", kind: "bulkJobs", where: mentions("reason"), set: `reason = '${ERASED}'` },
+  {
+    table: "operator_command",
+    kind: "commands",
+    where: `${IS_OWN_COMMAND} IS NOT TRUE AND finished_at IS NOT NULL AND ${mentions("target, parameters, result")}`,
+  },
+  { table: "operator_command", where: mentions("reason"), set: `reason = '${ERASED}'` },
+  {
+    table: "letter_note",
+    kind: "notes",
+    where: `${mentions("note")} OR fingerprint IN (${OWN_CAUSES})`,
+  },
+  { table: "letter_group", where: `fingerprint IN (${OWN_CAUSES})` },
+  { table: "saved_view", kind: "notes", where: mentions("name, query") },
+  {
+    table: "remembered_place",
+    kind: "notes",
+    where: `substring(place FROM '^[^/]*/(.*)$') = ANY (:subjects) OR place = ANY (:subjects) OR place = ANY (:letterIds)
+            OR ${mentions("place")}`,
+  },
+  // A feed needs only the shard of the hash, and passes over a position whose event is gone.
+  { table: "feed_pending", where: HAS_SUBJECT_HASH, set: "subject_hash = subject_hash & 63" },
+  { table: "feed_position", where: HAS_SUBJECT_HASH, set: "subject_hash = subject_hash & 63" },
+  { table: "feed_cursor", where: mentions("last_error"), set: "last_error = NULL" },
+  { table: "worker", where: mentions("inputs"), set: "inputs = NULL" },
+  {
+    table: "searchable_field",
+    where: "backfill_from = ANY (:subjects)",
+    set: "backfill_from = ''",
+  },
+  { table: "outbox_message", kind: "outboxMessages", where: IS_OUTBOX_MESSAGE },
+  { table: "outbox_dead_letter", kind: "outboxMessages", where: IS_OUTBOX_MESSAGE },
+  { table: "scheduled_event", kind: "scheduledEvents", where: IS_SCHEDULED },
+];
+
+/** Every commit of a worker ends one of these and fails without it. So deleting them first stops all work on the subjects. */
+export const WORK: readonly ErasedRows[] = [
+  { table: "delivery", kind: "deliveries", where: IS_DELIVERY },
+  { table: "effect", kind: "calls", where: OF_INSTANCE },
+  { table: "timer", kind: "timers", where: OF_INSTANCE },
+  { table: "operator_command", kind: "commands", where: IS_OWN_COMMAND },
+];
+
+/** What work leaves behind. Triggers keep the tallies of dead letters right, and their occurrences go with them. */
+export const RECORDS: readonly ErasedRows[] = [
+  { table: "instance_field", kind: "searchFields", where: OF_INSTANCE },
+  { table: "instance", kind: "instances", where: OF_SUBJECT },
+  { table: "instance_field_change", where: OF_INSTANCE },
+  { table: "history", kind: "history", where: OF_INSTANCE },
+  { table: "dead_letter", kind: "deadLetters", where: IS_LETTER },
+  { table: "event", kind: "events", where: IS_EVENT },
+  { table: "inbox", kind: "receipts", where: IS_RECEIPT },
+];
+
+const STAFF = "console users and their access";
+const DECLARED = "what projects declare";
+const NUMBERS = "counts and times by machine, queue or cause";
+
+/** Why each other table needs no statement above. A test fails for a table that is in neither place. */
+export const OTHER_TABLES: Readonly<Record<string, string>> = {
+  audit: "the chain is permanent; customer data is in audit_value",
+  audit_value: "cleared last, together with the erasure's own entry",
+  dead_letter_occurrence: "deleted with its dead letter",
+  erasure: "plans that name the customer are cleared last",
+  erased_message: "salted digests that expire",
+  alert: "its subject and summary name a machine, project or source, and a number",
+  alert_notice: "the text of an alert",
+  alert_channel: "configuration",
+  alert_rule: "configuration",
+  alert_watch: "a lease",
+  asyncapi_document:
+    "declared or imported documents; examples from traffic are read from `event` when a page is shown",
+  delivery_claim: "ids of deliveries",
+  service_limit: "ids of calls, which count only while the call exists",
+  lane_shard: "a lease",
+  revision_lease: "a lease",
+  setting: "configuration",
+  account: STAFF,
+  api_token: STAFF,
+  rate_limit: STAFF,
+  role: STAFF,
+  session: STAFF,
+  two_factor: STAFF,
+  user: STAFF,
+  verification: STAFF,
+  feed: DECLARED,
+  feed_stream: DECLARED,
+  letter_source: DECLARED,
+  machine: DECLARED,
+  machine_version: DECLARED,
+  observer: DECLARED,
+  project_revision: DECLARED,
+  redaction_rule: DECLARED,
+  subscription: DECLARED,
+  topic: DECLARED,
+  letter_tally: NUMBERS,
+  letter_tally_change: NUMBERS,
+  pipe_sample: NUMBERS,
+  work_count: NUMBERS,
+  work_entry: NUMBERS,
+};

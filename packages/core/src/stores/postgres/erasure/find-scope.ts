@@ -1,0 +1,198 @@
+import { inboxScope } from "../../../inbox/scope.ts";
+import {
+  ERASED_SUBJECTS_MAX,
+  type ErasureTarget,
+  erasureRefused,
+} from "../../../operations/erasure/erasure.ts";
+import { fieldPattern, mentionPatterns } from "../../../operations/erasure/mentions.ts";
+import { fieldEntriesOf, fieldKeyOf } from "../../../projects/searchable-fields.ts";
+import type { Sql } from "../sql.ts";
+import {
+  IS_EVENT,
+  IS_LETTER,
+  IS_OUTBOX_MESSAGE,
+  IS_SCHEDULED,
+  isKeyedBySubject,
+  OF_INSTANCE,
+  TEXT_OF,
+} from "./erased-tables.ts";
+import { type ErasureValues, mentions, namedList } from "./named-query.ts";
+
+/** One more than may be erased, to notice that there are too many. */
+const LIMIT = `LIMIT ${ERASED_SUBJECTS_MAX + 1}`;
+
+const LIST_FIELDS = `
+  SELECT id, machine_id AS "machineId" FROM sagascope.searchable_field WHERE field = $1 AND NOT retired`;
+
+/** The index may lag, and leaves out masked values, so snapshots are searched as well. */
+const LIST_CANDIDATES = `
+  SELECT machine_id AS "machineId", subject, NULL AS snapshot FROM sagascope.instance_field
+  WHERE field_id = ANY ($1::int[]) AND key = $2 AND whole
+  UNION ALL
+  SELECT machine_id, subject, snapshot::text FROM sagascope.instance
+  WHERE machine_id = ANY ($3::text[]) AND (snapshot::text ~* $4 OR (machine_id, subject) IN (
+    SELECT machine_id, subject FROM sagascope.instance_field_change ORDER BY no DESC LIMIT 5000))`;
+
+/** A start that failed or is pending, an instance that retention deleted, another service's message. */
+const LIST_WITHOUT_INSTANCE = `
+  SELECT DISTINCT subject AS found FROM (
+    SELECT subject FROM sagascope.event WHERE ${mentions("envelope")}
+    UNION ALL SELECT subject FROM sagascope.scheduled_event WHERE ${mentions("envelope")}
+    UNION ALL SELECT subject FROM sagascope.history WHERE ${mentions("snapshot")}
+    UNION ALL SELECT subject FROM sagascope.dead_letter WHERE ${mentions("envelope, snapshot")}) x
+  WHERE subject <> '' AND NOT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = x.subject) ${LIMIT}`;
+
+const LIST_MACHINES = "SELECT DISTINCT machine_id AS found FROM sagascope.machine_version";
+
+/** Values that nobody else has, such as a name; not a country. */
+const LIST_OWN_VALUES = `
+  SELECT DISTINCT value AS found FROM sagascope.instance_field x
+  WHERE ${OF_INSTANCE} AND whole AND NOT EXISTS (
+    SELECT FROM sagascope.instance_field o WHERE o.field_id = x.field_id AND o.key = x.key AND o.subject <> ALL (:subjects))
+  ORDER BY 1 LIMIT 200`;
+
+const LIST_EVENTS = `
+  SELECT seq::text AS found FROM sagascope.event x
+  WHERE subject <> ALL (:subjects) AND (${isKeyedBySubject("x")} OR (subject = '' AND ${mentions(TEXT_OF.event, ":ownPatterns")}))
+  UNION SELECT event_seq::text FROM sagascope.delivery WHERE subject = ANY (:subjects)`;
+
+const LIST_LETTERS = `
+  SELECT id AS found FROM sagascope.dead_letter WHERE subject = ANY (:subjects)
+  UNION SELECT id FROM sagascope.dead_letter WHERE subject = '' AND ${mentions(TEXT_OF.dead_letter, ":ownPatterns")}
+  UNION SELECT l.id FROM sagascope.event e
+    JOIN sagascope.dead_letter l ON l.envelope_id = e.id AND l.subject = e.subject AND l.machine_id IS NULL
+    WHERE e.seq = ANY (:eventSeqs)`;
+
+const IS_OWN_ITEM = "(i.subject = ANY (:subjects) OR i.letter_id = ANY (:letterIds))";
+const LIST_SELECTIONS = `
+  SELECT no::text AS found FROM sagascope.letter_selection WHERE ${mentions("filter, parameters, action")}
+  UNION
+  SELECT s.no::text FROM sagascope.letter_selection s
+  JOIN (SELECT selection_no, count(*) AS own FROM sagascope.letter_selection_item i WHERE ${IS_OWN_ITEM} GROUP BY 1) o
+    ON o.selection_no = s.no AND o.own = s.letters`;
+
+const mentioning = (table: keyof typeof TEXT_OF, isErased: string) =>
+  `SELECT subject FROM sagascope.${table} x WHERE NOT (${isErased}) AND ${mentions(TEXT_OF[table])}`;
+const mentioningOutbox = (table: string) => `
+  SELECT coalesce(key, '') FROM sagascope.${table} x WHERE ${IS_OUTBOX_MESSAGE} IS NOT TRUE AND ${mentions(TEXT_OF.outbox_message)}`;
+const LIST_MENTIONS = `
+  SELECT DISTINCT subject AS found FROM (
+    ${mentioning("instance", OF_INSTANCE)}
+    UNION ALL ${mentioning("history", OF_INSTANCE)}
+    UNION ALL ${mentioning("effect", OF_INSTANCE)}
+    UNION ALL ${mentioning("event", IS_EVENT)}
+    UNION ALL ${mentioning("scheduled_event", IS_SCHEDULED)}
+    UNION ALL ${mentioning("dead_letter", IS_LETTER)}
+    UNION ALL SELECT subject FROM sagascope.dead_letter x WHERE NOT ${IS_LETTER}
+      AND id IN (SELECT letter_id FROM sagascope.dead_letter_occurrence WHERE ${mentions("errors")})
+    UNION ALL ${mentioningOutbox("outbox_message")}
+    UNION ALL ${mentioningOutbox("outbox_dead_letter")}) m
+  ORDER BY 1 ${LIMIT}`;
+
+/** What a target stands for at this moment. */
+export interface ErasureScope extends Omit<ErasureValues, "id" | "afterSeq" | "until"> {
+  /** The instances that have the field's value, as `machine/subject`. */
+  readonly matched: ReadonlySet<string>;
+}
+
+/**
+ * Resolve a target. This scans the large tables.
+ *
+ * @throws {OperationRefusedError} if the field is not searchable, or there are too many subjects
+ */
+export async function findScope(sql: Sql, target: ErasureTarget): Promise<ErasureScope> {
+  const { field, value } = target;
+  const byField =
+    field === undefined || value === undefined
+      ? { subjects: [], matched: new Set<string>() }
+      : await findByField(sql, field, value);
+  const machines = await namedList(sql, "list machines", LIST_MACHINES, {});
+  const own = bounded([...(target.subjects ?? []), ...byField.subjects]);
+  const values = await namedList(sql, "list own values", LIST_OWN_VALUES, {
+    machines,
+    subjects: own,
+  });
+  const named = value === undefined ? [] : [value];
+
+  const scopeOf = async (subjects: readonly string[]): Promise<ErasureScope> => {
+    const patterns = mentionPatterns([...named, ...subjects, ...values]);
+    const ownPatterns = target.includeMentions
+      ? patterns
+      : mentionPatterns([...named, ...subjects]);
+    const known = { subjects, machines, patterns, ownPatterns };
+    const eventSeqs = await namedList(sql, "list events to erase", LIST_EVENTS, known);
+    const letterIds = await namedList(sql, "list dead letters to erase", LIST_LETTERS, {
+      ...known,
+      eventSeqs,
+    });
+    return {
+      ...known,
+      eventSeqs,
+      letterIds,
+      selections: await namedList(sql, "list selections to erase", LIST_SELECTIONS, {
+        ...known,
+        letterIds,
+      }),
+      jsonSubjects: subjects.map((subject) => JSON.stringify(subject)),
+      scopeSubjects: subjects.map((subject) => inboxScope("", "", subject).slice("//".length)),
+      matched: byField.matched,
+    };
+  };
+
+  const scope = await scopeOf(own);
+  if (!target.includeMentions) return scope;
+  const others = (await listMentions(sql, scope)).filter((subject) => subject !== "");
+  return others.length === 0 ? scope : scopeOf(bounded([...own, ...others]));
+}
+
+/** The subjects outside a scope whose data mentions the customer. */
+export function listMentions(sql: Sql, scope: ErasureScope): Promise<string[]> {
+  return namedList(sql, "list mentions", LIST_MENTIONS, scope);
+}
+
+async function findByField(
+  sql: Sql,
+  field: string,
+  value: string,
+): Promise<Pick<ErasureScope, "subjects" | "matched">> {
+  const fields = await sql.query<{ id: number; machineId: string }>(
+    "list searchable fields",
+    LIST_FIELDS,
+    [field],
+  );
+  if (fields.length === 0) throw erasureRefused("no machine declares this field searchable");
+  const key = fieldKeyOf(value);
+  const pattern = fieldPattern(field, value);
+  const candidates = await sql.query<{
+    machineId: string;
+    subject: string;
+    snapshot: string | null;
+  }>("list instances to erase", LIST_CANDIDATES, [
+    fields.map(({ id }) => id),
+    key,
+    fields.map(({ machineId }) => machineId),
+    pattern,
+  ]);
+  const instances = candidates.filter(({ snapshot }) => {
+    if (snapshot === null) return true;
+    const { context } = JSON.parse(snapshot) ?? {};
+    return fieldEntriesOf(field, context, context).some(
+      (entry) => entry.whole && entry.key === key,
+    );
+  });
+  const others = await namedList(sql, "list subjects to erase", LIST_WITHOUT_INSTANCE, {
+    patterns: [pattern],
+  });
+  return {
+    subjects: [...instances.map(({ subject }) => subject), ...others],
+    matched: new Set(instances.map(({ machineId, subject }) => `${machineId}/${subject}`)),
+  };
+}
+
+function bounded(subjects: readonly string[]): string[] {
+  const distinct = [...new Set(subjects)].sort();
+  if (distinct.length <= ERASED_SUBJECTS_MAX) return distinct;
+  throw erasureRefused(
+    `more than ${ERASED_SUBJECTS_MAX} subjects match; erase them by subject, in parts`,
+  );
+}

@@ -1,0 +1,69 @@
+import type { Sql } from "../sql.ts";
+
+/** The values that an erasure's statements refer to by name, as in `:subjects`. */
+export interface ErasureValues {
+  readonly subjects: readonly string[];
+  /** Every machine that ever had an instance, so that indexes which begin with the machine are used. */
+  readonly machines: readonly string[];
+  /** Regular expressions that find a mention of the customer. */
+  readonly patterns: readonly string[];
+  /** Those that decide about messages without a subject. */
+  readonly ownPatterns: readonly string[];
+  /** The subjects' events that are stored under another subject, or none. */
+  readonly eventSeqs: readonly string[];
+  readonly letterIds: readonly string[];
+  /** Selections that are about the customer only, or mention the customer. */
+  readonly selections: readonly string[];
+  /** The subjects as JSON strings. */
+  readonly jsonSubjects: readonly string[];
+  /** The subjects as a receipt's scope spells them. */
+  readonly scopeSubjects: readonly string[];
+  readonly id: string;
+  readonly afterSeq: string;
+  readonly until: string;
+}
+
+const NAMED =
+  /(?<![:\w]):(subjects|machines|patterns|ownPatterns|eventSeqs|letterIds|selections|jsonSubjects|scopeSubjects|id|afterSeq|until)\b/g;
+const TYPES: Partial<Record<string, string>> = {
+  eventSeqs: "bigint[]",
+  selections: "int[]",
+  id: "text",
+  afterSeq: "bigint",
+  until: "timestamptz",
+};
+
+/** Run a statement with named values. Values are always parameters, never part of the text. */
+export function namedQuery<Row extends object>(
+  sql: Sql,
+  operation: string,
+  text: string,
+  values: Partial<ErasureValues>,
+): Promise<Row[]> {
+  const names: (keyof ErasureValues)[] = [];
+  const numbered = text.replace(NAMED, (_match, name: keyof ErasureValues) => {
+    if (!names.includes(name)) names.push(name);
+    return `$${names.indexOf(name) + 1}::${TYPES[name] ?? "text[]"}`;
+  });
+  return sql.query<Row>(
+    operation,
+    numbered,
+    names.map((name) => values[name]),
+  );
+}
+
+/** The column `found` of such a statement, without duplicates. */
+export async function namedList(
+  sql: Sql,
+  operation: string,
+  text: string,
+  values: Partial<ErasureValues>,
+): Promise<string[]> {
+  const rows = await namedQuery<{ found: string }>(sql, operation, text, values);
+  return [...new Set(rows.map(({ found }) => found))];
+}
+
+/** A condition: these columns mention the customer. */
+export function mentions(columns: string, patterns = ":patterns"): string {
+  return `concat_ws(' ', ${columns}) ~* ANY (${patterns})`;
+}

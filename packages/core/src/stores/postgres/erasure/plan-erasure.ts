@@ -1,0 +1,172 @@
+import { randomBytes } from "node:crypto";
+import { newId } from "../../../kernel/ids.ts";
+import {
+  checkedTarget,
+  ERASED_KINDS,
+  ERASED_ROWS_MAX,
+  ERASURE_PLAN_TTL_MS,
+  type ErasedKind,
+  type Erasure,
+  type ErasureCounts,
+  type ErasurePlan,
+  type ErasureTarget,
+  erasureHash,
+  erasureRefused,
+  type UnfinishedWork,
+} from "../../../operations/erasure/erasure.ts";
+import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
+import type { Sql, SqlPool } from "../sql.ts";
+import {
+  ANNOTATIONS,
+  IS_AUDIT_ENTRY,
+  IS_DELIVERY,
+  IS_LETTER,
+  IS_OUTBOX_MESSAGE,
+  IS_SCHEDULED,
+  OF_INSTANCE,
+  RECORDS,
+  WORK,
+} from "./erased-tables.ts";
+import { expireErasures, findErasure } from "./find-erasure.ts";
+import { type ErasureScope, findScope, listMentions } from "./find-scope.ts";
+import { mentions, namedList, namedQuery } from "./named-query.ts";
+
+const LISTED_MAX = 100;
+
+const count = (table: string, where: string) =>
+  `(SELECT count(*)::int FROM sagascope.${table} x WHERE ${where})`;
+
+const COUNT_UNFINISHED = `
+  SELECT ${count("instance", "subject = ANY (:subjects) AND status = 'active'")} AS "runningInstances",
+         ${count("dead_letter", `${IS_LETTER} AND resolved_at IS NULL`)}
+           + ${count("outbox_dead_letter", `resolved_at IS NULL AND ${IS_OUTBOX_MESSAGE}`)}
+           + ${count("outbox_message", `status = 'dead' AND ${IS_OUTBOX_MESSAGE}`)} AS "openDeadLetters",
+         ${count("effect", `${OF_INSTANCE} AND finished_at IS NULL`)} AS "pendingCalls",
+         ${count("delivery", IS_DELIVERY)} + ${count("scheduled_event", IS_SCHEDULED)}
+           + ${count("outbox_message", `status = 'pending' AND ${IS_OUTBOX_MESSAGE}`)} AS "pendingMessages"`;
+
+const LIST_INSTANCES = `
+  SELECT machine_id AS "machineId", subject, status = 'active' AS "isRunning" FROM sagascope.instance
+  WHERE subject = ANY (:subjects) ORDER BY 3 DESC, 2, 1 LIMIT ${LISTED_MAX}`;
+
+const LIST_RELATED = `
+  SELECT DISTINCT subject AS found FROM sagascope.instance
+  WHERE subject <> ALL (:subjects) AND correlation_id IN (SELECT correlation_id FROM sagascope.instance WHERE subject = ANY (:subjects))
+  ORDER BY 1 LIMIT ${LISTED_MAX}`;
+
+/** Entries without an erasable part were written by an earlier version, or are about staff. */
+const PERMANENT_ENTRIES = `
+  NOT EXISTS (SELECT FROM sagascope.audit_value v WHERE v.seq = x.seq)
+  AND (substring(target FROM '^instance [^/]*/(.*)$') = ANY (:subjects) OR ${mentions("target, reason, detail")})`;
+
+const INSERT = `
+  INSERT INTO sagascope.erasure (id, hash, plan, counts, created_by, expires_at)
+  VALUES ($1, $2, $3::json, $4::json, $5, clock_timestamp() + interval '${ERASURE_PLAN_TTL_MS} milliseconds')`;
+
+/**
+ * The dry run of an erasure: find what a target stands for, and freeze it under an id and a hash. Nothing else changes.
+ *
+ * @throws {OperationRefusedError} if the target is malformed or matches too much
+ */
+export async function planErasure(
+  pool: SqlPool,
+  request: ErasureTarget & { readonly actor: string },
+): Promise<Erasure> {
+  const target = checkedTarget(request);
+  await expireErasures(pool);
+  return pool.transaction("plan erasure", async (sql) => {
+    await sql.query("allow a long statement", LONG_STATEMENT);
+    const scope = await findScope(sql, target);
+    const counts = await countErased(sql, scope);
+    const rows = Object.values(counts).reduce((sum, each) => sum + each, 0);
+    if (rows > ERASED_ROWS_MAX && scope.subjects.length > 1) {
+      throw erasureRefused(
+        `${rows} rows match, and one erasure takes at most ${ERASED_ROWS_MAX}; erase by subject, in parts`,
+      );
+    }
+    const found = await describe(sql, target, scope);
+    const id = newId();
+    const salt = randomBytes(16).toString("hex");
+    await sql.query("write erasure plan", INSERT, [
+      id,
+      erasureHash(salt, target, scope.subjects),
+      JSON.stringify({ salt, found }),
+      JSON.stringify(counts),
+      request.actor,
+    ]);
+    return (await findErasure(sql, id)) as Erasure;
+  });
+}
+
+/** A count of 0 for each kind. */
+export function noCounts(): Record<ErasedKind, number> {
+  return Object.fromEntries(Object.keys(ERASED_KINDS).map((kind) => [kind, 0])) as Record<
+    ErasedKind,
+    number
+  >;
+}
+
+/** The work in a scope that has not ended. */
+export async function countUnfinished(sql: Sql, scope: ErasureScope): Promise<UnfinishedWork> {
+  const [row] = await namedQuery<UnfinishedWork>(
+    sql,
+    "count unfinished work",
+    COUNT_UNFINISHED,
+    scope,
+  );
+  return row as UnfinishedWork;
+}
+
+async function countErased(sql: Sql, scope: ErasureScope): Promise<ErasureCounts> {
+  const counts = noCounts();
+  for (const { table, kind, where } of [...ANNOTATIONS, ...WORK, ...RECORDS]) {
+    if (kind !== undefined) counts[kind] += await countRows(sql, scope, table, where);
+  }
+  counts.auditEntries = await countRows(
+    sql,
+    scope,
+    "audit_value",
+    `salt IS NOT NULL AND ${IS_AUDIT_ENTRY}`,
+  );
+  return counts;
+}
+
+async function countRows(
+  sql: Sql,
+  scope: ErasureScope,
+  table: string,
+  where: string,
+): Promise<number> {
+  const [row] = await namedQuery<{ n: number }>(
+    sql,
+    "count rows to erase",
+    `SELECT ${count(table, where)} AS n`,
+    scope,
+  );
+  return row?.n ?? 0;
+}
+
+async function describe(
+  sql: Sql,
+  target: ErasureTarget,
+  scope: ErasureScope,
+): Promise<ErasurePlan> {
+  type Row = Omit<ErasurePlan["instances"][number], "isBySubjectOnly">;
+  const instances = await namedQuery<Row>(sql, "list instances to erase", LIST_INSTANCES, scope);
+  const matchedSubjects = new Set([...scope.matched].map((key) => key.slice(key.indexOf("/") + 1)));
+  return {
+    target,
+    subjects: scope.subjects,
+    instances: instances.map((row) => ({
+      ...row,
+      isBySubjectOnly:
+        matchedSubjects.has(row.subject) && !scope.matched.has(`${row.machineId}/${row.subject}`),
+    })),
+    unfinished: await countUnfinished(sql, scope),
+    remaining: {
+      mentions: await listMentions(sql, scope),
+      related: await namedList(sql, "list related subjects", LIST_RELATED, scope),
+      auditEntries: await countRows(sql, scope, "audit", PERMANENT_ENTRIES),
+    },
+  };
+}

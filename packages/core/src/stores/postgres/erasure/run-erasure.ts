@@ -1,0 +1,143 @@
+import {
+  type Erasure,
+  type ErasurePlan,
+  erasureHash,
+  erasureRefused,
+} from "../../../operations/erasure/erasure.ts";
+import { withoutMentions } from "../../../operations/erasure/mentions.ts";
+import { checkedReason } from "../../../operations/jobs/job-request.ts";
+import { appendAudit, lockAuditChain } from "../audit/append-audit.ts";
+import { sqlStateOf } from "../pg-errors.ts";
+import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
+import type { Sql, SqlPool } from "../sql.ts";
+import { CHANGE_CHANNEL } from "../workers/channels.ts";
+import { eraseRows } from "./erase-rows.ts";
+import { IS_AUDIT_ENTRY } from "./erased-tables.ts";
+import { findErasure } from "./find-erasure.ts";
+import { type ErasureScope, findScope } from "./find-scope.ts";
+import { mentions, namedList, namedQuery } from "./named-query.ts";
+import { countUnfinished } from "./plan-erasure.ts";
+
+const DEADLOCK = "40P01";
+const ATTEMPTS_MAX = 5;
+
+/** One erasure at a time. */
+const LOCK = "SELECT pg_advisory_xact_lock(727090, 1)::text";
+const READ_SALT = "SELECT plan ->> 'salt' AS salt FROM sagascope.erasure WHERE id = $1";
+const LAST_ENTRY = "SELECT coalesce(max(seq), 0)::text AS found FROM sagascope.audit";
+
+/** Such a job would go on sending the customer's data to other instances. */
+const FIND_ACTIVE_JOB = `
+  SELECT j.id AS found FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
+  WHERE s.no = ANY (:selections) AND s.machine_id IS NOT NULL AND (j.state IN ('running', 'paused') OR j.open > 0)
+    AND EXISTS (SELECT FROM sagascope.letter_selection_item i WHERE i.selection_no = s.no AND i.subject <> ALL (:subjects))`;
+
+const ERASE_AUDIT_VALUES = `
+  UPDATE sagascope.audit_value x SET salt = NULL, target = NULL, reason = NULL, detail = NULL, erasure_id = :id
+  WHERE seq > :afterSeq AND salt IS NOT NULL AND ${IS_AUDIT_ENTRY} RETURNING seq::text AS found`;
+
+const CLEAR_PLANS = `
+  UPDATE sagascope.erasure SET plan = NULL
+  WHERE plan IS NOT NULL AND (id = :id OR (plan -> 'found' -> 'subjects')::jsonb ?| :subjects
+    OR ${mentions("plan -> 'found' -> 'target', plan -> 'found' -> 'remaining'")})`;
+
+const FINISH = `
+  UPDATE sagascope.erasure SET counts = $2::json, erased_by = $3, finished_at = clock_timestamp() WHERE id = $1
+  RETURNING pg_notify('${CHANGE_CHANNEL}', '{"more":1,"d":1,"a":1}')::text`;
+
+/** The request to apply a dry run. */
+export interface ErasureRequest {
+  readonly id: string;
+  readonly hash: string;
+  readonly actor: string;
+  /** Kept in the audit log, without any mention of the customer. */
+  readonly reason: string;
+}
+
+/**
+ * Erase what a dry run found, with its audit entry, in one transaction.
+ *
+ * @throws {OperationRefusedError} if the dry run is unknown, used or expired, the hash differs, the subjects are no longer the same,
+ *   or an instance is running and the dry run did not ask to end it
+ * @throws {ReplayRefusedError} without a reason
+ */
+export async function runErasure(pool: SqlPool, request: ErasureRequest): Promise<Erasure> {
+  const { reason = "" } = checkedReason("erase", request.reason);
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await pool.transaction("erase", (sql) => erase(sql, { ...request, reason }));
+    } catch (error) {
+      // A worker commits many subjects at once, so no order of locks avoids this.
+      if (sqlStateOf(error) !== DEADLOCK || attempt === ATTEMPTS_MAX) throw error;
+    }
+  }
+}
+
+async function erase(sql: Sql, request: ErasureRequest): Promise<Erasure> {
+  const { id, actor } = request;
+  await sql.query("allow a long statement", LONG_STATEMENT);
+  await sql.query("lock erasures", LOCK);
+  const plan = await getPlan(sql, request);
+  const scope = await findUnchangedScope(sql, request, plan);
+  const unfinished = await countUnfinished(sql, scope);
+  requireEnded(plan, unfinished.runningInstances);
+  const [jobId] = await namedList(sql, "find active job", FIND_ACTIVE_JOB, scope);
+  if (jobId !== undefined) {
+    throw erasureRefused(
+      `bulk job ${jobId} mentions the customer and has not finished; wait for it or cancel it`,
+    );
+  }
+
+  // The scan of the audit log comes before any lock that a worker waits for; only newer entries are read under the chain's lock.
+  const [scannedTo = "0"] = await namedList(sql, "read audit chain", LAST_ENTRY, {});
+  const eraseAudit = (afterSeq: string) =>
+    namedList(sql, "erase audit values", ERASE_AUDIT_VALUES, { ...scope, id, afterSeq });
+  const entries = await eraseAudit("0");
+  const { counts, running } = await eraseRows(sql, scope);
+  requireEnded(plan, running);
+  await namedQuery(sql, "clear erasure plans", CLEAR_PLANS, { ...scope, id });
+  await lockAuditChain(sql);
+  entries.push(...(await eraseAudit(scannedTo)));
+  counts.auditEntries = entries.length;
+
+  await sql.query("finish erasure", FINISH, [id, JSON.stringify(counts), actor]);
+  const detail = {
+    field: plan.target.field ?? null,
+    subjects: scope.subjects.length,
+    counts,
+    abandoned: { ...unfinished, runningInstances: running },
+    auditEntries: entries.map(Number),
+  };
+  const reason = withoutMentions(request.reason, scope.patterns);
+  await appendAudit(sql, [
+    { actor, action: "erase", target: `erasure ${id}`, reason, outcome: "erased", detail },
+  ]);
+  return (await findErasure(sql, id)) as Erasure;
+}
+
+async function getPlan(sql: Sql, { id, hash }: ErasureRequest): Promise<ErasurePlan> {
+  const erasure = await findErasure(sql, id);
+  if (erasure === undefined) throw erasureRefused("there is no dry run with this id");
+  if (erasure.status === "done") throw erasureRefused("this erasure is already done");
+  if (erasure.plan === null) throw erasureRefused("this dry run has expired; run it again");
+  if (erasure.hash !== hash) throw erasureRefused("the hash is not that of this dry run");
+  return erasure.plan;
+}
+
+async function findUnchangedScope(
+  sql: Sql,
+  { id, hash }: ErasureRequest,
+  { target }: ErasurePlan,
+): Promise<ErasureScope> {
+  const [row] = await sql.query<{ salt: string }>("read erasure plan", READ_SALT, [id]);
+  const scope = await findScope(sql, target);
+  if (erasureHash(row?.salt ?? "", target, scope.subjects) === hash) return scope;
+  throw erasureRefused("the subjects have changed since the dry run; run it again");
+}
+
+function requireEnded({ target }: ErasurePlan, running: number): void {
+  if (running === 0 || target.endRunning) return;
+  throw erasureRefused(
+    `${running} ${running === 1 ? "instance is" : "instances are"} still running; wait, compensate, or repeat the dry run and ask to end running instances, which does not compensate them`,
+  );
+}
