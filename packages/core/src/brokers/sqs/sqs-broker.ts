@@ -6,11 +6,11 @@ import type { BrokerDriver } from "../broker-driver.ts";
 import type { BrokerOptions } from "../broker-options.ts";
 import { checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
-import { sqsConnection } from "./sqs-connection.ts";
+import { type SqsParts, sqsConnection } from "./sqs-connection.ts";
 import { isQueueMissing, NAME } from "./sqs-errors.ts";
 import { sqsExisting } from "./sqs-existing.ts";
 import { ensureQueue } from "./sqs-queue.ts";
-import { createSqsSource, type SqsParts } from "./sqs-source.ts";
+import { createSqsSource } from "./sqs-source.ts";
 
 /** Amazon SQS, FIFO queues. */
 export interface SqsOptions extends BrokerOptions {

@@ -1,9 +1,14 @@
-import type { SQSClientConfig } from "@aws-sdk/client-sqs";
+import type { SQSClient, SQSClientConfig } from "@aws-sdk/client-sqs";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { blame, isQueueMissing, NAME } from "./sqs-errors.ts";
-import type { SqsParts } from "./sqs-source.ts";
+
+/** The package, and a client of it. */
+export interface SqsParts {
+  readonly sdk: typeof import("@aws-sdk/client-sqs");
+  readonly client: SQSClient;
+}
 
 /** A client that is loaded on first use. It throws the broker errors. */
 export interface SqsConnection {

@@ -1,6 +1,5 @@
 import { BrokerAddressMissingError, BrokerDeniedError, isOutage } from "../errors.ts";
-import type { SqsConnection } from "./sqs-connection.ts";
-import type { SqsParts } from "./sqs-source.ts";
+import type { SqsConnection, SqsParts } from "./sqs-connection.ts";
 
 type Probe = (
   parts: SqsParts,

@@ -1,16 +1,11 @@
-import type { Message, SQSClient } from "@aws-sdk/client-sqs";
+import type { Message } from "@aws-sdk/client-sqs";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
 import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import { createPullSource, type PullSource } from "../pull-source.ts";
+import type { SqsParts } from "./sqs-connection.ts";
 import { NAME } from "./sqs-errors.ts";
 import { LONG_POLL_S, receiveMessages } from "./sqs-receive.ts";
-
-/** The package, and a client of it. */
-export interface SqsParts {
-  readonly sdk: typeof import("@aws-sdk/client-sqs");
-  readonly client: SQSClient;
-}
 
 export interface SqsSourceParts {
   readonly use: <Result>(act: (parts: SqsParts) => Promise<Result>) => Promise<Result>;
