@@ -1,6 +1,16 @@
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
-import type { EngineOptions } from "./engine.ts";
+import type { Logger } from "../kernel/logger.ts";
+import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import type { EngineStores } from "../ports/engine-stores.ts";
+import type { Project } from "../projects/define-project.ts";
+
+interface SealGuardOptions {
+  readonly project: Project;
+  readonly stores: Pick<EngineStores, "checkSealKeys">;
+  readonly keys?: SealKeyRing;
+  readonly logger: Logger;
+}
 
 /** Keeps a worker from taking messages off a broker with the wrong seal key. */
 export interface SealGuard {
@@ -12,7 +22,7 @@ export interface SealGuard {
 
 /** Machines keep running with a wrong key, and seal with it: otherwise their dead letters would have no original at all. */
 export function createSealGuard(
-  { project, stores, keys, logger }: Pick<EngineOptions, "project" | "stores" | "keys" | "logger">,
+  { project, stores, keys, logger }: SealGuardOptions,
   capture: LetterCapture,
 ): SealGuard {
   let refusal: InvalidConfigError | undefined;
