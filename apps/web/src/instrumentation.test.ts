@@ -3,6 +3,7 @@ import { register } from "./instrumentation.ts";
 
 const watchAlerts = vi.hoisted(() => vi.fn());
 vi.mock("./server/alerts/watch-alerts.ts", () => ({ watchAlerts }));
+vi.mock("./server/auth/secure-stored-access.ts", () => ({ secureStoredAccess: async () => {} }));
 vi.mock("./server/direct/serve-directly.ts", () => ({ serveDirectly: () => false }));
 
 afterEach(() => {

@@ -5,6 +5,9 @@ export async function register(): Promise<void> {
   if (!process.env.DATABASE_URL && !process.env.DATABASE_URL_FILE) return;
   const { watchAlerts } = await import("./server/alerts/watch-alerts.ts");
   watchAlerts();
+  const { secureStoredAccess } = await import("./server/auth/secure-stored-access.ts");
+  // If the database is unavailable, the first request with a session retries this and reports the error.
+  await secureStoredAccess().catch(() => undefined);
   // `serve/main.mjs` is not part of the build, and finds the handler here.
   const { serveDirectly } = await import("./server/direct/serve-directly.ts");
   Object.assign(globalThis, { sagascopeServeDirectly: serveDirectly });

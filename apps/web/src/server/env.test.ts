@@ -23,6 +23,30 @@ describe("parseEnv", () => {
     },
   );
 
+  const ISSUER = { SAGASCOPE_OIDC_ISSUER: "https://id.test", SAGASCOPE_OIDC_CLIENT_ID: "console" };
+
+  it.each([
+    [{ SAGASCOPE_OIDC_ONLY: "true" }, "SAGASCOPE_OIDC_ONLY requires SAGASCOPE_OIDC_ISSUER"],
+    [{ SAGASCOPE_OIDC_GROUP_ROLES: "a=admin" }, "GROUP_ROLES requires SAGASCOPE_OIDC_ISSUER"],
+    [{ ...ISSUER, SAGASCOPE_OIDC_ONLY: "yes" }, "SAGASCOPE_OIDC_ONLY must be true or false"],
+    [{ ...ISSUER, SAGASCOPE_OIDC_ONLY: "1", SAGASCOPE_SIGN_UP_ROLE: "viewer" }, "needs passwords"],
+    [{ ...ISSUER, SAGASCOPE_OIDC_GROUP_ROLES: "admins" }, "group=role pairs"],
+    [{ ...ISSUER, SAGASCOPE_OIDC_GROUP_ROLES: "cn=ops,ou=eu=admin" }, "group=role pairs"],
+    [{ ...ISSUER, SAGASCOPE_OIDC_GROUP_ROLES: "a=admin,a=viewer" }, "lists a group twice"],
+    [{ SAGASCOPE_SESSION_LENGTH: "12" }, "SAGASCOPE_SESSION_LENGTH must be a duration"],
+    [{ SAGASCOPE_SESSION_LENGTH: "0h" }, "must be from 1s to 365d"],
+  ])("refuses the sign-in settings %j", (settings, message) => {
+    expect(() => parseEnv({ ...NEEDED, ...settings })).toThrow(message);
+  });
+
+  it("reads a session length and group names with spaces", () => {
+    const more = { SAGASCOPE_SESSION_LENGTH: "1h30m", SAGASCOPE_OIDC_GROUP_ROLES: "On call = ops" };
+    expect(parseEnv({ ...NEEDED, ...ISSUER, ...more })).toMatchObject({
+      SAGASCOPE_SESSION_LENGTH: 5_400_000,
+      SAGASCOPE_OIDC_GROUP_ROLES: [{ group: "On call", role: "ops" }],
+    });
+  });
+
   it("accepts a port, and ignores a path", () => {
     const url = "https://saga.example.com:8443/";
     expect(parseEnv({ ...NEEDED, SAGASCOPE_PUBLIC_URL: url }).SAGASCOPE_PUBLIC_URL).toBe(url);

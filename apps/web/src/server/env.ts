@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { z } from "zod";
 import { SECOND_FACTOR_RULES } from "./auth/second-factor-rule.ts";
+import { flag, groupRoles, sessionLength } from "./auth/sign-in-settings.ts";
 
 const optionalText = z
   .string()
@@ -17,6 +18,12 @@ const rootAddress = webAddress.transform((text) => {
   const { origin, pathname } = new URL(text);
   return pathname === "/" ? text : origin;
 });
+
+const NEED_ISSUER = [
+  "SAGASCOPE_OIDC_GROUP_ROLES",
+  "SAGASCOPE_OIDC_TRUST_EMAIL",
+  "SAGASCOPE_OIDC_ONLY",
+] as const;
 
 const schema = z
   .object({
@@ -39,6 +46,16 @@ const schema = z
     SAGASCOPE_OIDC_NAME: z.preprocess(emptyIsUnset, z.string().max(60).default("single sign-on")),
     /** The role of people who come by OIDC and were not invited; nobody gets in that way unless it is set. */
     SAGASCOPE_OIDC_SIGN_UP_ROLE: optionalText,
+    SAGASCOPE_OIDC_GROUP_ROLES: z.preprocess(emptyIsUnset, groupRoles.optional()),
+    SAGASCOPE_OIDC_GROUPS_CLAIM: z.preprocess(emptyIsUnset, z.string().default("groups")),
+    /** Requested in addition to `openid email profile`. */
+    SAGASCOPE_OIDC_SCOPES: optionalText.transform((text) => text?.match(/[^\s,]+/g) ?? []),
+    /** Treat an address as verified when the issuer omits `email_verified`. */
+    SAGASCOPE_OIDC_TRUST_EMAIL: z.preprocess(emptyIsUnset, flag),
+    /** Turn passwords off. */
+    SAGASCOPE_OIDC_ONLY: z.preprocess(emptyIsUnset, flag),
+    /** Time from sign-in to the end of a session, in ms. */
+    SAGASCOPE_SESSION_LENGTH: z.preprocess(emptyIsUnset, sessionLength.optional()),
     /** The role of people who register themselves; nobody can unless it is set. */
     SAGASCOPE_SIGN_UP_ROLE: optionalText,
     SAGASCOPE_REQUIRE_TOTP: z.preprocess(
@@ -60,7 +77,17 @@ const schema = z
     (all) =>
       (all.SAGASCOPE_OIDC_ISSUER === undefined) === (all.SAGASCOPE_OIDC_CLIENT_ID === undefined),
     { path: ["SAGASCOPE_OIDC_ISSUER"], message: "and SAGASCOPE_OIDC_CLIENT_ID belong together" },
-  );
+  )
+  .superRefine((all, context) => {
+    const refuse = (name: string, message: string): void =>
+      context.addIssue({ code: "custom", path: [name], message });
+    for (const name of NEED_ISSUER) {
+      if (all[name] && !all.SAGASCOPE_OIDC_ISSUER) refuse(name, "requires SAGASCOPE_OIDC_ISSUER");
+    }
+    if (all.SAGASCOPE_OIDC_ONLY && all.SAGASCOPE_SIGN_UP_ROLE) {
+      refuse("SAGASCOPE_SIGN_UP_ROLE", "needs passwords, which SAGASCOPE_OIDC_ONLY turns off");
+    }
+  });
 
 /** What the console is told by its environment. */
 export type Env = z.infer<typeof schema>;

@@ -6,6 +6,7 @@ import { HitPreview } from "@/features/search/hit-preview.tsx";
 import { usePalettePins } from "@/features/search/use-palette-pins.ts";
 import { usePaletteSearch } from "@/features/search/use-palette-search.ts";
 import { useRememberPlaces } from "@/features/search/use-places.ts";
+import { ReviewBanner } from "@/features/settings-access/users/review-notice.tsx";
 import { AppShell, type AppShellProps } from "@/features/shell/app-shell.tsx";
 import type { ShellUser } from "@/features/shell/nav-entry.ts";
 import { signOut } from "@/features/sign-in/sign-in.ts";
@@ -18,7 +19,12 @@ import { navEntries } from "./nav.ts";
 const REFRESH_MS = 1_000; // counts in the rail are looked at from the corner of an eye
 
 /** The shell with what it shows of the data: counts, liveness, search. */
-export function ConsoleFrame(props: { readonly user: ShellUser; readonly children: ReactNode }) {
+export function ConsoleFrame(props: {
+  readonly user: ShellUser;
+  /** The user is an admin, and accounts need their review. */
+  readonly needsReview?: boolean;
+  readonly children: ReactNode;
+}) {
   const trpc = useTRPC();
   const { state, waiting, pause, resume } = useLiveState();
   const search = usePaletteSearch();
@@ -28,6 +34,7 @@ export function ConsoleFrame(props: { readonly user: ShellUser; readonly childre
     { anyInstance: true, deadLetters: true, workers: true },
     { intervalMs: REFRESH_MS },
   );
+  const banners = bannersOf(state, counts?.workersAlive, error ? messageOf(error) : undefined);
   return (
     <AppShell
       project={{ name: projectName(counts?.projects) }}
@@ -40,7 +47,16 @@ export function ConsoleFrame(props: { readonly user: ShellUser; readonly childre
       search={search}
       renderPreview={renderPreview}
       usePins={usePalettePins}
-      banner={bannersOf(state, counts?.workersAlive, error ? messageOf(error) : undefined)}
+      banner={
+        props.needsReview ? (
+          <>
+            {banners}
+            <ReviewBanner />
+          </>
+        ) : (
+          banners
+        )
+      }
     >
       {props.children}
     </AppShell>

@@ -2,7 +2,9 @@ import { headers } from "next/headers";
 import { redirect } from "next/navigation";
 import type { ReactNode } from "react";
 import { EnrolFirst } from "@/features/settings-access/enrol-first.tsx";
+import { mayDo } from "@/server/access/actor.ts";
 import { findActor } from "@/server/auth/find-actor.ts";
+import { database } from "@/server/database/database.ts";
 import { DataProvider } from "@/trpc/react.tsx";
 import { ConsoleFrame } from "./console-frame.tsx";
 
@@ -20,9 +22,14 @@ export default async function ConsoleLayout({ children }: { readonly children: R
     );
   }
   const { name, email, role } = actor;
+  const needsReview =
+    mayDo(actor, "administer") &&
+    (await database().prisma.user.count({ where: { needsReview: true } })) > 0;
   return (
     <DataProvider>
-      <ConsoleFrame user={{ name, email, role }}>{children}</ConsoleFrame>
+      <ConsoleFrame user={{ name, email, role }} needsReview={needsReview}>
+        {children}
+      </ConsoleFrame>
     </DataProvider>
   );
 }

@@ -1,5 +1,6 @@
 import type { Metadata } from "next";
 import { SignInForm } from "@/features/sign-in/sign-in-form.tsx";
+import { env } from "@/server/env.ts";
 import { DataProvider } from "@/trpc/react.tsx";
 
 export const metadata: Metadata = { title: "Sign in" };
@@ -12,6 +13,7 @@ export default async function SignInPage({ searchParams }: PageProps<"/sign-in">
       <SignInForm
         next={typeof next === "string" ? next : null}
         error={typeof error === "string" ? error : null}
+        isSsoOnly={env().SAGASCOPE_OIDC_ONLY}
       />
     </DataProvider>
   );

@@ -37,11 +37,16 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "user.disable": "disable a user",
   "user.enable": "enable a user",
   "user.end_sessions": "end sessions",
+  "user.flag_unverified_identity": "flag an unverified identity",
   "user.invite": "invite a user",
   "user.remove_second_factor": "remove a second factor",
+  "user.remove_unproven_password": "remove an unverified password",
+  "user.remove_unverified_identity": "unlink an unverified identity",
   "user.renew_recovery_codes": "renew recovery codes",
-  "user.reset_password": "create a password reset link",
+  "user.reset_password": "reset a password",
+  "user.review": "review accounts",
   "user.set_password": "set a password from a link",
+  "user.sign_in": "sign in",
   "view.unshare": "delete a shared view",
   "worker hand-back": "release leases",
 };
@@ -99,7 +104,10 @@ export function outcomeOf(
     case "broken":
       return { words: "broken", tone: "red" };
     case "refused":
-      return { words: "refused", tone: "red" };
+    case "failed":
+      return { words: outcome, tone: "red" };
+    case "limit reached":
+      return { words: outcome, tone: "amber" };
     case "retrying":
       return { words: "retrying", tone: "plain" };
     case "ignored":

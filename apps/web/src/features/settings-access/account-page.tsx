@@ -9,11 +9,13 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { PasswordForm } from "./account/password-form.tsx";
 import { SecondFactor } from "./account/second-factor.tsx";
 import { Sessions } from "./account/sessions.tsx";
+import { useSignInWays } from "./use-sign-in-ways.ts";
 
 /** A person's own password, second factor and sessions. */
 export function AccountPage() {
   const trpc = useTRPC();
   const query = useQuery(trpc.account.get.queryOptions());
+  const isSsoOnly = useSignInWays()?.isSsoOnly;
   return (
     <>
       <PageTitle title="Account" />
@@ -42,14 +44,16 @@ export function AccountPage() {
                   ]}
                 />
               </Card>
-              {account.hasPassword ? (
+              {account.hasPassword && !isSsoOnly ? (
                 <>
                   <PasswordForm />
                   <SecondFactor isOn={account.hasSecondFactor} />
                 </>
               ) : (
                 <Note kind="info" title="You have no password here.">
-                  Your password and second factor are managed by single sign-on.
+                  {account.hasCompanySignIn
+                    ? "Your password and second factor are managed by single sign-on."
+                    : "It was reset. Set a new one with the one-time link before you sign out."}
                 </Note>
               )}
             </div>

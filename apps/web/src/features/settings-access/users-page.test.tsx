@@ -13,6 +13,8 @@ const ADA: RouterOutputs["users"]["list"]["users"][number] = {
   hasPassword: true,
   hasSecondFactor: true,
   hasCompanySignIn: false,
+  hasUnverifiedIdentity: false,
+  needsReview: false,
   sessions: 1,
   tokens: { theirs: 0, ofServices: 0 },
   lastSeenAt: undefined,

@@ -11,6 +11,7 @@ import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { ChangeUser } from "./users/change-user.tsx";
 import { InviteUser } from "./users/invite-user.tsx";
+import { ReviewNotice } from "./users/review-notice.tsx";
 import type { UserRow } from "./users/user-row.ts";
 import { UsersTable } from "./users/users-table.tsx";
 
@@ -49,6 +50,7 @@ function Users({ onChange }: { readonly onChange: (user: UserRow) => void }) {
       <QueryView query={query} what="users" consequence="Existing users are unaffected." rows={6}>
         {({ users, more }) => (
           <>
+            <ReviewNotice users={users} />
             <UsersTable users={users} onChange={onChange} />
             {more && (
               <Note kind="info">There are more than the {users.length} that are shown.</Note>

@@ -48,7 +48,9 @@ export function AppShell(props: AppShellProps) {
       <div className="relative grid h-dvh grid-cols-[52px_minmax(0,1fr)] overflow-hidden wide:grid-cols-[196px_minmax(0,1fr)]">
         <Rail {...rail} onKeys={() => setOpen("keys")} />
         <div className="flex min-h-0 min-w-0 flex-col overflow-auto">
-          {banner && <div className="flex flex-none flex-col gap-2 px-5 pt-3">{banner}</div>}
+          {banner && (
+            <div className="flex flex-none flex-col gap-2 px-5 pt-3 empty:hidden">{banner}</div>
+          )}
           {children}
         </div>
       </div>

@@ -44,7 +44,7 @@ function Link({ token }: { readonly token: string }) {
     return (
       <NotGood
         title="This link is invalid"
-        why="It was used, replaced or has expired. Ask an admin for a new one."
+        why="It was used, replaced or revoked, or has expired. Ask an admin for a new one."
       />
     );
   }
@@ -82,8 +82,7 @@ function PasswordForm(props: {
     event.preventDefault();
     use.mutate({ token, password: String(new FormData(event.currentTarget).get("password")) });
   };
-  const lead =
-    kind === "reset" ? "Set another password. Every session of yours ends." : "Set your password.";
+  const lead = kind === "reset" ? "Set a new password." : "Set your password.";
   return (
     <AccountCard title={`Welcome, ${name}`} lead={lead} onSubmit={submit}>
       <TextField label="E-mail" name="email" value={email} readOnly autoComplete="username" />

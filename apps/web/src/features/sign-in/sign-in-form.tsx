@@ -2,6 +2,8 @@
 
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
+import { sentence } from "@/lib/sentence.ts";
+import { ssoFailureOf } from "@/lib/sso-refusals.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { TextField } from "@/ui/field.tsx";
@@ -11,7 +13,11 @@ import { AccountCard } from "./components/account-card.tsx";
 import { landingOf, leaveForCompany, signIn } from "./sign-in.ts";
 
 /** The sign-in form; afterwards it opens the page that was asked for. */
-export function SignInForm(props: { readonly next: string | null; readonly error: string | null }) {
+export function SignInForm(props: {
+  readonly next: string | null;
+  readonly error: string | null;
+  readonly isSsoOnly: boolean;
+}) {
   const [needsCode, setNeedsCode] = useState(false);
   const land = () => window.location.assign(landingOf(props.next));
   const attempt = useMutation({
@@ -24,14 +30,23 @@ export function SignInForm(props: { readonly next: string | null; readonly error
     const form = new FormData(event.currentTarget);
     attempt.mutate({ email: String(form.get("email")), password: String(form.get("password")) });
   };
+  const failure = props.error !== null && (
+    <Note kind="bad" title="Single sign-on failed.">
+      {sentence(ssoFailureOf(props.error))}.
+    </Note>
+  );
+  if (props.isSsoOnly) {
+    return (
+      <AccountCard title="Sign in" onSubmit={(event) => event.preventDefault()}>
+        {failure}
+        <OtherWays next={props.next} />
+      </AccountCard>
+    );
+  }
   if (needsCode) return <CodeForm onDone={land} onBack={() => setNeedsCode(false)} />;
   return (
     <AccountCard title="Sign in" onSubmit={submit}>
-      {props.error !== null && (
-        <Note kind="bad" title="Single sign-on failed.">
-          You have not been invited, or the provider has not verified your email address.
-        </Note>
-      )}
+      {failure}
       <TextField
         label="E-mail"
         name="email"
@@ -61,12 +76,19 @@ function OtherWays({ next }: { readonly next: string | null }) {
   const trpc = useTRPC();
   const ways = useQuery(trpc.welcome.ways.queryOptions());
   const leave = useMutation({ mutationFn: () => leaveForCompany(landingOf(next)) });
+  if (ways.isError)
+    return <Note kind="bad">Sign-in options could not be loaded. Reload the page.</Note>;
   if (!ways.data) return null;
-  const { companyName, mayRegister } = ways.data;
+  const { companyName, mayRegister, isSsoOnly } = ways.data;
   return (
     <>
       {companyName !== undefined && (
-        <Button type="button" disabled={leave.isPending} onClick={() => leave.mutate()}>
+        <Button
+          type="button"
+          kind={isSsoOnly ? "solid" : undefined}
+          disabled={leave.isPending}
+          onClick={() => leave.mutate()}
+        >
           Sign in with {companyName}
         </Button>
       )}

@@ -55,6 +55,11 @@ export async function signInWithCode(code: string): Promise<void> {
 
 /** Leave for the company's own sign-in, to come back to `landing`. @throws {SignInError} */
 export async function leaveForCompany(landing: string): Promise<void> {
+  window.location.assign(await ssoAddress(landing));
+}
+
+/** Begin a single sign-on. @returns the provider's page @throws {SignInError} */
+export async function ssoAddress(landing: string): Promise<string> {
   const response = await post("/api/auth/sign-in/social", {
     provider: "oidc",
     callbackURL: landing,
@@ -62,7 +67,7 @@ export async function leaveForCompany(landing: string): Promise<void> {
   }).catch(() => undefined);
   const { url } = response?.ok ? ((await response.json()) as { readonly url?: string }) : {};
   if (url === undefined) throw new SignInError("The single sign-on provider cannot be reached.");
-  window.location.assign(url);
+  return url;
 }
 
 /** Make an account for oneself, where that is allowed, and sign in. @throws {SignInError} */

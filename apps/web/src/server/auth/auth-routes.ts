@@ -1,4 +1,5 @@
 import type { Tries } from "../limits/limits.ts";
+import type { SignInMethod } from "./audit-sign-in.ts";
 
 /** What the console serves of better-auth's many endpoints; every other one answers 404. */
 export interface AuthRoute {
@@ -13,8 +14,10 @@ export interface AuthRoute {
   readonly audit?: string;
   /** Only if the person has no second factor yet: a first code completes the set-up, a later one is nothing to note. */
   readonly isFirst?: true;
-  /** The code that it takes opens one session and no second one, however long it is good (RFC 6238, 5.2). */
-  readonly opensOnce?: true;
+  /** It signs a user in by this method, which is audited. */
+  readonly signsIn?: SignInMethod;
+  /** It is also served when passwords are turned off. */
+  readonly isPasswordless?: true;
   /** Fields of the body that are passed on. All else that better-auth would heed is not: it knows ways past what is promised here. */
   readonly takes?: readonly string[];
   /** Fields that are set whatever was sent. */
@@ -34,6 +37,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     who: "anybody",
     tries: SIGN_INS,
     perEmail: true,
+    signsIn: "password",
     takes: ["email", "password"],
     answers: ["twoFactorRedirect"],
   },
@@ -41,6 +45,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     method: "POST",
     who: "anybody",
     tries: SIGN_INS,
+    isPasswordless: true,
     takes: ["provider", "callbackURL", "errorCallbackURL"], // an id token would pass by state, nonce and PKCE
     answers: ["url"],
   },
@@ -48,10 +53,17 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     method: "POST",
     who: "anybody",
     tries: { what: "register", perMinute: 5 },
+    signsIn: "registration",
     takes: ["name", "email", "password"],
   },
-  "/sign-out": { method: "POST", who: "anybody" },
-  "/callback/oidc": { method: "GET", who: "anybody", tries: SIGN_INS },
+  "/sign-out": { method: "POST", who: "anybody", isPasswordless: true },
+  "/callback/oidc": {
+    method: "GET",
+    who: "anybody",
+    tries: SIGN_INS,
+    signsIn: "single sign-on",
+    isPasswordless: true,
+  },
   "/change-password": {
     method: "POST",
     who: "signed in",
@@ -89,12 +101,13 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     takes: ["code"], // a device that is trusted would pass by a factor that is replaced later
     audit: "user.add_second_factor",
     isFirst: true,
-    opensOnce: true,
+    signsIn: "authenticator code",
   },
   "/two-factor/verify-backup-code": {
     method: "POST",
     who: "half signed in",
     tries: CODES,
     takes: ["code"],
+    signsIn: "recovery code",
   },
 };

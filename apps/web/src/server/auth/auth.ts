@@ -2,19 +2,18 @@ import { betterAuth } from "better-auth";
 import { prismaAdapter } from "better-auth/adapters/prisma";
 import { admin } from "better-auth/plugins/admin";
 import { adminAc, userAc } from "better-auth/plugins/admin/access";
-import { genericOAuth } from "better-auth/plugins/generic-oauth";
 import { twoFactor } from "better-auth/plugins/two-factor";
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from "@/lib/password-length.ts";
 import { database } from "../database/database.ts";
 import { type Env, env } from "../env.ts";
 import { ownOrigins } from "../http/same-origin.ts";
-import { removeUnproven } from "../people/remove-unproven.ts";
-
-/** The company's own sign-in, as accounts and addresses name it. */
-export const OIDC_PROVIDER = "oidc";
+import { OIDC_PROVIDER } from "../people/unverified-access.ts";
+import { authAttempt } from "./auth-attempt.ts";
+import { singleSignOn } from "./single-sign-on.ts";
 
 const SESSION_SECONDS = 7 * 86_400;
-const SESSION_REFRESH_SECONDS = 86_400;
+/** How often the use of a session is recorded. */
+export const SESSION_REFRESH_SECONDS = 86_400;
 
 /** See `auth`. */
 export type Auth = ReturnType<typeof makeAuth>;
@@ -29,6 +28,7 @@ export function auth(): Auth {
 
 function makeAuth(settings: Env) {
   const { BETTER_AUTH_SECRET, PORT, SAGASCOPE_PUBLIC_URL, SAGASCOPE_SIGN_UP_ROLE } = settings;
+  const lengthMs = settings.SAGASCOPE_SESSION_LENGTH;
   return betterAuth({
     appName: "Sagascope",
     secret: BETTER_AUTH_SECRET,
@@ -38,30 +38,62 @@ function makeAuth(settings: Env) {
     telemetry: { enabled: false },
     onAPIError: { errorURL: "/sign-in" },
     emailAndPassword: {
-      enabled: true,
+      enabled: !settings.SAGASCOPE_OIDC_ONLY,
       disableSignUp: SAGASCOPE_SIGN_UP_ROLE === undefined,
       minPasswordLength: PASSWORD_LENGTH_MIN,
       maxPasswordLength: PASSWORD_LENGTH_MAX,
     },
-    session: { expiresIn: SESSION_SECONDS, updateAge: SESSION_REFRESH_SECONDS },
+    session: {
+      expiresIn: lengthMs === undefined ? SESSION_SECONDS : lengthMs / 1_000,
+      updateAge: SESSION_REFRESH_SECONDS,
+      disableSessionRefresh: lengthMs !== undefined,
+      additionalFields: { method: { type: "string", required: false, input: false } },
+    },
+    user: {
+      validateUserInfo: ({ source }) => {
+        if (source.method !== "oauth") return undefined;
+        const admission = authAttempt.getStore()?.admission;
+        const error = admission ? admission.refusal : "not_admitted";
+        return error === undefined ? undefined : { error };
+      },
+    },
     account: {
-      // Who was invited by e-mail may come by OIDC instead, if the issuer says that the address is theirs; what somebody else set
-      // up under it before, see `account.create` below, is taken away then.
+      // `admitIdentity` removes unverified access to an account before a verified identity is linked to it.
       accountLinking: { enabled: true, requireLocalEmailVerified: false },
       encryptOAuthTokens: true,
+      additionalFields: { addressVerified: { type: "boolean", required: false, input: false } },
     },
     databaseHooks: {
       user: {
         create: {
-          before: async (user, context) => ({
-            data: { ...user, role: roleOfNewcomer(settings, context?.path) },
-          }),
+          before: async (user) => {
+            const admission = authAttempt.getStore()?.admission;
+            const role = admission ? admission.role : SAGASCOPE_SIGN_UP_ROLE;
+            return { data: { ...user, role: role ?? null } };
+          },
         },
       },
       account: {
         create: {
-          before: async ({ providerId, userId }) => {
-            if (providerId === OIDC_PROVIDER) await removeUnproven(database().prisma, userId);
+          before: async (account) => ({
+            data: { ...account, addressVerified: account.providerId === OIDC_PROVIDER || null },
+          }),
+        },
+      },
+      session: {
+        create: {
+          before: async (session) => {
+            const { replaces, admission } = authAttempt.getStore() ?? {};
+            // Changing the password or second factor must not restart the session's length.
+            const { createdAt, method } = replaces ?? {
+              createdAt: session.createdAt,
+              method: admission ? "sso" : "password",
+            };
+            return { data: { ...session, createdAt, method } };
+          },
+          after: async ({ id, userId }) => {
+            const attempt = authAttempt.getStore();
+            if (attempt) attempt.opened = { id, userId };
           },
         },
       },
@@ -75,38 +107,7 @@ function makeAuth(settings: Env) {
         adminRoles: ["admin"],
       }),
       twoFactor({ issuer: "Sagascope" }),
-      ...companySignIn(settings),
+      ...singleSignOn(settings),
     ],
   });
-}
-
-/** The role of somebody who made an account, by the way they came. Without one they may do nothing. */
-function roleOfNewcomer(settings: Env, path: string | undefined): string | null {
-  const role = path?.startsWith("/sign-up")
-    ? settings.SAGASCOPE_SIGN_UP_ROLE
-    : settings.SAGASCOPE_OIDC_SIGN_UP_ROLE;
-  return role ?? null;
-}
-
-function companySignIn(settings: Env) {
-  const { SAGASCOPE_OIDC_ISSUER: issuer, SAGASCOPE_OIDC_CLIENT_ID: clientId } = settings;
-  if (issuer === undefined || clientId === undefined) return [];
-  const newcomers = settings.SAGASCOPE_OIDC_SIGN_UP_ROLE !== undefined;
-  return [
-    genericOAuth({
-      config: [
-        {
-          providerId: OIDC_PROVIDER,
-          name: settings.SAGASCOPE_OIDC_NAME,
-          discoveryUrl: `${issuer.replace(/\/$/, "")}/.well-known/openid-configuration`,
-          requireIdTokenVerification: true,
-          clientId,
-          clientSecret: settings.SAGASCOPE_OIDC_CLIENT_SECRET,
-          scopes: ["openid", "email", "profile"],
-          pkce: true,
-          disableSignUp: !newcomers,
-        },
-      ],
-    }),
-  ];
 }

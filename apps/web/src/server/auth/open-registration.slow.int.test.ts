@@ -22,6 +22,8 @@ let people = 0;
 
 beforeAll(async () => {
   database = await openTestDatabase();
+  const { id, name, email, role } = actorAs("admin");
+  await database.prisma.user.create({ data: { id, name, email, role } });
   issuer = await startCompanyIssuer(`http://${HOST}`, () => person);
   process.env.DATABASE_URL = database.url;
   process.env.PORT = "3999";
@@ -72,7 +74,7 @@ const signIn = async (email: string) =>
 const auditOf = async (id: string | undefined) =>
   (
     await database.prisma.audit.findMany({
-      where: { target: `user:${id}` },
+      where: { target: `user:${id}`, action: { not: "user.sign_in" } },
       orderBy: { seq: "asc" },
     })
   ).map(({ action }) => action);
@@ -125,6 +127,12 @@ describe("the company's own sign-in for who was not invited", () => {
     expect(await tab.actor()).toMatchObject({ email, role: "responder" });
   });
 
+  it("creates no account for an unverified address", async () => {
+    const email = newAddress();
+    expect(await (await comeByCompany(email, false)).actor()).toBeUndefined();
+    expect(await database.prisma.user.count({ where: { email } })).toBe(0);
+  });
+
   it("leaves the address to its owner: nobody can register it afterwards", async () => {
     const email = newAddress();
     const owner = await comeByCompany(email);
@@ -157,6 +165,16 @@ describe("an address that a stranger registered before its owner came", () => {
     expect(await other.actor()).toBeUndefined();
     expect(await stranger.actor()).toMatchObject({ email });
     expect(await signIn(email)).toBe(200);
+  });
+});
+
+describe("an unused invitation", () => {
+  it("adds no password after single sign-on", async () => {
+    const guest = { name: "Guest", email: newAddress(), role: "admin" };
+    const { token } = await inviteUser(database.prisma, actorAs("admin"), guest);
+    expect(await (await comeByCompany(guest.email)).actor()).toMatchObject({ role: "admin" });
+    const accepted = acceptLink(database.prisma, { token, passwordHash: "a hash" });
+    await expect(accepted).rejects.toThrow("the password cannot be set: the link is not valid");
   });
 });
 

@@ -17,7 +17,7 @@ export async function mustEnrol(
   if (person.hasSecondFactor || rule === "nobody") return false;
   if (rule === "admins" && !person.permissions.includes("administer")) return false;
   const passwords = await prisma.account.count({
-    where: { userId: person.id, providerId: "credential" },
+    where: { userId: person.id, password: { not: null } },
   });
   return passwords > 0;
 }

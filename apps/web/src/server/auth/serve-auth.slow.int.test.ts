@@ -1,6 +1,10 @@
 import { createHmac } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { countedEmail } from "../limits/limits.ts";
+import { resetPassword } from "../people/invitations.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
+import { actorAs } from "../trpc/testing/caller-as.ts";
+import { auditSignIn, ENTRIES_PER_HOUR } from "./audit-sign-in.ts";
 import { HOST, openBrowser, type ServedConsole, throughIssuer } from "./testing/auth-browser.ts";
 import {
   COMPANY_CLIENT,
@@ -64,6 +68,14 @@ async function addPerson(role: string | null, password: string | undefined = PAS
   return { id, email };
 }
 
+async function auditOf(id: string): Promise<readonly string[]> {
+  const where = { target: `user:${id}` };
+  const rows = await database.prisma.audit.findMany({ where, orderBy: { seq: "asc" } });
+  return rows.map(({ action, outcome, reason }) =>
+    action === "user.sign_in" ? `${outcome} (${reason})` : action,
+  );
+}
+
 describe("signing in with a password", () => {
   it("opens a session by a cookie that scripts cannot read, and tells no token", async () => {
     const { email, id } = await addPerson("responder");
@@ -106,7 +118,7 @@ describe("signing in with a password", () => {
 
   it("is counted by the address tried, wherever the tries come from", async () => {
     const { email } = await addPerson("viewer");
-    await useUp(`sign-in:${email}`, 10);
+    await useUp(keyOf(email), 10);
     const right = await browser().post("/sign-in/email", { email, password: PASSWORD });
     expect(right.status).toBe(429);
     expect(Number(right.headers.get("retry-after"))).toBeGreaterThan(0);
@@ -116,7 +128,7 @@ describe("signing in with a password", () => {
 
   it("is counted by the address tried when a form is sent instead of JSON", async () => {
     const { email } = await addPerson("viewer");
-    await useUp(`sign-in:${email}`, 10);
+    await useUp(keyOf(email), 10);
     const headers = {
       ...browser().headers(),
       "content-type": "application/x-www-form-urlencoded",
@@ -151,13 +163,16 @@ describe("signing in with a password", () => {
 
   it("is counted before the password is looked at", async () => {
     const { email } = await addPerson("viewer");
-    const used = () => database.prisma.rateLimit.findUnique({ where: { key: `sign-in:${email}` } });
-    await useUp(`sign-in:${email}`, 0);
+    const used = () => database.prisma.rateLimit.findUnique({ where: { key: keyOf(email) } });
+    await useUp(keyOf(email), 0);
     await browser().post("/sign-in/email", { email, password: "a wrong password" });
     await browser().post("/sign-in/email", { email, password: PASSWORD });
     expect(await used()).toMatchObject({ used: 2 });
   });
 });
+
+const keyOf = (email: string): string =>
+  `sign-in:${countedEmail(email, process.env.BETTER_AUTH_SECRET ?? "")}`;
 
 /** As if it had been tried so often in a window that lasts longer than the test. */
 async function useUp(key: string, used: number): Promise<void> {
@@ -216,8 +231,12 @@ describe("one's own account", () => {
     expect(await there.actor()).toBeUndefined();
     const again = await browser().post("/sign-in/email", { email, password: PASSWORD });
     expect(again.status).toBe(401);
-    const audit = await database.prisma.audit.findMany({ where: { target: `user:${id}` } });
-    expect(audit.map(({ action }) => action)).toEqual(["user.change_password"]);
+    expect(await auditOf(id)).toEqual([
+      "done (password)",
+      "done (password)",
+      "user.change_password",
+      "failed (password: incorrect email or password)",
+    ]);
   });
 
   it("has a second factor: set up with a first code, asked for at sign-in, replaced by a recovery code once", async () => {
@@ -267,8 +286,24 @@ describe("one's own account", () => {
     );
     expect(rows).not.toContain(secret);
     expect(rows).not.toContain(backupCodes[1]);
-    const audit = await database.prisma.audit.findMany({ where: { target: `user:${id}` } });
-    expect(audit.map(({ action }) => action)).toEqual(["user.add_second_factor"]);
+    expect(await auditOf(id)).toEqual([
+      "done (password)",
+      "user.add_second_factor",
+      "needs second factor (password)",
+      "done (authenticator code)",
+      "needs second factor (password)",
+      "failed (authenticator code: incorrect or reused code)",
+      "needs second factor (password)",
+      "done (recovery code)",
+      "needs second factor (password)",
+      "failed (recovery code: incorrect or reused code)",
+    ]);
+
+    const waiting = browser();
+    await waiting.post("/sign-in/email", { email, password: PASSWORD });
+    await resetPassword(database.prisma, actorAs("admin"), id);
+    const late = await waiting.post("/two-factor/verify-backup-code", { code: backupCodes[1] });
+    expect(await late.json()).toMatchObject({ code: "INVALID_TWO_FACTOR_COOKIE" });
   });
 });
 
@@ -314,6 +349,75 @@ describe("the company's own sign-in", () => {
     const forged = await tab.get("/api/auth/callback/oidc?code=x&state=y");
     expect(forged.status).toBeGreaterThanOrEqual(300);
     expect(await tab.actor()).toBeUndefined();
+  });
+});
+
+describe("a password reset", () => {
+  it("ends the sessions and invalidates the old password at once", async () => {
+    const { email, id } = await addPerson("viewer");
+    const tab = browser();
+    await tab.post("/sign-in/email", { email, password: PASSWORD });
+    await resetPassword(database.prisma, actorAs("admin"), id);
+    expect(await tab.actor()).toBeUndefined();
+    expect((await tab.post("/sign-in/email", { email, password: PASSWORD })).status).toBe(401);
+  });
+
+  it("also stops a sign-in that was checking the old password", async () => {
+    const { email, id } = await addPerson("viewer");
+    const verify = vi.spyOn((await authOf().$context).password, "verify");
+    verify.mockImplementationOnce(async () => {
+      await resetPassword(database.prisma, actorAs("admin"), id);
+      return true;
+    });
+    const answer = await browser().post("/sign-in/email", { email, password: PASSWORD });
+    expect(verify).toHaveBeenCalledOnce();
+    verify.mockRestore();
+    expect(answer.status).toBe(401);
+    expect(await database.prisma.session.count({ where: { userId: id } })).toBe(0);
+  });
+});
+
+describe("the audit of failed sign-ins", () => {
+  it.each(["hunter2-typed-here", "hunter2@typed.here", "hunter2\u0000"])(
+    "stores and logs nothing of an unknown address: %j",
+    async (email) => {
+      await database.prisma.rateLimit.deleteMany();
+      const log = vi.spyOn(process.stdout, "write");
+      const answer = await browser().post("/sign-in/email", { email, password: PASSWORD });
+      const logged = log.mock.calls.join();
+      log.mockRestore();
+      expect([400, 401]).toContain(answer.status);
+      const last = await database.prisma.audit.findFirst({ orderBy: { seq: "desc" } });
+      expect(last).toMatchObject({ actor: "anonymous", outcome: "failed" });
+      const { rows } = await database.pool.query(
+        "SELECT a::text FROM sagascope.audit a UNION ALL SELECT key FROM sagascope.rate_limit",
+      );
+      expect(logged).toContain("anonymous");
+      expect(JSON.stringify(rows) + logged).not.toContain("hunter2");
+    },
+  );
+
+  it("is limited for unknown addresses, for each account and in total, and says so", async () => {
+    await database.prisma.rateLimit.deleteMany();
+    const before = await database.prisma.audit.count();
+    const log = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+    const users = Array.from({ length: 15 }, (_, n) => ({ id: `f-${n}`, email: `f-${n}@x.test` }));
+    for (const user of [undefined, ...users]) {
+      const failure = { method: "password", outcome: "failed", user, detail: {} } as const;
+      await Promise.all(Array.from({ length: 14 }, () => auditSignIn(database.pool, failure)));
+    }
+    log.mockRestore();
+    const { account, accounts, unknown } = ENTRIES_PER_HOUR;
+    const rows = await database.prisma.audit.findMany({ where: { seq: { gt: before } } });
+    expect(rows).toHaveLength(unknown + 1 + accounts + 1);
+    expect(rows.filter(({ target }) => target === "user:f-0")).toHaveLength(account + 1);
+    const limits = rows.filter(({ outcome }) => outcome === "limit reached");
+    expect(limits.map(({ target }) => target)).toEqual(
+      expect.arrayContaining(["unknown account", "user:f-0", "all accounts"]),
+    );
+    const { email, id } = await addPerson("viewer");
+    await browser().post("/sign-in/email", { email, password: PASSWORD });
+    expect(await auditOf(id)).toEqual(["done (password)"]);
   });
 });
 

@@ -7,9 +7,14 @@ import { env } from "../env.ts";
 import { clientAddress, countedAddress } from "../http/client-address.ts";
 import { BodyTooLargeError, BodyTooSlowError, readBody } from "../http/read-body.ts";
 import { isSameOrigin } from "../http/same-origin.ts";
-import { spendCode, takeTry } from "../limits/limits.ts";
+import { countedEmail, takeTry } from "../limits/limits.ts";
 import { auth } from "./auth.ts";
+import { authAttempt } from "./auth-attempt.ts";
 import { AUTH_ROUTES, type AuthRoute } from "./auth-routes.ts";
+import { findSession } from "./find-session.ts";
+import { PASSWORDS_OFF } from "./passwords-off.ts";
+import { type Passed, runSignIn } from "./run-sign-in.ts";
+import { secureStoredAccess } from "./secure-stored-access.ts";
 
 const PREFIX = "/api/auth";
 const BODY_BYTES_MAX = 16_384; // a password, a code, an address
@@ -25,19 +30,26 @@ export async function serveAuth(request: Request): Promise<Response> {
   if (route.method === "POST" && !isSameOrigin(request.headers, env().SAGASCOPE_PUBLIC_URL)) {
     return refusal(403, "cross-origin request refused");
   }
+  if (env().SAGASCOPE_OIDC_ONLY && !route.isPasswordless) {
+    return Response.json({ code: "PASSWORDS_OFF", message: PASSWORDS_OFF }, { status: 403 });
+  }
   try {
     const { pool } = database();
     const address = clientAddress(request.headers, env().SAGASCOPE_PROXIES);
     if (route.tries) await takeTry(pool, { ...route.tries, who: countedAddress(address) });
-    const { forwarded, email, code } = await withBody(request, address, route);
-    if (route.perEmail && email !== undefined) {
-      await takeTry(pool, { what: "sign-in", who: email, perMinute: TRIES_OF_EMAIL });
+    const passed = await withBody(request, address, route);
+    if (route.perEmail && passed.email !== undefined) {
+      const who = countedEmail(passed.email, env().BETTER_AUTH_SECRET);
+      await takeTry(pool, { what: "sign-in", who, perMinute: TRIES_OF_EMAIL });
     }
-    const before = route.audit ? await auth().api.getSession({ headers: request.headers }) : null;
-    const answer = await auth().handler(forwarded);
-    if (route.opensOnce && answer.ok && !before && !(await isFresh(answer, code ?? ""))) {
-      return Response.json({ code: "INVALID_CODE", message: "Invalid code" }, { status: 401 });
-    }
+    await secureStoredAccess();
+    const before = route.who === "anybody" ? undefined : await findSession(request.headers);
+    const answer =
+      route.signsIn && !before
+        ? await runSignIn(route.signsIn, passed, address)
+        : await authAttempt.run({ replaces: before?.session }, () =>
+            auth().handler(passed.forwarded),
+          );
     if (route.audit && answer.ok && before && !(route.isFirst && before.user.twoFactorEnabled)) {
       await noteInAudit(before.user, route.audit);
     }
@@ -45,13 +57,6 @@ export async function serveAuth(request: Request): Promise<Response> {
   } catch (error) {
     return failure(error);
   }
-}
-
-/** What is passed on, and the parts of its body that are looked at here. */
-interface Passed {
-  readonly forwarded: Request;
-  readonly email?: string | undefined;
-  readonly code?: string | undefined;
 }
 
 /**
@@ -98,18 +103,6 @@ function fieldsOf(text: string): Readonly<Record<string, unknown>> | undefined {
 
 function textOf(value: unknown): string | undefined {
   return typeof value === "string" ? value : undefined;
-}
-
-/** Whether the code that opened a session had opened none before; if it had, the session is ended before anybody has its cookie. */
-async function isFresh(answer: Response, code: string): Promise<boolean> {
-  const { token, user } = (await answer.clone().json()) as {
-    readonly token: string;
-    readonly user: { readonly id: string };
-  };
-  const { pool, prisma } = database();
-  if (await spendCode(pool, user.id, code)) return true;
-  await prisma.session.deleteMany({ where: { token } });
-  return false;
 }
 
 async function noteInAudit(user: { id: string; email: string }, action: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { createHmac } from "node:crypto";
 import { forgetOldRateLimits, takePermits } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
@@ -32,6 +33,11 @@ export async function takeTry(pool: pg.Pool, { what, who, perMinute }: Tries): P
   const { granted, leftMs } = await takePermits(sql, limit);
   await forgetNowAndThen(pool);
   if (granted === 0) throw new TooManyRequestsError(leftMs);
+}
+
+/** What attempts for an email address are counted as. It is a keyed hash, because the text may be a password typed into the wrong field. */
+export function countedEmail(email: string, secret: string): string {
+  return createHmac("sha256", secret).update(`sign-in:${email}`).digest("base64url");
 }
 
 /** Use up a code of somebody's authenticator: whether it was not used before. */

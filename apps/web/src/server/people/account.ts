@@ -33,7 +33,7 @@ export interface SessionView {
 export async function getAccount(prisma: PrismaClient, actor: Actor): Promise<AccountView> {
   const user = await prisma.user.findUnique({
     where: { id: actor.id },
-    include: { accounts: { select: { providerId: true } } },
+    include: { accounts: { select: { providerId: true, password: true } } },
   });
   if (user === null) throw new AccessNotFoundError("account for an API token");
   return {
@@ -41,7 +41,7 @@ export async function getAccount(prisma: PrismaClient, actor: Actor): Promise<Ac
     email: user.email,
     role: actor.role,
     machines: actor.machines ?? [],
-    hasPassword: user.accounts.some(({ providerId }) => providerId === "credential"),
+    hasPassword: user.accounts.some(({ password }) => password !== null),
     hasCompanySignIn: user.accounts.some(({ providerId }) => providerId !== "credential"),
     hasSecondFactor: user.twoFactorEnabled,
     mustEnrol: actor.mustEnrol === true,

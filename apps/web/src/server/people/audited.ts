@@ -7,6 +7,9 @@ import type { Actor } from "../access/actor.ts";
 export interface Deed {
   readonly action: string;
   readonly target: string;
+  /** `done` by default. */
+  readonly outcome?: string;
+  readonly reason?: string;
   readonly detail?: Readonly<Record<string, string | number | boolean | null | readonly string[]>>;
 }
 
@@ -17,9 +20,18 @@ export function audited<Result>(
   run: (tx: Prisma.TransactionClient) => Promise<readonly [Result, Deed]>,
 ): Promise<Result> {
   return prisma.$transaction(async (tx) => {
-    const [result, { action, target, detail = {} }] = await run(tx);
-    const entry = { actor: actor.email, action, target, outcome: "done", detail };
-    await appendAudit(fromPrisma(tx), [entry]);
+    const [result, deed] = await run(tx);
+    await appendDeeds(tx, actor.email, [deed]);
     return result;
   });
+}
+
+/** Audit changes in their transaction. Call it last: it locks the audit chain. */
+export function appendDeeds(
+  tx: Prisma.TransactionClient,
+  actor: string,
+  deeds: readonly Deed[],
+): Promise<void> {
+  const entries = deeds.map((deed) => ({ actor, outcome: "done", detail: {}, ...deed }));
+  return appendAudit(fromPrisma(tx), entries);
 }

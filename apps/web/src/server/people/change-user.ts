@@ -4,7 +4,10 @@ import type { Prisma, PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 import { AccessNotFoundError, AccessRefusedError } from "../access/errors.ts";
 import { findRole } from "../access/find-role.ts";
+import { hasAdmin, lockUsers, mayAdminister } from "./admins.ts";
 import { audited, type Deed } from "./audited.ts";
+import { signOutEverywhere } from "./sign-out-everywhere.ts";
+import { deleteInvalidLinks } from "./valid-links.ts";
 
 /** What can be changed about somebody. */
 export type UserChange =
@@ -41,6 +44,7 @@ export async function changeUser(
     const user = await tx.user.findUnique({ where: { id: userId } });
     if (user === null) throw new AccessNotFoundError(`user '${userId}'`);
     await applyChange(tx, actor, user, change);
+    await deleteInvalidLinks(tx);
     const { email, role: from } = user;
     const endedTokens = (await mayAdminister(tx, userId))
       ? []
@@ -52,11 +56,6 @@ export async function changeUser(
     };
     return [undefined, { action: ACTIONS[change.kind], target: `user:${userId}`, detail }];
   });
-}
-
-/** Changes to who may administer go one after the other, so that two admins cannot take it from each other at once. */
-async function lockUsers(tx: Prisma.TransactionClient): Promise<void> {
-  await tx.$executeRaw`LOCK TABLE sagascope.role IN SHARE ROW EXCLUSIVE MODE`;
 }
 
 async function applyChange(
@@ -78,13 +77,13 @@ async function applyChange(
     case "disable":
       if (isSelf) throw new AccessRefusedError("you cannot disable your own account");
       await tx.user.update({ where: { id }, data: { banned: true } });
-      await tx.session.deleteMany({ where: { userId: id } });
+      await signOutEverywhere(tx, id);
       return requireAdmin(tx);
     case "enable":
       await tx.user.update({ where: { id }, data: { banned: false, banExpires: null } });
       return;
     case "endSessions":
-      await tx.session.deleteMany({ where: { userId: id } });
+      await signOutEverywhere(tx, id);
       return;
     case "removeSecondFactor":
       await tx.twoFactor.deleteMany({ where: { userId: id } });
@@ -93,21 +92,7 @@ async function applyChange(
   }
 }
 
-async function mayAdminister(tx: Prisma.TransactionClient, id: string): Promise<boolean> {
-  const { role, banned } = await tx.user.findUniqueOrThrow({ where: { id } });
-  const grant = role === null || banned ? undefined : await findRole(tx, role);
-  return grant?.permissions.includes("administer") ?? false;
-}
-
 /** @throws {AccessRefusedError} if nobody is left who may administer */
 export async function requireAdmin(tx: Prisma.TransactionClient): Promise<void> {
-  const roles = await tx.role.findMany({ where: { permissions: { has: "administer" } } });
-  const admins = await tx.user.count({
-    where: {
-      role: { in: ["admin", ...roles.map(({ name }) => name)] },
-      OR: [{ banned: false }, { banned: null }],
-      accounts: { some: {} },
-    },
-  });
-  if (admins === 0) throw new AccessRefusedError("at least one administrator must remain");
+  if (!(await hasAdmin(tx))) throw new AccessRefusedError("at least one administrator must remain");
 }

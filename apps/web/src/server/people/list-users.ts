@@ -13,6 +13,10 @@ export interface UserView {
   readonly hasPassword: boolean;
   readonly hasCompanySignIn: boolean;
   readonly hasSecondFactor: boolean;
+  /** A single sign-on identity without a verified address can sign in. */
+  readonly hasUnverifiedIdentity: boolean;
+  /** Such an identity has or had access, and no admin has reviewed the account. */
+  readonly needsReview: boolean;
   readonly sessions: number;
   /** Live API tokens they made: those that end when they may not administer any more, and those of services, which go on. */
   readonly tokens: { readonly theirs: number; readonly ofServices: number };
@@ -30,23 +34,25 @@ export async function listUsers(
     orderBy: [{ name: "asc" }, { id: "asc" }],
     take: USERS_MAX + 1,
     include: {
-      accounts: { select: { providerId: true } },
+      accounts: { select: { providerId: true, password: true, addressVerified: true } },
       sessions: { select: { updatedAt: true }, where: { expiresAt: { gt: new Date() } } },
     },
   });
   const tokensOf = await countTokens(prisma);
   const users = rows.slice(0, USERS_MAX).map(({ accounts, sessions, ...user }) => {
-    const hasPassword = accounts.some(({ providerId }) => providerId === "credential");
+    const hasPassword = accounts.some(({ password }) => password !== null);
     const hasCompanySignIn = accounts.some(({ providerId }) => providerId !== "credential");
     return {
       id: user.id,
       name: user.name,
       email: user.email,
       role: user.role,
-      state: stateOf(user.banned === true, hasPassword || hasCompanySignIn),
+      state: stateOf(user.banned === true, accounts.length > 0),
       hasPassword,
       hasCompanySignIn,
       hasSecondFactor: user.twoFactorEnabled,
+      hasUnverifiedIdentity: accounts.some(({ addressVerified }) => addressVerified === false),
+      needsReview: user.needsReview,
       sessions: sessions.length,
       tokens: tokensOf(user.email),
       lastSeenAt: newest(sessions.map(({ updatedAt }) => updatedAt)),

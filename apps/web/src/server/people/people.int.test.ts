@@ -1,3 +1,4 @@
+import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { findRole } from "../access/find-role.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
@@ -9,6 +10,7 @@ import { listUsers } from "./list-users.ts";
 import { removeRole, saveRole } from "./roles.ts";
 
 const ADA = actorAs("admin");
+const MIGRATION = "../../../../../prisma/migrations/20261226130000_sign_in_controls/migration.sql";
 const HASH = "a hash";
 
 let database: WebTestDatabase;
@@ -97,19 +99,86 @@ describe("an invitation", () => {
 });
 
 describe("a reset by an admin", () => {
-  it("ends every session once the new password is set, and not before", async () => {
+  it("ends every session and the old password at once", async () => {
     const { prisma } = database;
     const { token, userId } = await invited();
     await acceptLink(prisma, { token, passwordHash: HASH });
     const session = { expiresAt: new Date(Date.now() + 1e6), userId };
     await prisma.session.create({ data: { id: `s-${userId}`, token: `t-${userId}`, ...session } });
     const reset = await resetPassword(prisma, ADA, userId);
-    expect(await prisma.session.count({ where: { userId } })).toBe(1);
-    await acceptLink(prisma, { token: reset.token, passwordHash: "new" });
     expect(await prisma.session.count({ where: { userId } })).toBe(0);
+    expect(await prisma.account.findFirst({ where: { userId } })).toMatchObject({ password: null });
+    await acceptLink(prisma, { token: reset.token, passwordHash: "new" });
     expect(await prisma.account.findFirst({ where: { userId } })).toMatchObject({
       password: "new",
     });
+  });
+});
+
+describe("a one-time link", () => {
+  const deputy = { name: "deputy", description: "", machines: [] };
+
+  async function linkBy(creator: typeof ADA): Promise<string> {
+    return (await resetPassword(database.prisma, creator, (await invited()).userId)).token;
+  }
+
+  it.each(["disabled", "demoted", "given fewer permissions"] as const)(
+    "ends for good when its creator is %s",
+    async (how) => {
+      const { prisma } = database;
+      await saveRole(prisma, ADA, { ...deputy, permissions: ["administer"] });
+      const { userId: id, email } = await invited("deputy");
+      const [theirs, others] = [await linkBy({ ...ADA, id, email }), await linkBy(ADA)];
+      expect(await findLink(prisma, theirs)).toBeDefined();
+      if (how === "disabled") await changeUser(prisma, ADA, id, { kind: "disable" });
+      else if (how === "demoted")
+        await changeUser(prisma, ADA, id, { kind: "role", role: "viewer" });
+      else await saveRole(prisma, ADA, { ...deputy, permissions: ["view"] });
+      await prisma.user.update({ where: { id }, data: { banned: false, role: "admin" } });
+      const accepted = acceptLink(prisma, { token: theirs, passwordHash: HASH });
+      await expect(accepted).rejects.toThrow("not valid");
+      expect(await findLink(prisma, others)).toBeDefined();
+    },
+  );
+
+  it.each(["revokedAt", "expiresAt"])("ends with the token that created it: %s", async (id) => {
+    const { prisma } = database;
+    await prisma.apiToken.create({
+      data: { id, name: id, hash: id, scopes: ["administer"], createdBy: "cli" },
+    });
+    const token = await linkBy({ ...ADA, id, email: `token:${id}` });
+    expect(await findLink(prisma, token)).toBeDefined();
+    await prisma.apiToken.update({ where: { id }, data: { [id]: new Date(0) } });
+    await expect(acceptLink(prisma, { token, passwordHash: HASH })).rejects.toThrow("not valid");
+  });
+
+  it("stays invalid when its disabled user is enabled again", async () => {
+    const { token, userId } = await invited();
+    await changeUser(database.prisma, ADA, userId, { kind: "disable" });
+    await changeUser(database.prisma, ADA, userId, { kind: "enable" });
+    expect(await findLink(database.prisma, token)).toBeUndefined();
+  });
+
+  it("that 0.2.0 stored gets its creator from the audit log, or is invalid", async () => {
+    const { prisma, pool } = database;
+    const gone = await invited("admin");
+    await prisma.apiToken.createMany({
+      data: ["one", "twin", "twin"].map((name, n) => {
+        return { id: `t${n}`, name, hash: `t${n}`, scopes: ["administer"], createdBy: "cli" };
+      }),
+    });
+    const links = [
+      await linkBy(ADA),
+      await linkBy({ ...ADA, id: gone.userId, email: gone.email }),
+      await linkBy({ ...ADA, id: "t0", email: "token:one" }),
+      await linkBy({ ...ADA, id: "t1", email: "token:twin" }),
+    ];
+    await prisma.user.update({ where: { id: gone.userId }, data: { banned: true } });
+    await prisma.verification.updateMany({ data: { createdBy: null } });
+    const migration = await readFile(new URL(MIGRATION, import.meta.url), "utf8");
+    await pool.query(migration.slice(migration.indexOf("UPDATE sagascope.verification")));
+    const found = await Promise.all(links.map((token) => findLink(prisma, token)));
+    expect(found.map(Boolean)).toEqual([true, false, true, false]);
   });
 });
 

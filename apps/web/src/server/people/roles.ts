@@ -14,6 +14,7 @@ import {
 } from "../access/permissions.ts";
 import { audited } from "./audited.ts";
 import { requireAdmin } from "./change-user.ts";
+import { deleteInvalidLinks } from "./valid-links.ts";
 
 const MACHINES_MAX = 200;
 
@@ -100,6 +101,7 @@ export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInp
       update: { ...data, updatedAt: new Date() },
     });
     await requireAdmin(tx);
+    await deleteInvalidLinks(tx);
     const endedTokens = permissions.includes("administer") ? [] : await endTokensOfRole(tx, name);
     const detail = {
       permissions,

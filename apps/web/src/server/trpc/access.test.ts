@@ -153,6 +153,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "users.change": "administer",
   "users.invite": "administer",
   "users.list": "administer",
+  "users.markReviewed": "administer",
   "users.resetPassword": "administer",
   "users.setRole": "administer",
   "views.list": "view",

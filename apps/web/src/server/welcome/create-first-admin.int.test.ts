@@ -22,6 +22,11 @@ async function invite(token = "s3cret"): Promise<void> {
   });
 }
 
+async function addUser(email: string, role: string): Promise<void> {
+  const accounts = { create: { id: "a", accountId: "u", providerId: "credential", password: "x" } };
+  await database.prisma.user.create({ data: { id: "u", name: "Ada", email, role, accounts } });
+}
+
 describe("createFirstAdmin", () => {
   it("creates an admin who can sign in, and uses the invitation up", async () => {
     await invite();
@@ -61,10 +66,20 @@ describe("createFirstAdmin", () => {
     expect(await database.prisma.user.count()).toBe(0);
   });
 
-  it("refuses a right secret once a user exists", async () => {
+  it("refuses a right secret once an admin can sign in", async () => {
     await invite();
-    await database.prisma.user.create({ data: { id: "u", name: "Ada", email: "a@example.com" } });
-    await expect(createFirstAdmin(database.prisma, admin)).rejects.toThrow("a user exists already");
+    await addUser("a@example.com", "admin");
+    await expect(createFirstAdmin(database.prisma, admin)).rejects.toThrow(
+      "an admin exists already",
+    );
+  });
+
+  it("takes over an account that was registered under the address first", async () => {
+    await invite();
+    await addUser("ada@example.com", "viewer");
+    await createFirstAdmin(database.prisma, { ...admin, passwordHash: undefined });
+    const users = await database.prisma.user.findMany({ include: { accounts: true } });
+    expect(users).toMatchObject([{ role: "admin", accounts: [] }]);
   });
 
   it("refuses everybody while there is no invitation", async () => {

@@ -1,8 +1,10 @@
 import { createHash, randomUUID, timingSafeEqual } from "node:crypto";
-import { appendAudit } from "@sagascope/core/internal";
-import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { z } from "zod";
+import { hasAdmin, lockUsers } from "../people/admins.ts";
+import { appendDeeds } from "../people/audited.ts";
+import { setPassword } from "../people/invitations.ts";
+import { removeUnverifiedAccess } from "../people/unverified-access.ts";
 import { InviteRefusedError } from "./errors.ts";
 
 /** The setting that holds the one-time secret's SHA-256, in hex; whoever starts the system writes it. */
@@ -15,43 +17,47 @@ export interface FirstAdmin {
   readonly token: string;
   readonly name: string;
   readonly email: string;
-  readonly passwordHash: string;
+  /** Absent if the admin will use single sign-on. */
+  readonly passwordHash?: string | undefined;
 }
 
 /**
  * Create the first admin and use up the invitation, both or neither. The row of the invitation is locked first, so that
- * of two callers with the same secret one finds it gone.
+ * of two callers with the same secret one finds it gone. Users who signed up earlier do not close the invitation.
  *
- * @throws {InviteRefusedError} if the secret does not fit, or a user exists already
+ * @throws {InviteRefusedError} if the secret does not fit, or an admin can already sign in
  */
 export async function createFirstAdmin(prisma: PrismaClient, admin: FirstAdmin): Promise<string> {
   return prisma.$transaction(async (tx) => {
     const invite = await lockInvite(tx);
     if (invite === undefined) throw new InviteRefusedError("there is no open invitation");
     if (!isSecretOf(invite, admin.token)) throw new InviteRefusedError("the link is not valid");
-    if ((await tx.user.count()) > 0) throw new InviteRefusedError("a user exists already");
+    await lockUsers(tx);
+    if (await hasAdmin(tx)) throw new InviteRefusedError("an admin exists already");
     await tx.setting.delete({ where: { key: FIRST_ADMIN_INVITE } });
-    const id = await insertAdmin(tx, admin);
-    await appendAudit(fromPrisma(tx), [
-      {
-        actor: admin.email.toLowerCase(),
-        action: "user.create_first_admin",
-        target: `user:${id}`,
-        outcome: "done",
-        detail: {},
-      },
-    ]);
+    const email = admin.email.toLowerCase(); // as better-auth looks it up
+    const earlier = await tx.user.findUnique({ where: { email } });
+    const removed = earlier ? await removeUnverifiedAccess(tx, earlier) : [];
+    const data = { name: admin.name, emailVerified: true, role: "admin", banned: false };
+    const { id } = await tx.user.upsert({
+      where: { email },
+      create: { id: randomUUID(), email, ...data },
+      update: data,
+    });
+    if (admin.passwordHash !== undefined) await setPassword(tx, id, admin.passwordHash);
+    const created = { action: "user.create_first_admin", target: `user:${id}` };
+    await appendDeeds(tx, email, [...removed, created]);
     return id;
   });
 }
 
 /** Whether somebody may still become the first admin by an invitation. */
 export async function isInviteOpen(prisma: PrismaClient): Promise<boolean> {
-  const [invite, users] = await Promise.all([
+  const [invite, isTaken] = await Promise.all([
     prisma.setting.findUnique({ where: { key: FIRST_ADMIN_INVITE } }),
-    prisma.user.count(),
+    hasAdmin(prisma),
   ]);
-  return invite !== null && users === 0;
+  return invite !== null && !isTaken;
 }
 
 async function lockInvite(tx: Prisma.TransactionClient): Promise<string | undefined> {
@@ -64,27 +70,4 @@ async function lockInvite(tx: Prisma.TransactionClient): Promise<string | undefi
 function isSecretOf(hash: string, token: string): boolean {
   const given = createHash("sha256").update(token).digest();
   return timingSafeEqual(given, Buffer.from(hash, "hex"));
-}
-
-async function insertAdmin(tx: Prisma.TransactionClient, admin: FirstAdmin): Promise<string> {
-  const id = randomUUID();
-  const { name, passwordHash } = admin;
-  await tx.user.create({
-    data: {
-      id,
-      name,
-      email: admin.email.toLowerCase(), // as better-auth looks it up
-      emailVerified: true,
-      role: "admin",
-      accounts: {
-        create: {
-          id: randomUUID(),
-          accountId: id,
-          providerId: "credential",
-          password: passwordHash,
-        },
-      },
-    },
-  });
-  return id;
 }

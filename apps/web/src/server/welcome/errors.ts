@@ -5,7 +5,7 @@ export class InviteRefusedError extends SagascopeError {
   readonly code = "INVITE_REFUSED";
   readonly fault = "caller";
 
-  constructor(problem: string) {
-    super(`the first admin cannot be created: ${problem}`);
+  constructor(problem: string, consequence = "the first admin cannot be created") {
+    super(`${consequence}: ${problem}`);
   }
 }

@@ -25,10 +25,19 @@ describe("createFirstAdminInvite", () => {
     expect(await storedHashes()).toEqual([createHash("sha256").update(`${second}`).digest("hex")]);
   });
 
-  it("invites nobody once there is a user", async () => {
-    await database.pool.query(
-      `INSERT INTO sagascope."user" (id, name, email) VALUES ('1', 'Ada', 'ada@example.com')`,
-    );
+  const addUser = (role: string) =>
+    database.pool.query(`
+      INSERT INTO sagascope."user" (id, name, email, role) VALUES ('1', 'Ada', 'ada@example.com', '${role}');
+      INSERT INTO sagascope.account (id, account_id, provider_id, user_id) VALUES ('1', '1', 'oidc', '1')`);
+
+  it("still invites when only a viewer has signed up", async () => {
+    await addUser("viewer");
+
+    expect(await createFirstAdminInvite(database.pool)).toBeDefined();
+  });
+
+  it("invites nobody once an admin can sign in", async () => {
+    await addUser("admin");
 
     expect(await createFirstAdminInvite(database.pool)).toBeUndefined();
     expect(await storedHashes()).toEqual([]);

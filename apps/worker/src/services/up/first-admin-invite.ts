@@ -4,12 +4,17 @@ import type { Pool } from "pg";
 const UPSERT_INVITE = `
   INSERT INTO sagascope.setting (key, value)
   SELECT 'first_admin_invite', $1::json
-  WHERE NOT EXISTS (SELECT 1 FROM sagascope."user")
+  WHERE NOT EXISTS (
+    SELECT 1 FROM sagascope."user" u
+    JOIN sagascope.account a ON a.user_id = u.id
+    LEFT JOIN sagascope.role r ON r.name = u.role
+    WHERE u.banned IS NOT TRUE AND (u.role = 'admin' OR 'administer' = ANY (r.permissions))
+  )
   ON CONFLICT (key) DO UPDATE SET value = excluded.value, updated_at = clock_timestamp()
   RETURNING key`;
 
 /**
- * A one-time secret that lets its bearer become the first admin, or `undefined` once there is a user. Only its
+ * A one-time secret that lets its bearer become the first admin, or `undefined` once an admin can sign in. Only its
  * SHA-256 is stored, as `{hash, createdAt}` under `first_admin_invite`; a new invite replaces the one before.
  */
 export async function createFirstAdminInvite(pool: Pool): Promise<string | undefined> {

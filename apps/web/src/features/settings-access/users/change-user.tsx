@@ -9,6 +9,7 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";
+import { useSignInWays } from "../use-sign-in-ways.ts";
 import { disablingWords } from "./disabling-words.ts";
 import { OneTimeLink } from "./one-time-link.tsx";
 import type { UserRow } from "./user-row.ts";
@@ -34,6 +35,7 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
   const [token, setToken] = useState<string>();
   const { setRole, change, reset, error, isPending } = useChanges(onClose, setToken);
   const { id } = user;
+  const ways = useSignInWays();
   if (token !== undefined) {
     return <OneTimeLink token={token} days={user.state === "invited" ? 7 : 1} onClose={onClose} />;
   }
@@ -45,19 +47,26 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
   return (
     <div className="flex flex-col overflow-y-auto px-5 py-2">
       <RoleRow user={user} disabled={isPending} onChange={(role) => setRole({ id, role })} />
-      <Row
-        title="Password"
-        says={
-          user.hasPassword
-            ? "A one-time link to set a new password; using it ends all sessions"
-            : "A one-time link to set the first password"
-        }
-      >
-        <Button size="sm" disabled={isPending} onClick={() => reset({ id })}>
-          Create link
-        </Button>
-      </Row>
-      {user.hasSecondFactor && (
+      {ways?.hasGroupRoles && (
+        <Note kind="info" className="mb-3">
+          The provider's groups set the role again at each single sign-on.
+        </Note>
+      )}
+      {!ways?.isSsoOnly && user.state !== "disabled" && (
+        <Row
+          title="Password"
+          says={
+            user.hasPassword
+              ? "Invalidates the password and ends all sessions now; a one-time link sets a new one"
+              : "Ends all sessions now; a one-time link sets a password"
+          }
+        >
+          <Button size="sm" disabled={isPending} onClick={() => reset({ id })}>
+            {user.hasPassword ? "Reset password" : "Create link"}
+          </Button>
+        </Row>
+      )}
+      {!ways?.isSsoOnly && user.hasSecondFactor && (
         <Row
           title="Second factor"
           says="If it is lost: the password alone works until the user sets up a new one"

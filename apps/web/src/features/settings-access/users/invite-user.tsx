@@ -10,6 +10,7 @@ import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";
+import { useSignInWays } from "../use-sign-in-ways.ts";
 import { OneTimeLink } from "./one-time-link.tsx";
 
 /** Add somebody and show their one-time link. */
@@ -26,7 +27,7 @@ export function InviteUser(props: { readonly open: boolean; readonly onClose: ()
 function Invitation({ onClose }: { readonly onClose: () => void }) {
   const [token, setToken] = useState<string>();
   return token === undefined ? (
-    <InviteForm onDone={setToken} />
+    <InviteForm onDone={(made) => (made === "" ? onClose() : setToken(made))} />
   ) : (
     <OneTimeLink token={token} days={7} onClose={onClose} />
   );
@@ -36,6 +37,7 @@ function InviteForm({ onDone }: { readonly onDone: (token: string) => void }) {
   const trpc = useTRPC();
   const client = useQueryClient();
   const roles = useQuery(trpc.roles.list.queryOptions());
+  const ways = useSignInWays();
   const invite = useMutation(
     trpc.users.invite.mutationOptions({
       onSuccess: async ({ token }) => {
@@ -68,10 +70,13 @@ function InviteForm({ onDone }: { readonly onDone: (token: string) => void }) {
           </option>
         ))}
       </LabelledSelect>
+      {ways?.hasGroupRoles && (
+        <Note kind="info">The provider's groups set the role again at each single sign-on.</Note>
+      )}
       {invite.error && <Note kind="bad">{messageOf(invite.error)}</Note>}
       <div className="flex justify-end">
         <Button type="submit" kind="solid" disabled={invite.isPending}>
-          Create link
+          {ways?.isSsoOnly ? "Add user" : "Create link"}
         </Button>
       </div>
     </form>

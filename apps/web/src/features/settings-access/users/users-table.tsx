@@ -2,6 +2,7 @@ import { Button } from "@/ui/button.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
+import { useSignInWays } from "../use-sign-in-ways.ts";
 import type { UserRow } from "./user-row.ts";
 
 const STATES = {
@@ -43,18 +44,21 @@ export function UsersTable(props: {
 
 function UserCells({ user, onChange }: { readonly user: UserRow; readonly onChange: () => void }) {
   const state = STATES[user.state];
+  const isSsoOnly = useSignInWays()?.isSsoOnly === true;
+  const none = user.state === "active" && !isSsoOnly ? "password reset pending" : "nothing yet";
   return (
     <Tr>
       <Td>
         <span className="inline-flex items-center gap-2">
           <b className="font-strong">{user.name}</b>
           {state && <Chip tone={state.tone}>{state.word}</Chip>}
+          {user.hasUnverifiedIdentity && <Chip tone="amber">Unverified</Chip>}
         </span>
       </Td>
       <Td>{user.email}</Td>
       <Td>{user.role ?? <span className="text-ink-3">none</span>}</Td>
       <Td className="text-ink-2">
-        {waysOf(user) || <span className="text-ink-3">nothing yet</span>}
+        {waysOf(user, isSsoOnly) || <span className="text-ink-3">{none}</span>}
       </Td>
       <Td end className="max-drawer:hidden">
         {user.sessions}
@@ -75,9 +79,9 @@ function UserCells({ user, onChange }: { readonly user: UserRow; readonly onChan
   );
 }
 
-function waysOf(user: UserRow): string {
+function waysOf(user: UserRow, isSsoOnly: boolean): string {
   const ways = [
-    user.hasPassword && (user.hasSecondFactor ? "password and code" : "password"),
+    !isSsoOnly && user.hasPassword && (user.hasSecondFactor ? "password and code" : "password"),
     user.hasCompanySignIn && "single sign-on",
   ];
   return ways.filter(Boolean).join(", ");

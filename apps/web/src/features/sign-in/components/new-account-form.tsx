@@ -19,14 +19,15 @@ export function NewAccountForm(props: {
   readonly lead?: string;
   /** On the button. */
   readonly verb: string;
-  /** Makes the account and signs in. */
-  readonly make: (account: NewAccount) => Promise<void>;
+  /** Makes the account and signs in. May return the address to open next. */
+  readonly make: (account: NewAccount) => Promise<unknown>;
+  readonly isPasswordless?: boolean;
   readonly children?: ReactNode;
 }) {
   const { title, lead, verb, make, children } = props;
   const attempt = useMutation({
     mutationFn: make,
-    onSuccess: () => window.location.assign("/"),
+    onSuccess: (next) => window.location.assign(typeof next === "string" ? next : "/"),
   });
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -38,7 +39,7 @@ export function NewAccountForm(props: {
     <AccountCard title={title} lead={lead} onSubmit={submit}>
       <TextField label="Name" name="name" autoComplete="name" required maxLength={100} autoFocus />
       <TextField label="E-mail" name="email" type="email" autoComplete="username" required />
-      <NewPasswordField label="Password" name="password" />
+      {!props.isPasswordless && <NewPasswordField label="Password" name="password" />}
       {attempt.error && <Note kind="bad">{attempt.error.message}</Note>}
       <Button type="submit" kind="solid" disabled={attempt.isPending || attempt.isSuccess}>
         {verb}

@@ -6,7 +6,10 @@ import Provider from "oidc-provider";
 export interface CompanyPerson {
   readonly sub: string;
   readonly email: string;
-  readonly email_verified: boolean;
+  readonly email_verified?: boolean | string;
+  readonly groups?: readonly string[];
+  /** Claims that only the UserInfo endpoint returns. */
+  readonly userInfo?: Readonly<Record<string, unknown>>;
 }
 
 /** What the console is to the issuer. */
@@ -52,13 +55,22 @@ function makeProvider(
         redirect_uris: [`${consoleAddress}/api/auth/callback/oidc`],
       },
     ],
-    claims: { openid: ["sub"], email: ["email", "email_verified"], profile: ["name"] },
+    claims: {
+      openid: ["sub"],
+      email: ["email", "email_verified"],
+      profile: ["name"],
+      groups: ["groups"],
+    },
     conformIdTokenClaims: false,
     pkce: { required: () => true },
     features: { devInteractions: { enabled: false } },
     findAccount: (_ctx, sub) => ({
       accountId: sub,
-      claims: async () => ({ ...person(), name: "Olive Idea" }),
+      claims: async (use) => ({
+        ...person(),
+        ...(use === "userinfo" && person().userInfo),
+        name: "Olive Idea",
+      }),
     }),
     interactions: { url: (_ctx, { uid }) => `/interaction/${uid}` },
   });
@@ -78,7 +90,7 @@ function serveProvider(server: Server, provider: Provider, person: () => Company
       accountId: session?.accountId as string,
       clientId: params.client_id as string,
     });
-    grant.addOIDCScope("openid email profile");
+    grant.addOIDCScope(params.scope as string);
     const result = { consent: { grantId: await grant.save() } };
     return provider.interactionFinished(request, response, result, {
       mergeWithLastSubmission: true,

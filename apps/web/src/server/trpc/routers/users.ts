@@ -1,7 +1,11 @@
 import { z } from "zod";
+import { requirePasswords } from "../../auth/passwords-off.ts";
+import { env } from "../../env.ts";
 import { changeUser } from "../../people/change-user.ts";
 import { inviteUser, resetPassword } from "../../people/invitations.ts";
 import { listUsers } from "../../people/list-users.ts";
+import { markReviewed } from "../../people/review-identities.ts";
+import { deleteLinksFor } from "../../people/valid-links.ts";
 import { protectedProcedure, router } from "../init.ts";
 
 const id = z.string().min(1).max(200);
@@ -12,7 +16,7 @@ const role = z.string().min(1).max(40);
 export const usersRouter = router({
   list: protectedProcedure("administer").query(({ ctx }) => listUsers(ctx.prisma)),
 
-  /** Add somebody; the answer holds the secret of their one-time link, this once. */
+  /** Add somebody; the answer holds the secret of their one-time link, this once. It is empty if passwords are turned off. */
   invite: protectedProcedure("administer")
     .input(
       z.object({
@@ -21,12 +25,25 @@ export const usersRouter = router({
         role,
       }),
     )
-    .mutation(({ ctx, input }) => inviteUser(ctx.prisma, ctx.actor, input)),
+    .mutation(async ({ ctx, input }) => {
+      const link = await inviteUser(ctx.prisma, ctx.actor, input);
+      if (!env().SAGASCOPE_OIDC_ONLY) return link;
+      await deleteLinksFor(ctx.prisma, link.userId);
+      return { ...link, token: "" };
+    }),
 
-  /** A one-time link to set a password, in place of any before. */
+  /** Invalidate the password and sessions, and return a one-time link that sets a new password. */
   resetPassword: protectedProcedure("administer")
     .input(idInput)
-    .mutation(({ ctx, input }) => resetPassword(ctx.prisma, ctx.actor, input.id)),
+    .mutation(({ ctx, input }) => {
+      requirePasswords();
+      return resetPassword(ctx.prisma, ctx.actor, input.id);
+    }),
+
+  /** Clear the notice about accounts that had an unverified identity. */
+  markReviewed: protectedProcedure("administer")
+    .input(z.object({ ids: z.array(id).min(1).max(1_000) }))
+    .mutation(({ ctx, input }) => markReviewed(ctx.prisma, ctx.actor, input.ids)),
 
   setRole: protectedProcedure("administer")
     .input(idInput.extend({ role }))

@@ -1,6 +1,8 @@
 import { z } from "zod";
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from "@/lib/password-length.ts";
+import { AccessRefusedError } from "../../access/errors.ts";
 import { auth } from "../../auth/auth.ts";
+import { requirePasswords } from "../../auth/passwords-off.ts";
 import { env } from "../../env.ts";
 import { takeTry } from "../../limits/limits.ts";
 import { acceptLink, findLink } from "../../people/invitations.ts";
@@ -19,7 +21,8 @@ const adminInput = z.object({
   token,
   name: z.string().trim().min(1, "enter a name").max(100),
   email: z.email("enter an e-mail address").max(200),
-  password,
+  /** Not used if passwords are turned off. */
+  password: password.optional(),
 });
 
 export const welcomeRouter = router({
@@ -30,7 +33,11 @@ export const welcomeRouter = router({
   createAdmin: openProcedure.input(adminInput).mutation(async ({ ctx, input }) => {
     await takeTry(ctx.pool, { what: "link", who: ctx.address, perMinute: LINKS_PER_MINUTE });
     const { password: chosen, ...who } = input;
-    const passwordHash = await hashOf(chosen);
+    let passwordHash: string | undefined;
+    if (!env().SAGASCOPE_OIDC_ONLY) {
+      if (chosen === undefined) throw new AccessRefusedError("enter a password");
+      passwordHash = await hashOf(chosen);
+    }
     return { userId: await createFirstAdmin(ctx.prisma, { ...who, passwordHash }) };
   }),
 
@@ -40,12 +47,15 @@ export const welcomeRouter = router({
     return {
       companyName: SAGASCOPE_OIDC_ISSUER === undefined ? undefined : SAGASCOPE_OIDC_NAME,
       mayRegister: SAGASCOPE_SIGN_UP_ROLE !== undefined,
+      isSsoOnly: env().SAGASCOPE_OIDC_ONLY,
+      hasGroupRoles: env().SAGASCOPE_OIDC_GROUP_ROLES !== undefined,
     };
   }),
 
   /** Whom a one-time link is for; nothing if it is not good any more. */
   link: openProcedure.input(z.object({ token })).mutation(async ({ ctx, input }) => {
     await takeTry(ctx.pool, { what: "link", who: ctx.address, perMinute: LINKS_PER_MINUTE });
+    requirePasswords();
     return (await findLink(ctx.prisma, input.token)) ?? null;
   }),
 
@@ -54,6 +64,7 @@ export const welcomeRouter = router({
     .input(z.object({ token, password }))
     .mutation(async ({ ctx, input }) => {
       await takeTry(ctx.pool, { what: "link", who: ctx.address, perMinute: LINKS_PER_MINUTE });
+      requirePasswords();
       return acceptLink(ctx.prisma, {
         token: input.token,
         passwordHash: await hashOf(input.password),

@@ -1,0 +1,17 @@
+/** Why the console refuses a user whom the issuer authenticated, by the code in `/sign-in?error=`. */
+export const SSO_REFUSALS = {
+  email_not_verified: "the provider has not verified the email address",
+  signup_disabled: "the user has not been invited",
+  no_group: "the user is in no group that has a role in this console",
+  unknown_role: "the user's role does not exist in this console",
+  account_disabled: "the account is disabled",
+} as const;
+
+/** See `SSO_REFUSALS`. */
+export type SsoRefusal = keyof typeof SSO_REFUSALS;
+
+/** Why a single sign-on failed. Anyone can put a code in the URL, so an unknown one is not repeated. */
+export function ssoFailureOf(code: string | null | undefined): string {
+  const known = Object.entries(SSO_REFUSALS).find(([each]) => each === code);
+  return known?.[1] ?? "the exchange with the provider did not complete";
+}

@@ -1,0 +1,127 @@
+import { endTokensOf } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
+import type { Prisma, PrismaClient } from "@sagascope/database";
+import type { SsoRefusal } from "@/lib/sso-refusals.ts";
+import { findRole } from "../access/find-role.ts";
+import type { Env } from "../env.ts";
+import { hasAdmin, lockUsers, mayAdminister } from "../people/admins.ts";
+import { appendDeeds, type Deed } from "../people/audited.ts";
+import { signOutEverywhere } from "../people/sign-out-everywhere.ts";
+import {
+  isIndispensable,
+  OIDC_PROVIDER,
+  removeIdentity,
+  removeUnverifiedAccess,
+} from "../people/unverified-access.ts";
+import { deleteInvalidLinks } from "../people/valid-links.ts";
+import { addressClaimOf, type Claims, groupsOf } from "./oidc-claims.ts";
+
+type User = Prisma.UserGetPayload<object>;
+
+/** The decision about one single sign-on. */
+export interface Admission {
+  /** The issuer's `sub` and `email`. */
+  readonly identity: string;
+  readonly email: string;
+  readonly isVerified: boolean;
+  /** The existing user that the identity belongs to. */
+  readonly user?: Pick<User, "id" | "email">;
+  /** The role after this sign-in. */
+  readonly role?: string | null;
+  readonly refusal?: SsoRefusal | undefined;
+}
+
+/**
+ * Decide whether an identity that the issuer authenticated may sign in, and update its user: unverified access to the
+ * account is removed, and the role follows the groups. Only a verified address creates an account or is linked to one.
+ */
+export async function admitIdentity(
+  prisma: PrismaClient,
+  settings: Env,
+  claims: Claims,
+): Promise<Admission> {
+  return prisma.$transaction(async (tx) => {
+    await lockUsers(tx);
+    const deeds: Deed[] = [];
+    const admission = await decide(tx, settings, claims, deeds);
+    if (deeds.length > 0) await deleteInvalidLinks(tx);
+    await appendDeeds(tx, "single sign-on", deeds);
+    return admission;
+  });
+}
+
+async function decide(
+  tx: Prisma.TransactionClient,
+  settings: Env,
+  claims: Claims,
+  deeds: Deed[],
+): Promise<Admission> {
+  const identity = String(claims.sub);
+  const email = typeof claims.email === "string" ? claims.email.toLowerCase() : "";
+  const claim = addressClaimOf(claims);
+  const isTrusted = claim === "omitted" && settings.SAGASCOPE_OIDC_TRUST_EMAIL;
+  const who = { identity, email, isVerified: email !== "" && (claim === "verified" || isTrusted) };
+  const account = await tx.account.findFirst({
+    where: { providerId: OIDC_PROVIDER, accountId: identity },
+    include: { user: true },
+  });
+  if (account === null && !who.isVerified) return { ...who, refusal: "email_not_verified" };
+  const user = account?.user ?? (await tx.user.findUnique({ where: { email } }));
+  const role = roleOf(settings, claims);
+  if (user === null) return { ...who, role, refusal: await refusalOf(tx, settings, role) };
+  if (user.banned) return { ...who, user, refusal: "account_disabled" };
+
+  if (account === null) {
+    deeds.push(...(await removeUnverifiedAccess(tx, user)));
+  } else if (account.addressVerified === false) {
+    if (who.isVerified && email === user.email) {
+      await tx.account.update({ where: { id: account.id }, data: { addressVerified: true } });
+      await tx.user.update({ where: { id: user.id }, data: { needsReview: false } });
+    } else if (claim === "unverified" && !(await isIndispensable(tx, user.id))) {
+      deeds.push(await removeIdentity(tx, user, account));
+      return { ...who, user, refusal: "email_not_verified" };
+    }
+  }
+  const follows = settings.SAGASCOPE_OIDC_GROUP_ROLES !== undefined && role !== user.role;
+  const current = follows ? await changeRole(tx, user, role, deeds) : user.role;
+  return { ...who, user, role: current, refusal: await refusalOf(tx, settings, current) };
+}
+
+/** The role of the first listed group that the user is in, or else the sign-up role. */
+function roleOf(settings: Env, claims: Claims): string | null {
+  const groups = groupsOf(claims, settings.SAGASCOPE_OIDC_GROUPS_CLAIM) ?? [];
+  const match = settings.SAGASCOPE_OIDC_GROUP_ROLES?.find(({ group }) => groups.includes(group));
+  return match?.role ?? settings.SAGASCOPE_OIDC_SIGN_UP_ROLE ?? null;
+}
+
+async function refusalOf(
+  tx: Prisma.TransactionClient,
+  settings: Env,
+  role: string | null,
+): Promise<SsoRefusal | undefined> {
+  if (role === null) return settings.SAGASCOPE_OIDC_GROUP_ROLES ? "no_group" : "signup_disabled";
+  return (await findRole(tx, role)) === undefined ? "unknown_role" : undefined;
+}
+
+/** The last admin keeps their role. @returns the user's role afterwards */
+async function changeRole(
+  tx: Prisma.TransactionClient,
+  user: User,
+  role: string | null,
+  deeds: Deed[],
+): Promise<string | null> {
+  const { id, email } = user;
+  const deed = { action: "user.change_role", target: `user:${id}` };
+  const detail = { email, from: user.role, to: role };
+  const staysAdmin = (await findRole(tx, role))?.permissions.includes("administer") ?? false;
+  const isDemoted = !staysAdmin && (await mayAdminister(tx, id));
+  if (isDemoted && !(await hasAdmin(tx, { id: { not: id } }))) {
+    deeds.push({ ...deed, outcome: "refused", reason: "the last admin keeps the role", detail });
+    return user.role;
+  }
+  await tx.user.update({ where: { id }, data: { role } });
+  if (role === null) await signOutEverywhere(tx, id);
+  const endedTokens = isDemoted ? await endTokensOf(fromPrisma(tx), email) : [];
+  deeds.push({ ...deed, reason: "the issuer's groups", detail: { ...detail, endedTokens } });
+  return role;
+}

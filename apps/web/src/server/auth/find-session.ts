@@ -1,0 +1,29 @@
+import { database } from "../database/database.ts";
+import { env } from "../env.ts";
+import { type Auth, auth, SESSION_REFRESH_SECONDS } from "./auth.ts";
+import { secureStoredAccess } from "./secure-stored-access.ts";
+
+/** A session and its user. */
+export type FoundSession = NonNullable<Awaited<ReturnType<Auth["api"]["getSession"]>>>;
+
+/** The session of a request, under this console's settings: a console with other settings may have opened or extended it. */
+export async function findSession(headers: Headers): Promise<FoundSession | undefined> {
+  await secureStoredAccess();
+  const found = await auth().api.getSession({ headers });
+  if (!found) return undefined;
+  const { SAGASCOPE_OIDC_ONLY: isSsoOnly, SAGASCOPE_SESSION_LENGTH: lengthMs } = env();
+  const { id, method, createdAt, updatedAt, expiresAt } = found.session;
+  const { session } = database().prisma;
+  const now = Date.now();
+  const endsAt = Math.min(expiresAt.getTime(), createdAt.getTime() + (lengthMs ?? Infinity));
+  if (endsAt <= now || (isSsoOnly && method !== "sso")) {
+    await session.deleteMany({ where: { id } });
+    return undefined;
+  }
+  // Live streams go by the stored expiry, and "last seen" by `updatedAt`.
+  if (endsAt < expiresAt.getTime() || now - updatedAt.getTime() > SESSION_REFRESH_SECONDS * 1_000) {
+    const data = { expiresAt: new Date(endsAt), updatedAt: new Date(now) };
+    await session.updateMany({ where: { id }, data });
+  }
+  return found;
+}

@@ -1,0 +1,64 @@
+import { z } from "zod";
+
+const REQUEST_MS = 10_000;
+const claimsSchema = z.record(z.string(), z.unknown());
+
+/** What an issuer says about a user. */
+export type Claims = Readonly<Record<string, unknown>>;
+
+/** The payload of an ID token, without checking its signature; empty if it has none. */
+export function claimsOfIdToken(idToken: string | null | undefined): Claims {
+  try {
+    const payload = Buffer.from(idToken?.split(".")[1] ?? "", "base64url");
+    return claimsSchema.parse(JSON.parse(payload.toString()));
+  } catch {
+    return {};
+  }
+}
+
+/** Some issuers send `email_verified` as a string. Any value other than true counts as a denial. */
+export function addressClaimOf(claims: Claims): "verified" | "unverified" | "omitted" {
+  const value = claims.email_verified;
+  if (value === undefined || value === null) return "omitted";
+  return value === true || value === "true" ? "verified" : "unverified";
+}
+
+/** The groups in a claim, given by its name or by a path such as `realm_access.roles`; undefined if it is absent. */
+export function groupsOf(claims: Claims, name: string): readonly string[] | undefined {
+  const value =
+    claims[name] ??
+    name.split(".").reduce<unknown>((at, key) => claimsSchema.safeParse(at).data?.[key], claims);
+  if (value === undefined || value === null) return undefined;
+  return [value].flat().filter((group): group is string => typeof group === "string");
+}
+
+/**
+ * The claims of an ID token that better-auth has verified, completed from the UserInfo endpoint. better-auth skips that endpoint
+ * when the token has an address, but issuers may put groups and `email_verified` only there.
+ *
+ * @throws if the endpoint fails, since a missing claim would then be mistaken for an omitted one
+ */
+export async function fetchClaims(
+  discoveryUrl: string,
+  tokens: { readonly idToken?: string | undefined; readonly accessToken?: string | undefined },
+  groupsClaim: string | undefined,
+): Promise<Claims> {
+  const signed = claimsOfIdToken(tokens.idToken);
+  const hasGroups = groupsClaim === undefined || groupsOf(signed, groupsClaim) !== undefined;
+  if (signed.email && addressClaimOf(signed) !== "omitted" && hasGroups) return signed;
+  const { userinfo_endpoint: endpoint } = await fetchJson(discoveryUrl, {});
+  if (typeof endpoint !== "string") return signed;
+  const fetched = await fetchJson(endpoint, { authorization: `Bearer ${tokens.accessToken}` });
+  if (fetched.sub !== signed.sub) throw new Error("UserInfo describes another subject");
+  const email = signed.email ?? fetched.email;
+  // UserInfo can deny any address, but verifies only the one that it names.
+  const applies = fetched.email === email || addressClaimOf(fetched) === "unverified";
+  const verified = signed.email_verified ?? (applies ? fetched.email_verified : undefined);
+  return { ...fetched, ...signed, email, email_verified: verified };
+}
+
+async function fetchJson(url: string, headers: Record<string, string>): Promise<Claims> {
+  const response = await fetch(url, { headers, signal: AbortSignal.timeout(REQUEST_MS) });
+  if (!response.ok) throw new Error(`${url} responded with ${response.status}`);
+  return claimsSchema.parse(await response.json());
+}

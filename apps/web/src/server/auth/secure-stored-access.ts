@@ -1,0 +1,40 @@
+import { findRole } from "../access/find-role.ts";
+import { database } from "../database/database.ts";
+import { env } from "../env.ts";
+import { reviewIdentities } from "../people/review-identities.ts";
+import { authLog } from "./auth-log.ts";
+
+let secured: Promise<void> | undefined;
+
+/** Apply the current rules to stored identities, links and sessions, once before the first sign-in. A failure is retried by the next call. */
+export function secureStoredAccess(): Promise<void> {
+  secured ??= secure().catch((error: unknown) => {
+    secured = undefined;
+    throw error;
+  });
+  return secured;
+}
+
+async function secure(): Promise<void> {
+  const { prisma } = database();
+  const settings = env();
+  for (const { action, detail } of await reviewIdentities(prisma)) {
+    authLog.warn("an account had an unverified identity; review it under Settings → Users", {
+      action,
+      account: detail?.email,
+    });
+  }
+  if (settings.SAGASCOPE_OIDC_ONLY) {
+    await prisma.$executeRaw`DELETE FROM sagascope.session WHERE method IS DISTINCT FROM 'sso'`;
+  }
+  const lengthMs = settings.SAGASCOPE_SESSION_LENGTH;
+  if (lengthMs !== undefined) {
+    await prisma.$executeRaw`
+      UPDATE sagascope.session SET expires_at = created_at + ${lengthMs}::float8 * interval '1 ms'
+      WHERE expires_at > created_at + ${lengthMs}::float8 * interval '1 ms'`;
+  }
+  for (const { group, role } of settings.SAGASCOPE_OIDC_GROUP_ROLES ?? []) {
+    if ((await findRole(prisma, role)) !== undefined) continue;
+    authLog.warn("SAGASCOPE_OIDC_GROUP_ROLES names a role that does not exist", { group, role });
+  }
+}

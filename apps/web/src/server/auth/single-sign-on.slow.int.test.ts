@@ -1,0 +1,290 @@
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { listUsers } from "../people/list-users.ts";
+import { markReviewed } from "../people/review-identities.ts";
+import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
+import { actorAs } from "../trpc/testing/caller-as.ts";
+import { AUTH_ROUTES } from "./auth-routes.ts";
+import { createKnownActors } from "./known-actors.ts";
+import {
+  type AuthBrowser,
+  HOST,
+  openBrowser,
+  type ServedConsole,
+  throughIssuer,
+} from "./testing/auth-browser.ts";
+import {
+  COMPANY_CLIENT,
+  type CompanyIssuer,
+  type CompanyPerson,
+  startCompanyIssuer,
+} from "./testing/company-issuer.ts";
+
+vi.setConfig({ testTimeout: 600_000 }); // hashing passwords is slow on purpose
+
+const PASSWORD = "a long enough password";
+const HOUR_MS = 3_600_000;
+const email = "olga@example.com";
+const OLGA = { sub: "olga", email, email_verified: true };
+const OPEN = { SAGASCOPE_OIDC_SIGN_UP_ROLE: "viewer" };
+
+let database: WebTestDatabase;
+let issuer: CompanyIssuer;
+let person: CompanyPerson = OLGA;
+let served: ServedConsole;
+let auditStart = 0;
+
+beforeAll(async () => {
+  database = await openTestDatabase();
+  issuer = await startCompanyIssuer(`http://${HOST}`, () => person);
+}, 120_000);
+beforeEach(async () => {
+  const { prisma } = database;
+  await prisma.user.deleteMany();
+  await prisma.apiToken.deleteMany();
+  await prisma.rateLimit.deleteMany();
+  auditStart = await prisma.audit.count();
+});
+afterEach(() => vi.unstubAllEnvs());
+afterAll(async () => {
+  const { database: own } = await import("../database/database.ts");
+  await own().pool.end();
+  issuer.stop();
+  await database.drop();
+});
+
+/** Restart the console with these settings, on the same database. */
+async function start(settings: Readonly<Record<string, string>> = {}): Promise<void> {
+  vi.unstubAllEnvs();
+  vi.resetModules();
+  const all = {
+    DATABASE_URL: database.url,
+    PORT: "3999",
+    BETTER_AUTH_SECRET: "a secret of a test that is long enough",
+    SAGASCOPE_OIDC_ISSUER: issuer.address,
+    SAGASCOPE_OIDC_CLIENT_ID: COMPANY_CLIENT.id,
+    SAGASCOPE_OIDC_CLIENT_SECRET: COMPANY_CLIENT.secret,
+    ...settings,
+  };
+  for (const [name, value] of Object.entries(all)) vi.stubEnv(name, value);
+  const { serveAuth } = await import("./serve-auth.ts");
+  const { findActor } = await import("./find-actor.ts");
+  served = { serveAuth, findActor };
+}
+
+const browser = (): AuthBrowser =>
+  openBrowser({
+    serveAuth: (request) => served.serveAuth(request),
+    findActor: (headers) => served.findActor(headers),
+  });
+
+/** Sign in as `who`. `result` is the role, or the code of the refusal. */
+async function signIn(who: CompanyPerson): Promise<AuthBrowser & { result: unknown }> {
+  person = who;
+  const tab = browser();
+  const landing = (await throughIssuer(tab)).headers.get("location") ?? "";
+  return { ...tab, result: (await tab.actor())?.role ?? /error=(\w+)/.exec(landing)?.[1] };
+}
+
+async function register(address: string): Promise<AuthBrowser> {
+  const tab = browser();
+  await tab.post("/sign-up/email", { name: "Pat", email: address, password: PASSWORD });
+  return tab;
+}
+
+const auditOf = (action: string) =>
+  database.prisma.audit.findMany({
+    where: { action, seq: { gt: auditStart } },
+    orderBy: { seq: "asc" },
+  });
+
+async function addTokenOfOlga(): Promise<() => Promise<boolean>> {
+  const { createToken } = await import("../people/tokens.ts");
+  const { id, role } = await database.prisma.user.findUniqueOrThrow({ where: { email } });
+  const actor = { ...actorAs("admin"), id, email, role: role ?? "" };
+  await createToken(database.pool, actor, { name: "hers", scopes: ["operate"] });
+  return async () => (await database.prisma.apiToken.count({ where: { revokedAt: null } })) > 0;
+}
+
+describe("an issuer that omits email_verified", () => {
+  it("is trusted only with the setting, and never when it denies the address", async () => {
+    const silent = { sub: "olga", email };
+    await start(OPEN);
+    expect((await signIn(silent)).result).toBe("email_not_verified");
+    await start({ ...OPEN, SAGASCOPE_OIDC_TRUST_EMAIL: "true" });
+    for (const denial of [{ email_verified: false }, { email_verified: "false" }]) {
+      expect((await signIn({ ...silent, ...denial })).result).toBe("email_not_verified");
+      expect((await signIn({ ...silent, userInfo: denial })).result).toBe("email_not_verified");
+    }
+    expect(await database.prisma.user.count()).toBe(0);
+    expect((await signIn(silent)).result).toBe("viewer");
+    const entries = await auditOf("user.sign_in");
+    expect(entries).toHaveLength(6);
+    expect(entries[0]).toMatchObject({ actor: "anonymous", outcome: "failed" });
+    expect(entries[5]).toMatchObject({ actor: email, outcome: "done", reason: "single sign-on" });
+  });
+});
+
+describe("roles from groups", () => {
+  const GROUPS = {
+    SAGASCOPE_OIDC_GROUP_ROLES: "admins=admin,on-call=responder,typo=respnder",
+    SAGASCOPE_OIDC_SCOPES: "groups",
+  };
+  const BEN = { sub: "ben", email: "ben@example.com", email_verified: true, groups: ["admins"] };
+
+  it("follow the first listed group at each sign-in, and end access without one", async () => {
+    await start(GROUPS);
+    expect((await signIn({ ...OLGA, groups: ["sales"] })).result).toBe("no_group");
+    expect((await signIn({ ...OLGA, groups: ["typo"] })).result).toBe("unknown_role");
+    expect(await database.prisma.user.count()).toBe(0);
+    await signIn(BEN);
+    const first = await signIn({ ...OLGA, groups: ["on-call", "admins"] });
+    expect(first.result).toBe("admin");
+    const isTokenLive = await addTokenOfOlga();
+    expect((await signIn({ ...OLGA, userInfo: { groups: ["on-call"] } })).result).toBe("responder");
+    expect(await first.actor()).toMatchObject({ role: "responder" });
+    expect(await isTokenLive()).toBe(false);
+    expect((await signIn(OLGA)).result).toBe("no_group");
+    expect((await signIn({ ...OLGA, groups: ["admins"] })).result).toBe("admin");
+    expect(await first.actor()).toBeUndefined();
+    expect((await auditOf("user.change_role")).map(({ detail }) => detail)).toMatchObject([
+      { from: "admin", to: "responder" },
+      { from: "responder", to: null },
+      { from: null, to: "admin" },
+    ]);
+  });
+
+  it("fall back to the sign-up role, but never demote the last admin", async () => {
+    await start({ ...GROUPS, ...OPEN });
+    expect((await signIn(OLGA)).result).toBe("viewer");
+    await signIn(BEN);
+    expect((await signIn({ ...BEN, groups: [] })).result).toBe("admin");
+    expect(await auditOf("user.change_role")).toMatchObject([{ outcome: "refused" }]);
+  });
+});
+
+describe("single sign-on only", () => {
+  it("ends password sessions and closes every password path, until it is turned off", async () => {
+    await start({ SAGASCOPE_SIGN_UP_ROLE: "admin", ...OPEN });
+    const [byPassword, bySso] = [await register("pat@example.com"), await signIn(OLGA)];
+    const id = (await byPassword.actor())?.id ?? "";
+    await start({ SAGASCOPE_OIDC_ONLY: "true", SAGASCOPE_REQUIRE_TOTP: "everyone" });
+    expect(await bySso.actor()).toMatchObject({ email });
+    expect(await database.prisma.session.count({ where: { userId: id } })).toBe(0);
+    const open: string[] = [];
+    for (const [path, { method }] of Object.entries(AUTH_ROUTES)) {
+      const body = { email: "pat@example.com", password: PASSWORD };
+      if (method === "POST" && (await browser().post(path, body)).status !== 403) open.push(path);
+    }
+    expect(open).toEqual(["/sign-in/social", "/sign-out"]);
+    const { callerAs } = await import("../trpc/testing/caller-as.ts");
+    const { users, welcome } = callerAs("admin", { prisma: database.prisma, pool: database.pool });
+    const guest = { name: "Guest", email: "guest@example.com", role: "responder" };
+    expect(await users.invite(guest)).toMatchObject({ token: "" });
+    expect((await signIn({ ...OLGA, sub: "guest", email: guest.email })).result).toBe("responder");
+    await expect(users.resetPassword({ id })).rejects.toThrow("passwords are turned off");
+    const link = welcome.acceptLink({ token: "any", password: PASSWORD });
+    await expect(link).rejects.toThrow("passwords are turned off");
+
+    await start();
+    expect(await byPassword.actor()).toBeUndefined();
+    await byPassword.post("/sign-in/email", { email: "pat@example.com", password: PASSWORD });
+    expect(await byPassword.actor()).toMatchObject({ role: "admin" });
+  });
+});
+
+describe("a session length", () => {
+  it("counts from sign-in, also for existing sessions, streams and after a password change", async () => {
+    await start({ SAGASCOPE_SIGN_UP_ROLE: "viewer", ...OPEN });
+    const [recent, old] = [await register("pat@example.com"), await signIn(OLGA)];
+    let nowMs = 0;
+    const known = createKnownActors(database.prisma, () => nowMs);
+    const streamOf = (tab: AuthBrowser) => known.of(new Headers(tab.headers()), tab.actor);
+    expect(await streamOf(old)).toBeDefined();
+    const createdAt = new Date(Date.now() - 7 * HOUR_MS);
+    const { session } = database.prisma;
+    await session.updateMany({ data: { createdAt: new Date(Date.now() - 9 * HOUR_MS) } });
+    await session.updateMany({ where: { method: "password" }, data: { createdAt } });
+
+    await start({ SAGASCOPE_SESSION_LENGTH: "8h" });
+    const change = { currentPassword: PASSWORD, newPassword: "another long password" };
+    expect((await recent.post("/change-password", change)).status).toBe(200);
+    nowMs += 2_000;
+    expect(await streamOf(old)).toBeUndefined();
+    expect(await streamOf(recent)).toBeDefined();
+    const expiresAt = new Date(createdAt.getTime() + 8 * HOUR_MS);
+    expect(await session.findMany()).toMatchObject([{ createdAt, expiresAt, method: "password" }]);
+  });
+});
+
+describe("an account that an unverified identity created under 0.2.0", () => {
+  const SQUATTER = { sub: "squatter", email, email_verified: false };
+  const SILENT = { sub: "squatter", email };
+
+  /** Store what 0.2.0 stored after these sign-ins, with a session for each. Every user is an admin. */
+  async function signedInBefore(...people: readonly CompanyPerson[]): Promise<AuthBrowser[]> {
+    await start({ SAGASCOPE_OIDC_SIGN_UP_ROLE: "admin" });
+    const tabs: AuthBrowser[] = [];
+    for (const who of people) tabs.push(await signIn({ ...who, email_verified: true }));
+    for (const who of people) {
+      const idToken = `e30.${Buffer.from(JSON.stringify(who)).toString("base64url")}.x`;
+      const data = { idToken, addressVerified: null };
+      await database.prisma.account.updateMany({ where: { accountId: who.sub }, data });
+      const emailVerified = who.email_verified === true;
+      await database.prisma.user.update({ where: { email: who.email }, data: { emailVerified } });
+    }
+    return tabs;
+  }
+
+  const flagged = async () =>
+    (await listUsers(database.prisma)).users.filter(({ needsReview }) => needsReview);
+
+  it.each([SQUATTER, SILENT])("is left to the owner who shared it: %j", async (squatter) => {
+    const BEN = { sub: "ben", email: "ben@example.com", email_verified: true };
+    const [theirs, , bens] = await signedInBefore(squatter, OLGA, BEN, { ...BEN, sub: "ben-2" });
+    const isTokenLive = await addTokenOfOlga();
+    await start(OPEN);
+    expect(await theirs?.actor()).toBeUndefined();
+    expect(await isTokenLive()).toBe(false);
+    expect((await signIn(squatter)).result).toBe("email_not_verified");
+    const owner = await signIn(OLGA);
+    expect(owner.result).toBe("admin");
+    expect(await bens?.actor()).toBeDefined();
+    const users = await flagged();
+    expect(users).toMatchObject([{ email, hasUnverifiedIdentity: false }]);
+
+    await markReviewed(database.prisma, actorAs("admin"), [users[0]?.id ?? ""]);
+    await start(OPEN);
+    expect(await owner.actor()).toBeDefined();
+    expect(await flagged()).toEqual([]);
+    expect(await auditOf("user.remove_unverified_identity")).toMatchObject([
+      { detail: { email, identity: "squatter" } },
+    ]);
+  });
+
+  it("is closed to an identity that the issuer denies, if another admin remains", async () => {
+    const [theirs] = await signedInBefore(SQUATTER, { ...OLGA, email: "ben@example.com" });
+    await start(OPEN);
+    expect(await theirs?.actor()).toBeUndefined();
+    expect((await signIn(SQUATTER)).result).toBe("email_not_verified");
+    expect((await signIn({ ...SQUATTER, email_verified: true })).result).toBe("admin");
+  });
+
+  it.each([
+    ["the last admin", [SQUATTER]],
+    [
+      "a user of an issuer that omits the claim",
+      [SILENT, { ...OLGA, sub: "b", email: "b@x.test" }],
+    ],
+  ] as const)("stays open to %s, flagged, until the owner signs in", async (_who, people) => {
+    const [theirs] = await signedInBefore(...people);
+    await start(OPEN);
+    expect(await theirs?.actor()).toMatchObject({ role: "admin" });
+    expect((await signIn(people[0])).result).toBe("admin");
+    expect(await flagged()).toMatchObject([{ email, hasUnverifiedIdentity: true }]);
+    expect(await auditOf("user.flag_unverified_identity")).toHaveLength(1);
+
+    expect((await signIn(OLGA)).result).toBe("admin");
+    expect(await theirs?.actor()).toBeUndefined();
+    expect((await signIn(people[0])).result).toBe("email_not_verified");
+  });
+});

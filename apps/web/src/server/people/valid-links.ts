@@ -1,0 +1,83 @@
+import type { Prisma } from "@sagascope/database";
+import { z } from "zod";
+import { mayAdminister } from "./admins.ts";
+
+/** Starts the `identifier` of the verification rows that are one-time links. */
+export const LINK_PREFIX = "link:";
+
+const linkSchema = z.object({ userId: z.string(), kind: z.enum(["invitation", "reset"]) });
+
+/** What a one-time link is for: a first password, or a new one. */
+export type LinkKind = z.infer<typeof linkSchema>["kind"];
+
+/** A link that can be used now, and its user. */
+export interface ValidLink {
+  readonly kind: LinkKind;
+  readonly userId: string;
+  readonly name: string;
+  readonly email: string;
+}
+
+/** The stored form of a link. */
+export interface LinkRow {
+  readonly value: string;
+  readonly expiresAt: Date;
+  readonly createdBy: string | null;
+}
+
+/** The `value` of a link's row. */
+export function linkValue(userId: string, kind: LinkKind): string {
+  return JSON.stringify({ userId, kind });
+}
+
+/**
+ * A link is valid until it expires, while its user is enabled and its creator, who has seen it, may administer.
+ * An invitation also ends when its user has another way to sign in.
+ */
+export async function findValidLink(
+  tx: Prisma.TransactionClient,
+  row: LinkRow,
+): Promise<ValidLink | undefined> {
+  const link = linkSchema.safeParse(JSON.parse(row.value)).data;
+  if (link === undefined || row.expiresAt <= new Date() || row.createdBy === null) return undefined;
+  const user = await tx.user.findUnique({
+    where: { id: link.userId },
+    include: { accounts: { select: { id: true } } },
+  });
+  if (user === null || user.banned) return undefined;
+  if (link.kind === "invitation" && user.accounts.length > 0) return undefined;
+  if (!(await isEntitled(tx, row.createdBy))) return undefined;
+  return { ...link, name: user.name, email: user.email };
+}
+
+/** Call after taking rights away, so that restoring them does not revive a link. */
+export async function deleteInvalidLinks(tx: Prisma.TransactionClient): Promise<void> {
+  const rows = await tx.verification.findMany({
+    where: { identifier: { startsWith: LINK_PREFIX } },
+  });
+  const invalid: string[] = [];
+  for (const row of rows) {
+    if ((await findValidLink(tx, row)) === undefined) invalid.push(row.id);
+  }
+  await tx.verification.deleteMany({ where: { id: { in: invalid } } });
+}
+
+/** Delete the links that would set this user's password. */
+export async function deleteLinksFor(tx: Prisma.TransactionClient, userId: string): Promise<void> {
+  await tx.verification.deleteMany({
+    where: { value: { in: [linkValue(userId, "invitation"), linkValue(userId, "reset")] } },
+  });
+}
+
+async function isEntitled(tx: Prisma.TransactionClient, creatorId: string): Promise<boolean> {
+  if (await mayAdminister(tx, creatorId)) return true;
+  const tokens = await tx.apiToken.count({
+    where: {
+      id: creatorId,
+      scopes: { has: "administer" },
+      revokedAt: null,
+      OR: [{ expiresAt: null }, { expiresAt: { gt: new Date() } }],
+    },
+  });
+  return tokens > 0;
+}
