@@ -15,7 +15,7 @@ import { expect, test } from "../fixtures/test.ts";
 const EXAMPLE = path.join(ROOT, "examples/dead-letter-queue");
 
 // It adds a second project to the shared console, so its name sorts after the other specs.
-test("imports the example's RabbitMQ dead-letter queue, finds an order and replays it", async ({
+test("imports the example's RabbitMQ dead-letter queue, edits one order and replays another", async ({
   page,
   house,
   letters,
@@ -55,13 +55,27 @@ test("imports the example's RabbitMQ dead-letter queue, finds an order and repla
     const broken = run("--import", "tsx", "billing.ts");
     await broken.prints("rejected order 43");
     await run(SOURCE_CLI, "worker").prints("worker started");
-    await broken.stop();
-    const fixed = run("--import", "tsx", "billing.ts", "--fixed");
-    await fixed.prints("consuming");
 
     await letters.open("?machine=billing");
     await expect(letters.links).toHaveCount(2);
     await expect(letters.cause(/rejected by a consumer/i)).toHaveCount(1);
+    await letters.link("order-43").click();
+    await page.getByRole("button", { name: "Edit and replay…" }).click();
+    const editor = page.getByRole("dialog", { name: "Edit and replay 1 dead letter" });
+    const body = editor.getByLabel(/^Body/);
+    await body.fill((await body.inputValue()).replace("CHF", "EUR"));
+    await editor.getByLabel("x-first-death-reason").check({ force: true });
+    await expect(editor.getByRole("list", { name: "Changes" })).toContainText(
+      "x-first-death-reason",
+    );
+    await editor.getByLabel(/^Reason/).fill("the order was in euros");
+    await editor.getByRole("button", { name: "Replay 1 edited dead letter" }).click();
+    await broken.prints("billed order 43");
+    await expect(editor.locator("footer")).toContainText("Sent");
+
+    await broken.stop();
+    const fixed = run("--import", "tsx", "billing.ts", "--fixed");
+    await fixed.prints("consuming");
     await page.goto(`/search?q=${encodeURIComponent("order 42")}`);
     await page
       .getByRole("main")
