@@ -30,9 +30,9 @@ export async function getShellCounts(
   isLimitedRole: boolean,
 ): Promise<ShellCounts> {
   const listProjects = `${PROJECTS} ${isLimitedRole ? "" : OF_FEEDS} ORDER BY project`;
-  const [projects, instancesActive, lettersOpen, workersAlive] = await Promise.all([
-    fromPg(pool).query<{ project: string }>("list projects", listProjects),
+  const [instancesActive, projects, lettersOpen, workersAlive] = await Promise.all([
     prisma.instance.count({ where: { status: "active" } }),
+    fromPg(pool).query<{ project: string }>("list projects", listProjects),
     countOpenLetters(fromPg(pool)),
     countWorkersAlive(prisma),
   ]);
