@@ -44,6 +44,7 @@ export { csvText } from "./kernel/csv-text.ts";
 export { findBrokenRow } from "./operations/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/check-deploy.ts";
+export { instanceTarget } from "./operations/command-request.ts";
 export { hasAcceptedCancellation, isTerminated } from "./operations/diagnosis/cancellation.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { Diagnosis } from "./operations/diagnosis/diagnosis.ts";
@@ -81,8 +82,9 @@ export { startAlertWatch } from "./runtime/alert-watch.ts";
 export {
   checkApiToken,
   createApiToken,
-  findApiToken,
+  findTokenGrant,
   TOKEN_SCOPES,
+  type TokenGrant,
   type TokenScope,
   verifyApiToken,
 } from "./stores/postgres/access/api-tokens.ts";
@@ -91,6 +93,7 @@ export { findTokenOwners } from "./stores/postgres/access/find-token-owners.ts";
 export { type ApiTokenView, listApiTokens } from "./stores/postgres/access/list-api-tokens.ts";
 export { revokeApiToken } from "./stores/postgres/access/revoke-api-token.ts";
 export { forgetOldRateLimits, takePermits } from "./stores/postgres/access/take-permits.ts";
+export type { TokenLimits } from "./stores/postgres/access/token-limits.ts";
 export {
   deleteChannel,
   deleteRule,
@@ -102,6 +105,7 @@ export { listAlertKeyUse } from "./stores/postgres/alerts/list-key-use.ts";
 export { postgresAlertStore } from "./stores/postgres/alerts/postgres-alert-store.ts";
 export { appendAudit } from "./stores/postgres/audit/append-audit.ts";
 export { type AuditRow, listAudit } from "./stores/postgres/audit/list-audit.ts";
+export { recordExport } from "./stores/postgres/audit/record-export.ts";
 export {
   type AuditFilter,
   type AuditView,

@@ -112,6 +112,16 @@ describe("sagascope token", () => {
     expect(await verifyApiToken(sql, token, "ingest")).toBeUndefined();
   });
 
+  it("limits a token, and refuses an empty list", async () => {
+    const create = (topics: string) =>
+      cli("token", "create", "--scope", "ingest", "--topics", topics);
+    expect((await create("a, b")).code).toBe(0);
+    expect(json((await cli("token", "list", "--json", "--limit", "1")).stdout)).toMatchObject({
+      tokens: [{ topics: ["a", "b"], machines: [] }],
+    });
+    expect((await create("")).stderr).toContain("at least one name");
+  });
+
   it("gives id and token as JSON, and refuses scopes that there are not", async () => {
     const made = await cli("token", "create", "--scope", "read,ingest", "--name", "ci", "--json");
     expect(json(made.stdout)).toEqual({

@@ -80,6 +80,21 @@ function Tokens({ onRevoke }: { readonly onRevoke: (token: TokenRow) => void }) 
   );
 }
 
+function Limit({
+  label,
+  names = [],
+}: {
+  readonly label: string;
+  readonly names?: readonly string[];
+}) {
+  if (names.length === 0) return null;
+  return (
+    <div className="text-12 text-ink-2">
+      {label}: <span className="mono">{names.join(", ")}</span>
+    </div>
+  );
+}
+
 function TokenCells({
   token,
   onRevoke,
@@ -100,7 +115,11 @@ function TokenCells({
           )}
         </span>
       </Td>
-      <Td className="mono">{token.scopes.join(", ")}</Td>
+      <Td className="py-1.5 whitespace-normal!">
+        <span className="mono">{token.scopes.join(", ")}</span>
+        <Limit label="Machines" names={token.machines} />
+        <Limit label="Topics" names={token.topics} />
+      </Td>
       <Td className="max-drawer:hidden">{token.createdBy}</Td>
       <Td className="max-drawer:hidden">
         <Time at={token.createdAt} show="age" />

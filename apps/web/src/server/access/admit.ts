@@ -1,4 +1,4 @@
-import { checkApiToken } from "@sagascope/core/internal";
+import { findTokenGrant, type TokenGrant, type TokenLimits } from "@sagascope/core/internal";
 import type { Sql } from "@sagascope/core/postgres";
 import type { RequestHeaders } from "../http/api-exchange.ts";
 import { bearerOf } from "../http/bearer.ts";
@@ -13,11 +13,12 @@ export interface Refusal {
 }
 
 /** Whose token opened a path. */
-export interface Admitted {
+export interface Admitted extends TokenGrant {
   readonly kind: "admitted";
-  readonly id: string;
-  readonly name: string;
 }
+
+/** The machine or topic that a request is for. */
+export type Reach = { readonly machine: string } | { readonly topic: string };
 
 /**
  * Let an actor in at a path of HTTP who has the permission that its row in `HTTP_ROUTES` asks for. A path without a row, or whose row
@@ -34,28 +35,40 @@ export function admitActor(
   return refused(403, `the role '${actor.role}' may not do this`);
 }
 
-/** Let in whose bearer token has the scope that the row of a path asks for; nobody where it asks for something else. */
+/**
+ * Admit a bearer token that has the scope which the path's row asks for.
+ *
+ * @param reach - without it, the request is for the whole installation, and a limited token is refused
+ */
 export async function admitToken(
   path: string,
   sql: Sql,
   headers: RequestHeaders,
+  reach?: Reach,
 ): Promise<Admitted | Refusal> {
   const may = accessOf(path);
   if (may?.kind !== "token") return refused(403, "API tokens cannot access this");
   const token = bearerOf(headers);
   if (token === undefined) return refused(401, "a bearer token is required");
-  let check = await checkApiToken(sql, token, may.scope);
-  for (const scope of may.orScopes ?? []) {
-    if (check.kind === "forbidden") check = await checkApiToken(sql, token, scope);
-  }
-  switch (check.kind) {
-    case "valid":
-      return { kind: "admitted", id: check.id, name: check.name };
-    case "forbidden":
-      return refused(403, `the token lacks the scope '${may.scope}'`);
-    case "unknown":
-      return refused(401, "the token is not valid");
-  }
+  const grant = await findTokenGrant(sql, token);
+  if (grant === undefined) return refused(401, "the token is not valid");
+  if (![may.scope, ...(may.orScopes ?? [])].some((scope) => grant.scopes.includes(scope)))
+    return refused(403, `the token lacks the scope '${may.scope}'`);
+  const problem = grant.limits && beyondLimits(grant.limits, reach);
+  return problem === undefined ? { kind: "admitted", ...grant } : refused(403, problem);
+}
+
+/** The same text for a machine or topic that does not exist, so that a limited token cannot discover others. */
+function beyondLimits({ machines, topics }: TokenLimits, reach?: Reach): string | undefined {
+  if (reach === undefined)
+    return "a token that is limited to machines or topics cannot access this";
+  if ("machine" in reach)
+    return machines.includes(reach.machine)
+      ? undefined
+      : `the token is limited to the machines: ${machines.join(", ")}`;
+  return topics.includes(reach.topic)
+    ? undefined
+    : `the token is limited to the topics: ${topics.join(", ")}`;
 }
 
 function accessOf(path: string): HttpAccess | undefined {

@@ -1,4 +1,4 @@
-import { findApiToken } from "@sagascope/core/internal";
+import { findTokenGrant } from "@sagascope/core/internal";
 import type { Sql } from "@sagascope/core/postgres";
 import { type Actor, actorInRole } from "../access/actor.ts";
 import type { Role } from "../access/permissions.ts";
@@ -12,9 +12,14 @@ export const ROLE_BY_SCOPE: readonly (readonly [scope: string, role: Role])[] = 
 
 /** A live API token as an actor, named in the audit by the token's name; nobody if it may do nothing here. */
 export async function findTokenActor(sql: Sql, token: string): Promise<Actor | undefined> {
-  const found = await findApiToken(sql, token);
+  const found = await findTokenGrant(sql, token);
   const [, role] = ROLE_BY_SCOPE.find(([scope]) => found?.scopes.includes(scope)) ?? [];
   if (found === undefined || role === undefined) return undefined;
-  const { id, name } = found;
-  return { ...actorInRole({ id, name, email: `token:${name}` }, role), tokenId: id };
+  const { id, name, limits } = found;
+  if (limits !== undefined && role === "admin") return undefined; // administration cannot be limited
+  return {
+    ...actorInRole({ id, name, email: `token:${name}` }, role),
+    tokenId: id,
+    ...(limits && { machines: limits.machines }),
+  };
 }

@@ -10,9 +10,15 @@ const correlationId = z
   .optional()
   .describe("Groups events into one conversation. Default: <machine>/<subject>.");
 
+const reason = z
+  .string()
+  .optional()
+  .describe("For the audit log, which records the requests of operate tokens.");
+
 /** The body of a start. */
 export const startBody = z.strictObject({
   input: z.unknown().optional().describe("The machine's input: any JSON."),
+  reason,
   correlationId,
 });
 
@@ -27,6 +33,7 @@ export const sendBody = z.strictObject({
   event: z
     .looseObject({ type: z.string().min(1) })
     .describe("The event, with its fields beside its type."),
+  reason,
   id,
   correlationId,
 });

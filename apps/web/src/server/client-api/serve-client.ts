@@ -1,5 +1,6 @@
 import { type Client, NoResultError, type Redactor } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
+import type { TokenGrant } from "@sagascope/core/internal";
 import { parseExact } from "@sagascope/core/internal/json-text";
 import { fromPgPrepared } from "@sagascope/core/postgres";
 import type { z } from "zod";
@@ -11,6 +12,7 @@ import { readBody } from "../http/read-body.ts";
 import { EVENT_BYTES_MAX } from "../ingest/check-envelopes.ts";
 import { takeIngest } from "../limits/limits.ts";
 import { readRedaction, shown } from "../reads/redacted.ts";
+import { auditedWrite, type ClientWrite } from "./audited-write.ts";
 import { refusalOf, refuse } from "./client-refusal.ts";
 import { processClient } from "./process-client.ts";
 import { cancelBody, INSTANCE_PATH, resultQuery, sendBody, startBody } from "./schemas.ts";
@@ -34,29 +36,40 @@ interface Operation {
   readonly client: Client;
   readonly machine: string;
   readonly subject: string;
-  readonly tokenId: string;
+  readonly token: TokenGrant;
 }
 
 const ACCEPTED: JsonAnswer = { status: 202, body: { accepted: true } };
 
 /** `POST …/start` */
 export const answerStart: Answer = operation("/start", async (call) => {
-  const { input, correlationId } = await bodyOf(call, startBody);
-  await call.client.start(call.machine, call.subject, input, { correlationId });
-  return ACCEPTED;
+  const { input, reason, correlationId } = await bodyOf(call, startBody);
+  return write(call, {
+    action: "start",
+    reason,
+    run: (client) => client.start(call.machine, call.subject, input, { correlationId }),
+  });
 });
 
 /** `POST …/events` */
 export const answerSend: Answer = operation("/events", async (call) => {
-  const { event, ...options } = await bodyOf(call, sendBody);
-  await call.client.send(call.machine, call.subject, event, options);
-  return ACCEPTED;
+  const { event, reason, ...options } = await bodyOf(call, sendBody);
+  return write(call, {
+    action: "send",
+    reason,
+    event: event.type,
+    run: (client) => client.send(call.machine, call.subject, event, options),
+  });
 });
 
 /** `POST …/cancel` */
 export const answerCancel: Answer = operation("/cancel", async (call) => {
-  await call.client.cancel(call.machine, call.subject, await bodyOf(call, cancelBody));
-  return ACCEPTED;
+  const options = await bodyOf(call, cancelBody);
+  return write(call, {
+    action: "cancel",
+    reason: options.reason,
+    run: (client) => client.cancel(call.machine, call.subject, options),
+  });
 });
 
 /** `GET …` */
@@ -103,6 +116,13 @@ function forNext(answer: Answer): Serve {
   return async (request, params) => responseOf(await answer(request, await params));
 }
 
+/** An `operate` token acts for an operator, so its changes are audited. A service's `client` token skips that cost. */
+async function write(call: Operation, change: ClientWrite): Promise<JsonAnswer> {
+  if (call.token.scopes.includes("operate")) await auditedWrite(database().pool, call, change);
+  else await change.run(call.client);
+  return ACCEPTED;
+}
+
 function ok(body: object): JsonAnswer {
   return { status: 200, body };
 }
@@ -112,7 +132,7 @@ function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>
     try {
       const { pool } = database();
       const sql = fromPgPrepared(pool);
-      const entry = await admitToken(INSTANCE_PATH + suffix, sql, request.headers);
+      const entry = await admitToken(INSTANCE_PATH + suffix, sql, request.headers, { machine });
       if (entry.kind === "refused") {
         return entry.status === 401
           ? refuse(401, "UNAUTHORIZED", entry.message, {
@@ -125,7 +145,7 @@ function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>
         client: processClient(pool),
         machine,
         subject,
-        tokenId: entry.id,
+        token: entry,
       });
     } catch (error) {
       return refusalOf(error);
@@ -135,10 +155,10 @@ function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>
 
 /** Writes count against the token's ingest rate limit. */
 async function bodyOf<Schema extends z.ZodType>(
-  { request, tokenId }: Operation,
+  { request, token }: Operation,
   schema: Schema,
 ): Promise<z.infer<Schema>> {
-  await takeIngest(database().pool, tokenId, env().SAGASCOPE_INGEST_PER_MINUTE);
+  await takeIngest(database().pool, token.id, env().SAGASCOPE_INGEST_PER_MINUTE);
   return schema.parse(parseBody(await readBody(request, EVENT_BYTES_MAX)));
 }
 

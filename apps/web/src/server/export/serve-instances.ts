@@ -1,3 +1,5 @@
+import { recordExport } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { admitActor } from "../access/admit.ts";
 import { narrowDoors } from "../access/narrow-doors.ts";
@@ -33,6 +35,8 @@ export async function serveInstances(
   const { machines } = entry.actor;
   const rows = machines === undefined ? prisma : narrowDoors(pool, machines).prisma;
   const part = (await isPartOfAll(rows, filter)) ? "part-" : "";
+  const detail = { format, filter, machines };
+  await recordExport(fromPgPool(pool), { actor: entry.actor.email, what: "instances", detail });
   const stamp = new Date().toISOString().slice(0, 19).replaceAll(":", "");
   return new Response(
     streamOf(exportInstances(rows, { filter, order, format }), (error) =>

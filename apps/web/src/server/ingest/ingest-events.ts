@@ -28,7 +28,7 @@ export async function ingestEvents(
   request: ApiRequest,
   takePermit: (tokenId: string) => Promise<void> = async () => {},
 ): Promise<readonly Envelope[]> {
-  await takePermit((await requireToken(sql, request.headers)).id);
+  await takePermit((await requireToken(sql, request.headers, topic)).id);
   requirePlain(request.headers);
   const routing = await findTopicRouting(sql, topic);
   if (routing === undefined) {

@@ -4,6 +4,7 @@ import {
   createApiToken,
   listApiTokens,
   revokeApiToken,
+  type TokenLimits,
   type TokenScope,
 } from "@sagascope/core/internal";
 import { fromPg, fromPgPool, type Sql } from "@sagascope/core/postgres";
@@ -31,13 +32,13 @@ export async function listTokens(
 export async function createToken(
   pool: pg.Pool,
   actor: Actor,
-  request: {
+  request: Partial<TokenLimits> & {
     readonly name: string;
     readonly scopes: readonly TokenScope[];
     readonly days?: number | undefined;
   },
 ): Promise<{ readonly id: string; readonly token: string }> {
-  const { name, scopes, days } = request;
+  const { name, scopes, days, machines, topics } = request;
   const expiresAt = days === undefined ? undefined : new Date(Date.now() + days * DAY_MS);
   return fromPgPool(pool).transaction("create api token", async (sql) => {
     await requireUnchanged(sql, actor);
@@ -48,9 +49,17 @@ export async function createToken(
       scopes,
       createdBy: actor.email,
       expiresAt,
+      machines,
+      topics,
       ...creator,
     });
-    const detail = { name, scopes, expiresAt: expiresAt?.toISOString() ?? null };
+    const detail = {
+      name,
+      scopes,
+      expiresAt: expiresAt?.toISOString() ?? null,
+      ...(machines && { machines }),
+      ...(topics && { topics }),
+    };
     const target = `token ${made.id}`;
     await appendAudit(sql, [
       { actor: actor.email, action: "token create", target, outcome: "created", detail },

@@ -294,6 +294,8 @@ function referencePage(): string {
     "| `client` | the client API: start instances, send them events, read their state |",
     "| `metrics` | the metrics endpoint and nothing else |",
     "",
+    "A token can be [limited](../how-to/secure-the-console.md#limit-a-token-to-machines-or-topics): `ingest` to topics, and `client`, `read` and `operate` to machines.",
+    "",
     "## HTTP routes",
     "",
     "`http-access.int.test.ts` checks each route anonymously, with each role and with each token scope.",

@@ -1,3 +1,4 @@
+import { findTokenGrant, type TokenGrant } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
@@ -33,6 +34,8 @@ export interface Context {
   readonly findActor: () => Promise<Actor | undefined>;
   /** The same without what is remembered of the last second: for what a page goes by as long as it is open. */
   readonly findActorNow: () => Promise<Actor | undefined>;
+  /** The API token of the request, even if its scopes give it no role here. */
+  readonly findToken?: () => Promise<TokenGrant | undefined>;
   readonly prisma: PrismaClient;
   readonly pool: pg.Pool;
   readonly hub: LiveHub;
@@ -55,6 +58,8 @@ export async function createContext({ headers }: { readonly headers: Headers }):
     actor: await whose(),
     findActor: whose,
     findActorNow: whoseNow,
+    findToken: async () =>
+      token === undefined ? undefined : findTokenGrant(fromPg(doors.pool), token),
     ...doors,
     hub,
     instanceWatch,

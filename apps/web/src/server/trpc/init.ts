@@ -6,6 +6,7 @@ import { isWithinMachines } from "../access/machines-of-action.ts";
 import { narrowDoors } from "../access/narrow-doors.ts";
 import { narrowHub } from "../access/narrow-hub.ts";
 import type { Permission } from "../access/permissions.ts";
+import { auditRefusedUnseal } from "../operations/audit-refused-unseal.ts";
 import type { Context } from "./context.ts";
 import { reasonOf, toTRPCError } from "./error-mapping.ts";
 import { findNul } from "./nul-in-input.ts";
@@ -46,10 +47,13 @@ export const createCallerFactory = t.createCallerFactory;
  * gate, for permissions and for machines. Used bare it refuses everybody; build on `protectedProcedure`, `readProcedure` or `openProcedure`.
  */
 export const guardedProcedure = t.procedure
-  .use(async ({ next }) => {
+  .use(async ({ ctx, meta, getRawInput, next }) => {
     const result = await next();
-    if (!result.ok) throw toTRPCError(result.error);
-    return result;
+    if (result.ok) return result;
+    const error = toTRPCError(result.error);
+    if (meta?.access === "unseal" && ["FORBIDDEN", "UNAUTHORIZED"].includes(error.code))
+      await auditRefusedUnseal(ctx, await getRawInput().catch(() => undefined), error.message);
+    throw error;
   })
   .use(async ({ ctx, meta, path, type, getRawInput, next }) => {
     const access = meta?.access;

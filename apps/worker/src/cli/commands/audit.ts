@@ -74,7 +74,7 @@ export const auditExport: Command = {
     const limit = limitOf(options, Number.MAX_SAFE_INTEGER);
     const filter = filterOf(invocation);
     const rows = await withDoor(invocation, (door) =>
-      write(path.resolve(cwd, name), format, pagesOf(door, filter, limit)),
+      write(path.resolve(cwd, name), format, pagesOf(door, filter, limit, true)),
     );
     output.result({ file: name, format, rows }, `${plural(rows, "row")} written to ${name}`);
   },
@@ -113,11 +113,16 @@ async function* pagesOf(
   door: OperatorDoor,
   filter: AuditFilter,
   limit: number,
+  isExport = false,
 ): AsyncGenerator<readonly AuditView[]> {
   let left = limit;
   let beforeSeq: string | undefined;
   while (left > 0) {
-    const page = await door.searchAudit(filter, { beforeSeq, limit: Math.min(left, PAGE_ROWS) });
+    const page = await door.searchAudit(filter, {
+      beforeSeq,
+      limit: Math.min(left, PAGE_ROWS),
+      isExport,
+    });
     if (page.length > 0) yield page;
     if (page.length < Math.min(left, PAGE_ROWS)) return;
     left -= page.length;

@@ -10,16 +10,21 @@ const LIST_LIMIT = 1_000;
 /** `sagascope token create` */
 export const tokenCreate: Command = {
   summary: "Create an API token; it is shown once, on the last line.",
-  usage: "--scope SCOPE[,SCOPE] [--name NAME] [--expires 30d]",
+  usage: "--scope SCOPE[,SCOPE] [--name NAME] [--expires 30d] [--machines A,B] [--topics A,B]",
   options: {
     scope: { type: "string" },
     name: { type: "string" },
     expires: { type: "string" },
+    machines: { type: "string" },
+    topics: { type: "string" },
   },
   help: {
     scope: "comma-separated scopes: ingest, read, operate, metrics, administer, client",
     name: "display name",
     expires: "lifetime, such as 12h or 30d (default: never expires)",
+    machines:
+      "limit client, read and operate to these machines, and to dead-letter sources as source:NAME",
+    topics: "limit ingest to these topics",
   },
   run: async (invocation) => {
     const { appendAudit, createApiToken, TOKEN_SCOPES } = await import("@sagascope/core/internal");
@@ -29,11 +34,18 @@ export const tokenCreate: Command = {
     const scopes = readScopes(options, TOKEN_SCOPES);
     const name = textOf(options, "name") ?? `${scopes.join(" ")} from the command line`;
     const expiresAt = readExpiry(options);
+    const limits = readLimits(options);
     const actor = currentActor();
     const created = await withDatabase(invocation, (pool) =>
       pool.transaction("create api token", async (sql) => {
-        const token = await createApiToken(sql, { name, scopes, createdBy: actor, expiresAt });
-        const detail = { name, scopes, expiresAt: expiresAt?.toISOString() ?? null };
+        const token = await createApiToken(sql, {
+          name,
+          scopes,
+          createdBy: actor,
+          expiresAt,
+          ...limits,
+        });
+        const detail = { name, scopes, expiresAt: expiresAt?.toISOString() ?? null, ...limits };
         const target = `token ${token.id}`;
         await appendAudit(sql, [
           { actor, action: "token create", target, outcome: "created", detail },
@@ -101,6 +113,16 @@ function readScopes(
   return [...new Set(text.split(",").map((word) => oneOf("--scope", word.trim(), known)))];
 }
 
+/** An empty value is passed on and refused: an unset shell variable must not produce an unlimited token. */
+function readLimits(options: Invocation["options"]): Record<string, readonly string[]> {
+  return Object.fromEntries(
+    ["machines", "topics"].flatMap((list) => {
+      const text = options[list];
+      return typeof text === "string" ? [[list, text.split(",").map((name) => name.trim())]] : [];
+    }),
+  );
+}
+
 function readExpiry(options: Invocation["options"]): Date | undefined {
   const text = textOf(options, "expires");
   return text === undefined ? undefined : new Date(Date.now() + durationMsOf("--expires", text));
@@ -108,7 +130,18 @@ function readExpiry(options: Invocation["options"]): Date | undefined {
 
 function tokensText(tokens: readonly ApiTokenView[]): string {
   return tableText(
-    ["ID", "NAME", "SCOPES", "CREATED BY", "CREATED", "EXPIRES", "LAST USED", "REVOKED"],
+    [
+      "ID",
+      "NAME",
+      "SCOPES",
+      "CREATED BY",
+      "CREATED",
+      "EXPIRES",
+      "LAST USED",
+      "REVOKED",
+      "MACHINES",
+      "TOPICS",
+    ],
     tokens.map((token) => [
       token.id,
       token.name,
@@ -118,6 +151,8 @@ function tokensText(tokens: readonly ApiTokenView[]): string {
       timeText(token.expiresAt),
       timeText(token.lastUsedAt),
       timeText(token.revokedAt),
+      token.machines?.join(",") || "-",
+      token.topics?.join(",") || "-",
     ]),
     "no tokens",
   );

@@ -18,6 +18,7 @@ import {
   purgeLetters,
   type ReplayJobView,
   readDisplayRedaction,
+  recordExport,
   searchAudit,
   startReplayJob,
   unsealLetter,
@@ -85,8 +86,21 @@ export function databaseDoor(
     findJob: (id) => findReplayJob(sql, id),
     listItems: (jobId, all, limit) =>
       listReplayItems(sql, { jobId, which: all ? "all" : "notThrough", limit }),
-    searchAudit: (filter, page) => searchAudit(sql, filter, page),
+    async searchAudit(filter, { isExport, ...page }) {
+      const rows = await searchAudit(sql, filter, page);
+      const detail = { filter, beforeSeq: page.beforeSeq, rows: rows.length };
+      if (isExport)
+        await recordExport(sql, { actor, what: "audit log", detail }).catch(warnIfReadOnly);
+      return rows;
+    },
   };
+}
+
+/** A standby or a read-only role cannot record the export, and could read the table directly anyway. */
+function warnIfReadOnly(error: Error): void {
+  const { code } = (error.cause ?? error) as { readonly code?: string };
+  if (code !== "25006" && code !== "42501") throw error;
+  process.emitWarning("the export is not audited: this database connection is read-only");
 }
 
 async function getJob(sql: SqlPool, id: string): Promise<ReplayJobView> {

@@ -78,6 +78,6 @@ export interface OperatorDoor extends EngineDoor {
   listItems(jobId: string, all: boolean, limit: number): Promise<readonly ReplayItemView[]>;
   searchAudit(
     filter: AuditFilter,
-    page: { readonly beforeSeq?: string; readonly limit: number },
+    page: { readonly beforeSeq?: string; readonly limit: number; readonly isExport?: boolean },
   ): Promise<readonly AuditView[]>;
 }

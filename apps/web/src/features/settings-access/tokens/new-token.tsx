@@ -11,6 +11,7 @@ import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";
 import { SecretOnce } from "../components/secret-once.tsx";
+import { canBeLimited, LimitFields, limitsOf } from "./limit-fields.tsx";
 
 type Scopes = RouterInputs["tokens"]["create"]["scopes"];
 
@@ -65,6 +66,8 @@ function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
       },
     }),
   );
+  const [scopes, setScopes] = useState<Scopes>([]);
+  const [wantsLimit, setWantsLimit] = useState(false);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
@@ -72,11 +75,12 @@ function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
     create.mutate({
       name: String(form.get("name")),
       scopes: form.getAll("scope").map(String) as Scopes,
+      ...limitsOf(form),
       ...(days > 0 ? { days } : {}),
     });
   };
   return (
-    <form className="flex flex-col gap-4 p-5" onSubmit={submit}>
+    <form className="flex min-h-0 flex-col gap-4 overflow-y-auto p-5" onSubmit={submit}>
       <TextField
         label="Name"
         hint="who or what will use it"
@@ -89,10 +93,24 @@ function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
         <legend className="mb-1 text-12 font-strong">Scope</legend>
         <div className="flex flex-col gap-2">
           {Object.entries(SCOPE_WORDS).map(([scope, words]) => (
-            <Checkbox key={scope} label={words} name="scope" value={scope} />
+            <Checkbox
+              key={scope}
+              label={words}
+              name="scope"
+              value={scope}
+              onChange={({ target: { form } }) =>
+                form && setScopes(new FormData(form).getAll("scope") as Scopes)
+              }
+            />
           ))}
         </div>
       </fieldset>
+      <Checkbox
+        label="Limit to some machines or topics"
+        checked={wantsLimit}
+        onChange={(event) => setWantsLimit(event.target.checked)}
+      />
+      {wantsLimit && <LimitFields scopes={scopes} />}
       <LabelledSelect label="Expires" name="days" defaultValue="90">
         {DAYS.map((days) => (
           <option key={days} value={days}>
@@ -103,7 +121,11 @@ function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
       </LabelledSelect>
       {create.error && <Note kind="bad">{messageOf(create.error)}</Note>}
       <div className="flex justify-end">
-        <Button type="submit" kind="solid" disabled={create.isPending}>
+        <Button
+          type="submit"
+          kind="solid"
+          disabled={create.isPending || (wantsLimit && !canBeLimited(scopes))}
+        >
           Create token
         </Button>
       </div>

@@ -1,6 +1,13 @@
-import { AUDIT_CSV_HEADING, auditCsvLine, searchAudit } from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
+import {
+  AUDIT_CSV_HEADING,
+  auditCsvLine,
+  recordExport,
+  searchAudit,
+} from "@sagascope/core/internal";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
+import type pg from "pg";
 import { z } from "zod";
+import type { Actor } from "../../access/actor.ts";
 import { checkAudit } from "../../operations/check-audit.ts";
 import { auditFilterSchema } from "../../reads/audit/audit-filter.ts";
 import { findLastCheck } from "../../reads/audit/last-check.ts";
@@ -20,6 +27,14 @@ const listInput = z.object({
   limit: z.int().min(1).max(PAGE_MAX).default(50),
 });
 
+/** Every page is recorded, since a client may ask for any page alone. */
+function recordPage(
+  { pool, actor }: { readonly pool: pg.Pool; readonly actor: Actor },
+  detail: object,
+): Promise<void> {
+  return recordExport(fromPgPool(pool), { actor: actor.email, what: "audit log", detail });
+}
+
 export const auditRouter = router({
   list: readProcedure("readAudit")
     .input(listInput)
@@ -28,21 +43,26 @@ export const auditRouter = router({
     ),
 
   /** Rows as they stand in the chain, for an export and for checking it elsewhere; secrets in them are masked. */
-  rows: readProcedure("readAudit")
+  rows: protectedProcedure("readAudit")
     .input(
       z.object({
         filter: auditFilterSchema,
         beforeSeq: listInput.shape.cursor,
         limit: z.int().min(1).max(EXPORT_PAGE_MAX).default(EXPORT_PAGE_MAX),
+        /** A request for more rows than a page of the list counts as an export anyway. */
+        isExport: z.boolean().default(false),
       }),
     )
-    .query(({ ctx, input: { filter, ...page } }) => {
+    .query(async ({ ctx, input: { filter, isExport, ...page } }) => {
       const { q, ...rest } = filter;
-      return searchAudit(fromPg(ctx.pool), { ...rest, text: q }, page);
+      const rows = await searchAudit(fromPg(ctx.pool), { ...rest, text: q }, page);
+      if (isExport || page.limit > PAGE_MAX)
+        await recordPage(ctx, { filter, beforeSeq: page.beforeSeq, rows: rows.length });
+      return rows;
     }),
 
   /** Rows as lines of a file, CSV or JSON, the newest first; `nextSeq` goes on where it stopped. Secrets are masked. */
-  export: readProcedure("readAudit")
+  export: protectedProcedure("readAudit")
     .input(
       z.object({
         filter: auditFilterSchema,
@@ -54,6 +74,7 @@ export const auditRouter = router({
       const { q, ...rest } = filter;
       const page = { beforeSeq, limit: EXPORT_PAGE_MAX };
       const rows = await searchAudit(fromPg(ctx.pool), { ...rest, text: q }, page);
+      await recordPage(ctx, { format, filter, beforeSeq, rows: rows.length });
       return {
         heading: format === "csv" ? AUDIT_CSV_HEADING : undefined,
         lines: rows.map((row) => (format === "csv" ? auditCsvLine(row) : JSON.stringify(row))),

@@ -4,6 +4,7 @@ import { createToken, listTokens, revokeToken } from "../../people/tokens.ts";
 import { protectedProcedure, router } from "../init.ts";
 
 const DAYS_MAX = 3_650;
+const names = z.array(z.string().trim().max(200)).max(200);
 
 /** Tokens for the command line, for sending events and for metrics. */
 export const tokensRouter = router({
@@ -16,6 +17,8 @@ export const tokensRouter = router({
         name: z.string().trim().min(1, "enter a name").max(100),
         scopes: z.array(z.enum(TOKEN_SCOPES)).min(1, "choose at least one permission"),
         days: z.int().min(1).max(DAYS_MAX).optional(),
+        machines: names.optional(),
+        topics: names.optional(),
       }),
     )
     .mutation(({ ctx, input }) => createToken(ctx.pool, ctx.actor, input)),

@@ -2,6 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { newId } from "../../../kernel/ids.ts";
 import { queryShared } from "../query-shared.ts";
 import type { Sql } from "../sql.ts";
+import { checkTokenLimits, type TokenLimits } from "./token-limits.ts";
 
 /** The scopes that a token can have. */
 export const TOKEN_SCOPES = [
@@ -16,22 +17,29 @@ export type TokenScope = (typeof TOKEN_SCOPES)[number];
 
 const TOKEN_PREFIX = "sgs_";
 const TOKEN_BYTES = 32;
+/** Precedes the hash of a limited token, so that a release which knows no limits does not find it. */
+const LIMITED = "limited:";
 
 const INSERT_TOKEN = `
-  INSERT INTO sagascope.api_token (id, name, hash, scopes, created_by, expires_at, user_id, parent_ids)
-  VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`;
+  INSERT INTO sagascope.api_token (id, name, hash, scopes, created_by, expires_at, user_id, parent_ids, machines, topics)
+  VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`;
 
 const FIND_TOKEN = `
-  SELECT id, name, scopes, coalesce(last_used_at < clock_timestamp() - interval '1 minute', true) AS stale
+  SELECT id, name, scopes, machines, topics,
+         coalesce(last_used_at < clock_timestamp() - interval '1 minute', true) AS stale
   FROM sagascope.api_token
-  WHERE hash = $1 AND revoked_at IS NULL AND (expires_at IS NULL OR expires_at > clock_timestamp())`;
+  WHERE hash IN ($1, '${LIMITED}' || $1) AND revoked_at IS NULL AND (expires_at IS NULL OR expires_at > clock_timestamp())`;
 
 const TOUCH_TOKEN = `UPDATE sagascope.api_token SET last_used_at = clock_timestamp() WHERE id = $1`;
 
-/** Create a token. Only its hash is stored, so the value is returned only here. */
+/**
+ * Create a token. Only its hash is stored, so the value is returned only here.
+ *
+ * @throws {InvalidConfigError} if its limits do not fit its scopes
+ */
 export async function createApiToken(
   sql: Sql,
-  request: {
+  request: Partial<TokenLimits> & {
     readonly name: string;
     readonly scopes: readonly TokenScope[];
     /** For display. Ancestry goes by `userId` or `parentId`. */
@@ -43,17 +51,20 @@ export async function createApiToken(
     readonly expiresAt?: Date;
   },
 ): Promise<{ readonly id: string; readonly token: string }> {
+  const limits = checkTokenLimits(request.scopes, request);
   const id = newId();
   const token = TOKEN_PREFIX + randomBytes(TOKEN_BYTES).toString("base64url");
   await sql.query("create api token", INSERT_TOKEN, [
     id,
     request.name,
-    hashOf(token),
+    (limits === undefined ? "" : LIMITED) + hashOf(token),
     request.scopes,
     request.createdBy,
     request.expiresAt ?? null,
     request.userId ?? null,
     request.parentId === undefined ? [] : [request.parentId],
+    limits?.machines ?? [],
+    limits?.topics ?? [],
   ]);
   return { id, token };
 }
@@ -76,21 +87,34 @@ export async function checkApiToken(
   return { kind: "valid", id: found.id, name: found.name };
 }
 
-/** Find a valid token with its scopes, and record its last use to the minute. */
+/** {@link findTokenGrant} for callers that enforce no limits: a limited token is not found. */
 export async function findApiToken(
   sql: Sql,
   token: string,
 ): Promise<
   { readonly id: string; readonly name: string; readonly scopes: readonly string[] } | undefined
 > {
-  const [row] = await queryShared<{
-    id: string;
-    name: string;
-    scopes: readonly string[];
-    stale: boolean;
-  }>(sql, "check api token", FIND_TOKEN, hashOf(token));
-  if (row?.stale) await queryShared(sql, "touch api token", TOUCH_TOKEN, row.id);
-  return row === undefined ? undefined : { id: row.id, name: row.name, scopes: row.scopes };
+  const grant = await findTokenGrant(sql, token);
+  return grant?.limits === undefined ? grant : undefined;
+}
+
+/** A valid token and what it may do. */
+export interface TokenGrant {
+  readonly id: string;
+  readonly name: string;
+  readonly scopes: readonly string[];
+  readonly limits?: TokenLimits;
+}
+
+/** Find a valid token, and record its last use to the minute. The caller must enforce its limits. */
+export async function findTokenGrant(sql: Sql, token: string): Promise<TokenGrant | undefined> {
+  type Row = Omit<TokenGrant, "limits"> & TokenLimits & { readonly stale: boolean };
+  const [row] = await queryShared<Row>(sql, "check api token", FIND_TOKEN, hashOf(token));
+  if (row === undefined) return undefined;
+  const { id, name, scopes, machines, topics, stale } = row;
+  if (stale) await queryShared(sql, "touch api token", TOUCH_TOKEN, id);
+  const isLimited = machines.length + topics.length > 0;
+  return isLimited ? { id, name, scopes, limits: { machines, topics } } : { id, name, scopes };
 }
 
 /** The token's owner, if the token has the scope. */

@@ -1,7 +1,7 @@
 import type { Sql } from "../sql.ts";
 
 const LIST_TOKENS = `
-  SELECT id, name, scopes, created_by AS "createdBy", created_at AS "createdAt", expires_at AS "expiresAt",
+  SELECT id, name, scopes, machines, topics, created_by AS "createdBy", created_at AS "createdAt", expires_at AS "expiresAt",
          last_used_at AS "lastUsedAt", revoked_at AS "revokedAt"
   FROM sagascope.api_token ORDER BY created_at DESC, id LIMIT $1`;
 
@@ -10,6 +10,9 @@ export interface ApiTokenView {
   readonly id: string;
   readonly name: string;
   readonly scopes: readonly string[];
+  /** If both are empty, the token is not limited. */
+  readonly machines?: readonly string[];
+  readonly topics?: readonly string[];
   readonly createdBy: string;
   readonly createdAt: Date;
   readonly expiresAt: Date | null;

@@ -82,7 +82,7 @@ type Opened =
 
 async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promise<Opened> {
   const [row] = await sql.query<Sealed>("find sealed original", FIND_SEALED, [id]);
-  if (row === undefined) throw refused(`no dead letter with id '${id}'`);
+  if (row === undefined) return { kind: "closed", why: `no dead letter with id '${id}'` };
   if (row.sealed === null) return { kind: "closed", why: "the original was not kept" };
   if (keys === undefined) return { kind: "closed", why: "no seal keys are configured" };
   try {

@@ -1,0 +1,49 @@
+import type { Client } from "@sagascope/core";
+import { appendAudit, clientOn, instanceTarget, type TokenGrant } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
+import type pg from "pg";
+
+const REASON_MAX = 1_000;
+
+/** A request of the client API that changes an instance. Its payload is not audited. */
+export interface ClientWrite {
+  readonly action: "start" | "send" | "cancel";
+  readonly reason: string | undefined;
+  /** The type of the event that is sent. */
+  readonly event?: string;
+  readonly run: (client: Client) => Promise<void>;
+}
+
+/** Store the event and its audit entry in one transaction. */
+export function auditedWrite(
+  pool: pg.Pool,
+  {
+    token,
+    machine,
+    subject,
+  }: { readonly token: TokenGrant; readonly machine: string; readonly subject: string },
+  { action, reason, event, run }: ClientWrite,
+): Promise<void> {
+  return fromPgPool(pool).transaction("audit client request", async (sql) => {
+    // The process's client would need a second connection while this one is held. Writes subscribe to nothing.
+    await run(clientOn(sql, async () => ({ close: async () => {} })));
+    await appendAudit(sql, [
+      {
+        actor: `token:${token.name}`,
+        action: `client.${action}`,
+        target: instanceTarget({ machineId: machine, subject }),
+        ...(reason?.trim() ? { reason: storable(reason) } : {}),
+        outcome: "accepted",
+        detail: { tokenId: token.id, ...(event === undefined ? {} : { event }) },
+      },
+    ]);
+  });
+}
+
+/** A cancellation's reason may be any text. The audit log stores no NUL, and must hash exactly what it stores. */
+function storable(reason: string): string {
+  return reason
+    .trim()
+    .slice(0, REASON_MAX)
+    .replace(/[\0\p{Surrogate}]/gu, "\uFFFD");
+}
