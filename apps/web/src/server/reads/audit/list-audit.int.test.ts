@@ -74,15 +74,15 @@ describe("audit.list", () => {
   });
 
   it("masks what is secret in the details", async () => {
-    const { rows } = await audit().list({ filter: {}, limit: 1 });
+    const { rows } = await audit().list({ filter: {} });
     expect(JSON.stringify(rows)).not.toContain("hunter2");
   });
 
   it("offers the people and actions there are", async () => {
     expect(await audit().facets()).toEqual({
-      actors: ["jonas@shop.example", "mara@shop.example"],
+      actors: ["ada@example.com", "jonas@shop.example", "mara@shop.example"],
       moreActors: false,
-      actions: ["replay", "resolve"],
+      actions: ["export", "replay", "resolve"],
       moreActions: false,
     });
   });
@@ -91,7 +91,7 @@ describe("audit.list", () => {
 describe("audit.verification", () => {
   it("finds the whole chain sound, in pages", async () => {
     expect(await verifyAudit(database.prisma, 100, 2)).toMatchObject({
-      checked: 5,
+      checked: 6, // with the entry of the export above
       isPartial: false,
       brokenSeq: undefined,
     });
