@@ -78,14 +78,18 @@ function successFields(job: ReplayJobView): readonly (readonly [string, string])
 }
 
 /** Stored outcomes count an imported message as processed, or as a duplicate if another dead letter's replay sent it. */
-function outcomesOf({ outcomes, sent = 0 }: ReplayJobView): Readonly<Record<string, number>> {
+function outcomesOf({
+  outcomes,
+  dryRun,
+  sent = 0,
+}: ReplayJobView): Readonly<Record<string, number>> {
   if (sent === 0) return outcomes;
   const { processed = 0, duplicate = 0, ...others } = outcomes;
   const left = {
     processed: processed - sent,
     duplicate: duplicate - Math.max(0, sent - processed),
   };
-  return { sent, ...withoutZeros(left), ...others };
+  return { [dryRun ? "would be sent" : "sent"]: sent, ...withoutZeros(left), ...others };
 }
 
 function withoutZeros(counts: Readonly<Record<string, number>>): Readonly<Record<string, number>> {

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { createTestDatabase, eventually } from "@sagascope/core/testing";
 import { describe, expect, it, type TestContext } from "vitest";
 import {
@@ -11,6 +12,10 @@ import {
 } from "../../../../packages/core/src/testing/fixtures/test-servers.ts";
 import { runHere } from "./testing/run-here.ts";
 
+const MIGRATION = new URL(
+  "../../../../prisma/migrations/20261226110100_sent_replays/migration.sql",
+  import.meta.url,
+);
 const REAL = ["--no-dry-run", "--yes", "--reason", "fixed"];
 
 /** Messages that a real consumer has rejected, imported. It keeps rejecting until `consumer.mode` changes. */
@@ -136,6 +141,28 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ
     expect((await cli("dlq", "replay", letters[0].id, ...REAL)).stdout).toMatch(/^replay +sent$/m);
     expect((await json("dlq", "show", letters[0].id)).replay.state).not.toBe("failed-again");
     expect((await json("replay-job", "show", id)).failedAgain).toBe(3);
+  });
+
+  it("are shown as sent, and still followed, in a job that an earlier release stored", async (test) => {
+    const { database, adapter, consumer, ops, engine, start, jobWith } = await imported(test, 3);
+    consumer.mode = "hold";
+    const { id } = await start("--canary-wait", "0", "--wait", "50s");
+    await eventually("three messages", async () => consumer.held.length === 3);
+    consumer.held.shift()?.();
+    await jobWith(id, { failedAgain: 1 });
+    await engine.stop();
+
+    await database.pool.query(`
+      ALTER TABLE sagascope.dead_letter DROP sent_at, DROP sent_occurrence, DROP sent_command_id, DROP sent_job_id;
+      ALTER TABLE sagascope.replay_item DROP sent_at, DROP failed_again_at;
+      ALTER TABLE sagascope.replay_job
+        DROP canary_wait_ms, DROP sent, DROP failed_again, DROP sent_sources, DROP last_sent_at, DROP resumed_at;
+      ${readFileSync(MIGRATION, "utf8")}`);
+
+    await jobWith(id, { succeeded: 3, sent: 3, failedAgain: 1, canaryWaitMs: 0 });
+    await ops.start({ adapter });
+    consumer.held.shift()?.();
+    await jobWith(id, { sent: 3, failedAgain: 2 });
   });
 
   it("hold back the later messages of a subject that failed again", async (test) => {

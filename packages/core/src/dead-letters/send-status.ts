@@ -57,8 +57,7 @@ export function sendStatusOf(facts: SendFacts): SendStatus {
     return { ...known, state: "failed-again", label: "Failed again", detail };
   }
   if (unwatched === null && watchedMs >= (facts.waitMs || DEFAULT_RETURN_WAIT_MS)) {
-    const detail =
-      "Only the dead-letter queue is watched: whether the service handled it is not known.";
+    const detail = "Only the dead-letter queue is watched: what the service did is not known.";
     return {
       ...known,
       state: "not-seen-again",
@@ -68,8 +67,8 @@ export function sendStatusOf(facts: SendFacts): SendStatus {
   }
   const detail =
     unwatched === null
-      ? "The broker confirmed it. Watching the dead-letter queue for another failure."
-      : `The broker confirmed it. Another failure would not be seen now: ${unwatched}.`;
+      ? "Confirmed by the broker. Watching the dead-letter queue for another failure."
+      : `Confirmed by the broker. Another failure would not be seen now: ${unwatched}.`;
   return { ...known, state: "sent", label: "Sent", detail };
 }
 

@@ -6,6 +6,7 @@ import { kafkaDeadLetters } from "../brokers/kafka/kafka-dead-letters.ts";
 import { natsDeadLetters } from "../brokers/nats/nats-dead-letters.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { withSendStatus } from "../stores/postgres/dead-letters/read-send-status.ts";
+import { findReplayJob } from "../stores/postgres/replay-jobs/list-jobs.ts";
 import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
 import { startKafka } from "../testing/fixtures/failing-services/kafka-service.ts";
 import { closing, opsProject } from "../testing/fixtures/failing-services/ops-project.ts";
@@ -130,6 +131,24 @@ describe.skipIf(await isServerMissing(url))(
       await replayAll(ops);
       expect(await service.published()).toBe(3);
       expect(resolutions(await ops.rows()).join()).toBe("covered,covered,covered,replayed");
+    });
+
+    it("counts for the job that sent it when any of its consumers fails again", async (context) => {
+      const service = await startFanOut(context);
+      const ops = opsProject(database, context);
+      await service.publish();
+      await service.consume("fail");
+      await ops.start(service.source);
+      await ops.letters(3);
+      const { id } = await replayAll(ops);
+
+      await service.consume("fail");
+      await ops.letters(3, 6);
+
+      await eventually(
+        "the job to count it",
+        async () => (await findReplayJob(ops.sql, id))?.failedAgain === 1,
+      );
     });
 
     it("is not sent again for a slow consumer whose failure is imported after the replay", async (context) => {

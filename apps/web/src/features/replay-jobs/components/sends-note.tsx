@@ -11,7 +11,7 @@ export function SendsNote({ job }: { readonly job: Job }) {
     return (
       <Note
         kind={replay.unwatched ? "warn" : "info"}
-        title={`${formatPlural(sent - failedAgain, "message")} ${replay.label.toLowerCase()}.`}
+        title={`${formatPlural(sent - failedAgain, failedAgain > 0 ? "other message" : "message")} ${replay.label.toLowerCase()}.`}
       >
         {replay.detail}
       </Note>

@@ -44,7 +44,8 @@ export async function countFailedAgain(
     jobNo,
     job.id,
   ]);
-  const held = job.state === "cancelled" ? 0 : await holdBack(sql, jobNo, rows);
+  const held =
+    job.state === "running" || job.state === "paused" ? await holdBack(sql, jobNo, rows) : 0;
   const counted = withFailedAgain(job, rows, held);
   // Some may have been left for the next poll, so the canary must not pass on this one.
   return {
