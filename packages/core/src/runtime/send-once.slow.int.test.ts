@@ -5,6 +5,7 @@ import type { DeadLetterAdapter } from "../brokers/dead-letter-queue.ts";
 import { kafkaDeadLetters } from "../brokers/kafka/kafka-dead-letters.ts";
 import { natsDeadLetters } from "../brokers/nats/nats-dead-letters.ts";
 import { defineProject } from "../projects/define-project.ts";
+import { findLetterView } from "../stores/postgres/dead-letters/list-letters.ts";
 import { withSendStatus } from "../stores/postgres/dead-letters/read-send-status.ts";
 import { findReplayJob } from "../stores/postgres/replay-jobs/list-jobs.ts";
 import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
@@ -142,9 +143,11 @@ describe.skipIf(await isServerMissing(url))(
       await ops.letters(3);
       const { id } = await replayAll(ops);
 
-      await service.consume("fail");
-      await ops.letters(3, 6);
+      await service.consume("fail", ["mail"]);
+      const letters = await ops.letters(3, 4);
 
+      for (const letter of letters)
+        expect((await findLetterView(ops.sql, letter.id))?.replay?.state).toBe("failed-again");
       await eventually(
         "the job to count it",
         async () => (await findReplayJob(ops.sql, id))?.failedAgain === 1,
