@@ -1,10 +1,11 @@
 import { cpSync, rmSync } from "node:fs";
 import path from "node:path";
-import { fromRoot } from "../steps/paths.mjs";
+import { fromRoot, ROOT } from "../steps/paths.mjs";
+import { listInstalledLocations, readLockedPackages, writeBill } from "./bill-of-materials.mjs";
 import { compile } from "./compile.mjs";
 import { copyConsole, ensureConsoleBuilt } from "./console.mjs";
-import { readManifest } from "./manifest.mjs";
-import { writeNotices } from "./notices.mjs";
+import { readManifest, VENDORED } from "./manifest.mjs";
+import { listBundledFolders, listCopiedFolders, writeNotices } from "./notices.mjs";
 
 /** Build `dist`: the library, the CLI, the migrations and the console. */
 export async function buildPackage() {
@@ -15,5 +16,28 @@ export async function buildPackage() {
   compile(dist, targets, ["apps/worker/src/cli/main.ts"]);
   cpSync(fromRoot("prisma/migrations"), path.join(dist, "prisma/migrations"), { recursive: true });
   copyConsole(path.join(dist, "console"));
-  writeNotices(dist, Object.keys(readManifest("apps/web").dependencies));
+  describeContents(dist);
+}
+
+/** Write the licences of the third-party code in `dist`, and a bill of materials that adds the package's dependencies. */
+export function describeContents(dist) {
+  // Tailwind is a build tool, but its base styles are part of the console's style sheet.
+  const bundled = [
+    ...Object.keys(readManifest("apps/web").dependencies),
+    "tailwindcss",
+    ...VENDORED,
+  ];
+  const folders = [
+    ...listBundledFolders(bundled, "apps/web"),
+    ...listCopiedFolders(path.join(dist, "console")).map((folder) => fromRoot(folder)),
+  ];
+  writeNotices(dist, folders);
+  const locked = readLockedPackages();
+  const shipped = folders
+    .map((folder) => path.relative(ROOT, folder).replaceAll(path.sep, "/"))
+    .filter((location) => location in locked);
+  writeBill(path.join(dist, "sbom.cdx.json"), locked, [
+    ...shipped,
+    ...listInstalledLocations(locked),
+  ]);
 }

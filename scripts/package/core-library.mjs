@@ -5,7 +5,7 @@ import { npm } from "../steps/install.mjs";
 import { fromRoot } from "../steps/paths.mjs";
 import { compile } from "./compile.mjs";
 import { listPublishedEntryPoints, readManifest, VENDORED } from "./manifest.mjs";
-import { writeNotices } from "./notices.mjs";
+import { listBundledFolders, writeNotices } from "./notices.mjs";
 
 /** Write the tarball of the compiled `@sagascope/core` to a folder. Resolves to npm's exit code. */
 export async function packCore(destination) {
@@ -14,7 +14,7 @@ export async function packCore(destination) {
     const manifest = libraryManifest();
     const dist = path.join(stage, "dist");
     compile(dist, Object.values(manifest.exports));
-    writeNotices(dist, VENDORED);
+    writeNotices(dist, listBundledFolders(VENDORED, "apps/web"));
     cpSync(fromRoot("LICENSE"), path.join(stage, "LICENSE"));
     writeFileSync(path.join(stage, "package.json"), JSON.stringify(manifest, null, 2));
     return await npm([
