@@ -94,6 +94,7 @@ export { type ApiTokenView, listApiTokens } from "./stores/postgres/access/list-
 export { revokeApiToken } from "./stores/postgres/access/revoke-api-token.ts";
 export { forgetOldRateLimits, takePermits } from "./stores/postgres/access/take-permits.ts";
 export type { TokenLimits } from "./stores/postgres/access/token-limits.ts";
+export { openChannel } from "./stores/postgres/alerts/channel-secrets.ts";
 export {
   deleteChannel,
   deleteRule,
@@ -101,7 +102,6 @@ export {
   saveRule,
   testChannel,
 } from "./stores/postgres/alerts/edit-alerts.ts";
-export { listAlertKeyUse } from "./stores/postgres/alerts/list-key-use.ts";
 export { postgresAlertStore } from "./stores/postgres/alerts/postgres-alert-store.ts";
 export { appendAudit } from "./stores/postgres/audit/append-audit.ts";
 export { type AuditRow, listAudit } from "./stores/postgres/audit/list-audit.ts";
@@ -150,12 +150,12 @@ export {
 } from "./stores/postgres/dead-letters/measure-open-letters.ts";
 export { type LetterPurge, purgeLetters } from "./stores/postgres/dead-letters/purge-letters.ts";
 export { withSendStatus } from "./stores/postgres/dead-letters/read-send-status.ts";
-export { listSealKeyUse, resealLetters } from "./stores/postgres/dead-letters/reseal-letters.ts";
+export { resealLetters } from "./stores/postgres/dead-letters/reseal-letters.ts";
 export {
   type LetterSearchPage,
   searchLetters,
 } from "./stores/postgres/dead-letters/search-letters.ts";
-export { acceptKeyLoss, surveyOriginals } from "./stores/postgres/dead-letters/survey-originals.ts";
+export { acceptKeyLoss, surveySealed } from "./stores/postgres/dead-letters/survey-originals.ts";
 export {
   type UnsealedField,
   type UnsealRequest,
@@ -232,6 +232,7 @@ export { listPartitions, type PartitionView } from "./stores/postgres/retention/
 export { listRetention, noteRetention } from "./stores/postgres/retention/policy-notes.ts";
 export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";
 export { purgeByHand } from "./stores/postgres/retention/purge-by-hand.ts";
+export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
 export { diagnoseSubject } from "./stores/postgres/subjects/diagnose-subject.ts";
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";

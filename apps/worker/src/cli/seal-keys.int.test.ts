@@ -1,4 +1,6 @@
 import { generateSealKey, parseSealKeys } from "@sagascope/core";
+import { postgresAlertStore, saveChannel } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,
@@ -118,7 +120,9 @@ describe("sagascope seal-keys", () => {
         found: expect.stringContaining(found),
       }),
     );
-    expect((await cli(keys, "seal-keys", "list")).stdout).toMatch(new RegExp(`k1 +1 +${listed}`));
+    expect((await cli(keys, "seal-keys", "list")).stdout).toMatch(
+      new RegExp(`k1 +1 +0 +${listed}`),
+    );
   });
 
   it("gives keys of one day different ids", async () => {
@@ -138,13 +142,13 @@ describe("sagascope seal-keys", () => {
     expect(() => parseSealKeys(made.stdout)).not.toThrow();
     const both = `${NEW},${OLD}`;
     expect(json((await cli(both, "seal-keys", "list", "--json")).stdout).keys).toEqual([
-      { keyId: "k2", letters: 0, inRing: true, current: true },
-      { keyId: "k1", letters: 1, inRing: true, current: false },
+      { keyId: "k2", letters: 0, channels: 0, inRing: true, current: true },
+      { keyId: "k1", letters: 1, channels: 0, inRing: true, current: false },
     ]);
     const dry = await cli(both, "seal-keys", "reseal", "--json");
     expect(json(dry.stdout)).toMatchObject({ dryRun: true, resealed: 1 });
     const real = await cli(both, "seal-keys", "reseal", "--no-dry-run", "--json", ...WHY);
-    expect(json(real.stdout)).toEqual({ dryRun: false, resealed: 1, broken: [] });
+    expect(json(real.stdout)).toEqual({ dryRun: false, resealed: 1, channels: 0, broken: [] });
     expect(await lastAudit()).toMatchObject({
       action: "reseal",
       detail: { toKey: "k2", resealed: 1 },
@@ -176,9 +180,11 @@ describe("sagascope seal-keys", () => {
       );
     });
     expect((await cli(twin, "seal-keys", "list")).stdout).toMatch(
-      /k2 +1 +current.*\nk2 +1 +wrong secret/,
+      /k2 +1 +0 +current.*\nk2 +1 +0 +wrong secret/,
     );
-    expect((await cli(both, "seal-keys", "list")).stdout).toMatch(/k2 +1 +current.*\nk2 +1 +yes/);
+    expect((await cli(both, "seal-keys", "list")).stdout).toMatch(
+      /k2 +1 +0 +current.*\nk2 +1 +0 +yes/,
+    );
     expect(await originals(twin)).toMatchObject({ state: "problem" });
     expect(await originals(both)).toMatchObject({ state: "ok" });
     expect((await cli(both, "dlq", "unseal", letterId, ...WHY)).stdout).toContain(CARD);
@@ -194,9 +200,40 @@ describe("sagascope seal-keys", () => {
 
     expect(json((await cli(both, "seal-keys", "reseal", "--json")).stdout).resealed).toBe(1);
     const real = await cli(both, "seal-keys", "reseal", "--no-dry-run", "--json", ...WHY);
-    expect(json(real.stdout)).toEqual({ dryRun: false, resealed: 1, broken: [] });
+    expect(json(real.stdout)).toEqual({ dryRun: false, resealed: 1, channels: 0, broken: [] });
     expect(json((await cli(twin, "seal-keys", "list", "--json")).stdout).keys).toEqual([
-      { keyId: "k2", letters: 2, inRing: true, current: true },
+      { keyId: "k2", letters: 2, channels: 0, inRing: true, current: true },
     ]);
+  });
+
+  it("reports, and reseals, an alert channel when no dead letter shares its key", async () => {
+    await database.pool.query("UPDATE sagascope.dead_letter SET sealed = NULL, seal_key_id = NULL");
+    const sql = fromPgPool(database.pool);
+    const channel = { kind: "slack", url: "https://hooks.example.test/made-up" } as const;
+    const id = await saveChannel(sql, parseSealKeys(OLD), { name: "pager", channel }, "test");
+    const doctor = async (keys: string) =>
+      json((await cli(keys, "doctor", "--json")).stdout).findings;
+    const finding = (state: string) =>
+      expect.objectContaining({ what: "alert channel secrets", state });
+
+    expect(await doctor(NEW)).toContainEqual(finding("problem"));
+    expect(await doctor(`k1:${generateSealKey()}`)).toContainEqual(finding("problem"));
+    expect((await cli(NEW, "seal-keys", "list")).stdout).toMatch(/k1 +0 +1 +no: /);
+    expect(await cli(NEW, "seal-keys", "reseal", "--no-dry-run", ...WHY)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("key 'k1' cannot be decrypted"),
+    });
+
+    const both = `${NEW},${OLD}`;
+    expect((await cli(both, "seal-keys", "list")).stdout).toMatch(/k1 +0 +1 +yes/);
+    expect((await cli(both, "seal-keys", "reseal")).stdout).toContain("1 alert channel would be");
+    expect((await cli(both, "seal-keys", "reseal", "--no-dry-run", ...WHY)).code).toBe(0);
+    expect(await doctor(NEW)).toContainEqual(finding("ok"));
+    await database.pool.query(
+      "INSERT INTO sagascope.alert_notice (channel_id, channel_name, kind, message) VALUES ($1, 'pager', 'test', '{}')",
+      [id],
+    );
+    const [notice] = await postgresAlertStore(sql, parseSealKeys(NEW)).claimNotices(1, 1_000);
+    expect(notice?.channel).toEqual(channel);
   });
 });

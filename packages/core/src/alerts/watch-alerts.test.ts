@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { silentLogger } from "../kernel/logger.ts";
 import type { AlertReading } from "./alert-rule.ts";
 import type { AlertStore, ClaimedNotice } from "./alert-store.ts";
@@ -52,6 +52,20 @@ describe("a look at alerts", () => {
     await first.told;
     expect(told).toEqual(["quick", "slow"]);
     expect(settled).toEqual(["quick", "slow"]);
+  });
+
+  it("retries a notification whose channel cannot be decrypted, and records why", async () => {
+    const { store, due } = fakeStore();
+    const settleNotice = vi.fn(store.settleNotice);
+    const problem = "its secrets cannot be decrypted";
+    due.push({ ...notice("1"), channel: undefined, problem });
+    const options = { store: { ...store, settleNotice }, owner: "w", logger: silentLogger };
+    await (await beginLook({ ...options, send: async () => undefined })).told;
+    expect(settleNotice).toHaveBeenCalledWith("1", {
+      kind: "again",
+      error: problem,
+      delayMs: 5_000,
+    });
   });
 
   function notice(id: string): ClaimedNotice {

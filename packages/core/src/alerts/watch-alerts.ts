@@ -103,9 +103,9 @@ async function tryToTell(
   notice: ClaimedNotice,
 ): Promise<NoticeOutcome> {
   const { channel, problem, message, id, attempts } = notice;
-  if (channel === undefined) {
-    return { kind: "gave up", error: problem ?? "the channel was deleted" };
-  }
+  // The key may be restored, or the next attempt made by a process that has it.
+  if (problem !== undefined) return outcomeOfFailure(attempts, problem);
+  if (channel === undefined) return { kind: "gave up", error: "the channel was deleted" };
   try {
     await send(channel, message, id);
     return { kind: "sent" };

@@ -33,6 +33,16 @@ describe("AlertsPage", () => {
     expect(screen.queryByText("No active alerts.")).toBeNull();
   });
 
+  it("warns of a channel whose secrets cannot be decrypted", async () => {
+    const channels = [{ id: "c-1", name: "pager", problem: "its secrets cannot be decrypted" }];
+    drawWithAnswers(<AlertsPage />, {
+      "session.me": () => ({ permissions: [], role: "viewer" }),
+      "alerts.list": () => ALERTS,
+      "alerts.rules": () => [{ ...RULE, channels }],
+    });
+    expect(await screen.findByText(/pager: its secrets cannot be decrypted/)).toBeDefined();
+  });
+
   it("offers an admin the basic rules that are missing", async () => {
     const { callsOf } = drawWithAnswers(<AlertsPage />, {
       "session.me": () => ({ permissions: ["administer"], role: "admin" }),

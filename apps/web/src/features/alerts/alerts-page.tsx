@@ -13,6 +13,7 @@ import type { Rule } from "./alert-words.ts";
 import { AlertsCard } from "./components/alerts-card.tsx";
 import { RuleDialog } from "./components/rule-dialog.tsx";
 import { RulesCard } from "./components/rules-card.tsx";
+import { SealedChannelsNote } from "./components/sealed-channels-note.tsx";
 import { SuggestedRules } from "./components/suggested-rules.tsx";
 import { isEvaluated, WatchLine } from "./components/watch-line.tsx";
 
@@ -45,6 +46,7 @@ export function AlertsPage() {
       >
         {alerts.data && <WatchLine watch={alerts.data.watch} at={alerts.data.at} />}
       </PageTitle>
+      <SealedChannelsNote channels={rules.data?.flatMap(({ channels }) => channels) ?? []} />
       <QueryView query={alerts} what="alerts" consequence="There may be active alerts." rows={6}>
         {(list) => (
           <>

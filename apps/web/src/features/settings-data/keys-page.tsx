@@ -19,6 +19,7 @@ type State = SealKeys["keys"][number]["state"];
 const STATES = {
   current: { words: "encrypts and decrypts", tone: "green" },
   opens: { words: "decrypts only", tone: "plain" },
+  wrong: { words: "wrong secret", tone: "red" },
   missing: { words: "missing", tone: "red" },
 } as const satisfies Record<State, { words: string; tone: Tone }>;
 
@@ -56,7 +57,7 @@ function KeysCard({ keys: { hasKeys, keys, unsealedLetters } }: { readonly keys:
           too.
         </Note>
       )}
-      {keys.some(({ state }) => state === "missing") && (
+      {keys.some(({ state }) => state === "missing" || state === "wrong") && (
         <Note kind="bad" title="A key that is still in use is missing.">
           Its data cannot be decrypted until the key is restored to SAGASCOPE_SEAL_KEYS.
         </Note>

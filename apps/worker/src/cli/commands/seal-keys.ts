@@ -27,15 +27,15 @@ const CONSENT: Pick<Command, "usage" | "options" | "help"> = {
 /** `sagascope seal-keys list` */
 export const sealKeysList: Command = {
   summary:
-    "List seal keys, how many original payloads each encrypted, and whether it is in the key ring.",
+    "List seal keys, how many original payloads and alert channels each encrypted, and whether it is in the key ring.",
   usage: "",
   options: {},
   run: async (invocation) => {
-    const { surveyOriginals } = await import("@sagascope/core/internal");
+    const { surveySealed } = await import("@sagascope/core/internal");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const ring = await findRing(invocation);
-    const survey = await withDatabase(invocation, (sql) => surveyOriginals(sql, ring));
+    const survey = await withDatabase(invocation, (sql) => surveySealed(sql, ring));
     const held = survey.keys.map((key, position) => ({
       ...key,
       inRing: true,
@@ -54,17 +54,18 @@ export const sealKeysList: Command = {
     const keys = [...new Set([...held, ...unreadable].map(({ keyId }) => keyId))].map((keyId) => {
       const secrets = survey.keys.filter((key) => key.keyId === keyId);
       const closed = unreadable.find((use) => use.keyId === keyId);
-      const letters = secrets.reduce((sum, key) => sum + key.letters, closed?.letters ?? 0);
+      const uses = closed ? [...secrets, closed] : secrets;
       const entry = {
         keyId,
         inRing: true,
         current: keyId === ring?.currentKeyId,
         ...closed,
-        letters,
+        letters: sumOf(uses, "letters"),
+        channels: sumOf(uses, "channels"),
       };
       return {
         ...entry,
-        ...(closed && { unreadable: closed.letters }),
+        ...(closed && { unreadable: closed.letters + closed.channels }),
         ...(secrets.length > 1 && { secrets }),
       };
     });
@@ -72,17 +73,23 @@ export const sealKeysList: Command = {
       ...held.map((key) => [
         key.keyId,
         String(key.letters),
+        String(key.channels),
         key.current ? "current" : "yes",
         key.fingerprint,
       ]),
-      ...unreadable.map(({ keyId, letters, lost, inRing }) => [
+      ...unreadable.map(({ keyId, letters, channels, lost, inRing }) => [
         keyId,
         String(letters),
-        `${inRing ? "wrong secret" : "no"}: ${lost === letters ? "loss accepted" : "its payloads cannot be decrypted"}`,
+        String(channels),
+        `${inRing ? "wrong secret" : "no"}: ${lost === letters + channels ? "loss accepted" : "its payloads cannot be decrypted"}`,
         "-",
       ]),
     ];
-    const text = tableText(["KEY", "DEAD LETTERS", "IN KEY RING", "FINGERPRINT"], lines, "no keys");
+    const text = tableText(
+      ["KEY", "DEAD LETTERS", "ALERT CHANNELS", "IN KEY RING", "FINGERPRINT"],
+      lines,
+      "no keys",
+    );
     invocation.output.result({ count: keys.length, keys }, text);
   },
 };
@@ -106,26 +113,43 @@ export const sealKeysNew: Command = {
 
 /** `sagascope seal-keys reseal` */
 export const sealKeysReseal: Command = {
-  summary: "Re-encrypt all original payloads with the current key, so older keys can be removed.",
+  summary:
+    "Re-encrypt all original payloads and alert channels with the current key, so older keys can be removed.",
   ...CONSENT,
   run: async (invocation) => {
-    const { resealLetters, surveyOriginals } = await import("@sagascope/core/internal");
+    const { listUnusableSealKeys, resealLetters, surveySealed } = await import(
+      "@sagascope/core/internal"
+    );
     const { readConsent } = await import("../ask-worker.ts");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
     const consent = readConsent(invocation.options);
     const ring = await findRing(invocation);
     if (ring === undefined) throw new UsageError("no keys: set SAGASCOPE_SEAL_KEYS");
-    const { resealed, broken } = await withDatabase(invocation, async (sql) => {
-      if (!consent.dryRun) return resealLetters(sql, ring, { ...consent, actor: currentActor() });
-      const old = (await surveyOriginals(sql, ring)).keys.slice(1);
-      return { resealed: old.reduce((sum, { letters }) => sum + letters, 0), broken: [] };
+    const { result, unusable } = await withDatabase(invocation, async (sql) => {
+      const unusable = await listUnusableSealKeys(sql, ring);
+      if (!consent.dryRun) {
+        const request = { ...consent, actor: currentActor() };
+        return { result: await resealLetters(sql, ring, request), unusable };
+      }
+      const old = (await surveySealed(sql, ring)).keys.slice(1);
+      const result = {
+        resealed: sumOf(old, "letters"),
+        channels: sumOf(old, "channels"),
+        broken: [],
+      };
+      return { result, unusable };
     });
+    const { resealed, channels = 0, broken } = result;
     const verb = consent.dryRun ? "would be sealed" : "sealed";
-    const text = `${plural(resealed, "original")} ${verb} with '${ring.currentKeyId}'`;
-    invocation.output.result({ dryRun: consent.dryRun, resealed, broken }, text);
+    const text = `${plural(resealed, "original")} and ${plural(channels, "alert channel")} ${verb} with '${ring.currentKeyId}'`;
+    invocation.output.result({ dryRun: consent.dryRun, ...result }, text);
     if (broken.length > 0)
-      throw new CommandFailedError(`${plural(broken.length, "original")} cannot be decrypted`);
+      throw new CommandFailedError(`${plural(broken.length, "sealed value")} cannot be decrypted`);
+    if (unusable.length > 0 && !consent.dryRun)
+      throw new CommandFailedError(
+        `values sealed with key '${unusable.join("', '")}' cannot be decrypted and were not resealed; see 'sagascope seal-keys list'`,
+      );
   },
 };
 
@@ -134,7 +158,7 @@ export const sealKeysAcceptLoss: Command = {
   summary: "Let workers import again although the key of some original payloads is lost.",
   ...CONSENT,
   run: async (invocation) => {
-    const { acceptKeyLoss, surveyOriginals } = await import("@sagascope/core/internal");
+    const { acceptKeyLoss, surveySealed } = await import("@sagascope/core/internal");
     const { readConsent } = await import("../ask-worker.ts");
     const { withDatabase } = await import("../open-database.ts");
     argumentsOf(invocation.positionals, []);
@@ -146,7 +170,7 @@ export const sealKeysAcceptLoss: Command = {
       );
     const lost = await withDatabase(invocation, async (sql) => {
       if (!consent.dryRun) return acceptKeyLoss(sql, ring, { ...consent, actor: currentActor() });
-      const { unreadable } = await surveyOriginals(sql, ring);
+      const { unreadable } = await surveySealed(sql, ring);
       return unreadable.reduce((sum, use) => sum + use.letters - use.lost, 0);
     });
     const verb = consent.dryRun ? "would be marked" : "marked";
@@ -154,6 +178,10 @@ export const sealKeysAcceptLoss: Command = {
     invocation.output.result({ dryRun: consent.dryRun, lost }, text);
   },
 };
+
+function sumOf<Kind extends string>(uses: readonly Record<Kind, number>[], kind: Kind): number {
+  return uses.reduce((sum, use) => sum + use[kind], 0);
+}
 
 /**
  * The keys of SAGASCOPE_SEAL_KEYS, or of the house in this folder.

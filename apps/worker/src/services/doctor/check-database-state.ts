@@ -1,5 +1,5 @@
 import type { SealKeyRing } from "@sagascope/core";
-import { CONSOLE_POOL, listStalledWork, listUnusableSealKeys } from "@sagascope/core/internal";
+import { CONSOLE_POOL, listStalledWork, sampleSealed } from "@sagascope/core/internal";
 import { fromPg, openPool } from "@sagascope/core/postgres";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
@@ -37,7 +37,7 @@ export async function checkDatabaseState(
       ...(await checkPeople(pool)),
       ...(await checkProgress(pool)),
       ...(await checkHeldInstances(pool)),
-      ...(ring === undefined ? [] : [await checkOriginals(pool, ring)]),
+      ...(ring === undefined ? [] : await checkSealed(pool, ring)),
     ];
   } catch (error) {
     const fix = "check the role's privileges, and the logs of the server and the pooler";
@@ -47,18 +47,27 @@ export async function checkDatabaseState(
   }
 }
 
-async function checkOriginals(pool: pg.Pool, ring: SealKeyRing): Promise<Finding> {
-  const what = "sealed originals";
-  const unusable = await listUnusableSealKeys(fromPg(pool), ring);
-  if (unusable.length === 0) return ok(what, "a sample for each key in use can be decrypted");
-  const named = unusable.map(
-    (id) => `'${id}' ${ring.keyIds.includes(id) ? "has the wrong secret" : "is missing"}`,
-  );
-  return problem(
-    what,
-    `cannot be decrypted: key ${named.join(", key ")}`,
-    "add the original keys to SAGASCOPE_SEAL_KEYS (keys may share an id); if they are lost, run 'sagascope seal-keys accept-loss'",
-  );
+const SEALED = {
+  letters: { what: "sealed originals", ifLost: "run 'sagascope seal-keys accept-loss'" },
+  channels: { what: "alert channel secrets", ifLost: "enter the secrets again in the console" },
+} satisfies Record<Awaited<ReturnType<typeof sampleSealed>>[number]["kind"], unknown>;
+
+async function checkSealed(pool: pg.Pool, ring: SealKeyRing): Promise<readonly Finding[]> {
+  const unusable = await sampleSealed(fromPg(pool), ring);
+  return Object.entries(SEALED).map(([kind, { what, ifLost }]) => {
+    const named = unusable
+      .filter((key) => key.kind === kind)
+      .map(
+        ({ keyId }) =>
+          `'${keyId}' ${ring.keyIds.includes(keyId) ? "has the wrong secret" : "is missing"}`,
+      );
+    if (named.length === 0) return ok(what, "a sample for each key in use can be decrypted");
+    return problem(
+      what,
+      `cannot be decrypted: key ${named.join(", key ")}`,
+      `add the original keys to SAGASCOPE_SEAL_KEYS (keys may share an id); if they are lost, ${ifLost}`,
+    );
+  });
 }
 
 async function checkProgress(pool: pg.Pool): Promise<readonly Finding[]> {

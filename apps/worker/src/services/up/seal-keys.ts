@@ -17,7 +17,7 @@ export async function warnOfUnusableKeys(
     const [keyId] = await listUnusableSealKeys(fromPg(pool), parseSealKeys(sealKeys));
     if (keyId === undefined) return;
     note(
-      `warning: stored dead letters were sealed with a key '${keyId}' that is not loaded; see 'sagascope seal-keys list'`,
+      `warning: stored dead letters or alert channels were sealed with a key '${keyId}' that is not loaded; see 'sagascope seal-keys list'`,
     );
   } catch {
     // The worker reports malformed keys and database failures.

@@ -29,6 +29,9 @@ export function ChannelRow(props: {
       <div className="min-w-0 flex-1">
         <b className="font-strong">{channel.name}</b> <Chip>{channel.kind}</Chip>
         <div className="mono truncate text-12 text-ink-3">{placeWords(channel)}</div>
+        {channel.problem !== undefined && (
+          <div className="text-12 text-red">The console cannot send to it: {channel.problem}.</div>
+        )}
       </div>
       <span role="status" className="max-w-90 text-12 text-ink-2">
         {test.isError && <span className="text-red">{messageOf(test.error)}</span>}

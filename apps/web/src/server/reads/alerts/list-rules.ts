@@ -1,4 +1,5 @@
-import type { QuietHours } from "@sagascope/core/internal";
+import { parseSealKeys } from "@sagascope/core";
+import { openChannel, type QuietHours } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** A rule, with the names of the channels it tells. */
@@ -8,7 +9,7 @@ export interface RuleView {
   readonly signal: string;
   readonly threshold: number;
   readonly machineId: string | undefined;
-  readonly channels: readonly { readonly id: string; readonly name: string }[];
+  readonly channels: readonly Pick<ChannelView, "id" | "name" | "problem">[];
   readonly quiet: QuietHours | undefined;
   readonly enabled: boolean;
 }
@@ -21,27 +22,39 @@ export interface ChannelView {
   /** Where it leads, as far as that is no secret. */
   readonly settings: Readonly<Record<string, unknown>>;
   readonly updatedAt: Date;
+  /** Why the console cannot decrypt its secrets. */
+  readonly problem?: string;
 }
 
 /** Every rule by its name. */
-export async function listRules(prisma: PrismaClient): Promise<RuleView[]> {
+export async function listRules(prisma: PrismaClient, sealKeys?: string): Promise<RuleView[]> {
   const [rules, channels] = await Promise.all([
     prisma.alertRule.findMany({ orderBy: { name: "asc" } }),
-    prisma.alertChannel.findMany({ select: { id: true, name: true } }),
+    listChannels(prisma, sealKeys),
   ]);
   return rules.map(({ id, name, signal, threshold, machineId, quiet, enabled, ...rule }) => ({
     ...{ id, name, signal, threshold, enabled },
     machineId: machineId ?? undefined,
     quiet: (quiet ?? undefined) as QuietHours | undefined,
-    channels: channels.filter((channel) => rule.channels.includes(channel.id)),
+    channels: channels
+      .filter((channel) => rule.channels.includes(channel.id))
+      .map(({ id, name, problem }) => ({ id, name, problem })),
   }));
 }
 
 /** Every channel by its name. */
-export async function listChannels(prisma: PrismaClient): Promise<ChannelView[]> {
+export async function listChannels(
+  prisma: PrismaClient,
+  sealKeys?: string,
+): Promise<ChannelView[]> {
   const rows = await prisma.alertChannel.findMany({
-    select: { id: true, name: true, kind: true, settings: true, updatedAt: true },
+    select: { id: true, name: true, kind: true, settings: true, sealed: true, updatedAt: true },
     orderBy: { name: "asc" },
   });
-  return rows.map((row) => ({ ...row, settings: row.settings as Record<string, unknown> }));
+  const keys = sealKeys ? parseSealKeys(sealKeys) : undefined;
+  return rows.map(({ sealed, ...row }) => ({
+    ...row,
+    settings: row.settings as Record<string, unknown>,
+    problem: openChannel(keys, { ...row, sealed }).problem,
+  }));
 }

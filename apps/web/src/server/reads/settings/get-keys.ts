@@ -1,13 +1,13 @@
 import { parseSealKeys } from "@sagascope/core";
-import { listAlertKeyUse, listSealKeyUse } from "@sagascope/core/internal";
+import { countAllSealed, listUnusableSealKeys } from "@sagascope/core/internal";
 import { fromPrismaClient } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 
 /** One key that seals or has sealed something; never the key itself. */
 export interface SealKeyState {
   readonly keyId: string;
-  /** The one that seals now, one that only opens, or one that this process has not. */
-  readonly state: "current" | "opens" | "missing";
+  /** `wrong`: the console has a key of this id, which does not decrypt what is stored under it. */
+  readonly state: "current" | "opens" | "missing" | "wrong";
   /** Originals of dead letters. */
   readonly letters: number;
   /** Alert channels. */
@@ -29,24 +29,21 @@ export async function getSealKeys(
 ): Promise<SealKeysState> {
   const ring = setting ? parseSealKeys(setting) : undefined;
   const sql = fromPrismaClient(prisma);
-  const [letters, channels, unsealedLetters] = await Promise.all([
-    listSealKeyUse(sql),
-    listAlertKeyUse(sql),
+  const [counts, unusable, unsealedLetters] = await Promise.all([
+    countAllSealed(sql),
+    ring === undefined ? ([] as readonly string[]) : listUnusableSealKeys(sql, ring),
     prisma.deadLetter.count({ where: { sealed: null, resolvedAt: null } }),
   ]);
-  const ids = new Set([
-    ...(ring?.keyIds ?? []),
-    ...letters.map(({ keyId }) => keyId),
-    ...channels.map(({ keyId }) => keyId),
-  ]);
+  const ids = new Set([...(ring?.keyIds ?? []), ...counts.keys()]);
   return {
     hasKeys: ring !== undefined,
     unsealedLetters,
     keys: [...ids].map((keyId) => ({
       keyId,
-      state: stateOf(ring, keyId),
-      letters: letters.find((use) => use.keyId === keyId)?.letters ?? 0,
-      channels: channels.find((use) => use.keyId === keyId)?.channels ?? 0,
+      state: stateOf(ring, keyId, unusable.includes(keyId)),
+      letters: 0,
+      channels: 0,
+      ...counts.get(keyId),
     })),
   };
 }
@@ -54,7 +51,9 @@ export async function getSealKeys(
 function stateOf(
   ring: ReturnType<typeof parseSealKeys> | undefined,
   keyId: string,
+  isUnusable: boolean,
 ): SealKeyState["state"] {
-  if (ring?.currentKeyId === keyId) return "current";
-  return ring?.keyIds.includes(keyId) ? "opens" : "missing";
+  if (!ring?.keyIds.includes(keyId)) return "missing";
+  if (isUnusable) return "wrong";
+  return ring.currentKeyId === keyId ? "current" : "opens";
 }

@@ -53,10 +53,12 @@ export const alertsRouter = router({
   /** Alerts that stand and the last that recovered, whom they were told, and who watches. */
   list: readProcedure().query(({ ctx }) => listAlerts(ctx.prisma, new Date())),
 
-  rules: readProcedure().query(({ ctx }) => listRules(ctx.prisma)),
+  rules: readProcedure().query(({ ctx }) => listRules(ctx.prisma, env().SAGASCOPE_SEAL_KEYS)),
 
   /** Where alerts go; never a secret. */
-  channels: readProcedure("administer").query(({ ctx }) => listChannels(ctx.prisma)),
+  channels: readProcedure("administer").query(({ ctx }) =>
+    listChannels(ctx.prisma, env().SAGASCOPE_SEAL_KEYS),
+  ),
 
   /** How telling a channel went. */
   notice: protectedProcedure("administer")

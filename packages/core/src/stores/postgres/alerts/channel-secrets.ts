@@ -1,10 +1,9 @@
 import type { AlertChannel, ChannelKind } from "../../../alerts/alert-channel.ts";
-import { findOpeningKey, seal, sealedKeyId, unseal } from "../../../kernel/seal/seal.ts";
+import { seal, sealedKeyId, unseal } from "../../../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
-import type { Sql } from "../sql.ts";
+import { SEALED_CHANNELS } from "../sealed-columns.ts";
 
-const LOCK_SEALED = "SELECT id, sealed FROM sagascope.alert_channel FOR UPDATE";
-const RESEAL = "UPDATE sagascope.alert_channel SET sealed = $2 WHERE id = $1";
+const { aadOf } = SEALED_CHANNELS;
 
 /** What a channel has that nobody may see again, by field. */
 const SECRETS = {
@@ -39,28 +38,16 @@ export function openChannel(
   row: { readonly id: string; readonly settings: unknown; readonly sealed: Uint8Array },
 ): { readonly channel?: AlertChannel; readonly problem?: string } {
   const sealed = Buffer.from(row.sealed);
-  const keyId = sealedKeyId(sealed);
-  if (keys === undefined || keyId === undefined || !keys.keyIds.includes(keyId)) {
-    return { problem: `its secrets are sealed with key '${keyId}', which is not in the key ring` };
-  }
   try {
+    const keyId = sealedKeyId(sealed);
+    if (!keys?.keyIds.includes(keyId)) {
+      return {
+        problem: `its secrets are sealed with key '${keyId}', which is not in the key ring`,
+      };
+    }
     const secrets: object = JSON.parse(unseal(keys, sealed, aadOf(row.id)).toString("utf8"));
     return { channel: { ...(row.settings as object), ...secrets } as AlertChannel };
   } catch {
     return { problem: "its secrets cannot be decrypted" };
   }
-}
-
-/** Re-encrypt with the current key the secrets that another key of the ring decrypts. */
-export async function resealChannels(tx: Sql, keys: SealKeyRing): Promise<void> {
-  const rows = await tx.query<{ id: string; sealed: Uint8Array }>("lock channels", LOCK_SEALED);
-  for (const { id, sealed } of rows) {
-    const aad = aadOf(id);
-    if ((findOpeningKey(keys, sealed, aad) ?? 0) === 0) continue;
-    await tx.query("reseal channel", RESEAL, [id, seal(keys, unseal(keys, sealed, aad), aad)]);
-  }
-}
-
-function aadOf(id: string): string {
-  return `alert channel ${id}`;
 }

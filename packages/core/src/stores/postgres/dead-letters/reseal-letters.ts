@@ -1,22 +1,25 @@
 import { findOpeningKey, seal, unseal } from "../../../kernel/seal/seal.ts";
 import { fingerprintsOf, type SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
-import { resealChannels } from "../alerts/channel-secrets.ts";
 import { appendAudit } from "../audit/append-audit.ts";
+import {
+  countSealed,
+  NOTHING_SEALED,
+  SEALED_COLUMNS,
+  SEALED_LETTERS,
+  type SealedColumn,
+} from "../sealed-columns.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
 const BATCH = 200;
 
-const COUNT_KEYS = `
-  SELECT seal_key_id AS "keyId", count(*)::int AS letters FROM sagascope.dead_letter
-  WHERE sealed IS NOT NULL GROUP BY 1 ORDER BY 1`;
-const NEXT = `
-  SELECT id, sealed, seal_key_lost AS "isLost" FROM sagascope.dead_letter
-  WHERE sealed IS NOT NULL AND seal_key_id = ANY ($1::text[]) AND id > $2
+const nextOf = ({ table, keyId, isLost }: SealedColumn): string => `
+  SELECT id, sealed, ${isLost} AS "isLost" FROM sagascope.${table}
+  WHERE sealed IS NOT NULL AND ${keyId} = ANY ($1::text[]) AND id > $2
   ORDER BY id LIMIT $3 FOR UPDATE`;
-const RESEAL = `
-  UPDATE sagascope.dead_letter l SET sealed = s.sealed, seal_key_id = $3, seal_key_lost = NULL
-  FROM unnest($1::text[], $2::bytea[]) AS s (id, sealed) WHERE l.id = s.id`;
+const resealOf = ({ table, onReseal }: SealedColumn): string => `
+  UPDATE sagascope.${table} t SET sealed = s.sealed${onReseal}
+  FROM unnest($1::text[], $2::bytea[]) AS s (id, sealed) WHERE t.id = s.id`;
 
 /** The number of originals sealed with one key. */
 export interface SealKeyUse {
@@ -24,15 +27,19 @@ export interface SealKeyUse {
   readonly letters: number;
 }
 
-/** The keys in use. An unused key can be removed from the key ring. */
-export function listSealKeyUse(sql: Sql): Promise<readonly SealKeyUse[]> {
-  return sql.query<SealKeyUse>("count seal keys", COUNT_KEYS);
+/** The keys that originals are sealed with. Alert channels may use others. */
+export async function listSealKeyUse(sql: Sql): Promise<readonly SealKeyUse[]> {
+  const counts = await countSealed(sql, SEALED_LETTERS);
+  return counts.map(({ keyId, count }) => ({ keyId, letters: count }));
 }
 
-/** What sealing again came to. */
+/** The result of a reseal. */
 export interface Resealing {
+  /** Originals of dead letters. */
   readonly resealed: number;
-  /** Originals that could not be opened, and stay as they are. */
+  /** Alert channels that were resealed. */
+  readonly channels?: number;
+  /** The ids of the dead letters and alert channels that could not be decrypted, and stay as they are. */
   readonly broken: readonly string[];
 }
 
@@ -49,41 +56,45 @@ export async function resealLetters(
 ): Promise<Resealing> {
   const reason = checkedReason("reseal", request.reason);
   const broken: string[] = [];
-  let resealed = 0;
-  for (let after = ""; ; ) {
-    const batch = await resealSome(sql, keys, after);
-    if (batch === undefined) break;
-    resealed += batch.resealed;
-    broken.push(...batch.broken);
-    after = batch.last;
+  const counts = { ...NOTHING_SEALED };
+  for (const column of SEALED_COLUMNS) {
+    for (let after = ""; ; ) {
+      const batch = await resealBatch(sql, keys, column, after);
+      if (batch === undefined) break;
+      counts[column.kind] += batch.resealed;
+      broken.push(...batch.broken);
+      after = batch.last;
+    }
   }
-  await sql.transaction("seal alert channels again", (tx) => resealChannels(tx, keys));
-  const detail = { toKey: keys.currentKeyId, resealed, broken };
+  const { letters: resealed, ...others } = counts;
+  const result = { resealed, ...others, broken };
+  const detail = { toKey: keys.currentKeyId, ...result };
   const entry = { actor: request.actor, action: "reseal", target: "dead letters", ...reason };
   await sql.transaction("audit sealing again", (tx) =>
     appendAudit(tx, [{ ...entry, outcome: "resealed", detail }]),
   );
-  return { resealed, broken };
+  return result;
 }
 
-function resealSome(sql: SqlPool, keys: SealKeyRing, after: string) {
+function resealBatch(sql: SqlPool, keys: SealKeyRing, column: SealedColumn, after: string) {
   return sql.transaction("seal letters again", async (tx) => {
     const olderIds = fingerprintsOf(keys)
       .slice(1)
       .map(({ keyId }) => keyId);
-    type Row = { id: string; sealed: Uint8Array; isLost: boolean | null };
-    const rows = await tx.query<Row>("read sealed", NEXT, [olderIds, after, BATCH]);
+    type Row = { id: string; sealed: Uint8Array; isLost: boolean };
+    const rows = await tx.query<Row>("read sealed", nextOf(column), [olderIds, after, BATCH]);
     const last = rows.at(-1)?.id;
     if (last === undefined) return undefined;
     const broken: string[] = [];
     const again = rows.flatMap(({ id, sealed, isLost }) => {
-      const position = findOpeningKey(keys, sealed, id);
+      const aad = column.aadOf(id);
+      const position = findOpeningKey(keys, sealed, aad);
       if (position === undefined && !isLost) broken.push(id);
       if (position === undefined || position === 0) return [];
-      return [{ id, sealed: seal(keys, unseal(keys, sealed, id), id) }];
+      return [{ id, sealed: seal(keys, unseal(keys, sealed, aad), aad) }];
     });
     const columns = [again.map(({ id }) => id), again.map(({ sealed }) => sealed)];
-    if (again.length > 0) await tx.query("write sealed", RESEAL, [...columns, keys.currentKeyId]);
+    if (again.length > 0) await tx.query("write sealed", resealOf(column), columns);
     return { resealed: again.length, broken, last };
   });
 }

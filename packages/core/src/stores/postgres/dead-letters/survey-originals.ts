@@ -2,15 +2,22 @@ import { findOpeningKey } from "../../../kernel/seal/seal.ts";
 import { fingerprintsOf, type SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
+import {
+  NOTHING_SEALED,
+  SEALED_COLUMNS,
+  SEALED_LETTERS,
+  type SealedColumn,
+  type SealedCounts,
+} from "../sealed-columns.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
 const BATCH = 200;
 
 /** An original whose key id is not in the ring need not be read. */
-const NEXT = `
-  SELECT id, seal_key_id AS "keyId", seal_key_lost IS NOT NULL AS "isLost",
-         CASE WHEN seal_key_id = ANY ($1::text[]) THEN sealed END AS sealed
-  FROM sagascope.dead_letter WHERE sealed IS NOT NULL AND id > $2 ORDER BY id LIMIT ${BATCH}`;
+const nextOf = ({ table, keyId, isLost }: SealedColumn): string => `
+  SELECT id, ${keyId} AS "keyId", ${isLost} AS "isLost",
+         CASE WHEN ${keyId} = ANY ($1::text[]) THEN sealed END AS sealed
+  FROM sagascope.${table} WHERE sealed IS NOT NULL AND id > $2 ORDER BY id LIMIT ${BATCH}`;
 const MARK_LOST =
   "UPDATE sagascope.dead_letter SET seal_key_lost = true WHERE id = ANY ($1::text[])";
 
@@ -22,38 +29,37 @@ interface Original {
   readonly position: number | undefined;
 }
 
-/** Which keys decrypt the stored originals. */
-export interface OriginalsSurvey {
+/** Which keys decrypt the sealed values. */
+export interface SealedSurvey {
   /** Each key of the ring, the current one first. */
-  readonly keys: readonly {
+  readonly keys: readonly (SealedCounts & {
     readonly keyId: string;
     readonly fingerprint: string;
-    readonly letters: number;
-  }[];
-  /** The originals that no key decrypts, by key id. `lost` counts those whose loss was accepted. */
-  readonly unreadable: readonly {
+  })[];
+  /** The values that no key decrypts, by key id. `lost` counts the originals whose loss was accepted. */
+  readonly unreadable: readonly (SealedCounts & {
     readonly keyId: string;
-    readonly letters: number;
     readonly lost: number;
-  }[];
+  })[];
 }
 
-/** Decrypt every original, because an id does not identify a key. */
-export async function surveyOriginals(
-  sql: Sql,
-  ring: SealKeyRing | undefined,
-): Promise<OriginalsSurvey> {
+/** Decrypt every sealed value, because an id does not identify a key. */
+export async function surveySealed(sql: Sql, ring: SealKeyRing | undefined): Promise<SealedSurvey> {
   const keys = (ring === undefined ? [] : fingerprintsOf(ring)).map((key) => ({
     ...key,
-    letters: 0,
+    ...NOTHING_SEALED,
   }));
-  const unreadable = new Map<string, OriginalsSurvey["unreadable"][number]>();
-  for await (const batch of readOriginals(sql, ring)) {
-    for (const { keyId, isLost, position } of batch) {
-      const key = position === undefined ? undefined : keys[position];
-      const { letters = 0, lost = 0 } = unreadable.get(keyId) ?? {};
-      if (key !== undefined) key.letters += 1;
-      else unreadable.set(keyId, { keyId, letters: letters + 1, lost: lost + Number(isLost) });
+  const unreadable = new Map<string, SealedSurvey["unreadable"][number]>();
+  for (const column of SEALED_COLUMNS) {
+    const { kind } = column;
+    for await (const batch of readSealed(sql, ring, column)) {
+      for (const { keyId, isLost, position } of batch) {
+        const key = position === undefined ? undefined : keys[position];
+        const use = unreadable.get(keyId) ?? { keyId, ...NOTHING_SEALED, lost: 0 };
+        if (key !== undefined) key[kind] += 1;
+        else
+          unreadable.set(keyId, { ...use, [kind]: use[kind] + 1, lost: use.lost + Number(isLost) });
+      }
     }
   }
   return { keys, unreadable: [...unreadable.values()] };
@@ -72,7 +78,7 @@ export async function acceptKeyLoss(
 ): Promise<number> {
   const reason = checkedReason("accept-loss", request.reason);
   const ids: string[] = [];
-  for await (const batch of readOriginals(sql, ring))
+  for await (const batch of readSealed(sql, ring, SEALED_LETTERS))
     for (const { id, isLost, position } of batch)
       if (position === undefined && !isLost) ids.push(id);
   await sql.transaction("accept the loss of a seal key", async (tx) => {
@@ -89,19 +95,20 @@ export async function acceptKeyLoss(
   return ids.length;
 }
 
-async function* readOriginals(
+async function* readSealed(
   sql: Sql,
   ring: SealKeyRing | undefined,
+  column: SealedColumn,
 ): AsyncGenerator<readonly Original[]> {
   type Row = Omit<Original, "position"> & { readonly sealed: Uint8Array | null };
   for (let after: string | undefined = ""; after !== undefined; ) {
-    const rows: readonly Row[] = await sql.query<Row>("read originals", NEXT, [
+    const rows: readonly Row[] = await sql.query<Row>("read originals", nextOf(column), [
       ring?.keyIds ?? [],
       after,
     ]);
     yield rows.map(({ sealed, ...row }) => ({
       ...row,
-      position: ring && sealed ? findOpeningKey(ring, sealed, row.id) : undefined,
+      position: ring && sealed ? findOpeningKey(ring, sealed, column.aadOf(row.id)) : undefined,
     }));
     after = rows.at(-1)?.id;
   }

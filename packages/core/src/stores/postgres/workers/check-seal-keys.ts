@@ -9,7 +9,8 @@ import {
   type SealKeyRing,
 } from "../../../kernel/seal/seal-key-ring.ts";
 import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
-import type { SqlPool } from "../sql.ts";
+import { SEALED_CHANNELS, sampleSealed } from "../sealed-columns.ts";
+import type { Sql, SqlPool } from "../sql.ts";
 
 /** Of two workers that start at once, the second sees the keys of the first. */
 const LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('sagascope seal keys ' || $1, 0))";
@@ -55,6 +56,18 @@ export function checkSealKeys(
     });
     if (!mismatch?.isWrongKey)
       await tx.query("record seal keys", RECORD, [workerId, JSON.stringify(fingerprintsOf(ring))]);
-    return mismatch;
+    return mismatch ?? (await mismatchWithChannels(tx, ring));
   });
+}
+
+/** Only a warning: channels belong to no project, and their secrets can be entered again. */
+async function mismatchWithChannels(sql: Sql, ring: SealKeyRing): Promise<KeyMismatch | undefined> {
+  const [unusable] = await sampleSealed(sql, ring, [SEALED_CHANNELS]);
+  return (
+    unusable && {
+      problem: `alert channels were sealed with a key '${unusable.keyId}' that is not loaded, so their alerts cannot be sent`,
+      fix: "Add that key to SAGASCOPE_SEAL_KEYS, or enter the channels' secrets again in the console",
+      isWrongKey: false,
+    }
+  );
 }

@@ -1,0 +1,44 @@
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { SEALED_COLUMNS } from "./sealed-columns.ts";
+
+const ROOT = path.resolve(import.meta.dirname, "../../../../..");
+const TABLES = SEALED_COLUMNS.map(({ table }) => table);
+
+/** Binary columns that are not encrypted. */
+const PLAIN = ["outbox_dead_letter.payload", "outbox_message.payload"];
+
+/** The files that import `seal`, with the tables that they seal for. */
+const SEALERS = {
+  "packages/core/src/dead-letters/redacting-capture.ts": ["dead_letter"],
+  "packages/core/src/stores/postgres/alerts/channel-secrets.ts": ["alert_channel"],
+  "packages/core/src/stores/postgres/dead-letters/reseal-letters.ts": TABLES,
+};
+
+describe("the list of sealed columns", () => {
+  it("has every binary column of the schema that is not known to be plain", () => {
+    const schema: Record<string, string> = JSON.parse(
+      readFileSync(path.join(ROOT, "prisma/schema-description.json"), "utf8"),
+    );
+    const binary = Object.entries(schema)
+      .filter(([name, type]) => name.startsWith("column ") && /^bytea|\.sealed/.test(type + name))
+      .map(([name]) => name.slice("column ".length));
+    expect(binary.sort()).toEqual([...PLAIN, ...TABLES.map((table) => `${table}.sealed`)].sort());
+  });
+
+  it("has the table of every caller of seal", () => {
+    const callers = ["packages/core/src", "apps/worker/src", "apps/web/src"]
+      .flatMap((folder) =>
+        readdirSync(path.join(ROOT, folder), { recursive: true, encoding: "utf8" }).map(
+          (file) => `${folder}/${file.replaceAll(path.sep, "/")}`,
+        ),
+      )
+      .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
+      .filter((file) =>
+        /import \{[^}]*\bseal\b[^}]*\}/.test(readFileSync(path.join(ROOT, file), "utf8")),
+      );
+    expect(callers.sort()).toEqual(Object.keys(SEALERS));
+    expect(TABLES).toEqual(expect.arrayContaining(Object.values(SEALERS).flat()));
+  });
+});

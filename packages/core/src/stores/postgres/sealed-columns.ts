@@ -1,0 +1,103 @@
+import { findOpeningKey } from "../../kernel/seal/seal.ts";
+import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
+import type { Sql } from "./sql.ts";
+
+/** The `sealed` column of a table with a text `id`. */
+export interface SealedColumn {
+  readonly table: string;
+  /** The name of its count in reports. */
+  readonly kind: SealedKind;
+  /** What a row's value is sealed for. */
+  readonly aadOf: (id: string) => string;
+  /** SQL for the id of a row's key. */
+  readonly keyId: string;
+  /** SQL: whether the loss of a row's key was accepted. */
+  readonly isLost: string;
+  /** Further SQL assignments of a reseal. */
+  readonly onReseal: string;
+}
+
+/** What is stored sealed. */
+export type SealedKind = "letters" | "channels";
+
+/** A number of sealed values of each kind. */
+export type SealedCounts = Readonly<Record<SealedKind, number>>;
+
+const keyIdIn = (bytes: string): string =>
+  `encode(substring(${bytes} FROM 3 FOR get_byte(${bytes} || '\\x0000'::bytea, 1)), 'escape')`;
+
+/** The originals of dead letters. */
+export const SEALED_LETTERS: SealedColumn = {
+  table: "dead_letter",
+  kind: "letters",
+  aadOf: (id) => id,
+  keyId: "seal_key_id",
+  isLost: "seal_key_lost IS NOT NULL",
+  onReseal: `, seal_key_id = ${keyIdIn("s.sealed")}, seal_key_lost = NULL`,
+};
+
+/** The secrets of alert channels. Their loss cannot be accepted: they must be entered again. */
+export const SEALED_CHANNELS: SealedColumn = {
+  table: "alert_channel",
+  kind: "channels",
+  aadOf: (id) => `alert channel ${id}`,
+  keyId: keyIdIn("sealed"),
+  isLost: "false",
+  onReseal: "",
+};
+
+/** Everything that the seal keys encrypt. Rotation, listing and key checks all work from this list. */
+export const SEALED_COLUMNS: readonly SealedColumn[] = [SEALED_LETTERS, SEALED_CHANNELS];
+
+/** The counts of an unused key. */
+export const NOTHING_SEALED: SealedCounts = { letters: 0, channels: 0 };
+
+/** The number of a column's values by key id, without decrypting them. */
+export function countSealed(
+  sql: Sql,
+  { table, keyId }: SealedColumn,
+): Promise<readonly { readonly keyId: string; readonly count: number }[]> {
+  return sql.query(
+    "count seal keys",
+    `SELECT ${keyId} AS "keyId", count(*)::int AS count FROM sagascope.${table} WHERE sealed IS NOT NULL GROUP BY 1 ORDER BY 1`,
+  );
+}
+
+/** The number of sealed values of each kind, by key id. */
+export async function countAllSealed(sql: Sql): Promise<ReadonlyMap<string, SealedCounts>> {
+  const counts = new Map<string, SealedCounts>();
+  for (const column of SEALED_COLUMNS)
+    for (const { keyId, count } of await countSealed(sql, column))
+      counts.set(keyId, { ...NOTHING_SEALED, ...counts.get(keyId), [column.kind]: count });
+  return counts;
+}
+
+/** A key that is in use, but that the ring lacks or holds with another secret. */
+export interface UnusableKey {
+  readonly keyId: string;
+  readonly kind: SealedKind;
+}
+
+/** Decrypt two values per column and key id, because different secrets may have been used under one id. Accepted losses are ignored. */
+export async function sampleSealed(
+  sql: Sql,
+  ring: SealKeyRing,
+  columns: readonly SealedColumn[] = SEALED_COLUMNS,
+): Promise<readonly UnusableKey[]> {
+  const unusable: UnusableKey[] = [];
+  for (const { table, kind, keyId, isLost, aadOf } of columns) {
+    const samples = await sql.query<{ keyId: string; id: string; sealed: Uint8Array }>(
+      "sample seal keys",
+      `SELECT k.key_id AS "keyId", t.id, t.sealed
+       FROM (SELECT ${keyId} AS key_id, min(id) AS first, max(id) AS last FROM sagascope.${table}
+             WHERE sealed IS NOT NULL AND NOT (${isLost}) GROUP BY 1) k
+       JOIN sagascope.${table} t ON t.id IN (k.first, k.last) ORDER BY 1`,
+    );
+    const failing = samples.filter(
+      ({ id, sealed }) => findOpeningKey(ring, sealed, aadOf(id)) === undefined,
+    );
+    for (const id of new Set(failing.map((sample) => sample.keyId)))
+      unusable.push({ keyId: id, kind });
+  }
+  return unusable;
+}
