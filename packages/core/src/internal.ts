@@ -36,6 +36,7 @@ export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export type { SendStatus } from "./dead-letters/send-status.ts";
 export { isReservedEventName } from "./envelope/event-names.ts";
 export { childMachinesOf } from "./instances/actors/child-machines.ts";
+export { maskKeptErrors } from "./instances/actors/error-masks.ts";
 export { diffContext } from "./instances/context-diff.ts";
 export { deferredEventsOf } from "./instances/deferred-events.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
@@ -111,7 +112,7 @@ export {
   type AuditView,
   searchAudit,
 } from "./stores/postgres/audit/search-audit.ts";
-export { clientOn } from "./stores/postgres/client/postgres-client.ts";
+export { displayClientOn } from "./stores/postgres/client/postgres-client.ts";
 export { canListen } from "./stores/postgres/connections/can-listen.ts";
 export { CONSOLE_POOL } from "./stores/postgres/connections/open-pool.ts";
 export { type CountedSpan, readCounts, readTotals } from "./stores/postgres/counts/read-counts.ts";

@@ -210,7 +210,12 @@ describe("sagascope seal-keys", () => {
     await database.pool.query("UPDATE sagascope.dead_letter SET sealed = NULL, seal_key_id = NULL");
     const sql = fromPgPool(database.pool);
     const channel = { kind: "slack", url: "https://hooks.example.test/made-up" } as const;
-    const id = await saveChannel(sql, parseSealKeys(OLD), { name: "pager", channel }, "test");
+    const id = await saveChannel(
+      sql,
+      parseSealKeys(OLD),
+      { id: undefined, name: "pager", channel },
+      "test",
+    );
     const doctor = async (keys: string) =>
       json((await cli(keys, "doctor", "--json")).stdout).findings;
     const finding = (state: string) =>

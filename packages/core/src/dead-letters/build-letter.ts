@@ -1,4 +1,5 @@
 import type { Envelope } from "../envelope/envelope.ts";
+import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { parseTagged } from "../kernel/json-text.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
@@ -48,7 +49,7 @@ export function buildLetter(facts: LetterFacts, id: string, capture: LetterCaptu
   const snapshot =
     facts.snapshot === undefined || capture.omitsSnapshot?.(machineId)
       ? undefined
-      : capture.redact(facts.snapshot, machineId).value;
+      : capture.redact(maskKeptErrors(facts.snapshot), machineId).value;
   const sealed = envelope === undefined ? undefined : capture.seal(Buffer.from(envelope.text), id);
   const lastError = facts.errors.at(-1);
   const cause = capture.cause({ ...facts, ...(lastError ? { error: lastError } : {}) });

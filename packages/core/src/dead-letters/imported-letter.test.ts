@@ -1,8 +1,10 @@
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
+import { systemClock } from "../kernel/clock.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
+import { planExternalReplay } from "../operations/plan-external-replay.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 import { EXPANDED_BYTES_MAX } from "./compressed-body.ts";
 import { importedLetter } from "./imported-letter.ts";
@@ -41,6 +43,41 @@ it("a marker joins only the body and destination that it was made for", () => {
   expect(imported("a", marked, { origin: undefined }).workKey).toBe(first.workKey);
   const others = [imported("a"), imported("b", marked), imported("a", marked, { origin: "mail" })];
   expect(new Set([first, ...others].map(({ workKey }) => workKey)).size).toBe(4);
+});
+
+it("shows no secret of the body, a header or an edit that an exception or the broker quotes", async () => {
+  const text = "rejected Zq-body and Zq-header";
+  const letter = imported(
+    '{"password":"Zq-body"}',
+    { "x-api-key": "Zq-header", "x-reason": text },
+    { error: { name: "Error", message: text, stack: text } },
+  );
+  const send = () => Promise.reject(new Error(`${text} and Zq-edit`));
+  const planReplay = async (message: unknown, destination: string) => ({
+    message,
+    destination,
+    warnings: [],
+    send,
+  });
+  const { report, commit } = await planExternalReplay(
+    {
+      keys,
+      env: { clock: systemClock, capture: createLetterCapture({ machines: [] }, keys) },
+      findSource: () => ({
+        source: { name: "dlq" },
+        queue: { kind: "rabbitmq", name: "dlq", planReplay },
+      }),
+    } as never,
+    {
+      id: "c-1",
+      kind: "replay",
+      dryRun: false,
+      parameters: { edit: [{ op: "replace", path: "/body/password", value: "Zq-edit" }] },
+    } as never,
+    { ...letter, occurrences: 1 } as never,
+  );
+  expect(report.refusals).toEqual(["sending was not confirmed: rejected *** and *** and ***"]);
+  expect(JSON.stringify([letter, report, commit])).not.toContain("Zq-");
 });
 
 it("masks a secret of the body where an exception quotes it", () => {

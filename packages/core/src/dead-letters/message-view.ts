@@ -51,13 +51,15 @@ export function maskedMessageView(message: RawMessage, capture: LetterCapture): 
   });
 }
 
-/** An exception in a header may quote the body's secrets. */
+/** An exception in a header may quote the secrets of the body or of another header. */
 function maskedHeaders(headers: JsonObject, body: unknown, capture: LetterCapture): Redacted {
   const masked = capture.redact(headers, undefined);
-  if (body === undefined || !isJsonObject(masked.value)) return masked;
+  if ((body === undefined && masked.paths.length === 0) || !isJsonObject(masked.value))
+    return masked;
   const paths = new Set(masked.paths);
   const entries = Object.entries(masked.value).map(([name, value]) => {
-    const scrubbed = typeof value === "string" ? capture.scrub(value, undefined, body) : value;
+    const scrubbed =
+      typeof value === "string" ? capture.scrub(value, undefined, [body, headers]) : value;
     if (scrubbed !== value) paths.add(`/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`);
     return [name, scrubbed];
   });

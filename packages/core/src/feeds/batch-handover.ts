@@ -93,7 +93,13 @@ export function createBatchHandover(options: BatchHandoverOptions): BatchHandove
     tally.skipped();
     onSkipped(error);
     const { id, position: at } = record;
-    logger.error("a feed skipped an event", { ...partition, id, at, letterId: letter.id, error });
+    logger.error("a feed skipped an event", {
+      ...partition,
+      id,
+      at,
+      letterId: letter.id,
+      error: letter.errors.at(-1),
+    });
     return true;
   };
 
@@ -114,7 +120,10 @@ export function createBatchHandover(options: BatchHandoverOptions): BatchHandove
     const left = await offer(batch, handing);
     if (left === "lost") return false;
     if (left === undefined) return true;
-    if (!left.refusal.counts) throw left.refusal.error;
+    if (!left.refusal.counts) {
+      feedErrorRecord(letters, left.refusal.error, 1, left.rest); // for the log
+      throw left.refusal.error;
+    }
     return await split(left, handing);
   };
 
@@ -128,7 +137,7 @@ export function createBatchHandover(options: BatchHandoverOptions): BatchHandove
     if (refusal.accepted > 0 && refusal.error instanceof SinkTimeoutError) return true; // slow, but it moves
     const failures = await cursors.noteFailure(partition, {
       after: tally.cursor() ?? 0n,
-      error: feedErrorRecord(letters, refusal.error, 1),
+      error: feedErrorRecord(letters, refusal.error, 1, left.rest),
       counts: refusal.counts,
       fence: lease.fence(),
     });

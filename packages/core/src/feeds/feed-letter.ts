@@ -1,4 +1,4 @@
-import { buildLetter } from "../dead-letters/build-letter.ts";
+import { buildLetter, wireOf } from "../dead-letters/build-letter.ts";
 import { type LetterCapture, toErrorRecord } from "../dead-letters/capture.ts";
 import { envelopeWorkKey } from "../dead-letters/envelope-work-key.ts";
 import type { ErrorRecord, NewDeadLetter } from "../dead-letters/letter.ts";
@@ -18,18 +18,29 @@ export interface FeedLetterContext {
   readonly newId: () => string;
 }
 
-/** An error as a cursor and a letter show it: scrubbed. */
+const maskedErrors = new WeakMap<object, ErrorRecord>();
+
+/** An error as cursors and dead letters show it, without the secrets of the refused events. */
 export function feedErrorRecord(
   context: FeedLetterContext,
   error: unknown,
   attempt: number,
+  records: readonly FeedRecord[],
 ): ErrorRecord {
-  return toErrorRecord(error, {
+  const known = records.map(({ envelope }) => wireOf(envelope));
+  const masked = toErrorRecord(error, {
     attempt,
     at: context.clock.now(),
     source: context.feed,
-    scrub: (text) => context.capture.scrub(text),
+    scrub: (text) => context.capture.scrub(text, undefined, known),
   });
+  if (error instanceof Object) maskedErrors.set(error, masked);
+  return masked;
+}
+
+/** For logs: the masked form of a sink's error, which may quote the events that it refused. Other errors are returned as they are. */
+export function loggableError(error: unknown): unknown {
+  return (error instanceof Object && maskedErrors.get(error)) || error;
 }
 
 /** The dead letter of an event that a feed leaves out: redacted for people, the original sealed. */
@@ -53,7 +64,7 @@ export function buildFeedLetter(
       envelopeId: record.id,
       envelope: { ...(decoded ? { decoded } : {}), wire: parseTagged(text), text },
       attempts: failure.attempts,
-      errors: [feedErrorRecord(context, failure.error, failure.attempts)],
+      errors: [feedErrorRecord(context, failure.error, failure.attempts, [record])],
     },
     context.newId(),
     context.capture,

@@ -2,6 +2,7 @@ import type { Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { FeedSettings } from "../projects/feed-settings.ts";
 import type { FeedCycle } from "./feed-cycle.ts";
+import { loggableError } from "./feed-letter.ts";
 import type { FeedPartition } from "./feed-stores.ts";
 import { feedRetryDelayMs, requestedDelayMs } from "./retry-delay.ts";
 import type { SinkInUse } from "./sink-in-use.ts";
@@ -67,7 +68,12 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
       return { forMs, hintsEndIt: outcome === "completed" };
     } catch (error) {
       failures += 1;
-      if (!isStopping) logger.error("a feed's cycle failed", { ...partition, failures, error });
+      if (!isStopping)
+        logger.error("a feed's cycle failed", {
+          ...partition,
+          failures,
+          error: loggableError(error),
+        });
       const requestedMs = requestedDelayMs(error);
       await waitAsLeader(requestedMs);
       await cycle.release(); // before the backoff: another worker may fare better

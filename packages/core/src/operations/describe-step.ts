@@ -1,5 +1,6 @@
 import type { Plan } from "../dispatcher/planning/plan.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
+import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { endsCancelled } from "../instances/cancel-saga.ts";
 import { type ContextChange, diffContext } from "../instances/context-diff.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
@@ -38,11 +39,16 @@ export function describeStep(
     transitions: step?.transitions ?? [],
     effects: (step?.effects ?? []).map(({ kind, src, ref }) => ({ kind, src, ref })),
     publications: (step?.publications ?? []).map(({ type, data }) =>
-      data === undefined ? { type } : { type, data: show(data) },
+      data === undefined ? { type } : { type, data: show(maskKeptErrors(data, step?.snapshot)) },
     ),
     timers: (step?.timers ?? []).map(({ label, delayMs }) => ({ label, delayMs })),
     contextChanges:
-      step === undefined ? [] : changesOf(show(contextOf(instance?.snapshot)), show(step.context)),
+      step === undefined
+        ? []
+        : changesOf(
+            show(contextOf(maskKeptErrors(instance?.snapshot))),
+            show(maskKeptErrors(step.context, step.snapshot)),
+          ),
     ...(lookup.kind === "found" ? { machineVersion: lookup.runtime.version } : {}),
     ...(instance === undefined
       ? {}

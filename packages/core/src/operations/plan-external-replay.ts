@@ -1,5 +1,7 @@
 import { createHash } from "node:crypto";
-import { maskedMessageView, storable } from "../dead-letters/message-view.ts";
+import { maskedMessageView, messageView, storable } from "../dead-letters/message-view.ts";
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
+import { findStoredMessage } from "../intake/message-keys.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import { type Finding, finding, sumUp } from "./findings.ts";
@@ -26,8 +28,12 @@ export async function planExternalReplay(
 ): Promise<ReplayPlan> {
   if (letter.resolvedAt !== undefined && command.parameters.jobId !== undefined)
     return dealtWith(deps, command, letter);
-  const describe = (error: unknown) =>
-    storable(deps.env.capture.scrub(error instanceof Error ? error.message : String(error)));
+  const describe = (error: unknown, sent?: RawMessage): string => {
+    const messages = [findStoredMessage(deps.keys, letter)?.message, sent];
+    const known = messages.map((message) => message && messageView(message));
+    const text = error instanceof Error ? error.message : String(error);
+    return storable(deps.env.capture.scrub(text, undefined, known));
+  };
   const prepared = await prepareRedelivery(deps, command, letter).then(
     (ready): Prepared => ({ kind: "ready", ...ready }),
     (error): Prepared => ({ kind: "refused", why: describe(error) }),
@@ -46,7 +52,10 @@ export async function planExternalReplay(
   try {
     await prepared.redelivery.send();
   } catch (error) {
-    const failed = { ...checked, refusals: [`sending was not confirmed: ${describe(error)}`] };
+    const failed = {
+      ...checked,
+      refusals: [`sending was not confirmed: ${describe(error, prepared.redelivery.message)}`],
+    };
     return { report: failed, commit: refusedCommit(command, letter, failed) };
   }
   const resolution = command.kind === "put-back" ? "put back" : "replayed";

@@ -1,4 +1,4 @@
-import { buildLetter } from "../dead-letters/build-letter.ts";
+import { buildLetter, wireOf } from "../dead-letters/build-letter.ts";
 import { toErrorRecord } from "../dead-letters/capture.ts";
 import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
 import { SagascopeError } from "../kernel/errors.ts";
@@ -103,7 +103,7 @@ function handoverFailed({ env, command, letter, far, base }: Failed, thrown: unk
     attempt: 1,
     at: env.clock.now(),
     source: letter.consumer,
-    scrub: (text) => env.capture.scrub(text),
+    scrub: (text) => env.capture.scrub(text, undefined, wireOf(far.text)),
   });
   const error = { name: record.name, message: record.message };
   const isOutage = thrown instanceof SagascopeError && thrown.fault === "infrastructure";

@@ -3,6 +3,7 @@ import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
 import { positionOf } from "../dispatcher/planning/instance-letter.ts";
 import { unusedEventLetters } from "../dispatcher/planning/unused-events.ts";
+import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { diffContext } from "../instances/context-diff.ts";
 import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { StandingWork } from "../instances/standing-work.ts";
@@ -67,7 +68,8 @@ export function planRestoration(
   ];
   const commit = commitOf(situation, restoration, settlements);
   const show = (value: JsonValue) => env.capture.redact(value, instance.machineId).value;
-  const contextBefore = ((instance.snapshot as JsonObject).context ?? {}) as JsonValue;
+  const contextBefore = ((maskKeptErrors(instance.snapshot) as JsonObject).context ??
+    {}) as JsonValue;
   const report: InstanceReport = {
     ...base,
     outcome: "processed",
@@ -80,7 +82,10 @@ export function planRestoration(
       idempotencyKey,
     })),
     timers: turnover.sets.map(({ label, delayMs }) => ({ label, delayMs })),
-    contextChanges: diffContext(show(contextBefore), show(standing.context)),
+    contextChanges: diffContext(
+      show(contextBefore),
+      show(maskKeptErrors(standing.context, restoration.snapshot)),
+    ),
     ended: {
       calls: turnover.ends.map(({ src, ref }) => ({ src, ref })),
       timers: turnover.endsTimers.map(({ label }) => ({ label })),

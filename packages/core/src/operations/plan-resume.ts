@@ -136,7 +136,11 @@ function planReturn(
     const detail = { fromRevision: wanted };
     return planRestoration(situation, { ...base, branches }, restoration, detail);
   } catch (error) {
-    return refusedPlan(command, { ...base, error: failureOf(situation, error) }, "failed");
+    return refusedPlan(
+      command,
+      { ...base, error: failureOf(situation, error, record.snapshot) },
+      "failed",
+    );
   }
 }
 

@@ -64,7 +64,11 @@ export function planRewind(
     };
     return planRestoration(situation, base, restoration, { toRevision: revision });
   } catch (error) {
-    return refusedPlan(command, { ...base, error: failureOf(situation, error) }, "failed");
+    return refusedPlan(
+      command,
+      { ...base, error: failureOf(situation, error, snapshot) },
+      "failed",
+    );
   }
 }
 

@@ -1,5 +1,6 @@
 import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
+import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import type { StepResult } from "../instances/step-result.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { describeThrown } from "../kernel/thrown.ts";
@@ -165,14 +166,18 @@ export function endedBy(step: StepResult, work: InstanceWork): WaitedFor {
   };
 }
 
-/** What a step that threw says. */
+/** The error of a step that threw, without the secrets of the instance, of the operator's payload, or of a restored step. */
 export function failureOf(
-  { env, instance }: Pick<Situation, "env" | "instance">,
+  { env, command, instance }: Pick<Situation, "env" | "command" | "instance">,
   error: unknown,
+  restored?: unknown,
 ): InstanceReport["error"] {
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
   const { name, message } = describeThrown(cause);
-  return { name, message: env.capture.scrub(message, instance.machineId, instance.snapshot) };
+  const known = [command.parameters, instance.snapshot, restored];
+  const scrub = (text: string) =>
+    env.capture.scrub(maskKeptErrors(text, instance.snapshot), instance.machineId, known);
+  return { name: scrub(name), message: scrub(message) };
 }
 
 /** Why a step is taken that an operator asked for. What follows it is caused by the envelope the instance took last. */

@@ -1,5 +1,5 @@
 import type { Client } from "@sagascope/core";
-import { clientOn } from "@sagascope/core/internal";
+import { displayClientOn } from "@sagascope/core/internal";
 import { fromPgPrepared } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { liveHub } from "../live/process-hub.ts";
@@ -10,7 +10,7 @@ const clients = new WeakMap<pg.Pool, Client>();
 export function processClient(pool: pg.Pool): Client {
   const client =
     clients.get(pool) ??
-    clientOn(fromPgPrepared(pool), async (onChange) => {
+    displayClientOn(fromPgPrepared(pool), async (onChange) => {
       const unsubscribe = liveHub().hub.subscribe(({ change }) =>
         onChange(change.everything || change.deadLetters ? undefined : change.instances),
       );

@@ -1,5 +1,9 @@
 import type { JsonValue, Redactor } from "@sagascope/core";
-import { createDisplayRedaction, type DisplayRedaction } from "@sagascope/core/internal";
+import {
+  createDisplayRedaction,
+  type DisplayRedaction,
+  maskKeptErrors,
+} from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { listRedactionRules } from "./settings/list-redaction-rules.ts";
 
@@ -43,7 +47,7 @@ export function shownText(text: string, redactor: Redactor): string {
 /** The context of a stored snapshot, masked. */
 export function shownContext(snapshot: unknown, redactor: Redactor): Shown {
   const context = (snapshot as { readonly context?: unknown } | null)?.context;
-  return shown(context ?? {}, redactor);
+  return shown(maskKeptErrors(context ?? {}, snapshot), redactor);
 }
 
 /** One error of a call or delivery. */

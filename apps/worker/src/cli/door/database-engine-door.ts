@@ -5,6 +5,7 @@ import {
   listFeeds,
   listInstances,
   listInstancesOfSubject,
+  maskKeptErrors,
   moveFeedCursor,
   readDisplayRedaction,
   requireVersion,
@@ -21,9 +22,11 @@ export function databaseEngineDoor(sql: SqlPool, actor: string): EngineDoor {
     async findInstance(machineId, subject) {
       const found = await findInstance(sql, machineId, subject);
       if (found === undefined) return undefined;
-      const { snapshot: _kept, ...instance } = found;
+      const { snapshot, ...instance } = found;
       const redaction = await readDisplayRedaction(sql);
-      const { value: context } = redaction.of(machineId).redact(found.context);
+      const { value: context } = redaction
+        .of(machineId)
+        .redact(maskKeptErrors(found.context, snapshot));
       return { ...instance, context: context as typeof found.context };
     },
     diagnoseSubject: (subject) => diagnoseSubject(sql, subject),

@@ -3,6 +3,7 @@ import { toErrorRecord } from "../../dead-letters/capture.ts";
 import { envelopeWorkKey } from "../../dead-letters/envelope-work-key.ts";
 import type { DeadLetterReason, ErrorRecord } from "../../dead-letters/letter.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
+import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import {
   type DeliverySettlements,
@@ -113,6 +114,7 @@ function errorRecord({ env, work }: Handling, error: unknown, attempt: number): 
   return toErrorRecord(error, {
     attempt,
     at: env.clock.now(),
-    scrub: (text) => env.capture.scrub(text, delivery.sink, known),
+    scrub: (text) =>
+      env.capture.scrub(maskKeptErrors(text, instance?.snapshot ?? null), delivery.sink, known),
   });
 }

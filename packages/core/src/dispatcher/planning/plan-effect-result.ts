@@ -1,5 +1,6 @@
 import { toErrorRecord } from "../../dead-letters/capture.ts";
 import type { DeadLetterReason, ErrorRecord } from "../../dead-letters/letter.ts";
+import { withErrorMasks } from "../../instances/actors/error-masks.ts";
 import { serviceDone, serviceFailed } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
 import type { JsonValue } from "../../kernel/json.ts";
@@ -81,7 +82,7 @@ function failedPlan(
   // A result that cannot be stored is not a failure of the call, so the chart must not compensate for it.
   if (work.mustGiveUp || isUnstorable(error) || !handlesError(runtime, effect))
     return deadPlan(env, work, runtime, instance, error);
-  const errors = [...effect.errors, effectError(env, effect, error)];
+  const errors = [...effect.errors, effectError(env, effect, error, knownOf(work))];
   const { name, message, code } = errors[errors.length - 1] as ErrorRecord;
   const failed = serviceFailed(effect.ref, {
     name,
@@ -92,7 +93,9 @@ function failedPlan(
   try {
     const event =
       effect.call.actor === undefined ? failed : { ...failed, thrown: error, ...sentOf(work) };
-    const step = stepInstance(runtime.compiled, instance.snapshot, event);
+    const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
+    const scrub = (text: string) => env.capture.scrub(text, effect.machineId, knownOf(work));
+    const step = "thrown" in event ? withErrorMasks(stepped, instance.snapshot, scrub) : stepped;
     const cause = { ...causeOf(effect, instance, `error.platform.${effect.ref}`), errors };
     const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
@@ -115,6 +118,11 @@ function failedPlan(
   } catch (stepError) {
     return deadPlan(env, work, runtime, instance, stepError);
   }
+}
+
+/** The data that the error of a call, or of the step that follows it, may quote. */
+function knownOf({ effect, outcome, instance }: EffectResultWork): unknown {
+  return [effect.call, outcome.kind === "answered" ? outcome.output : null, instance?.snapshot];
 }
 
 function isUnstorable(error: unknown): boolean {
@@ -159,7 +167,7 @@ function deadPlan(
   error: unknown,
 ): Plan {
   const { effect } = work;
-  const errors = [...effect.errors, effectError(env, effect, error)];
+  const errors = [...effect.errors, effectError(env, effect, error, knownOf(work))];
   const { replays } = effect.call;
   const reason = deadReasonOf(effect, error);
   const letter = instanceLetter(env, runtime, {
@@ -283,12 +291,13 @@ export function effectError(
   env: PlanEnvironment,
   effect: EffectRecord,
   error: unknown,
+  known: unknown = effect.call,
 ): ErrorRecord {
   const record = toErrorRecord(error, {
     attempt: effect.attempts,
     at: env.clock.now(),
     source: effect.src,
-    scrub: (text) => env.capture.scrub(text, effect.machineId, effect.call),
+    scrub: (text) => env.capture.scrub(text, effect.machineId, known),
   });
   const isUnknown = error instanceof UnstorableResultError || isOutcomeUnknown(error);
   return isUnknown ? { ...record, outcomeUnknown: true } : record;

@@ -1,5 +1,6 @@
 import { toErrorRecord } from "../../dead-letters/capture.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { timerFired } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
 import type { InstanceRecord, TimerRecord } from "../../ports/records.ts";
@@ -65,7 +66,12 @@ export function planTimerFailure(
     attempt: 1,
     at: env.clock.now(),
     source: timer.label,
-    scrub: (text) => env.capture.scrub(text, timer.machineId, instance.snapshot),
+    scrub: (text) =>
+      env.capture.scrub(
+        maskKeptErrors(text, instance.snapshot),
+        timer.machineId,
+        instance.snapshot,
+      ),
   });
   return lettered(env, timer, instance, lookup.runtime, record);
 }

@@ -16,6 +16,7 @@ import { createStepRecord, endMicrostep, forgetFinalExits } from "../step-record
 import type { PlannedEffect, StepResult } from "../step-result.ts";
 import { unpackOutput } from "./actor-call.ts";
 import { ACTOR_REJECT, adoptActor } from "./adopt-actor.ts";
+import { keepErrorMasks } from "./error-masks.ts";
 import { plannedCall } from "./record-work.ts";
 import { storeTree } from "./store-tree.ts";
 import {
@@ -56,7 +57,7 @@ export function stepTree(
     ...{ instanceId, relays: 0, isOver: false },
   };
   try {
-    return runStep(run, stored, event);
+    return keepErrorMasks(runStep(run, stored, event), stored);
   } finally {
     run.isOver = true;
   }

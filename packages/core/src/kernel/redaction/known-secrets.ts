@@ -1,9 +1,17 @@
+import { remember } from "../remember.ts";
 import { MASK } from "./mask.ts";
 import { namesOfProperty } from "./named-values.ts";
+import { wordsOf } from "./secret-keys.ts";
 
 /** Shorter values would also hit ordinary words and numbers. */
 const SECRET_LENGTH_MIN = 4;
-const PARTS_MAX = 10_000;
+const PARTS_MAX = 200_000;
+const ERROR_WORD = /^(err|error|exception|failure|fault|stack|stacktrace|traceback)s?$/;
+
+/** Whether a key names an error, as `lastError` and `failure_reason` do. */
+export const isErrorKey: (key: string) => boolean = remember((key) =>
+  wordsOf(key).some((word) => ERROR_WORD.test(word)),
+);
 
 /**
  * List the texts and numbers that stand under secret keys anywhere in a context, for finding them in error texts.
@@ -39,10 +47,18 @@ export function collectSecrets(
   return secrets;
 }
 
-/** Mask every occurrence; longer secrets first, since one may be part of another. */
+/** Mask every occurrence, also as JSON or a URL quotes it; longer secrets first, since one may be part of another. */
 export function maskKnownSecrets(text: string, secrets: ReadonlySet<string>): string {
-  const longestFirst = [...secrets].sort((a, b) => b.length - a.length);
+  const quoted = [...secrets].flatMap(spellingsOf).filter((secret) => text.includes(secret));
+  const longestFirst = quoted.sort((a, b) => b.length - a.length);
   return longestFirst.reduce((masked, secret) => masked.replaceAll(secret, () => MASK), text);
+}
+
+function spellingsOf(secret: string): readonly string[] {
+  if (/^[\w.-]+$/.test(secret)) return [secret];
+  // Half a surrogate pair cannot be encoded.
+  const inUrl = encodeURIComponent(secret.replace(/\p{Cs}/gu, "\uFFFD"));
+  return [secret, JSON.stringify(secret).slice(1, -1), inUrl];
 }
 
 function entriesOf(part: object): [string, unknown][] {

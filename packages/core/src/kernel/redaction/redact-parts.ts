@@ -1,6 +1,7 @@
 import type { JsonObject, JsonValue } from "../json.ts";
 import { taggedDigits } from "../json-text.ts";
 import { UnredactableError } from "./errors.ts";
+import { isErrorKey } from "./known-secrets.ts";
 import { MASK } from "./mask.ts";
 import { nameOfItem, namesOfProperty } from "./named-values.ts";
 import { errorProperties, mapEntries, ownProperties, read, resultOf } from "./read-parts.ts";
@@ -28,6 +29,8 @@ export interface PartRules {
   readonly maskText: (text: string, field?: string) => string;
   /** Like `maskText`, for the texts of errors. */
   readonly maskMessage: (text: string) => string;
+  /** Masks the secrets of the whole value where an error quotes them. Called for each text at or below a key that names an error. */
+  readonly maskQuoted?: (text: string) => string;
   readonly isSecretNumber: (number: number, field?: string) => boolean;
 }
 
@@ -38,6 +41,7 @@ interface Walk {
   readonly keys: string[];
   /** Objects from the root to the present part, for finding cycles. */
   readonly above: Set<object>;
+  readonly isInError?: true;
   readonly budget: { partsLeft: number };
 }
 
@@ -79,7 +83,9 @@ function redactPart(part: unknown, walk: Walk): JsonValue | undefined {
 }
 
 function redactString(text: string, walk: Walk): string {
-  const masked = redactEmbeddedJson(text, walk) ?? walk.rules.maskText(text, fieldOf(walk));
+  const { maskQuoted } = walk.rules;
+  const plain = redactEmbeddedJson(text, walk) ?? walk.rules.maskText(text, fieldOf(walk));
+  const masked = walk.isInError && maskQuoted ? maskQuoted(plain) : plain;
   if (masked !== text) notePath(walk);
   return masked;
 }
@@ -128,7 +134,7 @@ function redactContents(part: object, walk: Walk): JsonValue | undefined {
   }
   if (part instanceof Error) {
     const rules = { ...walk.rules, maskText: walk.rules.maskMessage };
-    return redactProperties(errorProperties(part), { ...walk, rules });
+    return redactProperties(errorProperties(part), { ...walk, rules, isInError: true });
   }
   if (part instanceof Map) return redactProperties(mapEntries(part), walk);
   if (part instanceof Set) return redactItems([...part], walk);
@@ -178,7 +184,7 @@ function redactProperty(
   if (part === undefined || typeof part === "function") return undefined;
   if (walk.rules.isSecretKey(key, part)) return maskPart(part, walk);
   if (name !== key) notePath(walk);
-  return redactPart(part, walk);
+  return redactPart(part, isErrorKey(key) ? { ...walk, isInError: true } : walk);
 }
 
 /** Two keys may become the same once they are masked; the later ones are numbered, counting on from the last. */

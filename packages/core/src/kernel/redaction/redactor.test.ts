@@ -297,3 +297,18 @@ describe("redactErrorText", () => {
     expect(redactErrorText("Cookie: sid=1; theme=dark\nnext")).toBe("Cookie: ***\nnext");
   });
 });
+
+describe("an error that is kept as data", () => {
+  it("is shown without the secrets beside it, while other texts are left alone", () => {
+    const quote = "account 55779911 is closed";
+    const context = { accountNumber: "55779911", lastError: { message: quote }, label: quote };
+    expect(createRedactor().redact(context)).toEqual({
+      value: {
+        accountNumber: "***",
+        lastError: { message: "account *** is closed" },
+        label: quote,
+      },
+      paths: ["/accountNumber", "/lastError/message"],
+    });
+  });
+});

@@ -19,7 +19,8 @@ export interface RedactionRules extends SecretKeyRules {
 /** Removes secrets from what people will see. Never changes what it is given. */
 export interface Redactor {
   /**
-   * Copy a value without its secrets. The whole subtree under a secret key is masked. Redacting twice changes nothing.
+   * Copy a value without its secrets. The whole subtree under a secret key is masked, and so are its values where an error in the
+   * same value quotes them. Redacting twice changes nothing.
    *
    * Cycles become `"[circular]"`, what throws when read `"[unreadable]"`, bytes their length.
    *
@@ -47,15 +48,21 @@ export function createRedactor(rules: RedactionRules = {}): Redactor {
     values ? maskSecretText(text, { emails, isSecretKey, pairs, field }) : text;
 
   return {
-    redact: (value) =>
-      redactParts(value, {
+    redact(value) {
+      let secrets: ReadonlySet<string> | undefined;
+      return redactParts(value, {
+        maskQuoted(text) {
+          secrets ??= collectSecrets(value, isSecretKey);
+          return maskKnownSecrets(text, secrets);
+        },
         isSecretKey,
         readsNamedValues: true,
         maskText: (text, field) => mask(text, "value", field),
         maskMessage: (text) => mask(text, "message"),
         isSecretNumber: (number, field = "") =>
           values && isCardNumber(String(number)) && !isIdentifierName(field),
-      }),
+      });
+    },
     redactText: (text) => mask(text, "message"),
     redactErrorText: (message, context) =>
       mask(maskKnownSecrets(message, collectSecrets(context, isSecretKey)), "message"),

@@ -80,7 +80,7 @@ export async function replayInstance(
       event: recorded.event,
       states: step.states,
       context: step.context,
-      changes: diffContext(withoutStepCalls(recorded.snapshot), step.snapshot),
+      changes: diffContext(withoutStepCalls(recorded.snapshot), withoutStepCalls(step.snapshot)),
     });
   }
   return steps;
@@ -103,9 +103,9 @@ export async function assertReplayConsistent(
   throw new ReplayDiffersError(place, `'${different.event}' gives a different result: ${paths}`);
 }
 
-/** The planner adds a saga's calls to the snapshot after the step. */
+/** The planner adds a saga's calls, and the masks of errors, to the snapshot after the step. */
 function withoutStepCalls(snapshot: JsonValue): JsonValue {
-  const { stepCalls: _calls, ...stepped } = snapshot as JsonObject;
+  const { stepCalls: _calls, errorMasks: _masks, ...stepped } = snapshot as JsonObject;
   return stepped;
 }
 

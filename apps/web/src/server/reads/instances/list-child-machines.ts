@@ -1,5 +1,5 @@
 import type { JsonValue, Redactor } from "@sagascope/core";
-import { childMachinesOf } from "@sagascope/core/internal";
+import { childMachinesOf, maskKeptErrors } from "@sagascope/core/internal";
 import { type Shown, shown } from "../redacted.ts";
 
 /** A child machine of an instance of an XState machine. */
@@ -20,7 +20,7 @@ export function listChildMachines(
   snapshot: unknown,
   redactor: Redactor,
 ): { readonly rows: readonly ChildMachineView[]; readonly count: number } {
-  const all = childMachinesOf(snapshot as JsonValue);
+  const all = childMachinesOf(maskKeptErrors(snapshot) as JsonValue);
   const rows = all
     .toSorted((one, other) => Number(other.status === "active") - Number(one.status === "active"))
     .slice(0, CHILDREN_MAX)

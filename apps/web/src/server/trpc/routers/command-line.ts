@@ -4,6 +4,7 @@ import {
   listFeeds,
   listInstances,
   listInstancesOfSubject,
+  maskKeptErrors,
   moveFeedCursor,
   readDisplayRedaction,
 } from "@sagascope/core/internal";
@@ -53,9 +54,12 @@ export const commandLineRouter = router({
       const sql = fromPg(ctx.pool);
       const found = await findInstance(sql, machineId, subject);
       if (found === undefined) return null;
-      const { snapshot: _kept, ...instance } = found;
+      const { snapshot, ...instance } = found;
       const redaction = await readDisplayRedaction(sql);
-      return { ...instance, context: redaction.of(machineId).redact(found.context).value };
+      return {
+        ...instance,
+        context: redaction.of(machineId).redact(maskKeptErrors(found.context, snapshot)).value,
+      };
     }),
 
   feeds: readProcedure()

@@ -1,6 +1,7 @@
 import type { Client } from "../../../client/client.ts";
 import { notifiedSettling, type Subscribe } from "../../../client/notified-settling.ts";
 import { createStoreClient } from "../../../client/store-client.ts";
+import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { openPool } from "../connections/open-pool.ts";
 import { listenOn } from "../listen-on.ts";
@@ -31,6 +32,20 @@ export function createPostgresClient({
 /** A {@link Client} on connections that the caller owns. */
 export function clientOn(sql: Sql, subscribe: Subscribe): Client {
   const store = postgresClientStore(sql);
+  return createStoreClient(store, notifiedSettling(store, subscribe));
+}
+
+/** Like {@link clientOn}, for callers who are shown masked data: the errors that a snapshot keeps are masked. */
+export function displayClientOn(sql: Sql, subscribe: Subscribe): Client {
+  const plain = postgresClientStore(sql);
+  const store: typeof plain = {
+    ...plain,
+    read: async (keys) =>
+      (await plain.read(keys)).map(({ instance, ...reading }) => ({
+        ...reading,
+        instance: instance && { ...instance, snapshot: maskKeptErrors(instance.snapshot) },
+      })),
+  };
   return createStoreClient(store, notifiedSettling(store, subscribe));
 }
 

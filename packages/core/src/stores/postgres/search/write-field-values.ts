@@ -1,3 +1,4 @@
+import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { SagascopeError } from "../../../kernel/errors.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { createDisplayRedaction } from "../../../projects/redaction-rules.ts";
@@ -49,7 +50,7 @@ export async function writeFieldValues(
     [machineId, distinct],
   );
   const rows = instances.flatMap(({ subject, snapshot }) => {
-    const masked = maskedOrNothing(snapshot?.context, redactor);
+    const masked = maskedOrNothing(maskKeptErrors(snapshot)?.context, redactor);
     return fields.flatMap(({ id, field }) =>
       fieldEntriesOf(field, snapshot?.context, masked).map((entry) => ({ id, subject, ...entry })),
     );
