@@ -51,6 +51,7 @@ const PAGES = {
   "settings-roles": "/settings/roles",
   "settings-tokens": "/settings/tokens",
   "settings-channels": "/settings/channels",
+  "settings-erasure": "/settings/erasure",
   "settings-retention": "/settings/retention",
   "settings-redaction": "/settings/redaction",
   "settings-keys": "/settings/keys",

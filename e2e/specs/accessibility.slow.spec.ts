@@ -78,6 +78,7 @@ const ADDRESSES = [
   "/settings/tokens",
   "/settings/channels",
   "/settings/retention",
+  "/settings/erasure",
   "/settings/redaction",
   "/settings/keys",
   `/search?q=${ORDER}`,

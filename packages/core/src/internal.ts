@@ -50,10 +50,8 @@ export { hasAcceptedCancellation, isTerminated } from "./operations/diagnosis/ca
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { Diagnosis } from "./operations/diagnosis/diagnosis.ts";
 export {
-  ERASED_KINDS,
   ERASED_SUBJECTS_MAX,
   type Erasure,
-  type ErasurePlan,
   type ErasureTarget,
 } from "./operations/erasure/erasure.ts";
 export {

@@ -40,6 +40,7 @@ export const paths = {
   alerts: () => "/alerts",
   settings: () => "/settings",
   alertChannels: () => "/settings/channels",
+  erasure: (id: string) => `/settings/erasure?id=${encodeURIComponent(id)}`,
   retention: () => "/settings/retention",
   redaction: () => "/settings/redaction",
   sealKeys: () => "/settings/keys",

@@ -6,13 +6,17 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { QueryView } from "./query-view.tsx";
 import { useTRPC } from "./react.tsx";
 
-/** Its children for those who may administer; for others, what it is and whom to ask. The server decides in any case. */
-export function ForAdmins(props: { readonly what: string; readonly children: ReactNode }) {
+/** Its children for those who may administer, or have `permission`; for others, what it is and whom to ask. The server decides in any case. */
+export function ForAdmins(props: {
+  readonly what: string;
+  readonly permission?: "erase";
+  readonly children: ReactNode;
+}) {
   const me = useMe();
   return (
     <QueryView query={me} what="your role" consequence="You may still have permission." rows={4}>
       {({ role, permissions }) =>
-        permissions.includes("administer") ? (
+        permissions.includes(props.permission ?? "administer") ? (
           props.children
         ) : (
           <EmptyState title={`Your role, ${role}, may not see ${props.what}.`} because="filtered">

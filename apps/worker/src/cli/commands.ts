@@ -14,6 +14,7 @@ import { dlqPutBack } from "./commands/dlq-put-back.ts";
 import { dlqUnseal } from "./commands/dlq-unseal.ts";
 import { docs } from "./commands/docs.ts";
 import { doctor } from "./commands/doctor.ts";
+import { eraseDryRun, eraseRun, eraseShow } from "./commands/erase.ts";
 import { feedsDelete, feedsList, feedsMove } from "./commands/feeds.ts";
 import { init } from "./commands/init.ts";
 import {
@@ -110,6 +111,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "asyncapi delete": asyncapiDelete,
   asyncapi,
   docs,
+  "erase dry-run": eraseDryRun,
+  "erase run": eraseRun,
+  "erase show": eraseShow,
   "audit list": auditList,
   "audit verify": auditVerify,
   "audit export": auditExport,

@@ -19,6 +19,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "client.send": "send an event through the client API",
   "client.start": "start through the client API",
   compensate: "cancel and compensate",
+  erase: "erase a customer",
   "feed forget": "delete a feed",
   "feed move": "move a feed",
   replay: "replay",
@@ -61,6 +62,7 @@ export function actionWords(action: string): string {
 
 const LETTER_TARGET = /^dead letter (.+)$/;
 const JOB_TARGET = /^replay job (.+)$/;
+const ERASURE_TARGET = /^erasure (.+)$/;
 const NAMED_TARGET = /^([a-z_]+):(.+)$/;
 const CALL_TARGET = /^(service call) (.+)$/;
 
@@ -72,6 +74,9 @@ export function targetOf(row: Pick<AuditRow, "target" | "detail">): {
 } {
   const jobId = JOB_TARGET.exec(row.target)?.[1];
   if (jobId !== undefined) return { kind: "replay job", name: jobId, href: paths.replayJob(jobId) };
+  const erasureId = ERASURE_TARGET.exec(row.target)?.[1];
+  if (erasureId !== undefined)
+    return { kind: "erasure", name: erasureId, href: paths.erasure(erasureId) };
   const letterId = LETTER_TARGET.exec(row.target)?.[1];
   if (letterId === undefined) {
     const [, kind = "", name = row.target] =

@@ -53,6 +53,13 @@ export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
     glyph: "history",
   },
   {
+    href: "/settings/erasure",
+    label: "Erase a customer",
+    says: "Permanently delete one customer's data, after a dry run",
+    glyph: "x",
+    needs: "erase",
+  },
+  {
     href: "/settings/redaction",
     label: "Redaction",
     says: "Redaction rules and a preview for any payload",

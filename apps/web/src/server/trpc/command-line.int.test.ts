@@ -77,6 +77,27 @@ async function letterOf(subject: string): Promise<string> {
 const REAL = ["--no-dry-run", "--yes", "--reason", "mended"];
 
 describe("the command line with a token", () => {
+  it.each(["console", "database"])("erases a subject on the %s in two steps", async (where) => {
+    const token = await tokenFor("administer");
+    const run = (...argv: string[]) =>
+      where === "console" ? cli(token, ...argv) : runHere({ DATABASE_URL: database.url }, argv);
+    const subject = `erased-on-${where}`;
+    await letterOf(subject);
+    expect((await cli(await tokenFor("operate"), "erase", "dry-run", subject)).code).toBe(2);
+    const { stdout } = await run("erase", "dry-run", subject, "--end-running");
+    expect(stdout).toContain("warning: 1 open dead letter can never be replayed");
+    const [, id = "", hash = ""] = /erase run (\S+) --hash (\S+)/.exec(stdout) ?? [];
+    expect((await run("erase", "run", id, "--hash", hash, "--reason", "asked")).code).toBe(2);
+    expect((await run("erase", "run", id, "--hash", hash, "--yes", "--reason", "asked")).code).toBe(
+      0,
+    );
+    expect(JSON.parse((await run("erase", "show", id, "--json")).stdout)).toMatchObject({
+      status: "done",
+      counts: { deadLetters: 1, events: 1 },
+    });
+    expect(await database.prisma.deadLetter.count({ where: { subject } })).toBe(0);
+  });
+
   it("lists, shows, foretells, replays and resolves through the console, under the token's name", async () => {
     const token = await tokenFor("operate");
     const id = await letterOf("api-1");

@@ -1,5 +1,5 @@
 import type { ReplayReport } from "@sagascope/core";
-import type { ReplayJobView } from "@sagascope/core/internal";
+import type { Erasure, ReplayJobView } from "@sagascope/core/internal";
 import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
 import { UsageError } from "../errors.ts";
 import type { ConsoleApi } from "./console-api.ts";
@@ -18,6 +18,10 @@ export function consoleDoor(api: ConsoleApi): OperatorDoor {
     findLetter: (id) => findLetter(api, id),
     act: (act) => performAct(api, act),
     purge: (purge) => api.mutate("deadLetters.purge", purge),
+    planErasure: (target) => api.mutate("erasure.dryRun", target),
+    runErasure: (request) => api.mutate("erasure.run", request),
+    findErasure: async (id) =>
+      (await api.query<Erasure | null>("erasure.get", { id })) ?? undefined,
     archive: ({ kind, ...request }) => api.mutate(`deadLetters.${kind}`, request),
     unseal: (request) => api.mutate("deadLetters.unseal", request),
     listGroups: ({ consumer: machine, ...filter }) =>

@@ -3,6 +3,9 @@ import type {
   AuditFilter,
   AuditView,
   BulkAction,
+  Erasure,
+  ErasureRequest,
+  ErasureTarget,
   InstanceSelection,
   InstanceTargetFilter,
   JobChange,
@@ -76,6 +79,9 @@ export interface OperatorDoor extends EngineDoor {
   listJobs(limit: number): Promise<readonly ReplayJobView[]>;
   findJob(id: string): Promise<ReplayJobView | undefined>;
   listItems(jobId: string, all: boolean, limit: number): Promise<readonly ReplayItemView[]>;
+  planErasure(target: ErasureTarget): Promise<Erasure>;
+  runErasure(request: Omit<ErasureRequest, "actor">): Promise<Erasure>;
+  findErasure(id: string): Promise<Erasure | undefined>;
   searchAudit(
     filter: AuditFilter,
     page: { readonly beforeSeq?: string; readonly limit: number; readonly isExport?: boolean },

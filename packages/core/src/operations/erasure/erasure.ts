@@ -76,6 +76,14 @@ export interface ErasurePlan {
   };
 }
 
+/** An erasure in the words that the console and the CLI both show. */
+export interface ErasureWords {
+  /** The kinds that have any rows. */
+  readonly counts: readonly { readonly label: string; readonly count: number }[];
+  readonly warnings: readonly string[];
+  readonly remains: readonly string[];
+}
+
 /** A dry run, or the erasure that it became. */
 export interface Erasure {
   readonly id: string;
@@ -86,6 +94,7 @@ export interface Erasure {
   readonly counts: ErasureCounts;
   /** Null unless the status is `planned`. */
   readonly plan: ErasurePlan | null;
+  readonly words: ErasureWords;
   readonly createdBy: string;
   readonly createdAt: Date;
   readonly expiresAt: Date;

@@ -73,7 +73,7 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     kind: "bulkJobs",
     where: "x.no = ANY (:selections)",
     // Without its hash, a selection cannot be started again.
-    set: `hash = '', filter = '{"erased":true}', parameters = CASE WHEN machine_id IS NOT NULL THEN '{}'::json END,
+    set: `hash = '', filter = '{"value":"${ERASED}"}', parameters = CASE WHEN machine_id IS NOT NULL THEN '{}'::json END,
           action = CASE WHEN purpose = 'send' THEN (replace(action::text, '\\u0000', '\\u0020')::jsonb - 'payload')::json ELSE action END`,
   },
   { table: "letter_selection_item", kind: "bulkJobs", where: OF_SUBJECT, set: ANONYMOUS_ITEM },

@@ -54,7 +54,8 @@ const LIST_OWN_VALUES = `
 const LIST_EVENTS = `
   SELECT seq::text AS found FROM sagascope.event x
   WHERE subject <> ALL (:subjects) AND (${isKeyedBySubject("x")} OR (subject = '' AND ${mentions(TEXT_OF.event, ":ownPatterns")}))
-  UNION SELECT event_seq::text FROM sagascope.delivery WHERE subject = ANY (:subjects)`;
+  UNION SELECT event_seq::text FROM sagascope.delivery WHERE subject = ANY (:subjects)
+  UNION SELECT cause_seq::text FROM sagascope.history x WHERE ${OF_INSTANCE} AND cause_seq IS NOT NULL`;
 
 const LIST_LETTERS = `
   SELECT id AS found FROM sagascope.dead_letter WHERE subject = ANY (:subjects)

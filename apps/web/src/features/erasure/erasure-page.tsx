@@ -1,0 +1,62 @@
+"use client";
+
+import { useQuery } from "@tanstack/react-query";
+import { useUrlParams } from "@/lib/use-url-params.ts";
+import { ForAdmins } from "@/trpc/for-admins.tsx";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { Button } from "@/ui/button.tsx";
+import { Note } from "@/ui/note.tsx";
+import { PageTitle } from "@/ui/page-title.tsx";
+import { ErasureReport } from "./erasure-report.tsx";
+import { TargetForm } from "./target-form.tsx";
+
+/** Erase one customer in two steps. The URL holds only the dry run's id, never a name. */
+export function ErasurePage() {
+  const params = useUrlParams();
+  const id = params.get("id");
+  const show = (next: string | undefined) => params.set({ id: next }, "push");
+  return (
+    <>
+      <PageTitle
+        title="Erase a customer"
+        sub="a dry run comes first; the erasure cannot be undone"
+        actions={id !== undefined && <Button onClick={() => show(undefined)}>New dry run</Button>}
+      />
+      <ForAdmins what="erasures" permission="erase">
+        {id === undefined ? (
+          <TargetForm onPlanned={show} />
+        ) : (
+          <Frozen key={id} id={id} onPlanned={show} />
+        )}
+      </ForAdmins>
+    </>
+  );
+}
+
+function Frozen(props: { readonly id: string; readonly onPlanned: (id: string) => void }) {
+  const trpc = useTRPC();
+  const query = useQuery(trpc.erasure.get.queryOptions({ id: props.id }));
+  return (
+    <QueryView query={query} what="the erasure" consequence="It may have been applied." rows={6}>
+      {(erasure) => {
+        if (erasure === null) return <Note kind="warn">There is no dry run with this id.</Note>;
+        if (erasure.status === "expired") {
+          return (
+            <Note kind="warn" title="This dry run has expired.">
+              It is older than a day, or another erasure removed this customer. It deleted nothing.
+            </Note>
+          );
+        }
+        return (
+          <>
+            {erasure.plan && (
+              <TargetForm initial={erasure.plan.target} onPlanned={props.onPlanned} />
+            )}
+            <ErasureReport erasure={erasure} />
+          </>
+        );
+      }}
+    </QueryView>
+  );
+}

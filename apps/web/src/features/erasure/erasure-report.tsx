@@ -1,0 +1,123 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { type FormEvent, useState } from "react";
+import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { messageOf } from "@/trpc/query-view.tsx";
+import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { Button } from "@/ui/button.tsx";
+import { Card, CardHeader, Label } from "@/ui/card.tsx";
+import { Note } from "@/ui/note.tsx";
+import { ReasonField } from "@/ui/reason-field.tsx";
+import { ScrollArea } from "@/ui/scroll-area.tsx";
+import { Time } from "@/ui/time.tsx";
+
+type Erasure = NonNullable<RouterOutputs["erasure"]["get"]>;
+type Plan = NonNullable<Erasure["plan"]>;
+
+/** What a dry run found, with the button that applies it; or what an erasure removed. */
+export function ErasureReport({ erasure }: { readonly erasure: Erasure }) {
+  const { plan, words, finishedAt } = erasure;
+  return (
+    <Card label={plan ? "Dry run result" : "Erasure result"}>
+      <CardHeader
+        title={plan ? `Dry run: ${formatPlural(plan.subjects.length, "subject")}` : "Erasure"}
+        sub={plan ? `by ${erasure.createdBy}; nothing has been deleted` : undefined}
+      />
+      <div className="flex flex-col gap-3 p-3.5">
+        {finishedAt && (
+          <Note kind="good" title="Erased">
+            by {erasure.erasedBy}, <Time at={finishedAt} />
+          </Note>
+        )}
+        {words.warnings.map((warning) => (
+          <Note key={warning} kind="warn">
+            {warning}
+          </Note>
+        ))}
+        <div className="grid grid-cols-1 gap-x-8 gap-y-3 text-12 leading-5 narrow:grid-cols-2">
+          <div>
+            <Label>{plan ? "Would be erased" : "Erased data"}</Label>
+            {words.counts.length === 0 && <p>No data was found.</p>}
+            <dl>
+              {words.counts.map(({ label, count }) => (
+                <div key={label} className="flex justify-between gap-3 border-b border-line">
+                  <dt>{label}</dt>
+                  <dd className="tabular-nums">{formatCount(count)}</dd>
+                </div>
+              ))}
+            </dl>
+          </div>
+          <div className="flex min-w-0 flex-col gap-3">
+            {plan && plan.subjects.length > 0 && <Subjects plan={plan} />}
+            <div>
+              <Label>Remains</Label>
+              <ul className="list-disc pl-4 wrap-anywhere">
+                {words.remains.map((line) => (
+                  <li key={line}>{line}</li>
+                ))}
+              </ul>
+            </div>
+          </div>
+        </div>
+        {plan && words.counts.length > 0 && <Apply erasure={erasure} plan={plan} />}
+      </div>
+    </Card>
+  );
+}
+
+function Subjects({ plan }: { readonly plan: Plan }) {
+  const machinesOf = (subject: string) =>
+    plan.instances
+      .filter((instance) => instance.subject === subject)
+      .map(({ machineId, isRunning }) => (isRunning ? `${machineId} (running)` : machineId));
+  return (
+    <div>
+      <Label>Subjects</Label>
+      <ScrollArea className="max-h-48 overflow-auto">
+        <ul className="wrap-anywhere">
+          {plan.subjects.map((subject) => (
+            <li key={subject}>
+              <code className="mono">{subject}</code>{" "}
+              <span className="text-ink-3">{machinesOf(subject).join(", ")}</span>
+            </li>
+          ))}
+        </ul>
+      </ScrollArea>
+    </div>
+  );
+}
+
+function Apply({ erasure, plan }: { readonly erasure: Erasure; readonly plan: Plan }) {
+  const { id, hash } = erasure;
+  const trpc = useTRPC();
+  const client = useQueryClient();
+  const [reason, setReason] = useState("");
+  // Also after an error: the answer may have been lost although the erasure committed.
+  const run = useMutation(
+    trpc.erasure.run.mutationOptions({ onSettled: () => client.invalidateQueries() }),
+  );
+  const isRefused = plan.unfinished.runningInstances > 0 && !plan.target.endRunning;
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    run.mutate({ id, hash, reason });
+  };
+  return (
+    <form onSubmit={submit} className="flex max-w-2xl flex-col gap-3">
+      <ReasonField
+        value={reason}
+        onChange={setReason}
+        placeholder="A ticket number, not the customer's name"
+        autoComplete="off"
+      />
+      {run.error && <Note kind="bad">{messageOf(run.error)}</Note>}
+      <div>
+        <Button
+          type="submit"
+          kind="danger"
+          disabled={isRefused || run.isPending || reason.trim() === ""}
+        >
+          {run.isPending ? "Erasing…" : "Erase permanently"}
+        </Button>
+      </div>
+    </form>
+  );
+}

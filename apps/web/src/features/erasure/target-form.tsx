@@ -1,0 +1,102 @@
+import { useMutation, useQuery } from "@tanstack/react-query";
+import { type FormEvent, useState } from "react";
+import { messageOf } from "@/trpc/query-view.tsx";
+import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { Button } from "@/ui/button.tsx";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { Checkbox, Select, TextArea, TextField } from "@/ui/field.tsx";
+import { Note } from "@/ui/note.tsx";
+
+type Target = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>["target"];
+
+/** Whose data to erase. Submitting it makes a dry run. */
+export function TargetForm(props: {
+  readonly initial?: Target;
+  readonly onPlanned: (id: string) => void;
+}) {
+  const { initial = {} } = props;
+  const trpc = useTRPC();
+  const searchable = useQuery(trpc.instances.fields.queryOptions());
+  const fields = [...new Set(searchable.data?.map(({ field }) => field))];
+  const [chosen, setChosen] = useState(initial.field);
+  const [value, setValue] = useState(initial.value ?? "");
+  const [lines, setLines] = useState(initial.subjects?.join("\n") ?? "");
+  const [includeMentions, setIncludeMentions] = useState(initial.includeMentions ?? false);
+  const [endRunning, setEndRunning] = useState(initial.endRunning ?? false);
+  const dryRun = useMutation(
+    trpc.erasure.dryRun.mutationOptions({ onSuccess: ({ id }) => props.onPlanned(id) }),
+  );
+
+  const field = chosen ?? fields[0];
+  const subjects = lines
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line !== "");
+  const byField = value.trim() === "" ? undefined : { field, value };
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    dryRun.mutate({ subjects, ...byField, includeMentions, endRunning });
+  };
+
+  return (
+    <Card label="Customer">
+      <CardHeader title="Customer" sub="by a searchable field, by subject, or both" />
+      <form onSubmit={submit} className="flex max-w-2xl flex-col gap-3 p-3.5">
+        {searchable.isError && (
+          <Note kind="bad" title="Searchable fields could not be loaded.">
+            {messageOf(searchable.error)}
+          </Note>
+        )}
+        {field !== undefined && (
+          <div className="flex items-end gap-3">
+            <Select
+              label="Searchable field"
+              className="mb-0.5"
+              value={field}
+              onChange={(event) => setChosen(event.target.value)}
+            >
+              {fields.map((name) => (
+                <option key={name}>{name}</option>
+              ))}
+            </Select>
+            <TextField
+              label="Value"
+              hint="the whole value, in any case"
+              className="flex-1"
+              autoComplete="off"
+              value={value}
+              onChange={(event) => setValue(event.target.value)}
+            />
+          </div>
+        )}
+        <TextArea
+          label="Subjects"
+          hint="one per line, in all machines"
+          autoComplete="off"
+          value={lines}
+          onChange={(event) => setLines(event.target.value)}
+        />
+        <Checkbox
+          label="Also erase other subjects that mention the customer"
+          checked={includeMentions}
+          onChange={(event) => setIncludeMentions(event.target.checked)}
+        />
+        <Checkbox
+          label="End running instances, without compensating them"
+          checked={endRunning}
+          onChange={(event) => setEndRunning(event.target.checked)}
+        />
+        {dryRun.error && <Note kind="bad">{messageOf(dryRun.error)}</Note>}
+        <div>
+          <Button
+            type="submit"
+            glyph="flask"
+            disabled={dryRun.isPending || (subjects.length === 0 && byField === undefined)}
+          >
+            {dryRun.isPending ? "Searching…" : "Dry run"}
+          </Button>
+        </div>
+      </form>
+    </Card>
+  );
+}

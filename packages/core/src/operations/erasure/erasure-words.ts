@@ -1,0 +1,62 @@
+import {
+  ERASED_KINDS,
+  type ErasedKind,
+  type Erasure,
+  type ErasurePlan,
+  type ErasureWords,
+} from "./erasure.ts";
+
+const NAMED_MAX = 20;
+
+const OUTSIDE =
+  "Backups, the database's write-ahead log, brokers, logs, exports, and whatever relays and feeds already delivered.";
+
+/** Describe a dry run or a finished erasure. */
+export function erasureWords({ counts, plan }: Pick<Erasure, "counts" | "plan">): ErasureWords {
+  return {
+    counts: Object.entries(ERASED_KINDS)
+      .map(([kind, label]) => ({ label, count: counts[kind as ErasedKind] }))
+      .filter(({ count }) => count > 0),
+    warnings: plan === null ? [] : warningsOf(plan),
+    remains: plan === null ? [OUTSIDE] : [...remainsOf(plan), OUTSIDE],
+  };
+}
+
+function warningsOf({ unfinished, target, instances }: ErasurePlan): string[] {
+  const { runningInstances, openDeadLetters, pendingCalls, pendingMessages } = unfinished;
+  const bySubject = instances.filter(({ isBySubjectOnly }) => isBySubjectOnly);
+  const machines = [...new Set(bySubject.map(({ machineId }) => machineId))];
+  return [
+    runningInstances > 0 &&
+      (target.endRunning
+        ? `${some(runningInstances, "running instance")} will be ended without compensation: nothing is refunded or undone.`
+        : `The erasure will be refused because of ${some(runningInstances, "running instance")}. Wait, compensate, or choose to end running instances, which does not compensate them.`),
+    openDeadLetters > 0 &&
+      `${some(openDeadLetters, "open dead letter")} can never be replayed afterwards. This may be money that is still owed.`,
+    pendingCalls > 0 &&
+      `${some(pendingCalls, "service call")} in flight or awaiting a retry may still take effect, and the result will not be recorded. This may be money that is still owed.`,
+    pendingMessages > 0 && `${some(pendingMessages, "pending message")} will never be delivered.`,
+    machines.length > 0 &&
+      `Instances of ${named(machines)} are included because they share a subject with a match. Check that they belong to this customer.`,
+  ].filter((line) => line !== false);
+}
+
+function remainsOf({ remaining }: ErasurePlan): string[] {
+  const { mentions, related, auditEntries } = remaining;
+  const subjects = mentions.filter((subject) => subject !== "");
+  return [
+    subjects.length > 0 && `Other subjects that mention the customer: ${named(subjects)}.`,
+    mentions.includes("") && "Messages without a subject that mention the customer.",
+    related.length > 0 && `Other subjects in the same conversations: ${named(related)}.`,
+    auditEntries > 0 &&
+      `Audit entries that mention the customer and were not written in erasable form: ${auditEntries}.`,
+  ].filter((line) => line !== false);
+}
+
+function some(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+function named(names: readonly string[]): string {
+  return `${names.slice(0, NAMED_MAX).join(", ")}${names.length > NAMED_MAX ? " and more" : ""}`;
+}
