@@ -390,7 +390,7 @@ describe("the audit of failed sign-ins", () => {
       const last = await database.prisma.audit.findFirst({ orderBy: { seq: "desc" } });
       expect(last).toMatchObject({ actor: "anonymous", outcome: "failed" });
       const { rows } = await database.pool.query(
-        "SELECT a::text FROM sagascope.audit a UNION ALL SELECT key FROM sagascope.rate_limit",
+        "SELECT a::text FROM sagascope.audit_entry a UNION ALL SELECT key FROM sagascope.rate_limit",
       );
       expect(logged).toContain("anonymous");
       expect(JSON.stringify(rows) + logged).not.toContain("hunter2");
