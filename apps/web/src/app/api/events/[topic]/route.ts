@@ -1,4 +1,3 @@
-import { decodeSegment } from "@/lib/paths.ts";
 import { env } from "@/server/env.ts";
 import { serveEvents } from "@/server/ingest/serve-events.ts";
 import { serveHandshake } from "@/server/ingest/serve-handshake.ts";
@@ -16,5 +15,5 @@ export async function POST(
   { params }: { readonly params: Promise<{ readonly topic: string }> },
 ): Promise<Response> {
   const { topic } = await params;
-  return serveEvents(request, decodeSegment(topic));
+  return serveEvents(request, topic);
 }

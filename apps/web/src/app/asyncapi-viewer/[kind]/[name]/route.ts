@@ -1,4 +1,3 @@
-import { decodeSegment } from "@/lib/paths.ts";
 import { findActor } from "@/server/auth/find-actor.ts";
 import { database } from "@/server/database/database.ts";
 import { serveViewer, versionIn } from "@/server/documents/viewer-frame.ts";
@@ -14,6 +13,6 @@ export async function GET(
   if (kind !== "machine" && kind !== "system" && kind !== "import") {
     return new Response(NOTHING, { status: 404 });
   }
-  const key = { kind, name: decodeSegment(name), documentId: versionIn(request.url) } as const;
+  const key = { kind, name, documentId: versionIn(request.url) } as const;
   return serveViewer(database(), await findActor(request.headers), key);
 }
