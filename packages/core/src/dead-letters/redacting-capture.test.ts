@@ -16,6 +16,12 @@ const captureOf = (settings: Partial<ProjectDefinition>, ...machines: MachineDef
 const DATA = { pin: "1", shipping: "DHL", buyer: "mara@shop.example", lot: "L-1" };
 
 describe("createLetterCapture", () => {
+  it("masks nested secrets in an error's text in substring mode too", () => {
+    const { scrub } = captureOf({ redaction: { mode: "substrings" } });
+    const known = [{ data: { password: "hunter22" } }];
+    expect(scrub("rejected hunter22", undefined, known)).toBe("rejected ***");
+  });
+
   it("masks by the machine's own settings, else by the project's, else by the common ones [RED-05]", () => {
     const capture = captureOf(
       { redaction: { emails: true } },

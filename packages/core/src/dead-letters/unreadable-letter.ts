@@ -12,6 +12,8 @@ export interface UnreadableFacts {
   /** Where it came from, for people. */
   readonly source: string;
   readonly error: unknown;
+  /** Its secrets are masked where the error quotes them. */
+  readonly known?: unknown;
   readonly bytes: number;
   readonly at: Date;
 }
@@ -24,7 +26,7 @@ export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture)
   const record = {
     ...{
       name,
-      message: `${capture.scrub(message).slice(0, MESSAGE_CHARACTERS_MAX)} (${bytes} bytes)`,
+      message: `${capture.scrub(message, undefined, facts.known).slice(0, MESSAGE_CHARACTERS_MAX)} (${bytes} bytes)`,
       at: at.toISOString(),
     },
     ...{ attempt: 1, source },

@@ -6,6 +6,7 @@ import type {
 } from "../brokers/broker.ts";
 import { rawMessageOf } from "../brokers/read-arrival.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
+import { messageView } from "../dead-letters/message-view.ts";
 import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-letter.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Clock } from "../kernel/clock.ts";
@@ -101,6 +102,7 @@ export function createIntake(options: IntakeOptions): Intake {
       source: intakeName(intake),
       at: clock.now(),
       bytes: raw.body.byteLength,
+      known: messageView(raw),
     };
     const letter = withSealedMessage(
       unreadableLetter(facts, capture),

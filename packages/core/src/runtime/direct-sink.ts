@@ -1,5 +1,7 @@
 import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { type Logger, silentLogger } from "../kernel/logger.ts";
+import { redactErrorText } from "../kernel/redaction/redactor.ts";
+import { describeThrown } from "../kernel/thrown.ts";
 import type { DirectEvent, DirectSinkDefinition } from "../projects/direct-sink.ts";
 
 /** Tells a function what machines publish, right after their commits. */
@@ -38,7 +40,7 @@ export function createDirectSink(options: DirectSinkOptions): DirectSink {
       topic,
       id: envelope.id,
       why,
-      error,
+      error: error === undefined ? undefined : maskedError(error, envelope),
     });
 
   const tell = async (event: DirectEvent): Promise<void> => {
@@ -74,5 +76,15 @@ export function createDirectSink(options: DirectSinkOptions): DirectSink {
     async settled() {
       await Promise.all(lastOf.values());
     },
+  };
+}
+
+/** The error may quote the event's secrets. */
+function maskedError(error: unknown, known: unknown): object {
+  const { name, message, stack } = describeThrown(error);
+  return {
+    name,
+    message: redactErrorText(message, known),
+    stack: stack && redactErrorText(stack, known),
   };
 }

@@ -9,13 +9,15 @@ import { fromPgPool, requestCommand, unsealLetter } from "../stores/postgres/ind
 import { createTestDatabase } from "../testing/fixtures/test-database.ts";
 import { eventually, startTestEngine, TEST_SEAL_KEYS } from "../testing/fixtures/test-engine.ts";
 
-const decode: DecodeMessage = ({ body, headers }) =>
-  createEnvelope({
+const decode: DecodeMessage = ({ body, headers }) => {
+  if (headers.token !== undefined) throw new Error(`rejected ${headers.token}`);
+  return createEnvelope({
     id: headers.id,
     type: "t.large",
     source: "/legacy",
     subject: Buffer.from(body).toString(),
   });
+};
 
 it("an undecodable message is sealed, can be unsealed, and is replayed once the intake can read it [BRK-29]", async () => {
   const database = await createTestDatabase();
@@ -114,4 +116,16 @@ it("an undecodable message is sealed, can be unsealed, and is replayed once the 
   );
   expect(await openLetters()).toEqual([]);
   expect(await column("SELECT envelope::text FROM sagascope.event")).toContain(large);
+
+  // The decoder's error quotes a secret header.
+  server.put("legacy", "", Buffer.from("order-4"), { token: "hunter22" });
+  const rejected = await eventually("its dead letter", async () => (await openLetters())[0]);
+  const [errors] = await column(
+    "SELECT errors::text FROM sagascope.dead_letter WHERE id = $1",
+    rejected,
+  );
+  expect(errors).toContain("rejected ***");
+  expect((await replay(rejected, true)).refusals).toEqual([
+    expect.stringContaining("rejected ***"),
+  ]);
 });

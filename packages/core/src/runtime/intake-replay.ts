@@ -1,8 +1,10 @@
 import { readArrival } from "../brokers/read-arrival.ts";
+import { messageView } from "../dead-letters/message-view.ts";
 import { unpackMessage } from "../dead-letters/stored-message.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
+import { findStoredMessage } from "../intake/message-keys.ts";
 import { receivedEventOf } from "../intake/received-event.ts";
-import { redactErrorText } from "../kernel/redaction/redactor.ts";
+import { redactorOf } from "../kernel/redaction/redaction-settings.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { FarSide } from "../operations/far-side.ts";
@@ -41,7 +43,10 @@ export function findIntakeReplay(
       hand: async () => void (await intake.receive([event])),
     };
   } catch (error) {
-    const problem = redactErrorText(error instanceof Error ? error.message : String(error));
+    const stored = findStoredMessage(keys, letter);
+    const text = error instanceof Error ? error.message : String(error);
+    const known = stored && messageView(stored.message);
+    const problem = redactorOf(project.redaction).redactErrorText(text, known);
     return { kind: "none", why: `the message still cannot be read: ${problem}` };
   }
 }

@@ -33,7 +33,8 @@ export function substringRedactor(
   return {
     redact: (value) => redactParts(value, rulesOf(all)),
     redactText: (text) => text,
-    redactErrorText: (message, context) => scrubErrorTextCompat(message, context, all),
+    redactErrorText: (message, context) =>
+      maskKnownSecrets(message, collectSecrets(context, containsOneOf(all))),
   };
 }
 
