@@ -110,7 +110,7 @@ export {
   type AuditView,
   searchAudit,
 } from "./stores/postgres/audit/search-audit.ts";
-export { displayClientOn } from "./stores/postgres/client/postgres-client.ts";
+export { clientOn, displayClientOn } from "./stores/postgres/client/postgres-client.ts";
 export { canListen } from "./stores/postgres/connections/can-listen.ts";
 export { CONSOLE_POOL } from "./stores/postgres/connections/open-pool.ts";
 export { type CountedSpan, readCounts, readTotals } from "./stores/postgres/counts/read-counts.ts";
