@@ -73,7 +73,7 @@ const signIn = async (email: string) =>
 
 const auditOf = async (id: string | undefined) =>
   (
-    await database.prisma.audit.findMany({
+    await database.prisma.auditEntry.findMany({
       where: { target: `user:${id}`, action: { not: "user.sign_in" } },
       orderBy: { seq: "asc" },
     })

@@ -70,7 +70,7 @@ async function addPerson(role: string | null, password: string | undefined = PAS
 
 async function auditOf(id: string): Promise<readonly string[]> {
   const where = { target: `user:${id}` };
-  const rows = await database.prisma.audit.findMany({ where, orderBy: { seq: "asc" } });
+  const rows = await database.prisma.auditEntry.findMany({ where, orderBy: { seq: "asc" } });
   return rows.map(({ action, outcome, reason }) =>
     action === "user.sign_in" ? `${outcome} (${reason})` : action,
   );
@@ -387,7 +387,7 @@ describe("the audit of failed sign-ins", () => {
       const logged = log.mock.calls.join();
       log.mockRestore();
       expect([400, 401]).toContain(answer.status);
-      const last = await database.prisma.audit.findFirst({ orderBy: { seq: "desc" } });
+      const last = await database.prisma.auditEntry.findFirst({ orderBy: { seq: "desc" } });
       expect(last).toMatchObject({ actor: "anonymous", outcome: "failed" });
       const { rows } = await database.pool.query(
         "SELECT a::text FROM sagascope.audit_entry a UNION ALL SELECT key FROM sagascope.rate_limit",
@@ -408,7 +408,7 @@ describe("the audit of failed sign-ins", () => {
     }
     log.mockRestore();
     const { account, accounts, unknown } = ENTRIES_PER_HOUR;
-    const rows = await database.prisma.audit.findMany({ where: { seq: { gt: before } } });
+    const rows = await database.prisma.auditEntry.findMany({ where: { seq: { gt: before } } });
     expect(rows).toHaveLength(unknown + 1 + accounts + 1);
     expect(rows.filter(({ target }) => target === "user:f-0")).toHaveLength(account + 1);
     const limits = rows.filter(({ outcome }) => outcome === "limit reached");

@@ -92,7 +92,7 @@ async function register(address: string): Promise<AuthBrowser> {
 }
 
 const auditOf = (action: string) =>
-  database.prisma.audit.findMany({
+  database.prisma.auditEntry.findMany({
     where: { action, seq: { gt: auditStart } },
     orderBy: { seq: "asc" },
   });
