@@ -21,8 +21,12 @@ CREATE TABLE sagascope.erased_message (
 
 -- The first erasure generates the salt.
 CREATE FUNCTION sagascope.erased_digest(VARIADIC parts text[]) RETURNS bytea
-  LANGUAGE sql STABLE
-  AS $$ SELECT sha256(convert_to(value::text || parts::text, 'UTF8')) FROM sagascope.setting WHERE key = 'erasure.salt' $$;
+  LANGUAGE plpgsql STABLE -- unlike an SQL function, it keeps its plan between transactions
+  AS $$
+BEGIN
+  RETURN (SELECT sha256(convert_to(value::text || parts::text, 'UTF8')) FROM sagascope.setting WHERE key = 'erasure.salt');
+END
+$$;
 
 CREATE FUNCTION sagascope.is_erased(VARIADIC parts text[]) RETURNS boolean
   LANGUAGE plpgsql STABLE

@@ -40,11 +40,12 @@ export const IS_DELIVERY = `x.id IN (
 
 /** The event is stored under another key, but its own subject or a route's `keyFrom` names one of the subjects. */
 export function isKeyedBySubject(event: string): string {
-  return `(${event}.topic, true) IN (
-    SELECT k.topic, sagascope.event_key(${event}.envelope, k.key_from) = ANY (:subjects)
-    FROM (SELECT topic, key_from FROM sagascope.subscription WHERE key_from IS NOT NULL
-          UNION SELECT name, '/subject' FROM sagascope.topic WHERE key_from IS NOT NULL) k
-    WHERE k.topic = ${event}.topic)`;
+  const keys = `SELECT topic, key_from FROM sagascope.subscription WHERE key_from IS NOT NULL
+    UNION ALL SELECT name, '/subject' FROM sagascope.topic WHERE key_from IS NOT NULL`;
+  // The CASE spares the events of all other topics the subquery.
+  return `CASE WHEN ${event}.topic = ANY (ARRAY(SELECT topic FROM (${keys}) k)) THEN EXISTS (
+    SELECT FROM (${keys}) k
+    WHERE k.topic = ${event}.topic AND sagascope.event_key(${event}.envelope, k.key_from) = ANY (:subjects)) ELSE false END`;
 }
 
 const LETTERS = `SELECT x.id FROM sagascope.dead_letter x WHERE ${IS_LETTER}`;
