@@ -18,6 +18,17 @@ installOwnKeys(path.join(dir, ".next"));
 
 const app = next({ dev: false, dir, hostname, port: Number(port) });
 await app.prepare();
+// Next runs src/instrumentation.ts in the background and only logs its failure, which would leave a console with unusable settings listening.
+// The module can only be loaded after `prepare`.
+const { default: instrumentation } = await import(
+  "next/dist/server/lib/router-utils/instrumentation-globals.external.js"
+);
+try {
+  await instrumentation.ensureInstrumentationRegistered(dir, ".next");
+} catch (error) {
+  console.error(error.message.replace(/^.*instrumentation hook: /, ""));
+  process.exit(1);
+}
 const handle = app.getRequestHandler();
 // src/instrumentation.ts sets `sagascopeServeDirectly`, which takes the event endpoint and the client API past the router.
 const server = createGuardedServer(

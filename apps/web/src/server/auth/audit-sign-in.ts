@@ -33,10 +33,10 @@ type Budget = readonly [scope: string, entriesMax: number];
 export async function auditSignIn(pool: pg.Pool, signIn: SignIn): Promise<void> {
   const { method, outcome, user, reason } = signIn;
   const actor = user?.email ?? "anonymous";
-  const target = user ? `user:${user.id}` : "unknown account";
-  const detail = { method, ...signIn.detail };
+  const target = user ? `user:${user.id}` : "user:unknown";
+  const detail = { method, ...(reason && { cause: reason }), ...signIn.detail };
   const budgets = budgetsOf(signIn);
-  if (budgets.length > 0) authLog.info("sign-in", { actor, outcome, reason, ...detail });
+  if (budgets.length > 0) authLog.info("sign-in", { actor, outcome, ...detail });
   const take = async (key: string, max: number): Promise<boolean> =>
     (await takePermits(fromPg(pool), { key, max, windowMs: HOUR_MS })).granted > 0;
 
@@ -66,11 +66,11 @@ export async function auditSignIn(pool: pg.Pool, signIn: SignIn): Promise<void> 
 /** Unknown addresses have their own budget, so that guessing them cannot hide attempts on real accounts. */
 function budgetsOf({ method, outcome, user }: SignIn): readonly Budget[] {
   if (outcome === "done") {
-    return method === "registration" ? [["registrations", ENTRIES_PER_HOUR.registrations]] : [];
+    return method === "registration" ? [["user:new", ENTRIES_PER_HOUR.registrations]] : [];
   }
-  if (user === undefined) return [["unknown account", ENTRIES_PER_HOUR.unknown]];
+  if (user === undefined) return [["user:unknown", ENTRIES_PER_HOUR.unknown]];
   return [
     [`user:${user.id}`, ENTRIES_PER_HOUR.account],
-    ["all accounts", ENTRIES_PER_HOUR.accounts],
+    ["user:any", ENTRIES_PER_HOUR.accounts],
   ];
 }

@@ -413,7 +413,7 @@ describe("the audit of failed sign-ins", () => {
     expect(rows.filter(({ target }) => target === "user:f-0")).toHaveLength(account + 1);
     const limits = rows.filter(({ outcome }) => outcome === "limit reached");
     expect(limits.map(({ target }) => target)).toEqual(
-      expect.arrayContaining(["unknown account", "user:f-0", "all accounts"]),
+      expect.arrayContaining(["user:unknown", "user:f-0", "user:any"]),
     );
     const { email, id } = await addPerson("viewer");
     await browser().post("/sign-in/email", { email, password: PASSWORD });

@@ -63,7 +63,7 @@ export async function markReviewed(
       data: { needsReview: false },
     });
     const detail = { emails: users.map(({ email }) => email) };
-    return [undefined, { action: "user.review", target: "users", detail }];
+    return [undefined, { action: "user.review", target: "user:flagged", detail }];
   });
 }
 

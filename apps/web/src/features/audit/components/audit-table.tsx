@@ -94,7 +94,7 @@ function AuditCells(props: {
       <Td>
         <Target row={row} />
         {row.reason && (
-          <span className="block max-w-72 truncate text-ink-2 drawer:hidden" title={row.reason}>
+          <span className="block max-w-52 truncate text-ink-2 drawer:hidden" title={row.reason}>
             “{row.reason}”
           </span>
         )}
