@@ -122,7 +122,11 @@ async function renderEnvelope(envelope: Envelope, position: number): Promise<str
   const { id, correlationId } = view;
   return drawStill(
     <EnvelopeDock id={id} correlationId={correlationId} deeds={[]} />,
-    (cache, trpc) => cache.setQueryData(trpc.envelopes.get.queryKey({ id }), view as never),
+    (cache, trpc) =>
+      cache.setQueryData(
+        trpc.envelopes.get.queryKey({ id, correlationId: correlationId }),
+        view as never,
+      ),
   );
 }
 

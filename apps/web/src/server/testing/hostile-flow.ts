@@ -51,7 +51,14 @@ export function requestWith({ headers, body }: HostileRequest, token: string): R
 const acceptingStore: Sql = {
   async query<Row extends object>(operation: string): Promise<Row[]> {
     const rows: Readonly<Record<string, object>> = {
-      "check api token": { id: "till", name: "till", scopes: ["ingest"], stale: false },
+      "check api token": {
+        id: "till",
+        name: "till",
+        scopes: ["ingest"],
+        machines: [],
+        topics: [],
+        stale: false,
+      },
       "find topic routing": { keyFrom: null, subscriptions: [{ type: "*", kind: "queue" }] },
       "publish events": { events: 1, deliveries: 1 },
     };
