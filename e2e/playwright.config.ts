@@ -30,7 +30,8 @@ export default defineConfig({
   workers: 1,
   forbidOnly: Boolean(process.env.CI),
   timeout: 180_000, // a busy machine is slow, not wrong: only what hangs is to fail
-  expect: { timeout: 15_000 },
+  // Twice the console's fallback refresh. An order takes up to 6 s to reach the page on a loaded machine.
+  expect: { timeout: 30_000 },
   use: {
     baseURL: SAGASCOPE_E2E_URL,
     viewport: { width: 1440, height: 900 },
