@@ -75,6 +75,7 @@ export async function readEnvelope(envelope: Envelope, seq: number): Promise<Env
   // The cause of an envelope is looked for by its own id: there is none.
   const findFirst = async ({ orderBy }: { readonly orderBy?: unknown }) => (orderBy ? row : null);
   const prisma = {
+    $queryRawUnsafe: async () => [],
     $queryRaw: async () => [{ seq: row.seq, text: encodeEnvelope(envelope) }],
     event: { findFirst, findMany: nothing, count: zero },
     redactionRule: { findMany: nothing },
