@@ -42,6 +42,7 @@ export { deferredEventsOf } from "./instances/deferred-events.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
 export { startInstance, stepInstance } from "./instances/step.ts";
 export { csvText } from "./kernel/csv-text.ts";
+export type { ApprovalPermission, ApprovalRequester } from "./operations/approval.ts";
 export { findBrokenRow } from "./operations/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/check-deploy.ts";
@@ -102,6 +103,12 @@ export {
   testChannel,
 } from "./stores/postgres/alerts/edit-alerts.ts";
 export { postgresAlertStore } from "./stores/postgres/alerts/postgres-alert-store.ts";
+export {
+  isApprovalRequired,
+  setApprovalRequired,
+} from "./stores/postgres/approvals/approval-setting.ts";
+export { decideApproval } from "./stores/postgres/approvals/decide-approval.ts";
+export { listApprovals } from "./stores/postgres/approvals/list-approvals.ts";
 export { appendAudit } from "./stores/postgres/audit/append-audit.ts";
 export { type AuditRow, listAudit } from "./stores/postgres/audit/list-audit.ts";
 export { recordExport } from "./stores/postgres/audit/record-export.ts";

@@ -49,6 +49,7 @@ export function jobText(job: ReplayJobView): string {
     ["waiting", String(job.waiting)],
     ["outcomes", countsText(outcomesOf(job)) || "-"],
     ["by", job.actor],
+    ...(job.approvedBy ? [["approved by", job.approvedBy] as const] : []),
     ["reason", job.reason ?? "-"],
   ]);
 }

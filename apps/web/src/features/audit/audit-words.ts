@@ -10,6 +10,7 @@ export type Verification = RouterOutputs["audit"]["verification"];
 const ACTIONS: Readonly<Record<string, string>> = {
   "alerts.channel": "edit an alert channel",
   "alerts.rule": "edit an alert rule",
+  approval: "second-person approval",
   "asyncapi.forget": "delete a document",
   "asyncapi.import": "import a document",
   "asyncapi.public": "change document visibility",

@@ -3,6 +3,7 @@ import { type FormEvent, useState } from "react";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { useApproval } from "@/trpc/use-approval.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader, Label } from "@/ui/card.tsx";
 import { Note } from "@/ui/note.tsx";
@@ -91,14 +92,18 @@ function Apply({ erasure, plan }: { readonly erasure: Erasure; readonly plan: Pl
   const trpc = useTRPC();
   const client = useQueryClient();
   const [reason, setReason] = useState("");
+  const approval = useApproval();
   // Also after an error: the answer may have been lost although the erasure committed.
   const run = useMutation(
-    trpc.erasure.run.mutationOptions({ onSettled: () => client.invalidateQueries() }),
+    trpc.erasure.run.mutationOptions({
+      onSettled: () => client.invalidateQueries(),
+      onError: approval.onError,
+    }),
   );
   const isRefused = plan.unfinished.runningInstances > 0 && !plan.target.endRunning;
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    run.mutate({ id, hash, reason });
+    run.mutate({ id, hash, reason, ...approval.input });
   };
   return (
     <form onSubmit={submit} className="flex max-w-2xl flex-col gap-3">
@@ -108,14 +113,14 @@ function Apply({ erasure, plan }: { readonly erasure: Erasure; readonly plan: Pl
         placeholder="A ticket number, not the customer's name"
         autoComplete="off"
       />
-      {run.error && <Note kind="bad">{messageOf(run.error)}</Note>}
+      {approval.failureOf(run.error) && <Note kind="bad">{messageOf(run.error)}</Note>}
       <div>
         <Button
           type="submit"
           kind="danger"
           disabled={isRefused || run.isPending || reason.trim() === ""}
         >
-          {run.isPending ? "Erasing…" : "Erase permanently"}
+          {approval.label ?? (run.isPending ? "Erasing…" : "Erase permanently")}
         </Button>
       </div>
     </form>

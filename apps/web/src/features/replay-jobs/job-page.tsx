@@ -84,7 +84,8 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
         {job.dryRun && <Chip glyph="flask">nothing is changed</Chip>}
         {job.force && <Chip glyph="alert">forced</Chip>}
         <span className="text-ink-2">
-          by {job.actor}, <Time at={job.createdAt} />
+          by {job.actor}, {job.approvedBy && `approved by ${job.approvedBy}, `}
+          <Time at={job.createdAt} />
           {job.finishedAt && (
             <>
               , ended <Time at={job.finishedAt} />

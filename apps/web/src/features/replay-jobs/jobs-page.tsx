@@ -17,6 +17,7 @@ import { Distribution } from "@/ui/meter.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
+import { ApprovalRequests } from "./components/approval-requests.tsx";
 import { type Job, kindWords, sharesOf, stateLook } from "./job-words.ts";
 
 const PAGE_ROWS = 50;
@@ -41,6 +42,7 @@ export function JobsPage() {
   return (
     <>
       <PageTitle title="Replay jobs" sub="Bulk operations with a dry run, canary and rate limit." />
+      <ApprovalRequests />
       <Card label="Replay jobs" className="flex min-h-0 flex-1 flex-col overflow-hidden">
         <QueryView
           query={query}

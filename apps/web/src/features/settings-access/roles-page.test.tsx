@@ -21,6 +21,7 @@ const read: ReadPage = {
   consequence: "Existing roles still apply.",
   answer: [CLERK],
   shown: "parcel-clerk",
+  others: { "approvals.required": () => false },
 };
 
 // jsdom has no modal dialogs yet.

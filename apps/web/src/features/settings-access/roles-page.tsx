@@ -9,6 +9,7 @@ import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { ApprovalSetting } from "./roles/approval-setting.tsx";
 import { PERMISSION_WORDS } from "./roles/permission-words.ts";
 import { RoleDialog } from "./roles/role-dialog.tsx";
 import type { RoleRow } from "./roles/role-row.ts";
@@ -30,6 +31,7 @@ export function RolesPage() {
       />
       <ForAdmins what="roles">
         <Roles onChange={(role) => setDialog({ role })} />
+        <ApprovalSetting />
         <RoleDialog
           open={dialog !== undefined}
           role={dialog?.role}

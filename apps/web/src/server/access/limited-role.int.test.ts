@@ -301,6 +301,7 @@ describe("somebody who may only see one machine", () => {
     const ids = { ids: ["letter-open"], machine: "parcel" };
     for (const path of ACTIONS_BY_MACHINE) {
       if (/^(replay|instance)Jobs\.(?!preview)/.test(path)) continue; // below, and in instance-job.int.test.ts
+      if (path.startsWith("approvals.")) continue; // needs a request: see approval.slow.int.test.ts
       const input = { ...asked("open"), ...ids };
       expect(await isWithinMachines(database, path, input, ["parcel"]), path).toBe(true);
     }

@@ -59,6 +59,9 @@ const ofJob: MachinesOf = async ({ pool }, { id }) =>
     id,
   );
 
+const ofApproval: MachinesOf = async ({ pool }, { id }) =>
+  machinesOfSelection(pool, "s.id = (SELECT target_id FROM sagascope.approval WHERE id = $1)", id);
+
 /** What a person who may only see some machines may do, and how to know whose machine it is done to. Every other change is refused. */
 const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "operations.send": ofInstance,
@@ -87,6 +90,8 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "instanceJobs.start": ofSelection,
   "instanceJobs.change": ofJob,
   "instanceJobs.setPace": ofJob,
+  "approvals.decideReplay": ofApproval,
+  "approvals.decideOperate": ofApproval,
 };
 
 /** What a person keeps for themselves, or tries out on what they typed, which is no machine's. */

@@ -7,6 +7,10 @@ import { NotByMachineError } from "./errors.ts";
 const OWN_CAUSES = `fingerprint IN (
   SELECT unnest(ARRAY[fingerprint, split_part(fingerprint, '.', 1)]) FROM sagascope.dead_letter WHERE $OWN)`;
 
+/** A selection that retention is deleting has lost its hash, and the dead letters that would say whose it is. */
+const OWN_SELECTION =
+  "hash <> '' AND (machine_id = ANY($M) OR (machine_id IS NULL AND NOT EXISTS ($OTHERS WHERE i.selection_no = letter_selection.no AND $OTHER)))";
+
 /**
  * The rows of each table that a limited role may read; any other table is refused. `$M` stands for its machines, `$S` for its
  * dead-letter sources, and `$OWN` for the condition on a dead letter.
@@ -52,10 +56,9 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   worker: "true", // whether somebody works, for the banner; its page is refused
   service_limit: "machine_id = ANY($M)",
   lane_shard: "true", // names no machine; for the report of stalled work
-  setting: "key = 'asyncapi.public'",
-  // One that retention is taking away has lost its hash, and with it letters that would say whose it is.
-  letter_selection:
-    "hash <> '' AND (machine_id = ANY($M) OR (machine_id IS NULL AND NOT EXISTS ($OTHERS WHERE i.selection_no = letter_selection.no AND $OTHER)))",
+  setting: "key IN ('asyncapi.public', 'approval.required')",
+  letter_selection: OWN_SELECTION,
+  approval: `target_id IN (SELECT id FROM sagascope.letter_selection WHERE ${OWN_SELECTION})`,
   letter_selection_item: "letter_id IN ($LETTERS) OR selection_no IN ($SELECTIONS)",
   replay_job: `selection_no IN ($SELECTIONS)
     OR (kind IN ('replay', 'resolve') AND NOT EXISTS ($OTHERS WHERE i.selection_no = replay_job.selection_no AND $OTHER))`,

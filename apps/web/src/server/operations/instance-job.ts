@@ -1,5 +1,6 @@
 import { OperationRefusedError } from "@sagascope/core";
 import {
+  type ApprovalRequester,
   appliesToFailed,
   type BulkAction,
   findInstanceSelection,
@@ -84,14 +85,19 @@ async function listTargets(
 export async function startInstanceJob(
   pool: pg.Pool,
   actor: Actor,
-  request: Omit<JobRequest, "actor" | "kind" | "force">,
+  request: Omit<JobRequest & ApprovalRequester, "actor" | "kind" | "force">,
 ): Promise<ReplayJobView> {
   const sql = fromPgPool(pool);
   const selection = await findInstanceSelection(sql, request.selectionId);
   if (selection === undefined) throw new SelectionNotFoundError(request.selectionId);
   return getJob(
     pool,
-    await startReplayJob(sql, { ...request, kind: selection.purpose, actor: actor.email }),
+    await startReplayJob(sql, {
+      ...request,
+      kind: selection.purpose,
+      actor: actor.email,
+      account: actor,
+    }),
   );
 }
 

@@ -1,4 +1,5 @@
 import {
+  type ApprovalRequester,
   changeReplayJob,
   chooseLetterProject,
   findReplayJob,
@@ -71,10 +72,15 @@ export async function previewSelection(
 export async function startJob(
   pool: pg.Pool,
   actor: Actor,
-  request: Omit<JobRequest, "actor">,
+  request: Omit<JobRequest & ApprovalRequester, "actor">,
 ): Promise<ReplayJobView> {
   const sql = fromPgPool(pool);
-  const id = await startReplayJob(sql, { ...request, kind: "replay", actor: actor.email });
+  const id = await startReplayJob(sql, {
+    ...request,
+    kind: "replay",
+    actor: actor.email,
+    account: actor,
+  });
   return getJob(pool, id);
 }
 
@@ -82,13 +88,13 @@ export async function startJob(
 export async function startResolution(
   pool: pg.Pool,
   actor: Actor,
-  request: Pick<JobRequest, "selectionId" | "hash" | "reason">,
+  request: Pick<JobRequest & ApprovalRequester, "selectionId" | "hash" | "reason" | "requestOnly">,
 ): Promise<ReplayJobView> {
   const sql = fromPgPool(pool);
   // There is nothing to try first, and nobody to spare.
   const pace = { canary: 0, parallel: RESOLVED_AT_ONCE };
   const how = { ...pace, dryRun: false, kind: "resolve" as const, actor: actor.email };
-  return getJob(pool, await startReplayJob(sql, { ...request, ...how }));
+  return getJob(pool, await startReplayJob(sql, { ...request, ...how, account: actor }));
 }
 
 /** @throws {ReplayRefusedError} if a value is out of its bounds, or the job has ended */

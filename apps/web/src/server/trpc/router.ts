@@ -1,6 +1,7 @@
 import { router } from "./init.ts";
 import { accountRouter } from "./routers/account.ts";
 import { alertsRouter } from "./routers/alerts.ts";
+import { approvalsRouter } from "./routers/approvals.ts";
 import { asyncapiRouter } from "./routers/asyncapi.ts";
 import { auditRouter } from "./routers/audit.ts";
 import { choreographyRouter } from "./routers/choreography.ts";
@@ -33,6 +34,7 @@ import { welcomeRouter } from "./routers/welcome.ts";
 export const appRouter = router({
   alerts: alertsRouter,
   account: accountRouter,
+  approvals: approvalsRouter,
   asyncapi: asyncapiRouter,
   audit: auditRouter,
   choreography: choreographyRouter,

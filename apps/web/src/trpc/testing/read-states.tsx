@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, screen } from "@testing-library/react";
 import type { ReactElement } from "react";
 import { afterEach, expect, it } from "vitest";
-import { drawWithAnswers, refusal, SILENCE } from "./draw-with-answers.tsx";
+import { type Answers, drawWithAnswers, refusal, SILENCE } from "./draw-with-answers.tsx";
 
 /** A page that shows one read, for who may see all of it. */
 export interface ReadPage {
@@ -15,6 +15,8 @@ export interface ReadPage {
   /** An answer, and a text that is only there because of it. */
   readonly answer: unknown;
   readonly shown: string;
+  /** Answers to the page's other reads. */
+  readonly others?: Answers;
   /** An answer with nothing in it, and what the page then says. */
   readonly none?: { readonly answer: unknown; readonly words: string };
 }
@@ -29,7 +31,7 @@ const fail = () => {
 export function testReadStates(read: ReadPage): void {
   const { page, path, shown, none } = read;
   const draw = (answer: () => unknown) =>
-    drawWithAnswers(page, { "session.me": () => ADMIN, [path]: answer });
+    drawWithAnswers(page, { "session.me": () => ADMIN, ...read.others, [path]: answer });
   const expectNoList = () => {
     expect(screen.queryByText(shown)).toBeNull();
     if (none) expect(screen.queryByText(none.words)).toBeNull();

@@ -7,6 +7,7 @@ import { paths } from "@/lib/paths.ts";
 import { endedOf } from "@/lib/replay-outcomes.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useApproval } from "@/trpc/use-approval.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
 import { TextField } from "@/ui/field.tsx";
@@ -47,9 +48,11 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
   const [pace, setPace] = useState({ canary: "5", rate: "", pauseAt: "20" });
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
+  const approval = useApproval();
   const start = useMutation(
     trpc.instanceJobs.start.mutationOptions({
       onSuccess: ({ id }) => router.push(paths.replayJob(id)),
+      onError: approval.onError,
     }),
   );
   const { selectionId, hash, letters: count, succeeded, failed, skipped } = job;
@@ -95,16 +98,18 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
             onChange={(event) => setTyped(event.target.value)}
           />
         )}
-        {start.error && <NotDone title="The job did not start." error={start.error} />}
+        {approval.failureOf(start.error) && (
+          <NotDone title="The job did not start." error={start.error} />
+        )}
       </div>
       <footer className="flex flex-none items-center gap-2.5 border-t border-line px-5 py-3">
         <span className="min-w-0 flex-1 text-12 text-ink-3">{obstacle}</span>
         <Button
           kind="danger"
           disabled={obstacle !== undefined || start.isPending || start.isSuccess}
-          onClick={() => start.mutate({ selectionId, hash, reason, ...numbers })}
+          onClick={() => start.mutate({ selectionId, hash, reason, ...numbers, ...approval.input })}
         >
-          {title}
+          {approval.label ?? title}
         </Button>
       </footer>
     </>

@@ -41,10 +41,15 @@ export const erasureRouter = router({
         id,
         hash: z.string().length(64),
         reason: z.string().trim().min(1, "a reason is required").max(1_000),
+        requestOnly: z.boolean().optional(),
       }),
     )
     .mutation(async ({ ctx, input }) => {
-      const erasure = await runErasure(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email });
+      const erasure = await runErasure(fromPgPool(ctx.pool), {
+        ...input,
+        actor: ctx.actor.email,
+        account: ctx.actor,
+      });
       ctx.reads.clear();
       return erasure;
     }),

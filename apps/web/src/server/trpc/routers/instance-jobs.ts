@@ -71,6 +71,7 @@ export const instanceJobsRouter = router({
         reason: reason.min(1, "a reason is required"),
         canary: z.int().optional(),
         pauseShare: z.number().optional(),
+        requestOnly: z.boolean().optional(),
       }),
     )
     .mutation(({ ctx, input }) =>

@@ -103,6 +103,7 @@ export const replayJobsRouter = router({
         /** How long to wait for imported messages to fail again; 0 for not at all. */
         canaryWaitMs: z.int().optional(),
         pauseShare: z.number().optional(),
+        requestOnly: z.boolean().optional(),
       }),
     )
     .mutation(({ ctx, input }) => startJob(ctx.pool, ctx.actor, { ...input, dryRun: false })),
@@ -110,9 +111,10 @@ export const replayJobsRouter = router({
   /** Close the letters of a selection without a replay. */
   resolve: protectedProcedure("resolve")
     .input(
-      startInput
-        .pick({ selectionId: true, hash: true })
-        .extend({ reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX) }),
+      startInput.pick({ selectionId: true, hash: true }).extend({
+        reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX),
+        requestOnly: z.boolean().optional(),
+      }),
     )
     .mutation(({ ctx, input }) => startResolution(ctx.pool, ctx.actor, input)),
 

@@ -79,6 +79,7 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
   },
   { table: "letter_selection_item", kind: "bulkJobs", where: OF_SUBJECT, set: ANONYMOUS_ITEM },
   { table: "replay_item", kind: "bulkJobs", where: OF_SUBJECT, set: ANONYMOUS_ITEM },
+  { table: "approval", where: mentions("reason") },
   { table: "replay_job", kind: "bulkJobs", where: mentions("reason"), set: `reason = '${ERASED}'` },
   {
     table: "operator_command",

@@ -1,3 +1,4 @@
+import { ApprovalRequestedError, type ApprovalRequester } from "../../../operations/approval.ts";
 import {
   type Erasure,
   type ErasurePlan,
@@ -6,6 +7,7 @@ import {
 } from "../../../operations/erasure/erasure.ts";
 import { withoutMentions } from "../../../operations/erasure/mentions.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
+import { claimApproval } from "../approvals/claim-approval.ts";
 import { appendAudit, lockAuditChain } from "../audit/append-audit.ts";
 import { sqlStateOf } from "../pg-errors.ts";
 import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
@@ -46,10 +48,9 @@ const FINISH = `
   RETURNING pg_notify('${CHANGE_CHANNEL}', '{"more":1,"d":1,"a":1}')::text`;
 
 /** The request to apply a dry run. */
-export interface ErasureRequest {
+export interface ErasureRequest extends ApprovalRequester {
   readonly id: string;
   readonly hash: string;
-  readonly actor: string;
   /** Kept in the audit log, without any mention of the customer. */
   readonly reason: string;
 }
@@ -60,12 +61,15 @@ export interface ErasureRequest {
  * @throws {OperationRefusedError} if the dry run is unknown, used or expired, the hash differs, the subjects are no longer the same,
  *   or an instance is running and the dry run did not ask to end it
  * @throws {ReplayRefusedError} without a reason
+ * @throws {ApprovalRequestedError} if a second person has to approve it first
  */
 export async function runErasure(pool: SqlPool, request: ErasureRequest): Promise<Erasure> {
   const { reason = "" } = checkedReason("erase", request.reason);
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await pool.transaction("erase", (sql) => erase(sql, { ...request, reason }));
+      const result = await pool.transaction("erase", (sql) => erase(sql, { ...request, reason }));
+      if (result instanceof ApprovalRequestedError) throw result;
+      return result;
     } catch (error) {
       // A worker commits many subjects at once, so no order of locks avoids this.
       if (sqlStateOf(error) !== DEADLOCK || attempt === ATTEMPTS_MAX) throw error;
@@ -73,8 +77,8 @@ export async function runErasure(pool: SqlPool, request: ErasureRequest): Promis
   }
 }
 
-async function erase(sql: Sql, request: ErasureRequest): Promise<Erasure> {
-  const { id, actor } = request;
+async function erase(sql: Sql, request: ErasureRequest): Promise<Erasure | ApprovalRequestedError> {
+  const { id, hash, actor } = request;
   await sql.query("allow a long statement", LONG_STATEMENT);
   await sql.query("lock erasures", LOCK);
   const plan = await getPlan(sql, request);
@@ -87,6 +91,15 @@ async function erase(sql: Sql, request: ErasureRequest): Promise<Erasure> {
       `bulk job ${jobId} mentions the customer and has not finished; wait for it or cancel it`,
     );
   }
+  const reason = withoutMentions(request.reason, scope.patterns);
+  const approval = await claimApproval(sql, request, {
+    permission: "erase",
+    targetId: id,
+    hash,
+    options: {},
+    reason,
+  });
+  if (approval instanceof ApprovalRequestedError) return approval;
 
   // The scan of the audit log comes before any lock that a worker waits for; only newer entries are read under the chain's lock.
   const [scannedTo = "0"] = await namedList(sql, "read audit chain", LAST_ENTRY, {});
@@ -107,8 +120,8 @@ async function erase(sql: Sql, request: ErasureRequest): Promise<Erasure> {
     counts,
     abandoned: { ...unfinished, runningInstances: running },
     auditEntries: entries.map(Number),
+    ...approval,
   };
-  const reason = withoutMentions(request.reason, scope.patterns);
   await appendAudit(sql, [
     { actor, action: "erase", target: `erasure ${id}`, reason, outcome: "erased", detail },
   ]);

@@ -7,7 +7,7 @@ import type { Sql } from "../sql.ts";
 import { type JobSends, readWithSends, SEND_COLUMNS, type SendRow } from "./job-sends.ts";
 
 const VIEW_COLUMNS = `
-  j.id, j.project, j.kind, j.state, j.why, j.dry_run AS "dryRun", j.force, j.reason, j.actor, j.canary,
+  j.id, j.project, j.kind, j.state, j.why, j.dry_run AS "dryRun", j.force, j.reason, j.actor, j.approved_by AS "approvedBy", j.canary,
   j.canary_passed AS "canaryPassed", j.rate AS "ratePerSecond", j.parallel, j.pause_share AS "pauseShare", j.letters,
   j.open, j.succeeded, j.failed, j.held, j.skipped,
   j.letters - j.open - j.succeeded - j.failed - j.held - j.skipped AS waiting, j.outcomes,
@@ -92,6 +92,8 @@ export interface ReplayJobView extends JobSends {
   readonly force: boolean;
   readonly reason: string | null;
   readonly actor: string;
+  /** The second person, if approval was required. */
+  readonly approvedBy?: string | null;
   readonly canary: number;
   readonly canaryPassed: boolean;
   readonly ratePerSecond: number | null;

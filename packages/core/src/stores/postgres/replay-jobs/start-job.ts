@@ -1,6 +1,7 @@
 import { DEFAULT_RETURN_WAIT_MS } from "../../../dead-letters/send-status.ts";
 import { newId } from "../../../kernel/ids.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import { ApprovalRequestedError, type ApprovalRequester } from "../../../operations/approval.ts";
 import { ReplayRefusedError } from "../../../operations/errors.ts";
 import {
   alreadyProblem,
@@ -15,6 +16,7 @@ import { appendAudit } from "../audit/append-audit.ts";
 import { isForeignKeyViolation, isUniqueViolation } from "../pg-errors.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
+import { claimJobApproval } from "./job-approval.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
 
 const FIND_SELECTION = `
@@ -30,10 +32,10 @@ const FIND_RUNNING = `
 const START = `
   WITH job AS (
     INSERT INTO sagascope.replay_job (id, selection_no, project, kind, state, dry_run, force, reason, actor, canary,
-      canary_passed, rate, parallel, pause_share, letters, canary_wait_ms, rate_at)
+      canary_passed, rate, parallel, pause_share, letters, canary_wait_ms, rate_at, approved_by)
     SELECT $1, no, project, purpose, 'running', $3, $4, $5, $6, $7, $7::int = 0, $8::double precision, $9, $10, letters,
       CASE WHEN purpose = 'replay' AND NOT $3 THEN $12::int ELSE 0 END,
-      clock_timestamp() - coalesce(1 / $8::double precision, 0) * interval '1 second'
+      clock_timestamp() - coalesce(1 / $8::double precision, 0) * interval '1 second', $13
     FROM sagascope.letter_selection WHERE id = $2 AND hash = $11
     RETURNING no, selection_no
   ), items AS (
@@ -65,13 +67,21 @@ interface InstanceColumns {
  * @returns the job's id
  * @throws {ReplayRefusedError} if there is no such selection, its hash does not match, it is already being replayed, or a
  *   setting is invalid
+ * @throws {ApprovalRequestedError} if a second person has to approve it first
  */
-export async function startReplayJob(sql: SqlPool, request: JobRequest): Promise<string> {
+export async function startReplayJob(
+  sql: SqlPool,
+  request: JobRequest & ApprovalRequester,
+): Promise<string> {
   const settings = jobSettingsOf(request);
   const id = newId();
   try {
-    await sql.transaction("start replay job", async (tx) => {
+    const requested = await sql.transaction("start replay job", async (tx) => {
       const selection = await getSelection(tx, request);
+      const approval = settings.dryRun
+        ? {}
+        : await claimJobApproval(tx, request, selection.purpose, settings);
+      if (approval instanceof ApprovalRequestedError) return approval;
       await tx.query("allow a long statement", LONG_STATEMENT);
       const started = await tx.query("write replay job", START, [
         id,
@@ -86,15 +96,18 @@ export async function startReplayJob(sql: SqlPool, request: JobRequest): Promise
         settings.pauseShare,
         selection.hash,
         settings.canaryWaitMs ?? DEFAULT_RETURN_WAIT_MS,
+        approval.approvedBy ?? null,
       ]);
       if (started.length === 0) throw new ReplayRefusedError(ANOTHER_HASH);
       const { dryRun, actor, reason, ...how } = settings;
       const why = reason === undefined ? {} : { reason };
-      const detail = { ...how, selectionId: request.selectionId, ...selection };
+      const detail = { ...how, selectionId: request.selectionId, ...selection, ...approval };
       const entry = jobAudit({ id }, { actor, ...why, outcome: "started" }, detail);
       await appendAudit(tx, dryRun ? [] : [entry]);
       await tx.query("wake workers", WAKE, [selection.project]);
+      return undefined;
     });
+    if (requested !== undefined) throw requested;
   } catch (error) {
     if (isForeignKeyViolation(error, "replay_job_selection_no_fkey")) {
       throw new ReplayRefusedError(noSelection(request.selectionId), { cause: error });

@@ -1,4 +1,5 @@
 import type { UpkeepStore } from "../../../ports/engine-stores.ts";
+import { expireApprovals } from "../approvals/list-approvals.ts";
 import { foldCounts, forgetOldCounts } from "../counts/fold-counts.ts";
 import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts";
 import { expireErasures } from "../erasure/find-erasure.ts";
@@ -45,6 +46,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
     },
     forgetExpiredReceipts: async () => {
       await expireErasures(sql);
+      await expireApprovals(sql);
       let forgotten = 0;
       for (;;) {
         const [row] = await sql.query<{ count: number }>("forget receipts", FORGET_RECEIPTS, [

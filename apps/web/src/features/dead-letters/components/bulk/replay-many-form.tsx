@@ -6,6 +6,7 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { numbersOf } from "@/lib/job-start.ts";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useApproval } from "@/trpc/use-approval.ts";
 import { Button } from "@/ui/button.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
@@ -48,9 +49,11 @@ export function ReplayManyForm(props: {
   const { rehearsal, running, error, rehearse } = useRehearsal(selection, {
     ...{ force, isWanted: may("dryRun") },
   });
+  const approval = useApproval();
   const start = useMutation(
     trpc.replayJobs.start.mutationOptions({
       onSuccess: ({ id }) => router.push(paths.replayJob(id)),
+      onError: approval.onError,
     }),
   );
   const numbers = numbersOf(pace);
@@ -134,7 +137,7 @@ export function ReplayManyForm(props: {
       </div>
       <DialogFoot
         obstacle={obstacle}
-        error={start.error}
+        error={approval.failureOf(start.error)}
         onClose={onClose}
         aside={
           command && (
@@ -149,9 +152,11 @@ export function ReplayManyForm(props: {
             kind="danger"
             glyph="replay"
             disabled={obstacle !== undefined}
-            onClick={() => start.mutate({ selectionId, hash, reason, force, ...numbers })}
+            onClick={() =>
+              start.mutate({ selectionId, hash, reason, force, ...numbers, ...approval.input })
+            }
           >
-            {buttonWords(selection)}
+            {approval.label ?? buttonWords(selection)}
           </Button>
         )}
       </DialogFoot>

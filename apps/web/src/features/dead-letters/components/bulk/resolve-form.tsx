@@ -3,6 +3,7 @@ import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useApproval } from "@/trpc/use-approval.ts";
 import { Button } from "@/ui/button.tsx";
 import { bulkObstacle, buttonWords, type Selection } from "../../bulk-words.ts";
 import { ConsentFields } from "./consent-fields.tsx";
@@ -19,9 +20,11 @@ export function ResolveForm(props: {
   const router = useRouter();
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
+  const approval = useApproval();
   const start = useMutation(
     trpc.replayJobs.resolve.mutationOptions({
       onSuccess: ({ id }) => router.push(paths.replayJob(id)),
+      onError: approval.onError,
     }),
   );
   const obstacle = bulkObstacle({
@@ -42,14 +45,14 @@ export function ResolveForm(props: {
         </p>
         <ConsentFields {...{ selection, reason, typed }} onReason={setReason} onTyped={setTyped} />
       </div>
-      <DialogFoot obstacle={obstacle} error={start.error} onClose={onClose}>
+      <DialogFoot obstacle={obstacle} error={approval.failureOf(start.error)} onClose={onClose}>
         <Button
           kind="danger"
           glyph="check"
           disabled={obstacle !== undefined}
-          onClick={() => start.mutate({ selectionId, hash, reason })}
+          onClick={() => start.mutate({ selectionId, hash, reason, ...approval.input })}
         >
-          {buttonWords(selection)}
+          {approval.label ?? buttonWords(selection)}
         </Button>
       </DialogFoot>
     </>

@@ -1,0 +1,102 @@
+import { useQuery } from "@tanstack/react-query";
+import Link from "next/link";
+import type { ReactNode } from "react";
+import { formatDuration } from "@/lib/format-duration.ts";
+import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { KeyValues } from "@/ui/card.tsx";
+import { Time } from "@/ui/time.tsx";
+import { actionWords, instanceFilterWords, parameterWords } from "../instance-job-words.ts";
+import { filterWords, type Job, pauseWords } from "../job-words.ts";
+
+export type Approval = RouterOutputs["approvals"]["list"][number];
+type ErasurePlan = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>;
+
+/** `Replay 209 dead letters` */
+export function approvalTitle({ permission, count, action, machineId }: Approval): string {
+  if (permission === "erase") return "Erase a customer";
+  if (permission === "operate") {
+    const verb = actionWords({ kind: action?.kind as Job["kind"], action });
+    return `${verb}: ${formatPlural(count ?? 0, "instance")} of ${machineId}`;
+  }
+  return `${permission === "replay" ? "Replay" : "Resolve"} ${formatPlural(count ?? 0, "dead letter")}`;
+}
+
+/** What an approver needs in order to judge a request. */
+export function ApprovalFacts({ request }: { readonly request: Approval }) {
+  const { permission, filter, dryRunId, targetId } = request;
+  const facts: Record<string, ReactNode> = {
+    requester: request.requestedBy,
+    reason: request.reason,
+    project: request.project,
+    filter: filter && (permission === "operate" ? instanceFilterWords : filterWords)(filter),
+    parameters: parameterWords(request),
+    options: dryRunId && optionWords(request.options),
+    "dry run":
+      permission === "erase" ? (
+        <ErasureDryRun id={targetId} />
+      ) : (
+        dryRunId && <JobDryRun id={dryRunId} />
+      ),
+    expires: <Time at={request.expiresAt} />,
+    request: request.id,
+  };
+  const entries = Object.entries(facts)
+    .filter(([, value]) => value)
+    .map(
+      ([name, value]) =>
+        [
+          name,
+          <span key={name} className="whitespace-normal wrap-anywhere">
+            {value}
+          </span>,
+        ] as const,
+    );
+  return <KeyValues entries={entries} />;
+}
+
+function optionWords(options: Approval["options"]): string {
+  const { force, canary, canaryWaitMs, ratePerSecond, parallel, pauseShare = 1 } = options;
+  return [
+    force && "forced",
+    canary ? `canary size ${canary}` : "no canary",
+    canaryWaitMs !== undefined &&
+      `canary wait ${canaryWaitMs ? formatDuration(canaryWaitMs) : "off"}`,
+    ratePerSecond ? `${ratePerSecond} per second` : "no rate limit",
+    `concurrency ${parallel}`,
+    `pauses ${pauseWords({ pauseShare })}`,
+  ]
+    .filter(Boolean)
+    .join(", ");
+}
+
+function JobDryRun({ id }: { readonly id: string }) {
+  const { data: job } = useQuery(useTRPC().replayJobs.get.queryOptions({ id }));
+  return (
+    <Link href={paths.replayJob(id)} className="link">
+      {job
+        ? `${formatCount(job.succeeded)} passed, ${formatCount(job.failed)} failed, ${formatCount(job.held)} held back, ${formatCount(job.skipped)} skipped`
+        : "Open the dry run"}
+    </Link>
+  );
+}
+
+function ErasureDryRun({ id }: { readonly id: string }) {
+  const plan = useQuery(useTRPC().erasure.get.queryOptions({ id })).data?.plan;
+  return (
+    <Link href={paths.erasure(id)} className="link">
+      {plan ? planWords(plan) : "Open the dry run"}
+    </Link>
+  );
+}
+
+function planWords({ target, subjects, unfinished }: ErasurePlan): string {
+  const byField = target.value === undefined ? [] : [`${target.field} ${target.value}`];
+  const counts = [
+    formatPlural(subjects.length, "subject"),
+    formatPlural(unfinished.runningInstances, "running instance"),
+    formatPlural(unfinished.openDeadLetters, "open dead letter"),
+  ];
+  return `${[...byField, ...(target.subjects ?? [])].join(", ")}: ${counts.join(", ")}`;
+}

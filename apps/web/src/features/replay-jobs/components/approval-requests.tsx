@@ -1,0 +1,115 @@
+import { useMutation, useQuery } from "@tanstack/react-query";
+import { useRouter } from "next/navigation";
+import { paths } from "@/lib/paths.ts";
+import { NotDone } from "@/trpc/not-done.tsx";
+import { messageOf } from "@/trpc/query-view.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { Button } from "@/ui/button.tsx";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { Note } from "@/ui/note.tsx";
+import { ScrollArea } from "@/ui/scroll-area.tsx";
+import { type Approval, ApprovalFacts, approvalTitle } from "./approval-facts.tsx";
+
+const REFRESH_MS = 5_000;
+const DECIDE = {
+  replay: "decideReplay",
+  resolve: "decideResolve",
+  operate: "decideOperate",
+  erase: "decideErase",
+} as const;
+
+/** Requests for a second person's approval. Shows nothing if there are none. */
+export function ApprovalRequests() {
+  const query = useQuery(
+    useTRPC().approvals.list.queryOptions(undefined, { refetchInterval: REFRESH_MS, staleTime: 0 }),
+  );
+  if (query.isError) {
+    return (
+      <Note kind="warn" title="Approval requests could not be loaded.">
+        {messageOf(query.error)}
+      </Note>
+    );
+  }
+  if (!query.data?.length) return null;
+  return (
+    <Card label="Approval requests" className="flex-none">
+      <CardHeader
+        title="Approval requests"
+        sub="the requester starts the action once it is approved"
+      />
+      <ScrollArea className="max-h-[50vh] overflow-auto">
+        <ul className="divide-y divide-line">
+          {query.data.map((request) => (
+            <Request key={request.id} request={request} onChanged={query.refetch} />
+          ))}
+        </ul>
+      </ScrollArea>
+    </Card>
+  );
+}
+
+function Request(props: { readonly request: Approval; readonly onChanged: () => unknown }) {
+  const { request, onChanged: onSettled } = props;
+  const { id, permission, state, isOwn, isPermitted, targetId, hash, reason, options } = request;
+  const trpc = useTRPC();
+  const router = useRouter();
+  const decide = useMutation(trpc.approvals[DECIDE[permission]].mutationOptions({ onSettled }));
+  const opened = {
+    onSettled,
+    onSuccess: (started: { readonly id: string }) =>
+      router.push(permission === "erase" ? paths.erasure(started.id) : paths.replayJob(started.id)),
+  };
+  const start = {
+    replay: useMutation(trpc.replayJobs.start.mutationOptions(opened)),
+    resolve: useMutation(trpc.replayJobs.resolve.mutationOptions(opened)),
+    operate: useMutation(trpc.instanceJobs.start.mutationOptions(opened)),
+    erase: useMutation(trpc.erasure.run.mutationOptions(opened)),
+  }[permission];
+  const error = decide.error ?? start.error;
+  const disabled = decide.isPending || start.isPending || start.isSuccess;
+  return (
+    <li className="grid gap-2 px-3.5 py-2.5">
+      <div className="flex flex-wrap items-center gap-2.5">
+        <b className="font-strong wrap-anywhere">{approvalTitle(request)}</b>
+        <span className="flex-1 text-12 text-ink-2">
+          {state === "pending"
+            ? `Needs approval by a second person with the ${permission} permission`
+            : `${state === "approved" ? "Approved" : "Rejected"} by ${request.decidedBy}`}
+        </span>
+        {isPermitted && state !== "rejected" && (
+          <Button
+            size="sm"
+            disabled={disabled}
+            onClick={() => decide.mutate({ id, decision: "rejected" })}
+          >
+            {isOwn ? "Withdraw" : "Reject"}
+          </Button>
+        )}
+        {isPermitted && state === "pending" && !isOwn && (
+          <Button
+            size="sm"
+            kind="solid"
+            disabled={disabled}
+            onClick={() => decide.mutate({ id, decision: "approved" })}
+          >
+            Approve
+          </Button>
+        )}
+        {isPermitted && state === "approved" && isOwn && (
+          <Button
+            size="sm"
+            kind="danger"
+            disabled={disabled}
+            onClick={() =>
+              start.mutate({ id: targetId, selectionId: targetId, hash, reason, ...options })
+            }
+          >
+            {permission === "erase" ? "Erase permanently" : "Start job"}
+          </Button>
+        )}
+      </div>
+      <ApprovalFacts request={request} />
+      {error && <NotDone title="Nothing was changed." error={error} />}
+    </li>
+  );
+}

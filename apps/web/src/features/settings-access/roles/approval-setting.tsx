@@ -1,0 +1,33 @@
+import { useMutation, useQuery } from "@tanstack/react-query";
+import { NotDone } from "@/trpc/not-done.tsx";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { Checkbox } from "@/ui/field.tsx";
+
+/** Turns approval by a second person on or off. */
+export function ApprovalSetting() {
+  const trpc = useTRPC();
+  const query = useQuery(trpc.approvals.required.queryOptions());
+  const change = useMutation(
+    trpc.approvals.setRequired.mutationOptions({ onSettled: () => query.refetch() }),
+  );
+  return (
+    <Card label="Approval">
+      <CardHeader title="Approval" sub="applies to the console, the API and the command line" />
+      <QueryView query={query} what="the approval setting" consequence="It still applies." rows={1}>
+        {(required) => (
+          <div className="grid gap-2 px-3.5 py-2.5">
+            <Checkbox
+              label="Require a second person's approval for real bulk jobs and erasures"
+              checked={required}
+              disabled={change.isPending}
+              onChange={() => change.mutate({ required: !required })}
+            />
+            {change.error && <NotDone title="The setting was not changed." error={change.error} />}
+          </div>
+        )}
+      </QueryView>
+    </Card>
+  );
+}

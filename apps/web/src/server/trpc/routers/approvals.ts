@@ -1,0 +1,57 @@
+import {
+  type ApprovalPermission,
+  decideApproval,
+  isApprovalRequired,
+  listApprovals,
+  setApprovalRequired,
+} from "@sagascope/core/internal";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
+import { z } from "zod";
+import { mayDo } from "../../access/actor.ts";
+import { protectedProcedure, router } from "../init.ts";
+
+const decisionInput = z.object({
+  id: z.string().min(1).max(200),
+  decision: z.enum(["approved", "rejected"]),
+  reason: z.string().trim().max(1_000).optional(),
+});
+
+function decide(permission: ApprovalPermission) {
+  return protectedProcedure(permission)
+    .input(decisionInput)
+    .mutation(({ ctx: { pool, actor }, input }) =>
+      decideApproval(fromPgPool(pool), {
+        ...input,
+        permission,
+        actor: actor.email,
+        account: actor,
+      }),
+    );
+}
+
+/** Approval by a second person. The procedure that starts a job or an erasure also stores the request. */
+export const approvalsRouter = router({
+  required: protectedProcedure("view").query(({ ctx }) => isApprovalRequired(fromPg(ctx.pool))),
+
+  setRequired: protectedProcedure("administer")
+    .input(z.object({ required: z.boolean() }))
+    .mutation(({ ctx, input }) =>
+      setApprovalRequired(fromPgPool(ctx.pool), input.required, ctx.actor.email),
+    ),
+
+  /** Requests that are neither used nor expired. */
+  list: protectedProcedure("view").query(async ({ ctx: { pool, actor } }) => {
+    const requests = await listApprovals(fromPg(pool), mayDo(actor, "erase"));
+    return requests.map(({ requesterIds, ...request }) => ({
+      ...request,
+      isOwn: requesterIds.includes(actor.id),
+      isPermitted: mayDo(actor, request.permission),
+    }));
+  }),
+
+  /** Approve or reject a request, with the permission that its action needs. */
+  decideReplay: decide("replay"),
+  decideResolve: decide("resolve"),
+  decideOperate: decide("operate"),
+  decideErase: decide("erase"),
+});

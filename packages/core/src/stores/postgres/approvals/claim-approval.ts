@@ -1,0 +1,95 @@
+import { newId } from "../../../kernel/ids.ts";
+import type { JsonObject } from "../../../kernel/json.ts";
+import {
+  APPROVAL_TTL_MS,
+  type ApprovalPermission,
+  ApprovalRequestedError,
+  type ApprovalRequester,
+  approvalRefused,
+} from "../../../operations/approval.ts";
+import { appendAudit } from "../audit/append-audit.ts";
+import type { Sql } from "../sql.ts";
+import { isApprovalRequired } from "./approval-setting.ts";
+import { peopleBehind } from "./people-behind.ts";
+
+const LOCK = "SELECT pg_advisory_xact_lock(727091, hashtext($1))::text";
+
+const FIND = `
+  SELECT id, state, decided_by AS "decidedBy" FROM sagascope.approval
+  WHERE permission = $1 AND target_id = $2 AND hash = $3 AND options = $4::jsonb AND reason = $5
+    AND requester_ids = $7::text[] AND (requester_ids <> '{}' OR requested_by = $6)
+    AND state IN ('pending', 'approved') AND expires_at > clock_timestamp()
+    AND (dry_run_id IS NULL OR dry_run_id = ANY ($8::text[]))
+  FOR UPDATE`;
+
+/** An erasure's dry run may expire first. */
+const REQUEST = `
+  INSERT INTO sagascope.approval (permission, target_id, hash, options, reason, requested_by, requester_ids, dry_run_id, id, expires_at)
+  VALUES ($1, $2, $3, $4::jsonb, $5, $6, $7, $8, $9, least(clock_timestamp() + interval '${APPROVAL_TTL_MS} milliseconds',
+    (SELECT expires_at FROM sagascope.erasure WHERE id = $2)))`;
+
+const USE = "UPDATE sagascope.approval SET state = 'used' WHERE id = $1";
+
+/** Everything that an approval is bound to. It must not name a customer, except in the reason. */
+interface Action {
+  readonly permission: ApprovalPermission;
+  readonly targetId: string;
+  readonly hash: string;
+  readonly options: JsonObject;
+  readonly reason: string;
+  /** The dry runs that an approval may rest on, newest first. Absent if the action has no separate dry run. */
+  readonly listDryRuns?: () => Promise<readonly string[]>;
+}
+
+interface OpenRequest {
+  readonly id: string;
+  readonly state: "pending" | "approved";
+  readonly decidedBy: string;
+}
+
+/** Empty if approval is not required. */
+export type Approved = { readonly approvalId?: string; readonly approvedBy?: string };
+
+/**
+ * Use up the approval of exactly this action, in the transaction that performs it. Without one, store a request.
+ *
+ * @returns an error for the caller to throw after it has committed the request, if the action must not be performed
+ * @throws {OperationRefusedError} if approval cannot be requested
+ */
+export async function claimApproval(
+  sql: Sql,
+  { actor, account, requestOnly = false }: ApprovalRequester,
+  { permission, targetId, hash, options, reason, listDryRuns }: Action,
+): Promise<Approved | ApprovalRequestedError> {
+  if (!(await isApprovalRequired(sql))) {
+    if (requestOnly)
+      throw approvalRefused("it is not required, so nothing was requested or started");
+    return {};
+  }
+  await sql.query("lock approvals", LOCK, [targetId]);
+  const people = account === undefined ? [] : await peopleBehind(sql, account);
+  const dryRuns = await listDryRuns?.();
+  if (dryRuns?.length === 0) {
+    throw approvalRefused(
+      "a request needs a finished dry run of this selection, with the same force option and newer than its last real job",
+    );
+  }
+  const bound = [permission, targetId, hash, JSON.stringify(options), reason, actor, people];
+  const [open] = await sql.query<OpenRequest>("find approval", FIND, [...bound, dryRuns ?? []]);
+  if (open?.state === "approved" && !requestOnly) {
+    await sql.query("use approval", USE, [open.id]);
+    return { approvalId: open.id, approvedBy: open.decidedBy };
+  }
+  const id = open?.id ?? newId();
+  if (open === undefined) {
+    const dryRunId = dryRuns?.[0] ?? null;
+    await sql.query("request approval", REQUEST, [...bound, dryRunId, id]);
+    const detail = { permission, targetId, hash, dryRunId, options };
+    await appendAudit(sql, [
+      { actor, action: "approval", target: `approval ${id}`, reason, outcome: "requested", detail },
+    ]);
+  }
+  return new ApprovalRequestedError(
+    `nothing was started: request ${id} needs approval by another person with the '${permission}' permission, on the console's Replay jobs page. Once it is approved, repeat this with the same options and reason`,
+  );
+}

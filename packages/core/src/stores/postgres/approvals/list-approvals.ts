@@ -1,0 +1,52 @@
+import type { JsonObject } from "../../../kernel/json.ts";
+import type { ApprovalPermission } from "../../../operations/approval.ts";
+import type { Sql } from "../sql.ts";
+
+/** Retention and erasure take a selection's hash away, and its requests can then never be used. */
+const LIST = `
+  SELECT a.id, a.permission, a.target_id AS "targetId", a.hash, a.dry_run_id AS "dryRunId", a.options, a.reason, a.state,
+         a.requested_by AS "requestedBy", a.requester_ids AS "requesterIds", a.decided_by AS "decidedBy", a.expires_at AS "expiresAt",
+         s.project, s.letters AS count, s.filter, s.machine_id AS "machineId", s.action
+  FROM sagascope.approval a LEFT JOIN sagascope.letter_selection s ON s.id = a.target_id
+  WHERE a.state <> 'used' AND a.expires_at > clock_timestamp() AND (s.hash = a.hash OR ($1 AND a.permission = 'erase'))
+  ORDER BY a.state = 'rejected', a.created_at DESC`;
+
+const EXPIRE = "DELETE FROM sagascope.approval WHERE expires_at <= statement_timestamp()";
+
+/** A request for approval. The fields of its selection are null for an erasure. */
+export interface ApprovalView {
+  readonly id: string;
+  readonly permission: ApprovalPermission;
+  readonly targetId: string;
+  readonly hash: string;
+  readonly dryRunId: string | null;
+  readonly options: {
+    readonly force?: boolean;
+    readonly canary?: number;
+    readonly canaryWaitMs?: number;
+    readonly pauseShare?: number;
+    readonly parallel?: number;
+    readonly ratePerSecond?: number;
+  };
+  readonly reason: string;
+  readonly state: "pending" | "approved" | "rejected";
+  readonly requestedBy: string;
+  readonly requesterIds: readonly string[];
+  readonly decidedBy: string | null;
+  readonly expiresAt: Date;
+  readonly project: string | null;
+  readonly count: number | null;
+  readonly filter: JsonObject | null;
+  readonly machineId: string | null;
+  readonly action: JsonObject | null;
+}
+
+/** The requests that are neither used nor expired, open ones first. */
+export function listApprovals(sql: Sql, withErasures: boolean): Promise<readonly ApprovalView[]> {
+  return sql.query<ApprovalView>("list approvals", LIST, [withErasures]);
+}
+
+/** Delete expired requests. The audit log keeps their history. */
+export async function expireApprovals(sql: Sql): Promise<void> {
+  await sql.query("expire approvals", EXPIRE);
+}
