@@ -90,6 +90,21 @@ const found = (machine: string, subject: string) =>
   eventually("the instance", () => client.get(machine, subject));
 
 describe("a client on the database", () => {
+  it("keeps a dead letter for each instance that was sent an event with the same id", async () => {
+    const subjects = Array.from({ length: 12 }, (_, n) => `absent-${10 + n}`);
+    await Promise.all(
+      subjects.map((by) => client.send(booking, by, { type: "APPROVE", by }, { id: "shared" })),
+    );
+    const letters = await eventually("the dead letters", async () => {
+      const { rows } = await database.pool.query(
+        "SELECT subject, envelope, occurrences FROM sagascope.dead_letter WHERE envelope_id = 'shared' ORDER BY subject",
+      );
+      return rows.reduce((sum, row) => sum + row.occurrences, 0) >= subjects.length && rows;
+    });
+    expect(letters.map(({ subject }) => subject)).toEqual(subjects);
+    for (const { subject, envelope } of letters) expect(envelope.subject).toBe(subject);
+  });
+
   it("starts once, sends once for each id, and awaits a typed result", async () => {
     await Promise.all([2, 2].map((nights) => client.start(booking, "b-1", { nights })));
     await client.start("booking", "b-1", { nights: 9 });

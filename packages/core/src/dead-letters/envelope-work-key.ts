@@ -9,3 +9,12 @@ export function envelopeWorkKey({ id, source }: Pick<Envelope, "id" | "source">)
   const digest = createHash("sha256").update(source).digest("hex");
   return `envelope:${id}@${digest.slice(0, SOURCE_DIGITS)}`;
 }
+
+/**
+ * Clients may use one id for several instances. The first dead letter has the envelope's work key, and that of any other subject has
+ * this one, so that its event is not merged into the first and lost.
+ */
+export function subjectWorkKey(workKey: string, subject: string): string {
+  const digest = createHash("sha256").update(subject).digest("hex");
+  return `${workKey}/${digest.slice(0, SOURCE_DIGITS)}`;
+}

@@ -35,6 +35,25 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect(letter?.resolution).toBeUndefined();
     });
 
+    it("stay separate for subjects that share an event id, and each counts its own occurrences", async () => {
+      const of = (id: string, subject: string) =>
+        letterOf(id, { workKey: "envelope:pay", subject });
+      await write(of("l-1", "o-1"), of("l-2", "o-2"));
+      await write(of("l-3", "o-3"), of("l-4", "o-2"), of("l-5", "o-2"), of("l-6", "o-1"));
+
+      const found = (await letters()).map(({ id, subject, occurrences }) => [
+        id,
+        subject,
+        occurrences,
+      ]);
+
+      expect(found.toSorted()).toEqual([
+        ["l-1", "o-1", 2],
+        ["l-2", "o-2", 3],
+        ["l-3", "o-3", 1],
+      ]);
+    });
+
     it("ignore a redelivered import, and stay open if they occurred again since a replay read them", async () => {
       const deliver = (id: string, isFirst = false) =>
         write(letterOf("l-1", { source: "external", delivery: { id, isFirst } }));

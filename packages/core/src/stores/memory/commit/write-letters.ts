@@ -1,4 +1,5 @@
 import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
+import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../../dead-letters/letter.ts";
 import { noWork } from "../../../ports/work-counts.ts";
 import { addCounts } from "../counts/add-counts.ts";
@@ -12,7 +13,8 @@ export function letterKey(letter: Pick<LetterRow, "project" | "consumer" | "work
 }
 
 /** The same work given up again is one more occurrence of its letter, which opens again. */
-export function writeLetter(db: MemoryDatabase, letter: NewDeadLetter): void {
+export function writeLetter(db: MemoryDatabase, given: NewDeadLetter): void {
+  const letter = withWorkKeyOfSubject(db, given);
   const key = letterKey(letter);
   const before = db.letters.get(key);
   const { delivery } = letter;
@@ -40,6 +42,14 @@ export function writeLetter(db: MemoryDatabase, letter: NewDeadLetter): void {
       occurrences: before.occurrences + 1,
     });
   }
+}
+
+function withWorkKeyOfSubject(db: MemoryDatabase, letter: NewDeadLetter): NewDeadLetter {
+  if (letter.source !== "envelope") return letter;
+  const own = { ...letter, workKey: subjectWorkKey(letter.workKey, letter.subject) };
+  const firstSubject = db.letters.get(letterKey(letter))?.subject ?? letter.subject;
+  const isOwn = firstSubject !== letter.subject || db.letters.get(letterKey(own)) !== undefined;
+  return isOwn ? own : letter;
 }
 
 /** What an occurrence replaces only if it was sealed for this dead letter's id. */

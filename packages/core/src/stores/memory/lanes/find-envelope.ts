@@ -1,4 +1,4 @@
-import { envelopeWorkKey } from "../../../dead-letters/envelope-work-key.ts";
+import { envelopeWorkKey, subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { EnvelopeUse } from "../../../ports/engine-store.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EventRow } from "../rows.ts";
@@ -18,7 +18,9 @@ export function findEnvelope(
   const delivered = [...ofSubject, ...all].find(
     (row) =>
       "workKey" in use &&
-      envelopeWorkKey(row) === use.workKey &&
+      [envelopeWorkKey(row), subjectWorkKey(envelopeWorkKey(row), row.subject ?? "")].includes(
+        use.workKey,
+      ) &&
       row.topic === use.topic &&
       row.type === use.eventType,
   );

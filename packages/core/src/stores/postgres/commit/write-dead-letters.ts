@@ -1,4 +1,5 @@
 import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
+import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
@@ -11,6 +12,14 @@ const REPLACE_MESSAGE = ["envelope", "redacted_paths", "sealed", "seal_key_id"]
   .map((name) => `${name} = CASE WHEN l.id = excluded.id THEN excluded.${name} ELSE l.${name} END`)
   .join(", ");
 
+/** `$31` is the `subjectWorkKey` of an envelope's dead letter, and null for any other. */
+const WORK_KEY = `CASE WHEN $31::text IS NOT NULL AND EXISTS (
+    SELECT FROM sagascope.dead_letter
+    WHERE work_key IN ($4, $31) AND project = $2 AND consumer = $3 AND (work_key = $31 OR subject <> $8))
+  THEN $31 ELSE $4::text END`;
+/** Another subject's dead letter took the key meanwhile. The commit fails like any conflict, and its retry sees that row. */
+const IS_SAME_SUBJECT = `CASE WHEN $31 IS NULL THEN true ELSE sagascope.expect('instance', 1, (l.subject = $8)::int) END`;
+
 /**
  * The same work given up again is one more occurrence of its letter, which opens again. A letter of a chart state carries
  * the errors of every service call of the instance that failed, oldest first: what led there, then what stopped it.
@@ -22,7 +31,7 @@ const WRITE_LETTER = `
     (id, project, consumer, work_key, source, reason, machine_id, subject, chart_id, machine_version, structure_hash,
      revision, states, topic, event_type, envelope_id, correlation_id, effect_id, attempts, errors, fingerprint,
      cause_title, envelope, redacted_paths, snapshot, sealed, seal_key_id, delivery_ids, message_key)
-  VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13::text[], $14, $15, $16, $17, $18, $19,
+  VALUES ($1, $2, $3, ${WORK_KEY}, $5, $6, $7, $8, $9, $10, $11, $12, $13::text[], $14, $15, $16, $17, $18, $19,
     CASE WHEN $5 = 'state' THEN coalesce(
       (SELECT json_agg(newest.error ORDER BY newest.id, newest.n) FROM (
          SELECT e.id, x.n, x.error
@@ -39,7 +48,7 @@ const WRITE_LETTER = `
         occurrences = l.occurrences + 1, resolved_at = NULL, resolution = NULL, archived_at = NULL,
         ${REPLACE_MESSAGE},
         delivery_ids = (excluded.delivery_ids || l.delivery_ids)[1:${DELIVERY_IDS_MAX}]
-    WHERE $29::boolean OR (l.delivery_ids @> excluded.delivery_ids) IS NOT TRUE
+    WHERE ($29::boolean OR (l.delivery_ids @> excluded.delivery_ids) IS NOT TRUE) AND ${IS_SAME_SUBJECT}
   RETURNING id, occurrences, errors),
   counted AS (
     INSERT INTO sagascope.work_entry (project, machine_id, dead_lettered)
@@ -112,6 +121,7 @@ function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
     letter.delivery === undefined ? null : toArrayLiteral([letter.delivery.id]),
     letter.delivery?.isFirst ?? true,
     letter.messageKey ?? null,
+    letter.source === "envelope" ? subjectWorkKey(letter.workKey, letter.subject) : null,
   ];
 }
 

@@ -27,10 +27,12 @@ export function isCauseOfStep(event: string, step: string): string {
     ELSE EXISTS (SELECT FROM sagascope.event taken WHERE taken.seq = ${step}.cause_seq AND ${isRepeat("taken", event)}) END)`;
 }
 
-/** Whether the dead letter `letter` is a failed delivery of `event`. The work key is that of `envelopeWorkKey`. */
+/** Whether the dead letter `letter` is a failed delivery of `event`. The work key is that of `envelopeWorkKey` or `subjectWorkKey`. */
 export function isDeliveredAs(event: string, letter: string): string {
-  const digest = `left(encode(sha256(convert_to(${event}.source, 'UTF8')), 'hex'), 16)`;
-  return `(${letter}.work_key = 'envelope:' || ${event}.id || '@' || ${digest}
+  const digest = (text: string): string =>
+    `left(encode(sha256(convert_to(${text}, 'UTF8')), 'hex'), 16)`;
+  const key = `'envelope:' || ${event}.id || '@' || ${digest(`${event}.source`)}`;
+  return `(${letter}.work_key IN (${key}, ${key} || '/' || ${digest(`coalesce(${event}.subject, '')`)})
     AND ${letter}.topic = ${event}.topic AND ${letter}.event_type = ${event}.type
     AND (${letter}.subject = ${event}.subject OR NOT starts_with(${event}.topic, '@')))`;
 }
