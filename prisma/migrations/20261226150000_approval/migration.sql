@@ -13,6 +13,8 @@ CREATE TABLE sagascope.approval (
   requester_ids text[] NOT NULL, -- users; empty for the command line with direct database access
   state         text NOT NULL DEFAULT 'pending' CHECK (state IN ('pending', 'approved', 'rejected', 'used')),
   decided_by    text,
+  decider_id    text,          -- a user or a token
+  decider_grant text,          -- their rights when they decided; an approval lapses if these change
   created_at    timestamptz NOT NULL DEFAULT clock_timestamp(),
   expires_at    timestamptz NOT NULL
 );

@@ -127,6 +127,25 @@ it("needs another person, with the action's permission and machines", async () =
   await limited.approvals.decideReplay(approval(id));
 });
 
+it.each([{ banned: true }, { role: "viewer" }])(
+  "needs another approval after its approver gets %j",
+  async (change) => {
+    const name = `cleo-${Object.keys(change)}`;
+    const user = { id: name, name, email: `${name}@example.com`, role: "responder" };
+    await database.prisma.user.create({ data: user });
+    const run = await selected(name, "resolve");
+    const id = await requested(as("ada").replayJobs.resolve(run));
+    await as(name).approvals.decideResolve(approval(id));
+    await database.prisma.user.update({ where: { id: name }, data: change });
+
+    expect(await requested(as("ada").replayJobs.resolve(run))).toBe(id);
+    await database.prisma.user.update({ where: { id: name }, data: { ...user, banned: false } });
+    await as(name).approvals.decideResolve(approval(id));
+    const job = await finished(await as("ada").replayJobs.resolve(run));
+    expect(job).toMatchObject({ approvedBy: user.email });
+  },
+);
+
 it("does not use an approval that was withdrawn or has expired", async () => {
   const run = await selected("late", "resolve");
   const approved = async () => {

@@ -10,9 +10,14 @@ import {
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql } from "../sql.ts";
 import { isApprovalRequired } from "./approval-setting.ts";
-import { peopleBehind } from "./people-behind.ts";
+import { grantOf, peopleBehind } from "./people-behind.ts";
 
 const LOCK = "SELECT pg_advisory_xact_lock(727091, hashtext($1))::text";
+
+/** An approval does not outlive the rights of its approver: the request needs another one. */
+const LAPSE = `
+  UPDATE sagascope.approval a SET state = 'pending', decided_by = NULL, decider_id = NULL, decider_grant = NULL
+  WHERE target_id = $1 AND state = 'approved' AND decider_grant IS DISTINCT FROM ${grantOf("a.decider_id")}`;
 
 const FIND = `
   SELECT id, state, decided_by AS "decidedBy" FROM sagascope.approval
@@ -67,6 +72,7 @@ export async function claimApproval(
     return {};
   }
   await sql.query("lock approvals", LOCK, [targetId]);
+  await sql.query("lapse approvals", LAPSE, [targetId]);
   const people = account === undefined ? [] : await peopleBehind(sql, account);
   const dryRuns = await listDryRuns?.();
   if (dryRuns?.length === 0) {

@@ -6,13 +6,14 @@ import {
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
-import { peopleBehind } from "./people-behind.ts";
+import { grantOf, peopleBehind } from "./people-behind.ts";
 
 const FIND = `
   SELECT CASE WHEN expires_at > clock_timestamp() THEN state ELSE 'expired' END AS state,
          requester_ids && $3::text[] AS "isOwn", requested_by AS "requestedBy"
   FROM sagascope.approval WHERE id = $1 AND permission = $2 FOR UPDATE`;
-const DECIDE = "UPDATE sagascope.approval SET state = $2, decided_by = $3 WHERE id = $1";
+const DECIDE = `
+  UPDATE sagascope.approval SET state = $2, decided_by = $3, decider_id = $4, decider_grant = ${grantOf("$4::text")} WHERE id = $1`;
 
 interface Decision {
   readonly id: string;
@@ -49,7 +50,12 @@ export async function decideApproval(pool: SqlPool, request: Decision): Promise<
         "another person must approve your request; a token counts as the person who created it",
       );
     }
-    await sql.query("decide approval", DECIDE, [id, decision, actor]);
+    await sql.query("decide approval", DECIDE, [
+      id,
+      decision,
+      actor,
+      request.account.tokenId ?? request.account.id,
+    ]);
     await appendAudit(sql, [
       {
         actor,

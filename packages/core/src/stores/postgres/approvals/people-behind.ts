@@ -17,3 +17,12 @@ export async function peopleBehind(
     "this token belongs to no user, so it cannot request or give approval; use one that was created in the console",
   );
 }
+
+/** SQL for a text that changes when the rights of a user or token do; null once it is disabled, revoked or expired. */
+export function grantOf(accountId: string): string {
+  return `coalesce(
+    (SELECT ROW(u.role, r.permissions, r.machines)::text FROM sagascope."user" u LEFT JOIN sagascope.role r ON r.name = u.role
+     WHERE u.id = ${accountId} AND u.banned IS NOT TRUE),
+    (SELECT t.scopes::text FROM sagascope.api_token t
+     WHERE t.id = ${accountId} AND t.revoked_at IS NULL AND (t.expires_at > clock_timestamp()) IS NOT FALSE))`;
+}
