@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { type AuditValue, fitsDigest } from "./erasable-audit.ts";
+import { type AuditTexts, type AuditValue, fitsDigest } from "./erasable-audit.ts";
 
 /** What the first row of the chain points back to. */
 export const AUDIT_GENESIS_HASH = "0".repeat(64);
@@ -15,6 +15,13 @@ export interface AuditRowFields {
   readonly outcome: string;
   readonly detail: string;
   readonly prevHash: string;
+}
+
+/** What a row has in addition if some of it is erasable. */
+export interface ErasableParts {
+  readonly value?: AuditValue | "erased" | null;
+  /** The texts that the hash covers, if the row's own have been replaced by those of `value`. */
+  readonly chained?: AuditTexts;
 }
 
 /** Hex SHA-256 over a row and the hash before it: a changed or missing row breaks every later one. */
@@ -39,19 +46,29 @@ export function auditHash(row: AuditRowFields): string {
  * @param after - the row before the first one given; by default they start the chain. So a long chain can be read in pages.
  */
 export function findBrokenRow(
-  rows: Iterable<
-    AuditRowFields & { readonly hash: string; readonly value?: AuditValue | "erased" | null }
-  >,
+  rows: Iterable<AuditRowFields & ErasableParts & { readonly hash: string }>,
   after: { readonly seq: string; readonly hash: string } = { seq: "0", hash: AUDIT_GENESIS_HASH },
 ): string | undefined {
   let prevHash = after.hash;
   let seq = BigInt(after.seq);
   for (const row of rows) {
     seq += 1n;
-    const fits =
-      BigInt(row.seq) === seq && row.prevHash === prevHash && row.hash === auditHash(row);
-    if (!fits || (row.value !== undefined && !fitsDigest(row.detail, row.value))) return row.seq;
+    const hash = auditHash({ ...row, ...row.chained });
+    const fits = BigInt(row.seq) === seq && row.prevHash === prevHash && row.hash === hash;
+    if (!fits || !fitsValue(row)) return row.seq;
     prevHash = row.hash;
   }
   return undefined;
+}
+
+function fitsValue({
+  target,
+  reason = null,
+  detail,
+  value,
+  chained,
+}: AuditRowFields & ErasableParts): boolean {
+  if (chained === undefined) return value === undefined || fitsDigest(detail, value);
+  if (typeof value !== "object" || value === null) return false;
+  return fitsDigest(chained.detail, { salt: value.salt, target, reason, detail });
 }

@@ -65,7 +65,17 @@ it("verifies a chain of old, new and erased entries, also as an older release do
     null,
   ]);
   expect(findBrokenRow(rows)).toBeUndefined();
-  expect(findBrokenRow(rows.map(({ value: _unknown, ...row }) => row))).toBeUndefined();
+  const stored = rows.map(({ value: _unknown, chained, ...row }) => ({ ...row, ...chained }));
+  expect(findBrokenRow(stored)).toBeUndefined();
+});
+
+it("lists an erasable entry as it was written, and detects a change to that copy", async () => {
+  const rows = await chain();
+  const { detail, ...entry } = entryOf("kept-1");
+  expect(rows[3]).toMatchObject({ ...entry, detail: JSON.stringify(detail) });
+  expect(findBrokenRow(rows.map((row) => (row.seq === "4" ? { ...row, reason: "x" } : row)))).toBe(
+    "4",
+  );
 });
 
 it.each([

@@ -1,5 +1,4 @@
-import type { AuditRowFields } from "../../../operations/audit-chain.ts";
-import type { AuditValue } from "../../../operations/erasable-audit.ts";
+import type { AuditRowFields, ErasableParts } from "../../../operations/audit-chain.ts";
 import type { Sql } from "../sql.ts";
 
 /** One row of the audit chain; see `findBrokenRow`. */
@@ -29,10 +28,19 @@ const LIST_AUDIT = `
               WHEN v.seq IS NOT NULL THEN '{}'::json END AS value
   FROM page a LEFT JOIN beside v ON v.seq = a.seq ORDER BY a.seq`;
 
-/** A page of the audit chain in order, after a given row. `value` holds a row's erasable parts. */
-export function listAudit(
+/** A page of the audit chain in order, after a given row, with the texts as they were written unless they are erased. */
+export async function listAudit(
   sql: Sql,
   { afterSeq = "0", limit }: { readonly afterSeq?: string; readonly limit: number },
-): Promise<readonly (AuditRow & { readonly value?: AuditValue | "erased" | null })[]> {
-  return sql.query<AuditRow>("list audit", LIST_AUDIT, [afterSeq, limit]);
+): Promise<readonly (AuditRow & ErasableParts)[]> {
+  const rows = await sql.query<AuditRow & ErasableParts>("list audit", LIST_AUDIT, [
+    afterSeq,
+    limit,
+  ]);
+  return rows.map((row) => {
+    const { target, reason = null, detail, value } = row;
+    if (typeof value !== "object" || value?.salt === undefined) return row;
+    const { salt: _salt, ...texts } = value;
+    return { ...row, ...texts, chained: { target, reason, detail } };
+  });
 }
