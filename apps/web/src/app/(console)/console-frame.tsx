@@ -6,7 +6,7 @@ import { HitPreview } from "@/features/search/hit-preview.tsx";
 import { usePalettePins } from "@/features/search/use-palette-pins.ts";
 import { usePaletteSearch } from "@/features/search/use-palette-search.ts";
 import { useRememberPlaces } from "@/features/search/use-places.ts";
-import { ReviewBanner } from "@/features/settings-access/users/review-notice.tsx";
+import { ReviewBanner } from "@/features/settings-access/review-notice.tsx";
 import { AppShell, type AppShellProps } from "@/features/shell/app-shell.tsx";
 import type { ShellUser } from "@/features/shell/nav-entry.ts";
 import { signOut } from "@/features/sign-in/sign-in.ts";

@@ -9,9 +9,9 @@ import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { ReviewNotice } from "./review-notice.tsx";
 import { ChangeUser } from "./users/change-user.tsx";
 import { InviteUser } from "./users/invite-user.tsx";
-import { ReviewNotice } from "./users/review-notice.tsx";
 import type { UserRow } from "./users/user-row.ts";
 import { UsersTable } from "./users/users-table.tsx";
 

@@ -10,14 +10,14 @@ import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createMachine, fromPromise } from "xstate";
 import { readEnvelopes } from "@/features/conversation-graph/layout/envelope-facts.ts";
-import { narrowDoors } from "../../access/narrow-doors.ts";
-import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
-import { getConversation } from "../conversations/get-conversation.ts";
-import { getSkeleton } from "../conversations/get-skeleton.ts";
-import { listDeeds } from "../conversations/list-deeds.ts";
-import { listHistory } from "../instances/list-history.ts";
-import { listTimeline } from "../subjects/list-timeline.ts";
-import { getEnvelope } from "./get-envelope.ts";
+import { narrowDoors } from "@/server/access/narrow-doors.ts";
+import { getConversation } from "@/server/reads/conversations/get-conversation.ts";
+import { getSkeleton } from "@/server/reads/conversations/get-skeleton.ts";
+import { listDeeds } from "@/server/reads/conversations/list-deeds.ts";
+import { getEnvelope } from "@/server/reads/envelopes/get-envelope.ts";
+import { listHistory } from "@/server/reads/instances/list-history.ts";
+import { listTimeline } from "@/server/reads/subjects/list-timeline.ts";
+import { openTestDatabase, type WebTestDatabase } from "@/server/testing/open-test-database.ts";
 
 const SUBJECT = "order-1042";
 const credit = sagaBuilder("credit", { startEvent: "START" })

@@ -8,7 +8,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { readAgain } from "@/trpc/read-again.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
-import type { UserRow } from "./user-row.ts";
+import type { UserRow } from "./users/user-row.ts";
 
 /** Tells an admin, on every page, that accounts need review. */
 export function ReviewBanner(): ReactNode {
