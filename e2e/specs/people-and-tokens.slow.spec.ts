@@ -90,7 +90,7 @@ test.describe("people", () => {
     expect(await send.text()).toContain("the role 'fulfil-only' may do this to fulfil only");
     await theirs.goto("/audit");
     await expect(
-      theirs.getByText("this cannot be filtered by machine: the audit").first(),
+      theirs.getByText("Your role is limited to some machines or sources").first(),
     ).toBeVisible();
     await settingsPages(theirs).openUsers();
     await expect(settingsPages(theirs).notForYou).toBeVisible();

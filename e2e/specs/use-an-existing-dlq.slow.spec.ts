@@ -64,10 +64,9 @@ test("imports the example's RabbitMQ dead-letter queue, edits one order and repl
     const editor = page.getByRole("dialog", { name: "Edit and replay 1 dead letter" });
     const body = editor.getByLabel(/^Body/);
     await body.fill((await body.inputValue()).replace("CHF", "EUR"));
-    await editor.getByLabel("x-first-death-reason").check({ force: true });
-    await expect(editor.getByRole("list", { name: "Changes" })).toContainText(
-      "x-first-death-reason",
-    );
+    await expect(editor).toContainText(/Every replay removes .*x-death/);
+    await editor.getByLabel("x-channel").check({ force: true });
+    await expect(editor.getByRole("list", { name: "Changes" })).toContainText("x-channel");
     await editor.getByLabel(/^Reason/).fill("the order was in euros");
     await editor.getByRole("button", { name: "Replay 1 edited dead letter" }).click();
     await broken.prints("billed order 43");

@@ -25,5 +25,6 @@ for (const [index, currency] of orders.entries()) {
     contentType: "application/json",
     messageId: `invoice-${order.orderId}`,
     persistent: true,
+    headers: { "x-channel": "web" },
   });
 }

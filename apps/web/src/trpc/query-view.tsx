@@ -5,6 +5,7 @@ import { TRPCClientError } from "@trpc/client";
 import { type ReactNode, useEffect, useState } from "react";
 import { describeRefusal } from "@/lib/describe-refusal.ts";
 import { sentence } from "@/lib/sentence.ts";
+import { EmptyState } from "@/ui/empty-state.tsx";
 import { ErrorState } from "@/ui/error-state.tsx";
 import { LoadingState } from "@/ui/loading-state.tsx";
 import { StaleBanner } from "@/ui/stale-banner.tsx";
@@ -41,6 +42,13 @@ export function QueryView<Data>(props: QueryViewProps<Data>) {
         )}
         {children(query.data)}
       </>
+    );
+  }
+  if (factsOf(query.error).code === "NOT_BY_MACHINE") {
+    return (
+      <EmptyState title="Not available to your role." because="none" className={props.className}>
+        Your role is limited to some machines or sources, and cannot see {what}.
+      </EmptyState>
     );
   }
   if (query.isError) {

@@ -76,7 +76,13 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
   const status =
     letter.resolvedAt === undefined
       ? []
-      : [finding("Status", "forcible", "the dead letter is resolved: it would be sent again")];
+      : [
+          finding(
+            "Status",
+            "forcible",
+            "the dead letter is resolved, so a replay may send a duplicate",
+          ),
+        ];
   if (prepared.kind === "refused")
     return [...status, finding("Destination", "refusal", prepared.why)];
   const { destination, consumers, warnings } = prepared.redelivery;

@@ -19,8 +19,13 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 const SETTLE_MS = 600; // a check for each letter that is typed would only be in the way
 
 /** Replay other data: as a new envelope that is checked against its machine's schema, or as the same imported message. */
-export function EditDialog(props: { readonly letter: Letter; readonly onClose: () => void }) {
-  const { letter, onClose } = props;
+export function EditDialog(props: {
+  readonly letter: Letter;
+  /** The headers that an unedited replay of an imported message removes. */
+  readonly alwaysRemoved: readonly string[];
+  readonly onClose: () => void;
+}) {
+  const { letter, alwaysRemoved, onClose } = props;
   const isImported = letter.source === "external";
   const { path, data, headers } = editableOf(letter);
   const before = data ?? null;
@@ -82,7 +87,12 @@ export function EditDialog(props: { readonly letter: Letter; readonly onClose: (
           )}
           <div className="mt-3">
             {isImported ? (
-              <HeaderChoice headers={headers} removed={removed} onChange={setRemoved} />
+              <HeaderChoice
+                headers={headers}
+                alwaysRemoved={alwaysRemoved}
+                removed={removed}
+                onChange={setRemoved}
+              />
             ) : (
               <LetterSchema letterId={letter.id} />
             )}

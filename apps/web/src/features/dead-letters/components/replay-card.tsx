@@ -70,7 +70,13 @@ export function ReplayCard(props: {
           </Button>
         </div>
       )}
-      {isEditing && <EditDialog letter={letter} onClose={() => setIsEditing(false)} />}
+      {isEditing && (
+        <EditDialog
+          letter={letter}
+          alwaysRemoved={dryRun.answer?.report?.delivery?.removedHeaders ?? []}
+          onClose={() => setIsEditing(false)}
+        />
+      )}
       {may("replay") && (
         <ReplayForm
           letter={letter}

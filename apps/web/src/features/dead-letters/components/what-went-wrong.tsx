@@ -140,7 +140,7 @@ function EarlierErrors({ errors }: { readonly errors: readonly LetterError[] }) 
 function Attempts({ letter }: { readonly letter: Letter }) {
   const { attempts, errors } = letter;
   if (letter.source === "external" && attempts <= 1)
-    return <p className="text-12 text-ink-3">Its headers record no retries.</p>;
+    return <p className="text-12 text-ink-3">No retry count was recognised in its headers.</p>;
   if (attempts === 0) return <p className="text-12 text-ink-3">No attempts were made.</p>;
   const first = errors[0]?.at;
   const last = errors.at(-1)?.at;

@@ -7,7 +7,7 @@ export const PERMISSION_WORDS = {
   view: "view every page",
   dryRun: "run dry runs",
   replay: "replay dead letters",
-  resolve: "close, archive and assign dead letters",
+  resolve: "resolve, archive and assign dead letters",
   operate: "act on instances",
   readAudit: "read the audit",
   unseal: "see masked fields",
