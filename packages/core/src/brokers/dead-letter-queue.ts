@@ -98,6 +98,8 @@ export interface FailedMessage extends Failure {
   readonly isFirstDelivery?: boolean;
   /** Identifies the message across failures, where a replay cannot add a header. */
   readonly key?: string;
+  /** Where copy mode reads a second queue: a digest that the copy and its original share, and which of the two this is. */
+  readonly twin?: { readonly content: string; readonly isCopy: boolean };
 }
 
 /** What a dead letter's headers say. All of it is untrusted. */

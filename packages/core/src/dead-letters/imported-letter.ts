@@ -1,4 +1,4 @@
-import type { FailedMessage } from "../brokers/dead-letter-queue.ts";
+import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
 import { textOf } from "../brokers/raw-headers.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
@@ -11,7 +11,7 @@ import { isGzip } from "./compressed-body.ts";
 import { configuredFailure, fieldsOf, type MessageFields } from "./configured-failure.ts";
 import type { ErrorRecord, NewDeadLetter } from "./letter.ts";
 import { maskedMessageView, storable } from "./message-view.ts";
-import { digest, importWorkKey } from "./replay-marker.ts";
+import { digest, importWorkKey, markedWorkKey } from "./replay-marker.ts";
 import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
 /** At up to three bytes each, this fits an index entry. */
@@ -69,7 +69,20 @@ export function importedLetter(read: FailedMessage, context: ImportContext): New
     ...(failed.id === undefined
       ? {}
       : { delivery: { id: digest(failed.id), isFirst: failed.isFirstDelivery === true } }),
+    ...twinOf(failed),
   };
+}
+
+function twinOf(failed: FailedMessage): Pick<NewDeadLetter, "twin" | "messageKey"> {
+  if (failed.twin === undefined) return {};
+  const content = digest(failed.twin.content);
+  const twin = {
+    content,
+    isCopy: failed.twin.isCopy,
+    isCertain: (failed.id ?? failed.failedAt) !== undefined,
+    markedWorkKey: markedWorkKey(failed.message.headers[MARKER_HEADER]),
+  };
+  return { twin, messageKey: content };
 }
 
 /** The error for importing without a seal key. */

@@ -1,4 +1,5 @@
 import type { JsonValue } from "../kernel/json.ts";
+import type { Twin } from "./twin.ts";
 
 /** Why work was given up. */
 export type DeadLetterReason =
@@ -79,4 +80,6 @@ export interface NewDeadLetter {
   readonly messageKey?: string;
   /** Of an imported message. A delivery that the dead letter already lists changes nothing, unless it is known to be a first one. */
   readonly delivery?: { readonly id: string; readonly isFirst: boolean };
+  /** Of an imported message that can arrive both as a copy and as the original. */
+  readonly twin?: Twin;
 }

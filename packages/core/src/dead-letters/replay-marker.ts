@@ -63,6 +63,11 @@ export function workKeyOf({ failure, body, place }: WorkKeyParts): string {
   return `${KEY_PREFIX}${failure}.${body}.${place}`;
 }
 
+/** The work key of the dead letter whose replay had this marker. */
+export function markedWorkKey(marker = ""): string | undefined {
+  return MARKER.test(marker) ? `${KEY_PREFIX}${marker.split(".", 3).join(".")}` : undefined;
+}
+
 /** How many occurrences the dead letter had when the replay with this marker was sent. */
 export function markedOccurrence(marker = ""): number | undefined {
   return MARKER.test(marker) ? Number(marker.split(".")[3]) : undefined;

@@ -16,6 +16,7 @@ import {
   type KeyedSource,
   messageKeyOf,
 } from "./message-keys.ts";
+import { pairWithTwins } from "./pair-copies.ts";
 
 /** A source, and what seals its messages. */
 export interface JoiningSource extends KeyedSource {
@@ -28,7 +29,7 @@ export function joiningLanes(
   source: JoiningSource,
 ): Pick<LaneStore, "commit"> {
   const { identify, findStates } = source.queue;
-  if (identify === undefined && findStates === undefined) return lanes;
+  if (identify === undefined && findStates === undefined) return pairingLanes(lanes, source);
   const join = identify === undefined ? joinByKey : joinByMarker;
   return {
     async commit(commits) {
@@ -41,6 +42,21 @@ export function joiningLanes(
         return { ...commit, deadLetters: await join(source, keyed) };
       });
       return lanes.commit(await Promise.all(joined));
+    },
+  };
+}
+
+function pairingLanes(
+  lanes: Pick<LaneStore, "commit">,
+  source: JoiningSource,
+): Pick<LaneStore, "commit"> {
+  return {
+    async commit(commits) {
+      const unpaired = commits.map(async (commit) => ({
+        ...commit,
+        deadLetters: await pairWithTwins(source, commit.deadLetters),
+      }));
+      return lanes.commit(await Promise.all(unpaired));
     },
   };
 }

@@ -25,6 +25,7 @@ export async function planExternalReplay(
   deps: Dependencies,
   command: CommandRecord,
   letter: LetterRecord,
+  twinWarnings: readonly string[] = [],
 ): Promise<ReplayPlan> {
   if (letter.resolvedAt !== undefined && command.parameters.jobId !== undefined)
     return dealtWith(deps, command, letter);
@@ -39,9 +40,10 @@ export async function planExternalReplay(
     (error): Prepared => ({ kind: "refused", why: describe(error) }),
   );
   const changes = prepared.kind === "ready" ? prepared.changes : undefined;
+  const twins = twinWarnings.map((warning) => finding("Same message", "warning", warning));
   const checked: ReplayReport = storable({
     ...emptyReport(letter, command.dryRun, deps.env.clock.now()),
-    ...sumUp(findingsOf(command, letter, prepared), command.force),
+    ...sumUp([...findingsOf(command, letter, prepared), ...twins], command.force),
     delivery: prepared.kind === "ready" ? deliveryOf(deps, command, prepared) : undefined,
     edit: changes && { envelopeId: letter.envelopeId ?? "", changes },
   });

@@ -5,6 +5,7 @@ import {
   ensureMessageKeys,
   findStoredMessage,
 } from "../intake/message-keys.ts";
+import { warnOfTwin } from "../intake/pair-copies.ts";
 import type { ImportedLetterStore } from "../ports/imported-letter-store.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, type StepCommit, settleOnly } from "../ports/step-commit.ts";
@@ -32,7 +33,10 @@ export async function planReplayOnce(
   const store = deps.commands.imported;
   const messageKey =
     store && command.kind === "replay" && (await findMessageKey(deps, store, given));
-  if (!messageKey) return planExternalReplay(deps, command, given);
+  if (!messageKey) {
+    const warnings = store && command.kind === "replay" ? await warnOfTwin(store, given) : [];
+    return planExternalReplay(deps, command, given, warnings);
+  }
   if (!command.dryRun && !(await reserve(store, command.id, messageKey))) {
     const report = emptyReport(given, command.dryRun, deps.env.clock.now());
     return { report, commit: undefined, isUnderWay: true };

@@ -13,6 +13,14 @@ export interface LetterPage {
   readonly limit: number;
 }
 
+/** A source's dead letters that have one of the message keys or work keys, and list one of the delivery ids in `anyOf`. */
+export interface DeliveryIdSearch {
+  readonly source: string;
+  readonly messageKeys: readonly string[];
+  readonly workKeys: readonly string[];
+  readonly anyOf: readonly string[];
+}
+
 /** Resolves a dead letter whose message another tool has dealt with. */
 export interface LetterClosure {
   readonly letterId: string;
@@ -28,6 +36,14 @@ export interface ImportedLetterStore {
   listByWorkKeys(source: string, workKeys: readonly string[]): Promise<readonly ImportedLetter[]>;
   listOpen(page: LetterPage): Promise<readonly ImportedLetter[]>;
   listWithoutMessageKey(page: LetterPage): Promise<readonly ImportedLetter[]>;
+  /** The delivery ids of each dead letter that is found, by its id, oldest first. */
+  listDeliveryIds(search: DeliveryIdSearch): Promise<Map<string, readonly string[]>>;
+  /** @returns false, and changes nothing, unless the dead letter's delivery ids are still `before` */
+  replaceDeliveryIds(
+    letterId: string,
+    before: readonly string[],
+    after: readonly string[],
+  ): Promise<boolean>;
   /** A key that is already set stays. */
   setMessageKeys(keys: readonly (readonly [letterId: string, messageKey: string])[]): Promise<void>;
   /**

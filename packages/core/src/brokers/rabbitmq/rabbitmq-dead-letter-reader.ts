@@ -23,6 +23,7 @@ const DELIVERY_HEADER = /^x-(delivery|acquired)-count$/;
 
 interface ReaderSettings {
   readonly queue: string;
+  readonly isCopy: boolean;
   readonly timeoutMs: number;
   failureOf(message: RawMessage): Promise<Failure>;
 }
@@ -102,6 +103,7 @@ async function failedMessageOf(
     message,
     id: hasId ? digestOf({ ...message, properties }) : undefined,
     isFirstDelivery: !delivery.fields.redelivered,
+    twin: { content: digestOf(message), isCopy: settings.isCopy },
   };
 }
 

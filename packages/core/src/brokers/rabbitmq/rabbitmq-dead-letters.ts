@@ -48,6 +48,7 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
         return consuming.use(async ({ openChannel }) =>
           openRabbitReader(await openChannel(), {
             queue: imported,
+            isCopy: copy !== undefined,
             timeoutMs,
             failureOf: (message) => confirmedFailure(sender, message),
           }),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { pairWithTwins } from "../../intake/pair-copies.ts";
 import { commitOf, letterOf } from "../../testing/fixtures/commit-makers.ts";
 import {
   contractBench,
@@ -38,6 +39,20 @@ export function importedLettersContract(options: EngineContractOptions): void {
       ]);
       expect(ids(await store().listByMessageKeys(["a"]))).toEqual(["l-1", "l-2"]);
       expect(ids(await store().listOpen({ ...page, afterId: "l-1" }))).toEqual(["l-2"]);
+    });
+
+    it("pair with one twin each, also if a batch is repeated or two imports compete", async () => {
+      const twin = (isCopy: boolean) => ({ content: "c", isCopy, isCertain: true });
+      for (const id of ["l-1", "l-2", "l-3"])
+        await write(id, { messageKey: "c", twin: twin(true) });
+      const pair = (...originals: string[]) =>
+        pairWithTwins(
+          { name: "order", store: store() },
+          originals.map((id) => letterOf(id, { twin: twin(false) })),
+        );
+      expect([await pair("o-1"), await pair("o-1")]).toEqual([[], []]);
+      const unpaired = await Promise.all([pair("o-2", "o-3"), pair("o-4")]);
+      expect(unpaired.flat()).toHaveLength(1);
     });
 
     it("replace their message only with one that is sealed for their id", async () => {

@@ -1,6 +1,7 @@
 import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../../dead-letters/letter.ts";
+import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
 import { noWork } from "../../../ports/work-counts.ts";
 import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -24,8 +25,9 @@ export function writeLetter(db: MemoryDatabase, given: NewDeadLetter): void {
     addCounts(db, letter.consumer, { ...noWork(), deadLettered: 1 });
   }
   const errors = errorsOf(db, letter);
+  const added = deliveryIdsOf(letter);
   const seen = {
-    ...(delivery && { deliveryIds: [delivery.id, ...known] }),
+    ...(added.length > 0 && { deliveryIds: [...added, ...known] }),
     errors,
     lastSeenAtMs: db.nowMs(),
     resolvedAtMs: undefined,

@@ -35,6 +35,22 @@ export function memoryImportedLetters(db: MemoryDatabase, project: string): Impo
       list((row) => row.consumer === source && keys.includes(row.workKey)),
     listOpen: (wanted) => page(wanted, (row) => row.resolvedAtMs === undefined),
     listWithoutMessageKey: (wanted) => page(wanted, (row) => row.messageKey === undefined),
+    async listDeliveryIds({ source, messageKeys, workKeys, anyOf }) {
+      const found = rows(
+        ({ consumer, messageKey, workKey, deliveryIds = [] }) =>
+          consumer === source &&
+          (messageKeys.some((key) => key === messageKey) || workKeys.includes(workKey)) &&
+          deliveryIds.some((id) => anyOf.includes(id)),
+      );
+      return new Map(found.map((row) => [row.id, row.deliveryIds ?? []]));
+    },
+    replaceDeliveryIds: async (letterId, before, after) =>
+      db.transaction(() => {
+        const [row] = rows(({ id }) => id === letterId);
+        if (row === undefined || row.deliveryIds?.join() !== before.join()) return false;
+        db.letters.put(letterKey(row), { ...row, deliveryIds: after });
+        return true;
+      }),
     setMessageKeys: async (keys) =>
       db.transaction(() => {
         const byId = new Map(keys);

@@ -1,11 +1,12 @@
 import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
+import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
 
-/** A redelivery is of a recent failure. */
-const DELIVERY_IDS_MAX = 100;
+/** A redelivery is of a recent failure. One failure has up to three entries: its id, and two that pair it with its twin. */
+const DELIVERY_IDS_MAX = 300;
 
 /** A seal is bound to an id, so a further occurrence replaces the stored message only if it has the dead letter's own id. */
 const REPLACE_MESSAGE = ["envelope", "redacted_paths", "sealed", "seal_key_id"]
@@ -48,7 +49,7 @@ const WRITE_LETTER = `
         occurrences = l.occurrences + 1, resolved_at = NULL, resolution = NULL, archived_at = NULL,
         ${REPLACE_MESSAGE},
         delivery_ids = (excluded.delivery_ids || l.delivery_ids)[1:${DELIVERY_IDS_MAX}]
-    WHERE ($29::boolean OR (l.delivery_ids @> excluded.delivery_ids) IS NOT TRUE) AND ${IS_SAME_SUBJECT}
+    WHERE ($29::boolean OR (l.delivery_ids @> excluded.delivery_ids[1:1]) IS NOT TRUE) AND ${IS_SAME_SUBJECT}
   RETURNING id, occurrences, errors),
   counted AS (
     INSERT INTO sagascope.work_entry (project, machine_id, dead_lettered)
@@ -90,6 +91,7 @@ export function writeDeadLetters(letters: readonly NewDeadLetter[]): readonly St
 
 function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
   const json = (value: unknown) => (value === undefined ? null : JSON.stringify(value));
+  const deliveryIds = deliveryIdsOf(letter);
   return [
     letter.id,
     letter.project,
@@ -118,7 +120,7 @@ function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
     json(letter.snapshot),
     letter.sealed ?? null,
     letter.sealKeyId ?? null,
-    letter.delivery === undefined ? null : toArrayLiteral([letter.delivery.id]),
+    deliveryIds.length === 0 ? null : toArrayLiteral(deliveryIds),
     letter.delivery?.isFirst ?? true,
     letter.messageKey ?? null,
     letter.source === "envelope" ? subjectWorkKey(letter.workKey, letter.subject) : null,

@@ -16,6 +16,18 @@ const PAGE = "consumer = $2 AND id > $3 ORDER BY id LIMIT $4";
 const OPEN = `${IMPORTED} AND resolved_at IS NULL AND ${PAGE}`;
 const WITHOUT_KEY = `${IMPORTED} AND message_key IS NULL AND ${PAGE}`;
 
+/** Two branches, so that each uses its index. */
+const DELIVERY_IDS = `
+  SELECT id, delivery_ids FROM sagascope.dead_letter
+  WHERE message_key = ANY ($3::text[]) AND source = 'external' AND project = $1 AND consumer = $2 AND delivery_ids && $5::text[]
+  UNION
+  SELECT id, delivery_ids FROM sagascope.dead_letter
+  WHERE work_key = ANY ($4::text[]) AND project = $1 AND consumer = $2 AND delivery_ids && $5::text[]
+  ORDER BY id`;
+
+const REPLACE_DELIVERY_IDS = `
+  UPDATE sagascope.dead_letter SET delivery_ids = $3::text[] WHERE id = $1 AND delivery_ids = $2::text[] RETURNING id`;
+
 const SET_KEYS = `
   UPDATE sagascope.dead_letter l SET message_key = s.key
   FROM unnest($1::text[], $2::text[]) AS s (id, key) WHERE l.id = s.id AND l.message_key IS NULL`;
@@ -56,6 +68,16 @@ export function postgresImportedLetters(sql: SqlPool, project: string): Imported
     listByWorkKeys: (source, keys) => list(BY_WORK_KEYS, source, keys),
     listOpen: (wanted) => page(OPEN, wanted),
     listWithoutMessageKey: (wanted) => page(WITHOUT_KEY, wanted),
+    async listDeliveryIds({ source, messageKeys, workKeys, anyOf }) {
+      const values = [project, source, messageKeys, workKeys, anyOf];
+      type Found = Pick<Row, "id" | "delivery_ids">;
+      const rows = await sql.query<Found>("list delivery ids", DELIVERY_IDS, values);
+      return new Map(rows.map((row) => [row.id, row.delivery_ids ?? []]));
+    },
+    async replaceDeliveryIds(letterId, before, after) {
+      const values = [letterId, before, after];
+      return (await sql.query("replace delivery ids", REPLACE_DELIVERY_IDS, values)).length > 0;
+    },
     async setMessageKeys(keys) {
       const columns = [keys.map(([id]) => id), keys.map(([, key]) => key)];
       await sql.query("set message keys", SET_KEYS, columns);
