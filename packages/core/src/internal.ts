@@ -79,6 +79,7 @@ export { createDisplayRedaction, type DisplayRedaction } from "./projects/redact
 export { fieldKeyOf } from "./projects/searchable-fields.ts";
 export { adviseOnSource, undeclaredSourcesOf } from "./projects/source-advice.ts";
 export { startAlertWatch } from "./runtime/alert-watch.ts";
+export { wrongSealKey } from "./runtime/seal-guard.ts";
 export {
   checkApiToken,
   createApiToken,
@@ -242,6 +243,7 @@ export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.t
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
 export { diagnoseSubject } from "./stores/postgres/subjects/diagnose-subject.ts";
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
+export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";
 export { endAbandonedSessions } from "./stores/postgres/workers/end-abandoned-sessions.ts";
 export { handBackLeases } from "./stores/postgres/workers/hand-back-leases.ts";
 export {

@@ -6,6 +6,7 @@ import { defineProject } from "@sagascope/core";
 import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { startRabbitService } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";
+import { rabbitTopology } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-topology.ts";
 import { addNatsStream } from "../../../../packages/core/src/testing/fixtures/nats-stream.ts";
 import {
   isServerMissing,
@@ -19,6 +20,7 @@ import { createSealKeys } from "../services/up/seal-keys.ts";
 import { runHere } from "./testing/run-here.ts";
 
 const CORE = new URL("../../../../packages/core/src/index.ts", import.meta.url).href;
+const CLI = path.join(import.meta.dirname, "../../bin/sagascope.mjs");
 const LIMITS = { loadMs: 60_000, answerMs: 30_000 };
 
 async function serviceWithTwoFailures() {
@@ -77,7 +79,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
       });`,
     );
     expect(findings).toEqual([
-      `ok: rabbitmq '${dlq}' exists with 2 messages; importing removes messages from the queue`,
+      `ok: rabbitmq '${dlq}' exists with 2 messages; importing removes messages from the queue; permissions were checked`,
       `problem: rabbitmq: queue '${dlq}x' does not exist`,
       `problem: replayTo '${origin}' is the dead-letter queue of source 'loop', so a replay would be imported again`,
       `warning: uses its own 'sagascope.${origin}.0', not the existing queue '${origin}'`,
@@ -140,12 +142,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
       export default defineProject(${JSON.stringify({ name: "ops", deadLetterSources: [{ name: "billing", url, queue }] })});`);
     const requests: unknown[] = [];
     const worker = startProcess({
-      args: [
-        path.join(import.meta.dirname, "../../bin/sagascope.mjs"),
-        "worker",
-        "--project",
-        file,
-      ],
+      args: [CLI, "worker", "--project", file],
       cwd: path.dirname(file),
       env: {
         DATABASE_URL: database.url,
@@ -176,6 +173,83 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
       ],
     });
     expect(await waiting()).toBe(2);
+  });
+
+  it("doctor and a worker under up name the copy queue, also once 'copy' is removed", async () => {
+    const database = await createTestDatabase();
+    onTestFinished(() => database.drop());
+    const rabbit = await rabbitTopology();
+    onTestFinished(() => rabbit.close());
+    const exchange = await rabbit.exchange("dlx", "fanout");
+    const queue = await rabbit.queue("dlq", {}, [exchange, ""]);
+    const name = `test-${randomUUID()}`;
+    const copyQueue = rabbit.own(`sagascope.${name}.billing.copy`);
+    const fileOf = (settings: object) =>
+      projectFile(`import { defineProject } from ${JSON.stringify(CORE)};
+      export default defineProject(${JSON.stringify({ name, deadLetterSources: [{ name: "billing", url, queue, ...settings }] })});`);
+    const [copying, draining] = [fileOf({ copy: { exchange } }), fileOf({})];
+    const keys = createSealKeys();
+    const runUntil = async (file: string, kind: string, sealKeys = keys) => {
+      const [messages, lines]: [object[], string[]] = [[], []];
+      const worker = startProcess({
+        args: [CLI, "worker", "--project", file],
+        cwd: path.dirname(file),
+        env: {
+          DATABASE_URL: database.url,
+          SAGASCOPE_SEAL_KEYS: sealKeys,
+          [ANNOUNCE_DRAINS_VARIABLE]: "1",
+        },
+        onLine: (line) => lines.push(line),
+        async onMessage(message) {
+          messages.push(message as object);
+          return "drains" in (message as object) ? { paused: [] } : undefined;
+        },
+      });
+      onTestFinished(() => worker.stop());
+      await eventually(`a ${kind}`, async () => messages.some((message) => kind in message));
+      return { messages, lines, stop: worker.stop };
+    };
+    const fail = async (depth: number) => {
+      rabbit.channel.publish(exchange, "", Buffer.from(`{"n":${depth}}`));
+      await eventually("the failure", async () => (await rabbit.depth(queue)) === depth);
+    };
+
+    await fail(1);
+    const first = await runUntil(copying, "notice");
+    expect(first.messages).toEqual([
+      { notice: expect.stringContaining(`durable queue '${copyQueue}'`) },
+    ]);
+    await eventually("the import", async () => {
+      const { rowCount } = await database.pool.query(
+        "SELECT FROM sagascope.letter_source WHERE read_at IS NOT NULL",
+      );
+      return rowCount === 1;
+    });
+    await first.stop();
+    await fail(2);
+    await eventually("the copy", async () => (await rabbit.depth(copyQueue)) === 1);
+    expect((await checkBrokers(copying, LIMITS)).at(-1)?.found).toContain(
+      `'${queue}' exists with 2 messages, and its copy queue has 1 message to import`,
+    );
+
+    const command = new RegExp(`rabbitmqctl delete_queue -p \\S+ ${copyQueue}`);
+    expect((await checkBrokers(draining, LIMITS)).at(-1)).toMatchObject({
+      state: "warning",
+      mend: expect.stringMatching(command),
+    });
+    const second = await runUntil(draining, "notice");
+    expect(second.messages).toContainEqual({ notice: expect.stringMatching(command) });
+    await eventually("the log", async () => second.lines.some((line) => command.test(line)));
+    await eventually(
+      "a sealed message",
+      async () => (await database.pool.query("SELECT FROM sagascope.dead_letter")).rowCount === 2,
+    );
+    await second.stop();
+
+    // No request to drain, so no advice to back up the wrong key.
+    expect((await runUntil(draining, "refusal", createSealKeys())).messages).toEqual([
+      { refusal: expect.stringContaining("the seal key does not match") },
+    ]);
   });
 
   it("dlq replay shows the delivery, and dlq put-back returns a whole source", async () => {

@@ -96,6 +96,17 @@ describe("sagascope doctor", () => {
     await own.drop();
   });
 
+  it("says that an empty database is not migrated, and what a missing seal key prevents", async () => {
+    const own = await createTestDatabase({ migrated: false });
+    const { of } = await examine({ DATABASE_URL: own.url });
+    await own.drop();
+    expect(of("schema")).toMatchObject({
+      found: "the database is not migrated yet",
+      mend: expect.stringContaining("sagascope migrate"),
+    });
+    expect(of("seal keys")?.found).toContain("refuses to start");
+  });
+
   it("fails where the database does not answer, without telling its password", async () => {
     const { code, of, stdout } = await examine({
       DATABASE_URL: `postgresql://me:${SECRET}@127.0.0.1:1/none`,

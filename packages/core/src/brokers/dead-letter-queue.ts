@@ -13,6 +13,8 @@ export interface DeadLetterQueue {
   readonly importEffect: string;
   /** True if importing leaves the service's dead letters where they are. A source with `copy` accepts no other queue. */
   readonly leavesMessages?: boolean;
+  /** The queue that copy mode creates at the broker, if it needs one. */
+  readonly copyQueue?: string;
   /** True if `inspect` also counts messages that are already imported, so that its count is not a backlog. */
   readonly countsImported?: boolean;
   /** The destination that delivers to this queue itself, if there is one. Replays to it are refused. */
@@ -25,6 +27,8 @@ export interface DeadLetterQueue {
    * @returns one sentence for each thing that it may not do, or that cannot be checked
    */
   checkPermissions?(destinations: readonly string[]): Promise<readonly string[]>;
+  /** What an earlier configuration of the source has left at the broker, and how to remove it. Changes nothing. */
+  findLeftovers?(): Promise<readonly { readonly found: string; readonly advice: string }[]>;
   /** Start reading. Several readers may be open, in any process; a message may then reach more than one. */
   open(): Promise<DeadLetterReader>;
   /** The origin of a stored message that had none when it was imported, if the broker can confirm one now. */
@@ -65,6 +69,8 @@ export type KeptState = "failed" | "retried" | "removed";
 interface QueueInspection {
   /** Messages that are not imported yet; for a queue that keeps imported messages and has no cursor, all of them. */
   readonly messages?: number;
+  /** With a `copyQueue`, which `messages` then counts: the messages in the service's own queue. */
+  readonly originals?: number;
   /** Consumers that compete for its messages, including any running import. */
   readonly consumers?: number;
 }

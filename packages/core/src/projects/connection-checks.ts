@@ -24,7 +24,14 @@ export interface ConnectionCheck {
    * @returns undefined if there is nothing to report
    * @throws {BrokerAddressMissingError} or another broker error
    */
-  run(): Promise<{ readonly found: string; readonly advice?: string } | undefined>;
+  run(): Promise<CheckResult | undefined>;
+}
+
+interface CheckResult {
+  readonly found: string;
+  readonly advice?: string;
+  /** What an earlier configuration of a source has left at its broker. */
+  readonly leftovers?: readonly { readonly found: string; readonly advice: string }[];
 }
 
 type Checked = Pick<ProjectDefinition, "name" | "intakes" | "relays" | "deadLetterSources">;
@@ -42,7 +49,8 @@ function sourceChecks({ name, deadLetterSources = [] }: Checked): ConnectionChec
     async run() {
       const queue = openDeadLetterQueue(name, source);
       try {
-        return { found: await describeQueue(source, queue) };
+        const found = await describeQueue(source, queue);
+        return { found, leftovers: await queue.findLeftovers?.() };
       } catch (error) {
         if (!isAddressMissing(error)) throw error;
         if (queue.name.includes("*"))
@@ -67,10 +75,15 @@ async function describeQueue(
     const loop = problemOfLoop(source, queue, source[setting]);
     if (loop !== undefined) throw new InvalidConfigError(setting, loop);
   }
-  const { messages } = await queue.inspect();
-  const count = messages === undefined ? "" : ` with ${plural(messages, "message")}`;
+  const { messages, originals } = await queue.inspect();
+  const depth = originals ?? messages;
+  const count = depth === undefined ? "" : ` with ${plural(depth, "message")}`;
+  const copies =
+    originals === undefined
+      ? ""
+      : `, and its copy queue has ${plural(messages ?? 0, "message")} to import`;
   const paused = source.paused ? " (paused)" : "";
-  return `${queue.kind} '${queue.name}' exists${count}; importing ${queue.importEffect}${paused}`;
+  return `${queue.kind} '${queue.name}' exists${count}${copies}; importing ${queue.importEffect}${paused}`;
 }
 
 function intakeChecks({ name, intakes = [] }: Checked): ConnectionCheck[] {

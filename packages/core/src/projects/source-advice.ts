@@ -33,7 +33,7 @@ export async function adviseOnSource(
   project: string,
   source: DeadLetterSourceDefinition,
   { origins, importers }: SourceFacts,
-): Promise<readonly SourceAdvice[]> {
+): Promise<{ readonly warnings: readonly SourceAdvice[]; readonly checksPermissions: boolean }> {
   const queue = openDeadLetterQueue(project, source);
   try {
     const { consumers = 0 } = await queue.inspect();
@@ -47,13 +47,14 @@ export async function adviseOnSource(
       found: `'${queue.name}' has ${plural(others, "other consumer")}${unsure}; importing competes with them, and each message reaches only one`,
       advice: "stop the other consumers, or set 'copy' or 'paused: true' on the source",
     };
-    return [
+    const warnings = [
       ...(others > 0 ? [competition] : []),
       ...problems.map((problem) => ({
         found: redactErrorText(problem).replace(/\p{Cc}/gu, " "),
         advice: "check the account's permissions and the destinations before you import",
       })),
     ];
+    return { warnings, checksPermissions: queue.checkPermissions !== undefined };
   } finally {
     await queue.close();
   }

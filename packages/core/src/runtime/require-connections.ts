@@ -27,12 +27,16 @@ export async function requireConnections(
   const run = async (check: ConnectionCheck): Promise<readonly Failure[]> => {
     const { what, mustExist, source } = check;
     try {
-      const result = await check.run();
+      const checked = await check.run();
+      if (checked === undefined) return [];
+      const { leftovers = [], ...result } = checked;
       const warning = source
         ? "an optional dead-letter source is missing"
         : "a topic has the name of an existing queue or stream";
-      if (result?.advice !== undefined) logger.warn(warning, { what, ...result });
-      else if (result !== undefined) logger.info("connection checked", { what, ...result });
+      if (result.advice !== undefined) logger.warn(warning, { what, ...result });
+      else logger.info("connection checked", { what, ...result });
+      for (const leftover of leftovers)
+        logger.warn("a dead-letter source has left a queue behind", { what, ...leftover });
     } catch (error) {
       if (mustExist && error instanceof Error && "code" in error && FATAL.includes(error.code))
         return [{ ...check, error }];

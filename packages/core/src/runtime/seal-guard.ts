@@ -1,6 +1,7 @@
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { KeyMismatch } from "../kernel/seal/key-mismatch.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
@@ -18,6 +19,14 @@ export interface SealGuard {
   readonly capture: LetterCapture;
   /** @throws {InvalidConfigError} if the key is wrong and a source would import with it */
   check(): Promise<void>;
+}
+
+/** The error for importing with a key that is not the project's. */
+export function wrongSealKey({ problem, fix }: KeyMismatch): InvalidConfigError {
+  return new InvalidConfigError(
+    "the seal key",
+    `does not match, so no message is imported: ${problem}. ${fix}`,
+  );
 }
 
 /** Machines keep running with a wrong key, and seal with it: otherwise their dead letters would have no original at all. */
@@ -39,10 +48,7 @@ export function createSealGuard(
       if (mismatch === undefined) return;
       const { problem, fix, isWrongKey } = mismatch;
       if (isWrongKey) {
-        refusal = new InvalidConfigError(
-          "the seal key",
-          `does not match, so no message is imported: ${problem}. ${fix}`,
-        );
+        refusal = wrongSealKey(mismatch);
         if (project.deadLetterSources?.some(({ paused }) => !paused)) throw refusal;
       }
       logger.warn("the seal keys do not match those in use", { problem, fix });

@@ -65,7 +65,7 @@ async function runStack(
 ): Promise<void> {
   const { runUp } = await import("../../services/up/run-up.ts");
   const { sagascopePrograms } = await import("../../services/up/programs.ts");
-  const { PartEndedError } = await import("../../services/up/errors.ts");
+  const { createWorkerReports } = await import("../../services/up/worker-reports.ts");
   const { createDrainNotice } = await import("../../services/up/drain-notice.ts");
   const folder = dataFolderAt(settings.dataDir);
   const note = (text: string) => output.note(`sagascope: ${text}`);
@@ -78,11 +78,16 @@ async function runStack(
   }
   // A project outside the current folder runs in its own, with its own .env and tsconfig.json.
   const isBelow = settings.project.startsWith(path.join(cwd, path.sep));
+  const reports = createWorkerReports(note);
+  const answerDrains = createDrainNotice({ settings, folder, consent, print: output.note });
   const worker = {
     cwd: isBelow ? cwd : path.dirname(settings.project),
     stopMs: env.pace.stopMs,
     launch,
-    onMessage: createDrainNotice({ settings, folder, consent, print: output.note }),
+    onMessage(message: unknown) {
+      reports.receive(message);
+      return answerDrains(message);
+    },
   };
   const outcome = await runUp(settings, (address) => sagascopePrograms(address, cwd, worker), {
     stop: signal,
@@ -90,9 +95,7 @@ async function runStack(
     onReady: (house) =>
       output.result(house, readyText(house, path.relative(cwd, settings.project))),
   });
-  if (outcome.kind === "crashed") {
-    throw new PartEndedError(outcome.part, outcome.how, outcome.deaths);
-  }
+  if (outcome.kind === "crashed") throw reports.errorOf(outcome);
   note("stopped");
 }
 

@@ -42,9 +42,9 @@ export async function checkBrokers(
   const named = await Promise.all(
     connectionChecksOf(project).map(async (check) => {
       const findings = await runCheck(check, limits);
-      if (findings[0]?.state !== "ok") return findings;
-      const advised = await sourceWarnings(project.name, check, state, limits);
-      return [...findings, ...advised];
+      const [first, ...leftovers] = findings;
+      if (first?.state !== "ok") return findings;
+      return [...(await examineSource(project.name, check, first, state, limits)), ...leftovers];
     }),
   );
   const undeclared = undeclaredSourcesOf(project, state?.imports ?? []).map(
@@ -67,25 +67,34 @@ function failingInputs(state: SourceState | undefined): readonly Finding[] {
     );
 }
 
-async function sourceWarnings(
+/** A source's ok finding, with whether its permissions were checked, and its warnings. */
+async function examineSource(
   project: string,
   { what, source }: ConnectionCheck,
+  exists: Finding,
   state: SourceState | undefined,
   { answerMs }: BrokerCheckLimits,
 ): Promise<readonly Finding[]> {
-  if (source === undefined) return [];
+  if (source === undefined) return [exists];
   const origins = state?.imports.find(({ name }) => name === source.name)?.origins ?? [];
   const status = state?.inputs.find(({ kind, name }) => kind === "source" && name === source.name);
   const isKnown = state !== undefined && status?.state !== "unknown";
   const importers = isKnown ? (status?.workers.reading ?? 0) : undefined;
   const unchecked = (why: string) => [
+    exists,
     warning(what, `its permissions could not be checked (${why})`, "check them on the broker"),
   ];
   try {
     const advising = adviseOnSource(project, source, { origins, importers });
     const advised = await within(advising, ADVICE_ANSWERS * answerMs);
     if (advised === LATE) return unchecked("no answer in time");
-    return advised.map(({ found, advice }) => warning(what, found, advice));
+    const permissions = advised.checksPermissions
+      ? "were checked"
+      : "are not checked for this system";
+    return [
+      ok(what, `${exists.found}; permissions ${permissions}`),
+      ...advised.warnings.map(({ found, advice }) => warning(what, found, advice)),
+    ];
   } catch (error) {
     return unchecked(nameOf(error));
   }
@@ -100,8 +109,9 @@ async function runCheck(
     if (result === LATE)
       return mustExist ? [problem(what, `no answer within ${answerMs / 1_000} s`, MEND_REACH)] : [];
     if (result === undefined) return [];
-    const { found, advice } = result;
-    return [advice === undefined ? ok(what, found) : warning(what, found, advice)];
+    return [result, ...(result.leftovers ?? [])].map(({ found, advice }) =>
+      advice === undefined ? ok(what, found) : warning(what, found, advice),
+    );
   } catch (error) {
     return mustExist || codeOf(error) === "INVALID_CONFIG" ? [judgeBrokerError(what, error)] : [];
   }

@@ -12,6 +12,7 @@ import { type Finding, ok, problem, warning } from "./finding.ts";
 const CLOCK_WARN_MS = 2_000; // less is the network's; leases and timers go by the database's clock in any case
 const CLOCK_PROBLEM_MS = 60_000;
 const DIFFERENCES_SHOWN = 3;
+const ANY_TABLE = "SELECT FROM pg_tables WHERE schemaname = 'sagascope' LIMIT 1";
 
 /** The database, its clock, its schema and who works on it. The first that fails ends it: what follows would only repeat that. */
 export async function checkDatabaseState(
@@ -108,6 +109,11 @@ export function judgeClock(databaseMs: number, askedAtMs: number, answeredAtMs: 
 }
 
 async function checkTables(pool: pg.Pool): Promise<Finding> {
+  const { rowCount } = await pool.query(ANY_TABLE);
+  if (rowCount === 0) {
+    const fix = "run 'sagascope migrate', or 'sagascope up', which migrates it";
+    return problem("schema", "the database is not migrated yet", fix);
+  }
   const differences = await checkSchema(pool);
   const missing = differences.filter(({ kind }) => kind === "missing");
   const named = (list: typeof differences) =>

@@ -9,8 +9,8 @@ export function checkSealKeys(text: string | undefined): Finding {
   if (text === undefined) {
     return warning(
       what,
-      "none: original payloads of dead letters are not stored, so they cannot be replayed unredacted",
-      "set SAGASCOPE_SEAL_KEYS to the output of 'sagascope seal-keys new'",
+      "none: original payloads of dead letters are not stored, so they cannot be replayed unredacted, and a worker with a dead-letter source that is not paused refuses to start",
+      "set SAGASCOPE_SEAL_KEYS to the output of 'sagascope seal-keys new'; 'sagascope up' and 'sagascope dev' create a key themselves",
     );
   }
   try {

@@ -1,17 +1,34 @@
 import process from "node:process";
-import type { Project } from "@sagascope/core";
-import { openDeadLetterQueue } from "@sagascope/core/internal";
+import type { Project, SealKeyRing } from "@sagascope/core";
+import {
+  findProjectKeyMismatch,
+  openDeadLetterQueue,
+  wrongSealKey,
+} from "@sagascope/core/internal";
+import { fromPg, openPool } from "@sagascope/core/postgres";
 import type { Drain, DrainAnswer, DrainRequest } from "../up/drain-notice.ts";
+
+/** Where the drained messages would be stored, and what would seal them. */
+interface Storage {
+  readonly databaseUrl: string;
+  readonly keys: SealKeyRing | undefined;
+}
 
 /**
  * Report the queues that this worker would drain to the `up` or `dev` that started it, and wait for its answer. Only the worker
  * loads the project, and under `dev` every reload may add a source.
  *
  * @returns the project, with the sources paused that the answer names
+ * @throws {InvalidConfigError} if the seal key is wrong, before the parent advises backing it up
  */
-export async function announceDrains(project: Project, signal: AbortSignal): Promise<Project> {
+export async function announceDrains(
+  project: Project,
+  storage: Storage,
+  signal: AbortSignal,
+): Promise<Project> {
   const drains = await drainsOf(project);
   if (drains.length === 0 || !process.connected || signal.aborted) return project;
+  await requireMatchingKey(project.name, storage);
   const paused = await ask({ drains }, signal);
   return {
     ...project,
@@ -19,6 +36,15 @@ export async function announceDrains(project: Project, signal: AbortSignal): Pro
       paused.includes(source.name) ? { ...source, paused: true } : source,
     ),
   };
+}
+
+async function requireMatchingKey(project: string, { databaseUrl, keys }: Storage): Promise<void> {
+  if (keys === undefined) return;
+  const pool = openPool(databaseUrl, { max: 1 });
+  const mismatch = await findProjectKeyMismatch(fromPg(pool), { project }, keys)
+    .catch(() => undefined) // the engine checks again, and reports database failures
+    .finally(() => pool.end());
+  if (mismatch?.isWrongKey) throw wrongSealKey(mismatch);
 }
 
 async function drainsOf({ name, deadLetterSources = [] }: Project): Promise<readonly Drain[]> {

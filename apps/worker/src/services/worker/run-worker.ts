@@ -6,6 +6,7 @@ import { announceDrains } from "./announce-drains.ts";
 import { startHealthServer, type WorkerStatus } from "./health-server.ts";
 import { loadProject } from "./load-project.ts";
 import { readProcessFacts } from "./process-facts.ts";
+import { reportCopyQueues, reportToParent } from "./report-to-parent.ts";
 import { runEngine, type WorkerContext, type WorkerEnv } from "./run-engine.ts";
 import { startTracing } from "./start-tracing.ts";
 import { atMost } from "./waits.ts";
@@ -39,6 +40,11 @@ export async function runWorker(env: WorkerEnv, signal: AbortSignal): Promise<vo
     port === undefined ? undefined : await startHealthServer({ port, host }, status, inputs);
   try {
     await work(env, signal, state);
+  } catch (error) {
+    const isRefusal = error instanceof SagascopeError && error.fault !== "infrastructure";
+    if (env.announcesDrains && isRefusal && !state.hasStarted)
+      await reportToParent({ refusal: error.message });
+    throw error;
   } finally {
     await health?.close();
   }
@@ -50,8 +56,9 @@ async function work(env: WorkerEnv, signal: AbortSignal, state: WorkerState): Pr
     level: env.debug ? "debug" : "info",
   });
   const declared = await loadProject(env.project);
-  const project = env.announcesDrains ? await announceDrains(declared, signal) : declared;
   const keys = env.sealKeys === undefined ? undefined : parseSealKeys(env.sealKeys);
+  const storage = { databaseUrl: env.databaseUrl, keys };
+  const project = env.announcesDrains ? await announceDrains(declared, storage, signal) : declared;
   await checkDatabase(env.databaseUrl);
   if (env.directDatabaseUrl !== undefined) await checkDatabase(env.directDatabaseUrl);
   if (keys === undefined)
@@ -63,6 +70,7 @@ async function work(env: WorkerEnv, signal: AbortSignal, state: WorkerState): Pr
       onStarted(engine, machines) {
         if (state.hasStarted) logger.info("PostgreSQL outage ended", { stateReloaded: true });
         else logger.info("worker started", { project: project.name, machines });
+        if (env.announcesDrains && !state.hasStarted) void reportCopyQueues(project);
         state.hasStarted = true;
         state.engine = engine;
       },

@@ -1,4 +1,5 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
+import { plural } from "../../kernel/plural.ts";
 import type { CopySetting } from "../dead-letter-queue.ts";
 import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import { isAmqpName } from "./rabbitmq-connection.ts";
@@ -32,10 +33,34 @@ export function rabbitCopy(consumer: string, setting: CopySetting): RabbitCopy {
   const isList = Array.isArray(routingKeys) && routingKeys.length > 0 && routingKeys.every(isKey);
   if (routingKeys !== undefined && !isList)
     throw new InvalidConfigError("copy.routingKeys", "must be a list of at least one routing key");
-  const queue = `${consumer}.copy`;
+  const queue = copyQueueOf(consumer);
   if (!isAmqpName(queue))
     throw new InvalidConfigError("name", "is too long for the name of a RabbitMQ queue");
   return { queue, exchange, routingKeys };
+}
+
+function copyQueueOf(consumer: string): string {
+  return `${consumer}.copy`;
+}
+
+/** The copy queue of a source that no longer copies, if it still exists. */
+export async function leftoverCopy(
+  { inspector, vhost }: RabbitClient & { readonly vhost: string },
+  consumer: string,
+): Promise<readonly { readonly found: string; readonly advice: string }[]> {
+  const queue = copyQueueOf(consumer);
+  const left = await inspector.findQueue(queue);
+  if (left === undefined) return [];
+  return [
+    {
+      found: `'copy' is not set, but its queue '${queue}' still exists with ${plural(left.messageCount, "message")}, and grows with every failure while it is bound`,
+      advice: `once no worker copies, delete it: rabbitmqctl delete_queue -p ${shellWord(vhost)} ${shellWord(queue)}`,
+    },
+  ];
+}
+
+function shellWord(text: string): string {
+  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 /**

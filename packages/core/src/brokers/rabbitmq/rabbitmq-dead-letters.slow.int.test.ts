@@ -192,7 +192,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
       const queue = source({ copy: { exchange: dlx, routingKeys } });
       await fail({ messageId: "old" });
       await eventually("the old failure", async () => (await rabbit.depth(dlq)) === 1);
-      expect(await queue.inspect()).toEqual({ messages: 0, consumers: 0 });
+      expect(await queue.inspect()).toEqual({ messages: 0, originals: 1, consumers: 0 });
       expect(await queue.checkPermissions?.([work])).toEqual([]);
       expect(await rabbit.exists("queue", copyQueue)).toBe(false);
       await (await queue.open()).close();

@@ -4,7 +4,13 @@ import type { DeadLetterAdapter, DeadLetterQueue, Failure } from "../dead-letter
 import { BrokerRefusedError } from "../errors.ts";
 import type { RabbitMqOptions } from "./rabbitmq-broker.ts";
 import { rabbitConnection, vhostOf } from "./rabbitmq-connection.ts";
-import { copyBindingKeys, declareCopy, type RabbitCopy, rabbitCopy } from "./rabbitmq-copy.ts";
+import {
+  copyBindingKeys,
+  declareCopy,
+  leftoverCopy,
+  type RabbitCopy,
+  rabbitCopy,
+} from "./rabbitmq-copy.ts";
 import { openRabbitReader } from "./rabbitmq-dead-letter-reader.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { rabbitFailure } from "./rabbitmq-failure.ts";
@@ -39,7 +45,7 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
       kind: NAME,
       name: queue,
       ownDestination: queue,
-      ...(copy === undefined ? draining(sender) : copying(sender, copy)),
+      ...(copy === undefined ? draining(sender, consumer) : copying(sender, copy)),
       checkPermissions: (destinations) =>
         missingPermissions(inspector, { queue, copy }, destinations),
       async open() {
@@ -62,12 +68,19 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
 
 type Mode = Pick<
   DeadLetterQueue,
-  "importEffect" | "leavesMessages" | "inspect" | "planReplay" | "planPutBack"
+  | "importEffect"
+  | "leavesMessages"
+  | "copyQueue"
+  | "findLeftovers"
+  | "inspect"
+  | "planReplay"
+  | "planPutBack"
 >;
 
-function draining(sender: RabbitSender): Mode {
+function draining(sender: RabbitSender, consumer: string): Mode {
   return {
     importEffect: "removes messages from the queue",
+    findLeftovers: () => leftoverCopy(sender, consumer),
     async inspect() {
       const { messageCount, consumerCount } = await sender.inspector.getQueue(sender.queue);
       return { messages: messageCount, consumers: consumerCount };
@@ -82,11 +95,12 @@ function copying(sender: RabbitSender, copy: RabbitCopy): Mode {
   return {
     importEffect: `leaves the queue as it is, and copies new failures from exchange '${copy.exchange}' through queue '${copy.queue}'`,
     leavesMessages: true,
+    copyQueue: copy.queue,
     async inspect() {
-      await sender.inspector.getQueue(sender.queue);
+      const { messageCount: originals } = await sender.inspector.getQueue(sender.queue);
       await copyBindingKeys(sender, copy);
       const own = await sender.inspector.findQueue(copy.queue);
-      return { messages: own?.messageCount ?? 0, consumers: own?.consumerCount ?? 0 };
+      return { messages: own?.messageCount ?? 0, originals, consumers: own?.consumerCount ?? 0 };
     },
     async planReplay(message, to, marker, options) {
       if (to === copy.queue)

@@ -39,24 +39,33 @@ export function checkSealKeys(
   return sql.transaction("check seal keys", async (tx) => {
     await tx.query("allow a long statement", LONG_STATEMENT);
     await tx.query("lock seal keys", LOCK, [project]);
-    // Workers first: one that stops between the two reads has committed what it sealed.
-    const workers = await tx.query<{ keys: readonly KeyFingerprint[] }>(
-      "list seal keys of workers",
-      OTHER_WORKERS,
-      [project, workerId],
-    );
-    const samples = await tx.query<SealedSample & { name: string }>(
-      "read sample originals",
-      SAMPLES,
-      [project],
-    );
-    const mismatch = findKeyMismatch(ring, {
-      ...Object.fromEntries(samples.map((row) => [row.name, row])),
-      workers: workers.map(({ keys }) => keys),
-    });
+    const mismatch = await findProjectKeyMismatch(tx, { project, workerId }, ring);
     if (!mismatch?.isWrongKey)
       await tx.query("record seal keys", RECORD, [workerId, JSON.stringify(fingerprintsOf(ring))]);
     return mismatch ?? (await mismatchWithChannels(tx, ring));
+  });
+}
+
+/** Compare keys with those of a project's dead letters and of its other workers. Writes nothing. */
+export async function findProjectKeyMismatch(
+  sql: Sql,
+  { project, workerId = "" }: { readonly project: string; readonly workerId?: string },
+  ring: SealKeyRing,
+): Promise<KeyMismatch | undefined> {
+  // Workers first: one that stops between the two reads has committed what it sealed.
+  const workers = await sql.query<{ keys: readonly KeyFingerprint[] }>(
+    "list seal keys of workers",
+    OTHER_WORKERS,
+    [project, workerId],
+  );
+  const samples = await sql.query<SealedSample & { name: string }>(
+    "read sample originals",
+    SAMPLES,
+    [project],
+  );
+  return findKeyMismatch(ring, {
+    ...Object.fromEntries(samples.map((row) => [row.name, row])),
+    workers: workers.map(({ keys }) => keys),
   });
 }
 

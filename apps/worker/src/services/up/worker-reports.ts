@@ -1,0 +1,40 @@
+import { z } from "zod";
+import { CannotStartError, PartEndedError } from "./errors.ts";
+import type { Outcome } from "./supervise.ts";
+
+const reportSchema = z.union([
+  z.strictObject({ notice: z.string() }),
+  z.strictObject({ refusal: z.string() }),
+]);
+
+/** From a worker: a line to print, or the reason why it will not start. */
+export type WorkerReport = z.infer<typeof reportSchema>;
+
+/** What `up` and `dev` do with the reports of their workers. */
+export interface WorkerReports {
+  /** Prints each notice once per run. Other messages are ignored. */
+  receive(message: unknown): void;
+  /** The error for a part that is not restarted. */
+  errorOf(crash: Extract<Outcome, { kind: "crashed" }>): Error;
+}
+
+/** See {@link WorkerReports}. */
+export function createWorkerReports(note: (text: string) => void): WorkerReports {
+  const printed = new Set<string>();
+  let refusal: string | undefined;
+  return {
+    receive(message) {
+      const { data } = reportSchema.safeParse(message);
+      if (data === undefined) return;
+      if ("refusal" in data) refusal = data.refusal;
+      else if (!printed.has(data.notice)) {
+        printed.add(data.notice);
+        note(data.notice);
+      }
+    },
+    errorOf: ({ part, how, deaths }) =>
+      part === "worker" && deaths === 1 && refusal !== undefined
+        ? new CannotStartError(`the worker refused to start: ${refusal}`)
+        : new PartEndedError(part, how, deaths),
+  };
+}

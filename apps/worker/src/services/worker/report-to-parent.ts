@@ -1,0 +1,35 @@
+import process from "node:process";
+import type { Project } from "@sagascope/core";
+import { openDeadLetterQueue } from "@sagascope/core/internal";
+import type { WorkerReport } from "../up/worker-reports.ts";
+
+/** Send a report to the `up` or `dev` that started this worker: under `up`, its log goes to a file. Never rejects. */
+export function reportToParent(report: WorkerReport): Promise<void> {
+  return new Promise((resolve) => {
+    if (!process.connected || process.send === undefined) return resolve();
+    process.channel?.ref(); // nothing else may keep the process alive meanwhile
+    process.send(report, () => {
+      process.channel?.unref();
+      resolve();
+    });
+  });
+}
+
+/** Report the queues that the sources create, or have left behind, at their brokers. Never rejects. */
+export async function reportCopyQueues({ name, deadLetterSources = [] }: Project): Promise<void> {
+  const reporting = deadLetterSources.map(async (source) => {
+    const queue = openDeadLetterQueue(name, source);
+    const about = `dead-letter source '${source.name}'`;
+    try {
+      if (queue.copyQueue !== undefined && !source.paused) {
+        const notice = `${about} copies failures through the durable queue '${queue.copyQueue}', which it creates; that queue keeps filling while Sagascope is stopped, until you delete it`;
+        await reportToParent({ notice });
+      }
+      for (const { found, advice } of (await queue.findLeftovers?.()) ?? [])
+        await reportToParent({ notice: `warning: ${about}: ${found}; ${advice}` });
+    } finally {
+      await queue.close();
+    }
+  });
+  await Promise.allSettled(reporting); // the import reports a broker that is unreachable
+}
