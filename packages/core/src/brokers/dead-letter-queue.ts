@@ -124,7 +124,7 @@ export interface Failure {
 export interface Redelivery {
   /** For people: `queue 'billing'`. */
   readonly destination: string;
-  /** Active consumers; undefined if the broker does not report them. */
+  /** Consumers that get the message; undefined if the broker does not report them. 0 pauses a bulk job's canary. */
   readonly consumers?: number;
   readonly warnings: readonly string[];
   /** Exactly what `send` sends. */

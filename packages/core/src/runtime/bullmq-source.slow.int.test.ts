@@ -77,8 +77,12 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
       const idOf = (name: string) => letters.find((row) => row.event_type === name).id;
       expect((await ops.act(idOf("ship"), true)).warnings).toEqual(
         expect.arrayContaining([
-          expect.stringContaining("only after its failed children complete"),
-          expect.stringContaining("its parent has failed as well"),
+          expect.stringMatching(
+            /only after its failed children complete: replay job '[\w-]+' of queue '[\w-]+' too/,
+          ),
+          expect.stringMatching(
+            /its parent has failed as well: replay job '[\w-]+' of queue '[\w-]+' too/,
+          ),
         ]),
       );
       state.isBroken = false;

@@ -46,7 +46,7 @@ describe.skipIf(!(await hasProgram("redis-server")))(
       onTestFinished(
         async () => void (await Promise.all([source.close(), queue.close(), admin.close()])),
       );
-      return { queue, source };
+      return { queue, source, admin };
     }
 
     it.for([
@@ -58,6 +58,21 @@ describe.skipIf(!(await hasProgram("redis-server")))(
       expect((await source.checkPermissions?.([]))?.map((text) => text.split(":")[0])).toEqual(
         problems,
       );
+    });
+
+    it("counts a worker that names its connection as Python's do", async (context) => {
+      const { queue, source, admin } = await start(context, "~* +@all");
+      const failed = await (await source.open()).read(context.signal);
+      const counts = () =>
+        Promise.all(
+          failed.map(
+            async ({ message }) => (await source.planReplay(message, queue.name, "")).consumers,
+          ),
+        );
+      await admin.send(["CLIENT", "SETNAME", `bull:${queue.name}-other`]);
+      await eventually("the closed worker to disconnect", async () => (await counts())[0] === 0);
+      await admin.send(["CLIENT", "SETNAME", `bull:${queue.name}:w:python`]);
+      expect(await counts()).toEqual([1]);
     });
 
     it("replays with the documented permissions, and reports no state once the queue is gone", async (context) => {

@@ -2,7 +2,7 @@ import querystring from "node:querystring";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
-import { countOf } from "../raw-headers.ts";
+import { countOf, textOf } from "../raw-headers.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { NAME, type QueueKeys } from "./bullmq-keys.ts";
 
@@ -66,10 +66,10 @@ export function bullMqJobs(
     connect: () => use(async () => undefined),
     countWorkers: () =>
       use((queue) =>
-        queue.getWorkers().then(
-          ({ length }) => length,
-          () => undefined,
-        ),
+        queue
+          .getWorkers()
+          .then(({ length }) => length || countPlainlyNamedWorkers(keys, prefix))
+          .catch(() => undefined),
       ),
     retry: (id) =>
       use(async (queue) => {
@@ -79,6 +79,14 @@ export function bullMqJobs(
       }),
     close: queues.close,
   };
+}
+
+/** `getWorkers()` looks for the queue's name in base64, but Python workers name their connections after the plain one. */
+async function countPlainlyNamedWorkers(keys: QueueKeys, prefix: string): Promise<number> {
+  const name = ` name=${prefix}:${keys.queue}`;
+  const clients = (textOf(await keys.send(["CLIENT", "LIST"])) ?? "").split("\n");
+  return clients.filter((client) => client.includes(`${name} `) || client.includes(`${name}:w:`))
+    .length;
 }
 
 /** Early 5.x ignores `url`, and would connect to localhost. */

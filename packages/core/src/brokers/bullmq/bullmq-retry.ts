@@ -7,19 +7,27 @@ const CHILDREN_READ_MAX = 1_000;
 const CHILDREN_NAMED_MAX = 5;
 
 /**
- * Pairs of a finding and a job's key. A child that failed is in `:unsuccessful` with `failParentOnFailure`, in `:failed` if the
+ * Triples of a finding, a queue's key and a job's id; the queue is empty if it no longer exists.
+ * A child that failed is in `:unsuccessful` with `failParentOnFailure`, in `:failed` if the
  * parent ignores its failure, and otherwise (always, in early 5.x) still in `:dependencies`.
  */
 const FLOW = `
 local found = {}
-local function add(finding, key) table.insert(found, finding) table.insert(found, key) end
-local function hasFailed(key)
+local function split(key)
   local queue, id = string.match(key, '^(.*):([^:]*)$')
   -- An id may contain colons.
   while queue and redis.call('EXISTS', queue .. ':meta', queue .. ':id') == 0 do
     local shorter, part = string.match(queue, '^(.*):([^:]*)$')
     queue, id = shorter, shorter and part .. ':' .. id
   end
+  return queue, id
+end
+local function add(finding, key)
+  local queue, id = split(key)
+  for _, value in ipairs({ finding, queue or '', id or key }) do table.insert(found, value) end
+end
+local function hasFailed(key)
+  local queue, id = split(key)
   return queue and redis.call('ZSCORE', queue .. ':failed', id)
 end
 local unsuccessful = redis.call('ZRANGE', KEYS[1] .. ':unsuccessful', 0, ${CHILDREN_READ_MAX})
@@ -70,8 +78,10 @@ return { 'waiting-children' }`;
 export async function checkFlow(keys: QueueKeys, { id }: JobIdentity): Promise<readonly string[]> {
   const found = (await evaluate(keys, FLOW, [id], [])).map(textOf);
   const about = (finding: string, sentence: (jobs: string) => string): readonly string[] => {
-    const jobs = found.filter((_, at) => at % 2 === 1 && found[at - 1] === finding);
-    const named = jobs.slice(0, CHILDREN_NAMED_MAX).map((key) => `'${key}'`);
+    const jobs = found.flatMap((value, at) =>
+      at % 3 === 0 && value === finding ? [jobName(found[at + 1], found[at + 2])] : [],
+    );
+    const named = jobs.slice(0, CHILDREN_NAMED_MAX);
     const more = jobs.length > named.length ? " and more" : "";
     return jobs.length === 0 ? [] : [sentence(`${named.join(", ")}${more}`)];
   };
@@ -100,6 +110,11 @@ export async function checkFlow(keys: QueueKeys, { id }: JobIdentity): Promise<r
       (job) => `its parent has failed as well: replay ${job} too, or the flow does not complete`,
     ),
   ];
+}
+
+/** A queue's key is its prefix, a colon and its name, which BullMQ does not allow to contain a colon. */
+function jobName(queueKey = "", id = ""): string {
+  return queueKey === "" ? `job '${id}'` : `job '${id}' of queue '${queueKey.split(":").at(-1)}'`;
 }
 
 /**

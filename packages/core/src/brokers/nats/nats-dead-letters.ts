@@ -114,12 +114,19 @@ async function planReplay(
   const message = { ...withMarker(stored, marker, PUBLISH_DIRECTIVES), properties: { subject } };
   return {
     destination: `subject '${subject}' of stream '${stream}'`,
-    consumers: own.filter((info) => info.push_bound || info.num_waiting > 0).length,
+    // A healthy pull consumer has no request waiting while it is busy, so every one counts.
+    consumers: receivers.length,
     warnings: [
       `NATS cannot address one consumer: every subscriber of the subject gets it again${also}`,
       ...(failed !== undefined && own.length === 0
         ? [`consumer '${failed}' no longer reads this subject`]
         : []),
+      ...own
+        .filter((info) => !info.push_bound && !info.num_waiting)
+        .map(
+          ({ name }) =>
+            `consumer '${name}' is not fetching at the moment: it is either busy or stopped`,
+        ),
     ],
     message,
     send: () => nats.publish(subject, message.body, message.rawHeaders),
