@@ -1,6 +1,6 @@
 import type { ReplayJobView } from "@sagascope/core/internal";
 import { expect, it } from "vitest";
-import { shortfallText } from "./replay-job-text.ts";
+import { jobText, shortfallText } from "./replay-job-text.ts";
 
 const NONE = { succeeded: 0, failed: 0, held: 0, skipped: 0, open: 0, waiting: 0 };
 const JOB = { ...NONE, id: "j1", state: "done", why: null, dryRun: false, letters: 3 };
@@ -21,4 +21,29 @@ it.each<[Partial<ReplayJobView>, string]>([
   expect(shortfallText({ ...JOB, ...job } as ReplayJobView)).toBe(
     `${text} (3 in total); see 'sagascope replay-job show j1'`,
   );
+});
+
+it("prints a dry run's warnings, and counts a message of several dead letters once", () => {
+  const summary = {
+    letters: 3,
+    warnings: [{ text: "every subscriber gets it again", count: 3 }],
+    moreWarnings: 0,
+    covered: 1,
+  };
+  const job = {
+    ...JOB,
+    dryRun: true,
+    succeeded: 3,
+    sent: 3,
+    subjects: 1,
+    actor: "mara",
+    outcomes: { processed: 3 },
+    summary,
+  };
+
+  const text = jobText(job as unknown as ReplayJobView);
+
+  expect(text).toMatch(/^would be sent +2 messages, for 3 dead letters$/m);
+  expect(text).toMatch(/^warning +3 of 3: every subscriber gets it again$/m);
+  expect(text).not.toContain("outcomes");
 });

@@ -4,6 +4,8 @@ import { plural } from "../services/plural.ts";
 import { terminationFields } from "./report-text.ts";
 import { fieldsText, tableText, timeText } from "./table-text.ts";
 
+type Field = readonly [name: string, value: string];
+
 /** Reasons whose replay does something other than retry failed work. */
 const REPLAY_NOTES = {
   unknown_outcome: "each replay runs the step's compensation",
@@ -31,6 +33,7 @@ export function selectionText(selection: LetterSelection): string {
 
 /** How far a job has come. */
 export function jobText(job: ReplayJobView): string {
+  const outcomes = countsText(outcomesOf(job));
   return fieldsText([
     [job.dryRun ? "dry run" : "replay job", job.id],
     ["state", job.why === null || job.state === "done" ? job.state : `${job.state}, ${job.why}`],
@@ -42,12 +45,14 @@ export function jobText(job: ReplayJobView): string {
         ] as const)
       : ([["dead letters", `${job.letters}, across ${plural(job.subjects, "subject")}`]] as const)),
     ...successFields(job),
-    ["failed", String(job.failed)],
+    ...(job.sent && job.failed === 0 ? [] : [["failed", String(job.failed)] as const]),
     ["held back", String(job.held)],
     ["skipped", String(job.skipped)],
     ["in flight", String(job.open)],
     ["waiting", String(job.waiting)],
-    ["outcomes", countsText(outcomesOf(job)) || "-"],
+    ...(job.sent && outcomes === "" ? [] : [["outcomes", outcomes || "-"] as const]),
+    ...warningFields(job),
+    ...leftOpenFields(job),
     ["by", job.actor],
     ...(job.approvedBy ? [["approved by", job.approvedBy] as const] : []),
     ["reason", job.reason ?? "-"],
@@ -55,17 +60,16 @@ export function jobText(job: ReplayJobView): string {
 }
 
 /** An imported message is never shown as succeeded: its broker only confirmed it. */
-function successFields(job: ReplayJobView): readonly (readonly [string, string])[] {
+function successFields(job: ReplayJobView): readonly Field[] {
   const { succeeded, sent = 0, failedAgain = 0, replay, waitsUntil } = job;
   const own =
     sent === 0 || succeeded > sent ? [["succeeded", String(succeeded - sent)] as const] : [];
   if (sent === 0) return own;
-  if (replay === undefined) return [...own, ["would be sent", String(sent)]];
+  if (replay === undefined) return [...own, ["would be sent", plannedSendsText(job)]];
   const others = `${sent - failedAgain} ${replay.label.toLowerCase()}. ${replay.detail}`;
   return [
     ...own,
-    ["sent", String(sent)],
-    ["failed again", String(failedAgain)],
+    ["sent", `${sent}, of which ${failedAgain} failed again`],
     ...(failedAgain < sent ? [["note", others] as const] : []),
     ...(waitsUntil
       ? [
@@ -78,19 +82,52 @@ function successFields(job: ReplayJobView): readonly (readonly [string, string])
   ];
 }
 
-/** Stored outcomes count an imported message as processed, or as a duplicate if another dead letter's replay sent it. */
-function outcomesOf({
-  outcomes,
+function plannedSendsText({ sent = 0, letters, summary }: ReplayJobView): string {
+  if (!summary?.covered) return String(sent);
+  const bound = summary.letters < letters ? "at most " : "";
+  return `${bound}${plural(sent - summary.covered, "message")}, for ${plural(sent, "dead letter")}`;
+}
+
+function warningFields({ summary, letters }: ReplayJobView): readonly Field[] {
+  if (summary === undefined) return [];
+  const of = `${summary.letters < letters ? "the first " : ""}${summary.letters}`;
+  const more = `and ${summary.moreWarnings} more; see 'replay-job show --all'`;
+  return [
+    ...summary.warnings.map(({ text, count }): Field => ["warning", `${count} of ${of}: ${text}`]),
+    ...(summary.moreWarnings > 0 ? [["warning", more] as const] : []),
+  ];
+}
+
+function leftOpenFields({
+  kind,
   dryRun,
-  sent = 0,
-}: ReplayJobView): Readonly<Record<string, number>> {
+  state,
+  failed,
+  failedAgain = 0,
+  held,
+}: ReplayJobView): readonly Field[] {
+  const counts = countsText(
+    withoutZeros({ "failed again": failedAgain, failed, "held back": held }),
+  );
+  if (kind !== "replay" || dryRun || counts === "") return [];
+  const resumed = state === "paused" ? ", even if it is resumed" : "";
+  return [
+    [
+      "left open",
+      `${counts}: this job does not retry them${resumed}; start a new job with 'sagascope replay-job preview'`,
+    ],
+  ];
+}
+
+/** Without imported messages, which are stored as processed, or as duplicates if another dead letter's replay sent them. */
+function outcomesOf({ outcomes, sent = 0 }: ReplayJobView): Readonly<Record<string, number>> {
   if (sent === 0) return outcomes;
   const { processed = 0, duplicate = 0, ...others } = outcomes;
   const left = {
     processed: processed - sent,
     duplicate: duplicate - Math.max(0, sent - processed),
   };
-  return { [dryRun ? "would be sent" : "sent"]: sent, ...withoutZeros(left), ...others };
+  return { ...withoutZeros(left), ...others };
 }
 
 function withoutZeros(counts: Readonly<Record<string, number>>): Readonly<Record<string, number>> {
@@ -100,11 +137,13 @@ function withoutZeros(counts: Readonly<Record<string, number>>): Readonly<Record
 /** Why a job that was waited for counts as a failure, and where to read the details. */
 export function shortfallText(job: ReplayJobView): string {
   const { id, state, why, letters, succeeded, failed, held, skipped, open, waiting } = job;
-  const { sent = 0, failedAgain = 0, waitsUntil, replay } = job;
+  const { sent = 0, failedAgain = 0, withoutConsumer = 0, waitsUntil, replay } = job;
+  const finished =
+    withoutConsumer > 0 && failed + failedAgain + held === 0
+      ? `finished, but sent ${plural(withoutConsumer, "message")} while no consumer was active`
+      : "finished with failures";
   const stopped =
-    state === "done"
-      ? "finished with failures"
-      : `${STOPPED[state]}${why === null ? "" : ` (${why})`}`;
+    state === "done" ? finished : `${STOPPED[state]}${why === null ? "" : ` (${why})`}`;
   const ended =
     waitsUntil && failed + failedAgain === 0
       ? `is still waiting for failures to come back${replay?.unwatched ? ` (${replay.unwatched})` : ""}`

@@ -29,7 +29,7 @@ async function imported(test: TestContext, count: number, source: object = {}) {
     received: 0,
     held: [] as (() => void)[],
   };
-  await channel.consume(origin, (message) => {
+  const { consumerTag } = await channel.consume(origin, (message) => {
     if (message === null) return;
     consumer.received += 1;
     if (consumer.mode === "accept") channel.ack(message);
@@ -56,7 +56,20 @@ async function imported(test: TestContext, count: number, source: object = {}) {
       const job = await json("replay-job", "show", id);
       return Object.entries(wanted).every(([name, value]) => job[name] === value) && job;
     });
-  return { database, adapter, consumer, ops, engine, letters, cli, json, start, jobWith };
+  const stopConsumer = () => channel.cancel(consumerTag);
+  return {
+    stopConsumer,
+    database,
+    adapter,
+    consumer,
+    ops,
+    engine,
+    letters,
+    cli,
+    json,
+    start,
+    jobWith,
+  };
 }
 
 describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ consumer", () => {
@@ -75,11 +88,63 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ
       Array(5).fill({ replay: { state: "failed-again" }, why: expect.any(String) }),
     );
     expect(consumer.received).toBe(5);
-    expect((await cli("replay-job", "show", id)).stdout).not.toMatch(/succeeded|processed/);
+    const { stdout } = await cli("replay-job", "show", id);
+    expect(stdout).not.toMatch(/succeeded|processed|^outcomes|^failed/m);
+    expect(stdout).toMatch(/^sent +5, of which 5 failed again$/m);
+    expect(stdout).toMatch(/^left open +5 failed again: .*even if it is resumed; start a new job/m);
 
     consumer.mode = "accept";
     await cli("replay-job", "resume", id, "--reason", "deployed");
     await jobWith(id, { state: "done", sent: 200, failedAgain: 5 });
+  });
+
+  it("warn in the dry run and pause the canary while no consumer is active", async (test) => {
+    const { stopConsumer, letters, cli, json, start, jobWith } = await imported(test, 8);
+    await stopConsumer();
+    const selection = await json("replay-job", "preview");
+    const dry = await cli(
+      "replay-job",
+      "start",
+      selection.id,
+      "--hash",
+      selection.hash,
+      "--wait",
+      "50s",
+    );
+    expect(dry.code).toBe(0);
+    expect(dry.stdout).toMatch(/^warning +8 of 8: no consumer is active/m);
+
+    const { id, code, stderr } = await start("--canary-wait", "1ms", "--wait", "50s");
+
+    expect({ code, stderr }).toEqual({
+      code: 1,
+      stderr: expect.stringContaining(
+        "is paused (the canary was sent while no consumer was active",
+      ),
+    });
+    await jobWith(id, { sent: 5, withoutConsumer: 5, waiting: 3 });
+    await cli("replay-job", "resume", id, "--reason", "it starts later");
+    const done = await jobWith(id, { state: "done", withoutConsumer: 8, waitsUntil: undefined });
+    expect(done.outcomes).toEqual({ processed: 8 });
+    expect(done.replay).toMatchObject({
+      state: "sent",
+      unwatched: "no consumer was active when 8 of the 8 were sent",
+    });
+    const replay = { state: "sent", unwatched: "no consumer was active when it was sent" };
+    expect((await json("replay-job", "show", id, "--all")).items).toMatchObject(
+      Array(8).fill({ replay }),
+    );
+    expect(await json("dlq", "show", letters[0].id)).toMatchObject({ replay });
+  });
+
+  it("exit with 1 if a job no larger than its canary found no consumer", async (test) => {
+    const { stopConsumer, start } = await imported(test, 2);
+    await stopConsumer();
+
+    expect(await start("--canary-wait", "1ms", "--wait", "50s")).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("finished, but sent 2 messages while no consumer was active"),
+    });
   });
 
   it("pass a canary that is not seen again, and exit with 0 after the last wait", async (test) => {

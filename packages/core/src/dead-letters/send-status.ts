@@ -35,6 +35,10 @@ export interface SendFacts {
   readonly now: Date;
   /** 0 or absent for the default. */
   readonly waitMs?: number;
+  /** How many of the messages were sent while their destination had no consumer. */
+  readonly withoutConsumer?: number;
+  /** How many messages these facts cover; default 1. */
+  readonly messages?: number;
 }
 
 const UNWATCHED = {
@@ -55,6 +59,16 @@ export function sendStatusOf(facts: SendFacts): SendStatus {
   if (facts.hasFailedAgain) {
     const detail = "The replayed message came back to the dead-letter queue.";
     return { ...known, state: "failed-again", label: "Failed again", detail };
+  }
+  const { withoutConsumer = 0, messages = 1 } = facts;
+  if (withoutConsumer > 0) {
+    const which =
+      messages === 1
+        ? "it was"
+        : `${withoutConsumer} of the ${messages} ${withoutConsumer === 1 ? "was" : "were"}`;
+    const reason = `no consumer was active when ${which} sent`;
+    const detail = `Confirmed by the broker, but ${reason}. Check that the destination has been consumed since.`;
+    return { ...known, unwatched: unwatched ?? reason, state: "sent", label: "Sent", detail };
   }
   if (unwatched === null && watchedMs >= (facts.waitMs || DEFAULT_RETURN_WAIT_MS)) {
     const detail = "Only the dead-letter queue is watched: what the service did is not known.";

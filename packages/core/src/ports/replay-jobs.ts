@@ -111,6 +111,8 @@ export interface ReplayJobRecord extends JobSettings {
   readonly sends?: {
     readonly sent: number;
     readonly failedAgain: number;
+    /** Sent while their destination had no consumer. */
+    readonly withoutConsumer?: number;
     /** For how long after the last was sent their sources have been read to the end. */
     readonly watchedMs: number;
   };

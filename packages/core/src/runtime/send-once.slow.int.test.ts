@@ -110,6 +110,13 @@ describe.skipIf(await isServerMissing(url))(
       const dry = await ops.act(sent, true);
       expect(dry.covers?.toSorted()).toEqual(others);
       expect(dry.warnings.at(-1)).toContain(others[0]);
+      expect(dry.delivery?.consumers).toBe(3);
+      const { summary } = await replayAll(ops, { dryRun: true });
+      expect(summary).toMatchObject({ letters: 3, covered: 2 });
+      expect(summary?.warnings[0]).toEqual({
+        count: 3,
+        text: expect.stringContaining("one send resolves all"),
+      });
 
       await ops.act(sent);
       expect((await ops.act(others[0])).outcome).toBe("refused");

@@ -11,6 +11,7 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { Chip, ToneChip } from "@/ui/chip.tsx";
+import { DryRunWarnings } from "@/ui/dry-run-warnings.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
@@ -21,6 +22,7 @@ import { JobControls } from "./components/job-controls.tsx";
 import { JobFacts } from "./components/job-facts.tsx";
 import { JobItems } from "./components/job-items.tsx";
 import { JobProgress } from "./components/job-progress.tsx";
+import { LeftOpenNote } from "./components/left-open-note.tsx";
 import { SendsNote } from "./components/sends-note.tsx";
 import { isOfInstances } from "./instance-job-words.ts";
 import { isMoving, type Job, jobTitle, stateLook } from "./job-words.ts";
@@ -84,7 +86,7 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
         {job.dryRun && <Chip glyph="flask">nothing is changed</Chip>}
         {job.force && <Chip glyph="alert">forced</Chip>}
         <span className="text-ink-2">
-          by {job.actor}, {job.approvedBy && `approved by ${job.approvedBy}, `}
+          started by {job.actor}, {job.approvedBy && `approved by ${job.approvedBy}, `}
           <Time at={job.createdAt} />
           {job.finishedAt && (
             <>
@@ -97,10 +99,14 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
         <Note kind="warn" title={`Paused: ${job.why}.`}>
           {job.why.startsWith("by ")
             ? "In-flight replays finish. No more start until the job is resumed."
-            : "The job paused automatically. Check the failures before you resume; resuming resets the failure count."}
+            : job.withoutConsumer && job.failed + (job.failedAgain ?? 0) === 0
+              ? "The job paused automatically. Start the consumer and check that it handles the canary. Resuming sends the rest without another canary."
+              : "The job paused automatically. Check the failures before you resume; resuming resets the failure count."}
         </Note>
       )}
       <SendsNote job={job} />
+      <LeftOpenNote job={job} />
+      <DryRunWarnings job={job} />
       <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">
         <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">
           <JobProgress job={job} />

@@ -222,9 +222,10 @@ function isMoving({ state, open, waitsUntil }: ReplayJobView): boolean {
   return state === "running" || open > 0 || waitsUntil !== undefined;
 }
 
-/** @throws {CommandFailedError} unless every dead letter succeeded, or was sent and has not failed again within the wait */
+/** @throws {CommandFailedError} unless every dead letter succeeded, or was sent to a consumer and has not failed again within the wait */
 function throwUnlessThrough(job: ReplayJobView): void {
   const { state, letters, succeeded, skipped, failedAgain = 0, waitsUntil } = job;
-  if (state === "done" && succeeded + skipped - failedAgain === letters && !waitsUntil) return;
+  const isUnproven = waitsUntil || (!job.dryRun && job.canaryWaitMs && job.withoutConsumer);
+  if (state === "done" && succeeded + skipped - failedAgain === letters && !isUnproven) return;
   throw new CommandFailedError(shortfallText(job));
 }

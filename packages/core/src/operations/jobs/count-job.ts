@@ -56,10 +56,22 @@ export function withHandedOut(
 }
 
 /** A job after imported messages were sent. Nothing has been watched since the last of them. */
-export function withSent(job: ReplayJobRecord, count: number): ReplayJobRecord {
+export function withSent(
+  job: ReplayJobRecord,
+  count: number,
+  withoutConsumer = 0,
+): ReplayJobRecord {
   if (count === 0) return job;
-  const { sent = 0, failedAgain = 0 } = job.sends ?? {};
-  return { ...job, sends: { sent: sent + count, failedAgain, watchedMs: 0 } };
+  const { sent = 0, failedAgain = 0, withoutConsumer: before = 0 } = job.sends ?? {};
+  return {
+    ...job,
+    sends: {
+      sent: sent + count,
+      failedAgain,
+      withoutConsumer: before + withoutConsumer,
+      watchedMs: 0,
+    },
+  };
 }
 
 /**
@@ -78,6 +90,6 @@ export function withFailedAgain(
     ...job,
     counts: { ...job.counts, held: job.counts.held + held },
     lately: { ...job.lately, failed: job.lately.failed + counted },
-    sends: { sent, failedAgain: failedAgain + failures.length, watchedMs },
+    sends: { ...job.sends, sent, failedAgain: failedAgain + failures.length, watchedMs },
   };
 }

@@ -33,6 +33,12 @@ function duringCanary(job: ReplayJobRecord, stay: JobDecision): JobDecision {
   const left = Math.min(canary, letters) - handedOut;
   if (left > 0 && counts.failed === 0) return { ...stay, handOut: Math.min(left, roomOf(job)) };
   if (counts.open > 0) return stay;
+  if (sends?.withoutConsumer && canaryWaitMs > 0)
+    return {
+      ...stay,
+      state: "paused",
+      why: "the canary was sent while no consumer was active",
+    };
   if (sends !== undefined && sends.sent > 0 && sends.watchedMs < canaryWaitMs)
     return { ...stay, isWaiting: true };
   return { ...stay, canaryPassed: true, handOut: roomOf(job) };

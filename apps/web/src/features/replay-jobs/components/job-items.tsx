@@ -113,6 +113,7 @@ function ItemTable(props: {
   readonly onSelect: (id: string) => void;
 }) {
   const { items, job, rowProps, onSelect } = props;
+  const hasTypes = items.some(({ eventType }) => eventType);
   return (
     <Table caption={isOfInstances(job) ? "Instances in the job" : "Dead letters in the job"}>
       <thead>
@@ -121,8 +122,10 @@ function ItemTable(props: {
             No.
           </Th>
           <Th>{isOfInstances(job) ? "Subject" : "Dead letter"}</Th>
-          {!isOfInstances(job) && <Th className="max-narrow:hidden">Type</Th>}
-          <Th className="max-narrow:hidden">{isOfInstances(job) ? "Machine" : "Consumer"}</Th>
+          {hasTypes && <Th className="max-narrow:hidden">Type</Th>}
+          <Th className="max-narrow:hidden">
+            {isOfInstances(job) ? "Machine" : consumerHeading(items)}
+          </Th>
           <Th>Outcome</Th>
           <Th className="max-narrow:hidden">Details</Th>
         </tr>
@@ -132,7 +135,7 @@ function ItemTable(props: {
           const id = String(item.ordinal);
           return (
             <Tr key={id} {...rowProps(id)} onClick={() => onSelect(id)}>
-              <ItemCells item={item} job={job} />
+              <ItemCells item={item} job={job} hasTypes={hasTypes} />
             </Tr>
           );
         })}
@@ -141,7 +144,15 @@ function ItemTable(props: {
   );
 }
 
-function ItemCells({ item, job }: { readonly item: Item; readonly job: Job }) {
+function consumerHeading(items: readonly Item[]): string {
+  if (!items.some(({ source }) => source === "external")) return "Consumer";
+  return items.every(({ source }) => !source || source === "external")
+    ? "Source"
+    : "Consumer or source";
+}
+
+function ItemCells(props: { readonly item: Item; readonly job: Job; readonly hasTypes: boolean }) {
+  const { item, job, hasTypes } = props;
   const { ordinal, letterId, subject, machineId, consumer, eventType } = item;
   const why = itemDetails(item);
   const { label, tone } = itemLook(item, job);
@@ -159,7 +170,7 @@ function ItemCells({ item, job }: { readonly item: Item; readonly job: Job }) {
           </Link>
         )}
       </Td>
-      {!isOfInstances(job) && (
+      {hasTypes && (
         <Td
           className="mono max-w-48 truncate text-ink-2 max-narrow:hidden"
           title={eventType ?? undefined}

@@ -14,10 +14,14 @@ export const COVERING_REPLAY_FAILED = `(l.resolution = 'covered' AND EXISTS (
   WHERE r.message_key = l.message_key AND r.source = 'external' AND r.project = l.project AND r.id <> l.id
     AND (r.occurrences > r.sent_occurrence AND r.resolved_at IS NULL OR r.occurrences > 1 AND r.last_seen_at > l.sent_at)))`;
 
+/** Of `operator_command c`: 1 if it sent a message to a destination that had no consumer, else 0. */
+export const WITHOUT_CONSUMER = `((c.result -> 'delivery' ->> 'consumers' = '0') IS TRUE)::int`;
+
 /** An earlier release recorded a replay only as the resolution. */
 const SENDS = `
   SELECT id, project, consumer, coalesce(sent_at, resolved_at) AS "sentAt",
-         (occurrences > sent_occurrence OR ${COVERING_REPLAY_FAILED}) IS TRUE AS "hasFailedAgain"
+         (occurrences > sent_occurrence OR ${COVERING_REPLAY_FAILED}) IS TRUE AS "hasFailedAgain",
+         coalesce((SELECT ${WITHOUT_CONSUMER} FROM sagascope.operator_command c WHERE c.id = l.sent_command_id), 0) AS "withoutConsumer"
   FROM sagascope.dead_letter l WHERE id = ANY ($1::text[]) AND (sent_at IS NOT NULL OR resolution = 'replayed')`;
 
 /** A replay, with the names of its sources. */

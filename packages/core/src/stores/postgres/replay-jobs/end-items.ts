@@ -1,5 +1,6 @@
 import { isSuccess, withEnded, withSent } from "../../../operations/jobs/count-job.ts";
 import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
+import { WITHOUT_CONSUMER } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
 import { holdBack, passTurns } from "./pass-turns.ts";
 import { updateItems } from "./update-items.ts";
@@ -7,7 +8,7 @@ import { updateItems } from "./update-items.ts";
 /** A command that is gone was taken away by somebody: nobody knows what came of it. */
 const LIST_ENDED = `
   SELECT i.ordinal, i.lane, i.turn, coalesce(c.status, 'failed') AS status,
-         coalesce(c.result ->> 'outcome', c.status, 'lost') AS outcome,
+         coalesce(c.result ->> 'outcome', c.status, 'lost') AS outcome, ${WITHOUT_CONSUMER} AS "withoutConsumer",
          CASE WHEN c.result -> 'delivery' IS NOT NULL OR c.result ->> 'outcome' = 'duplicate' THEN (
            SELECT l.consumer FROM sagascope.dead_letter l
            WHERE l.id = i.letter_id AND (c.result -> 'delivery' IS NOT NULL OR l.sent_at IS NOT NULL)) END AS source
@@ -28,6 +29,7 @@ interface EndedRow {
   readonly outcome: string;
   /** Of an imported message. */
   readonly source: string | null;
+  readonly withoutConsumer: number;
 }
 
 /** Note which of the letters under way have ended; the next of their subjects may go, or are held back. */
@@ -62,8 +64,9 @@ export async function endItems(
   await passTurns(sql, jobNo, passing);
   const held = job.dryRun ? 0 : await holdBack(sql, jobNo, failed);
   const sources = ended.filter(({ isSent }) => isSent).map(({ source }) => source ?? "");
+  const withoutConsumer = ended.filter((row) => row.isSent && row.withoutConsumer > 0).length;
   return {
-    job: withSent(withEnded(job, ended, held), sources.length),
+    job: withSent(withEnded(job, ended, held), sources.length, withoutConsumer),
     ended: ended.length,
     sources,
   };

@@ -1,4 +1,5 @@
 import type { JobKind, JobState, ReplayJobRecord } from "../../../ports/replay-jobs.ts";
+import { fromStoredOutcomes } from "./stored-outcomes.ts";
 
 /** Of `replay_job j` and its `letter_selection s`. */
 export const JOB_COLUMNS = `
@@ -46,6 +47,7 @@ export interface JobRow {
 
 /** A job as the code that decides sees it. */
 export function toJobRecord(row: JobRow): ReplayJobRecord {
+  const { outcomes, withoutConsumer } = fromStoredOutcomes(row.outcomes);
   return {
     id: row.id,
     kind: row.kind,
@@ -72,12 +74,17 @@ export function toJobRecord(row: JobRow): ReplayJobRecord {
       held: row.held,
       skipped: row.skipped,
     },
-    outcomes: row.outcomes,
+    outcomes,
     lately: {
       ended: row.succeeded + row.failed - row.base_ended,
       failed: row.failed + row.failed_again - row.base_failed,
     },
     unusedRateMs: row.unused_ms,
-    sends: { sent: row.sent, failedAgain: row.failed_again, watchedMs: row.watched_ms ?? 0 },
+    sends: {
+      sent: row.sent,
+      failedAgain: row.failed_again,
+      withoutConsumer,
+      watchedMs: row.watched_ms ?? 0,
+    },
   };
 }

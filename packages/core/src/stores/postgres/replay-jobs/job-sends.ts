@@ -3,6 +3,7 @@ import type { JobState } from "../../../ports/replay-jobs.ts";
 import { readSendJudge } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
 import { UNCOUNTED } from "./count-failed-again.ts";
+import { fromStoredOutcomes } from "./stored-outcomes.ts";
 
 /** Of `replay_job j`. `hasUncounted` covers the moment between an import and the job's next poll. */
 export const SEND_COLUMNS = `
@@ -17,6 +18,8 @@ export interface JobSends {
   readonly sent?: number;
   /** Those of `sent` that were imported again. */
   readonly failedAgain?: number;
+  /** Those of `sent` whose destination had no consumer at that moment; absent if there are none. */
+  readonly withoutConsumer?: number;
   /** The status of those of `sent` that have not failed again. */
   readonly replay?: SendStatus;
   /** While the job waits for failures of its canary or of its last messages: the earliest time at which that ends. */
@@ -35,6 +38,7 @@ export interface SendRow extends Required<Pick<JobSends, "canaryWaitMs" | "sent"
   readonly lastSentAt: Date | null;
   readonly sentSources: readonly string[] | null;
   readonly hasUncounted: boolean;
+  readonly outcomes: Readonly<Record<string, number>>;
 }
 
 /** Read jobs, and add the status of what they sent. */
@@ -49,10 +53,22 @@ export async function readWithSends<Job>(
     : undefined;
   return (judge === undefined ? first : await read()).map((row) => {
     const { lastSentAt: sentAt, sentSources, hasUncounted, ...rest } = row;
-    const job = rest as Job & JobSends;
+    const { outcomes, withoutConsumer } = fromStoredOutcomes(row.outcomes);
+    const job = {
+      ...(rest as Job & JobSends),
+      outcomes,
+      ...(withoutConsumer > 0 && { withoutConsumer }),
+    };
     if (judge === undefined || sentAt === null || row.dryRun) return job;
     const { project, state, canaryWaitMs: waitMs } = row;
-    const send = { project, sentAt, sources: sentSources ?? [], hasFailedAgain: false };
+    const send = {
+      project,
+      sentAt,
+      sources: sentSources ?? [],
+      hasFailedAgain: false,
+      withoutConsumer,
+      messages: row.sent,
+    };
     const replay = judge({ ...send, waitMs: hasUncounted ? Number.POSITIVE_INFINITY : waitMs });
     const isCanaryWaiting =
       state === "running" && !row.canaryPassed && row.open === 0 && row.handedOut >= row.canary;

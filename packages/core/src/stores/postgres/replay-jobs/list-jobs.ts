@@ -2,9 +2,14 @@ import type { SendStatus } from "../../../dead-letters/send-status.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { JobKind, JobState } from "../../../ports/replay-jobs.ts";
 import { maskTexts } from "../dead-letters/mask-texts.ts";
-import { COVERING_REPLAY_FAILED, readSendJudge } from "../dead-letters/read-send-status.ts";
+import {
+  COVERING_REPLAY_FAILED,
+  readSendJudge,
+  WITHOUT_CONSUMER,
+} from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
 import { type JobSends, readWithSends, SEND_COLUMNS, type SendRow } from "./job-sends.ts";
+import { type DryRunSummary, summarizeDryRun } from "./summarize-dry-run.ts";
 
 const VIEW_COLUMNS = `
   j.id, j.project, j.kind, j.state, j.why, j.dry_run AS "dryRun", j.force, j.reason, j.actor, j.approved_by AS "approvedBy", j.canary,
@@ -52,8 +57,8 @@ const itemsText = (condition: string) => `
   SELECT i.ordinal, coalesce(i.letter_id, '') AS "letterId", coalesce(l.subject, i.subject) AS subject, l.consumer,
          coalesce(l.machine_id, CASE WHEN i.subject IS NOT NULL THEN (${MACHINE_OF_JOB}) END) AS "machineId",
          l.event_type AS "eventType", l.cause_title AS "causeTitle", i.state, i.outcome, i.command_id AS "commandId",
-         l.reason, (${NOTES}) AS notes, i.sent_at AS "sentAt",
-         ${HAS_FAILED_AGAIN} AS "hasFailedAgain",
+         l.reason, l.source, (${NOTES}) AS notes, i.sent_at AS "sentAt",
+         ${HAS_FAILED_AGAIN} AS "hasFailedAgain", ${WITHOUT_CONSUMER} AS "withoutConsumer",
          coalesce(c.result -> 'error' ->> 'message', c.result -> 'refusals' ->> 0, ${WHY_OF_INSTANCE}, (
            SELECT o.errors -> -1 ->> 'message' FROM sagascope.dead_letter_occurrence o
            WHERE (i.outcome = 'dead_lettered' OR ${HAS_FAILED_AGAIN}) AND o.letter_id = i.letter_id AND o.at >= c.requested_at
@@ -119,6 +124,8 @@ export interface ReplayJobView extends JobSends {
   /** Of a job on instances, whose `letters` count instances: their machine, and the masked action. */
   readonly machineId?: string | null;
   readonly action?: JsonObject | null;
+  /** Of a dry run of dead letters that has stopped, when it is read by id. */
+  readonly summary?: DryRunSummary;
 }
 
 /** One dead letter or instance of a job. */
@@ -139,6 +146,8 @@ export interface ReplayItemView {
   readonly why: string | null;
   /** The dead letter's reason. */
   readonly reason?: string | null;
+  /** What produced the dead letter; `external` for an imported message, whose `consumer` is its source. */
+  readonly source?: string | null;
   /** Of an item that succeeded: what is compensated, and its warnings. */
   readonly notes?: string | null;
   /** Of an imported message: when it was sent or, in a dry run, checked. */
@@ -167,7 +176,8 @@ export async function findReplayJob(sql: Sql, id: string): Promise<ReplayJobView
   const [row] = await readWithSends<ReplayJobView>(sql, () =>
     sql.query<ReplayJobView & SendRow>("find replay job", FIND_JOB, [id]),
   );
-  return row;
+  if (!row?.dryRun || row.kind !== "replay" || row.state === "running") return row;
+  return { ...row, summary: await summarizeDryRun(sql, id) };
 }
 
 /** A job's items after a given ordinal; by default those that did not succeed. */
@@ -188,13 +198,16 @@ export async function listReplayItems(
     [jobId],
   );
   const judge = job && (await readSendJudge(sql));
-  type Row = ReplayItemView & { readonly hasFailedAgain: boolean };
+  type Row = ReplayItemView & {
+    readonly hasFailedAgain: boolean;
+    readonly withoutConsumer: number;
+  };
   const rows = await sql.query<Row>("list letters of job", text, [jobId, afterOrdinal, limit]);
-  const items = rows.map(({ hasFailedAgain, ...item }): ReplayItemView => {
+  const items = rows.map(({ hasFailedAgain, withoutConsumer, ...item }): ReplayItemView => {
     const { sentAt, consumer } = item;
     if (!job || !judge || !sentAt) return item;
     const sources = consumer === null ? [] : [consumer];
-    return { ...item, replay: judge({ ...job, sentAt, hasFailedAgain, sources }) };
+    return { ...item, replay: judge({ ...job, sentAt, hasFailedAgain, withoutConsumer, sources }) };
   });
   return maskTexts(sql, items, "causeTitle", "why", "notes");
 }

@@ -1,6 +1,7 @@
 import { burstMsOf } from "../../../operations/jobs/decide-job.ts";
 import type { JobDecision, ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { Sql } from "../sql.ts";
+import { toStoredOutcomes } from "./stored-outcomes.ts";
 
 const WRITE_JOB = `
   UPDATE sagascope.replay_job
@@ -35,7 +36,7 @@ export async function writeJob(
     counts.held,
     counts.skipped,
     job.handedOut,
-    JSON.stringify(job.outcomes),
+    JSON.stringify(toStoredOutcomes(job.outcomes, job.sends?.withoutConsumer)),
     ratePerSecond === undefined ? 0 : burstMsOf(ratePerSecond),
     handedOut,
     sent,

@@ -13,6 +13,31 @@ const JOB = {
 afterEach(cleanup);
 
 describe("RehearsalPane", () => {
+  it("summarizes the warnings of a finished dry run", async () => {
+    const warnings = [{ text: "no consumer is active", count: 3 }];
+    const job: Job = {
+      ...JOB,
+      state: "done",
+      waiting: 0,
+      failed: 0,
+      succeeded: 3,
+      sent: 3,
+      outcomes: { processed: 3 },
+    };
+    drawWithAnswers(
+      <RehearsalPane selection={SELECTION} rehearsal={job} error={undefined} onAgain={() => {}} />,
+      {
+        "replayJobs.get": () => ({
+          ...job,
+          summary: { letters: 3, warnings, moreWarnings: 0, covered: 1 },
+        }),
+      },
+    );
+    const { textContent } = await screen.findByRole("alert");
+    expect(textContent).toContain("3 of 3: No consumer is active.");
+    expect(textContent).toContain("2 messages would be sent for 3 dead letters.");
+  });
+
   it("says that it could not read why letters would not come through, instead of giving no reason", async () => {
     let answer = (): unknown => [{ why: "version moved from 3 to 4", outcome: "refused" }];
     const { readAgain } = drawWithAnswers(

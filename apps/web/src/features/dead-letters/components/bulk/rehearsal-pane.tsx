@@ -1,3 +1,4 @@
+import { useQuery } from "@tanstack/react-query";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { endedOf } from "@/lib/replay-outcomes.ts";
@@ -6,6 +7,7 @@ import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
+import { DryRunWarnings } from "@/ui/dry-run-warnings.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Distribution } from "@/ui/meter.tsx";
 import { Note } from "@/ui/note.tsx";
@@ -113,7 +115,21 @@ function Outcomes({ job, reasons }: { readonly job: Job } & Pick<Selection, "rea
         ))}
       </ul>
       {failed > 0 && <Whys job={job} count={failed} />}
+      {job.state === "done" && <Warnings id={job.id} />}
     </>
+  );
+}
+
+/** Only a job that is read by id has its summary. */
+function Warnings({ id }: { readonly id: string }) {
+  const query = useQuery(useTRPC().replayJobs.get.queryOptions({ id }));
+  if (query.data) return <DryRunWarnings job={query.data} className="mt-3" />;
+  return (
+    query.isError && (
+      <p role="alert" className="mt-2 text-12 text-red">
+        The warnings could not be loaded: {messageOf(query.error)}.
+      </p>
+    )
   );
 }
 

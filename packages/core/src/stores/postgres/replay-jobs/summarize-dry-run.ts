@@ -1,0 +1,60 @@
+import type { ReplayCheck } from "../../../operations/replay-report.ts";
+import { maskTexts } from "../dead-letters/mask-texts.ts";
+import type { Sql } from "../sql.ts";
+
+const ITEMS_MAX = 2_000;
+const WARNINGS_MAX = 10;
+/** Replaces warnings that differ only in the ids that they name. */
+const SAME_MESSAGE =
+  "the same message failed in other consumers: one send resolves all of its dead letters";
+
+const LIST_REPORTS = `
+  SELECT i.letter_id AS "letterId", c.result -> 'checks' AS checks, c.result -> 'covers' AS covers
+  FROM (SELECT letter_id, command_id, state FROM sagascope.replay_item
+        WHERE job_no = (SELECT no FROM sagascope.replay_job WHERE id = $1) ORDER BY ordinal LIMIT ${ITEMS_MAX}) i
+  LEFT JOIN sagascope.operator_command c ON c.id = i.command_id AND i.state = 'succeeded'`;
+
+interface Row {
+  readonly letterId: string;
+  readonly checks: readonly ReplayCheck[] | null;
+  readonly covers: readonly string[] | null;
+}
+
+/** What the reports of a bulk dry run have in common. */
+export interface DryRunSummary {
+  /** How many of the job's first dead letters it covers. */
+  readonly letters: number;
+  /** Of the dead letters that passed, most frequent first. */
+  readonly warnings: readonly { readonly text: string; readonly count: number }[];
+  /** Distinct warnings that are not listed. */
+  readonly moreWarnings: number;
+  /** Dead letters that need no send of their own, because another in the job has the same message. */
+  readonly covered: number;
+}
+
+/** Summarize the first reports of a bulk dry run. */
+export async function summarizeDryRun(sql: Sql, jobId: string): Promise<DryRunSummary> {
+  const rows = await sql.query<Row>("list reports of dry run", LIST_REPORTS, [jobId]);
+  const counts = new Map<string, number>();
+  const coveredIds = new Set<string>();
+  let covered = 0;
+  for (const { letterId, checks, covers } of rows) {
+    if (checks === null) continue;
+    for (const { name, detail } of checks.filter(({ ok }) => !ok)) {
+      const text = name === "Same message" ? SAME_MESSAGE : detail;
+      counts.set(text, (counts.get(text) ?? 0) + 1);
+    }
+    if (coveredIds.has(letterId)) covered += 1;
+    for (const id of covers ?? []) coveredIds.add(id);
+  }
+  const warnings = [...counts]
+    .map(([text, count]) => ({ text, count }))
+    .sort((one, other) => other.count - one.count)
+    .slice(0, WARNINGS_MAX);
+  return {
+    letters: rows.length,
+    warnings: await maskTexts(sql, warnings, "text"),
+    moreWarnings: counts.size - warnings.length,
+    covered,
+  };
+}
