@@ -40,7 +40,9 @@ export function requireSearchable({ machines, redaction }: ProjectDefinition): v
       }
       if (searchable.indexOf(field) !== at) throw refuse(`'${field}' appears twice`);
       if (isMaskedByName(field, redactor)) {
-        throw refuse(`'${field}' is masked by the redaction rules, so it cannot be searchable`);
+        throw refuse(
+          `'${field}' is masked by the redaction rules, so it cannot be searchable; to show and search it, add its name to 'redaction.allowedKeys'`,
+        );
       }
     }
   }

@@ -39,6 +39,9 @@ describe("targetOf", () => {
       kind: "user",
       name: "64",
     });
+    const detail = { value: { name: "ci" }, masked: 0 };
+    expect(targetOf({ target: "user:64", targetEmail: "a@b.test", detail }).name).toBe("a@b.test");
+    expect(targetOf({ target: "token 0199", detail }).name).toBe("token ci");
     expect(targetOf({ target: "token ci", detail: { value: null, masked: 0 } })).toEqual({
       kind: "",
       name: "token ci",

@@ -10,6 +10,7 @@ export type Verification = RouterOutputs["audit"]["verification"];
 const ACTIONS: Readonly<Record<string, string>> = {
   "alerts.channel": "edit an alert channel",
   "alerts.rule": "edit an alert rule",
+  "alerts.test": "test an alert channel",
   approval: "second-person approval",
   "asyncapi.forget": "delete a document",
   "asyncapi.import": "import a document",
@@ -65,10 +66,10 @@ const LETTER_TARGET = /^dead letter (.+)$/;
 const JOB_TARGET = /^replay job (.+)$/;
 const ERASURE_TARGET = /^erasure (.+)$/;
 const NAMED_TARGET = /^([a-z_]+):(.+)$/;
-const CALL_TARGET = /^(service call) (.+)$/;
+const CALL_TARGET = /^(service call|approval) (.+)$/;
 
 /** What a row is about, with a way there where the console has one. */
-export function targetOf(row: Pick<AuditRow, "target" | "detail">): {
+export function targetOf(row: Pick<AuditRow, "target" | "targetEmail" | "detail">): {
   readonly kind: string;
   readonly name: string;
   readonly href: string | undefined;
@@ -78,6 +79,10 @@ export function targetOf(row: Pick<AuditRow, "target" | "detail">): {
   const erasureId = ERASURE_TARGET.exec(row.target)?.[1];
   if (erasureId !== undefined)
     return { kind: "erasure", name: erasureId, href: paths.erasure(erasureId) };
+  if (row.targetEmail !== undefined) return { kind: "", name: row.targetEmail, href: undefined };
+  const { name: tokenName } = (row.detail.value ?? {}) as Readonly<Record<string, unknown>>;
+  if (row.target.startsWith("token ") && typeof tokenName === "string")
+    return { kind: "", name: `token ${tokenName}`, href: undefined };
   const letterId = LETTER_TARGET.exec(row.target)?.[1];
   if (letterId === undefined) {
     const [, kind = "", name = row.target] =

@@ -36,7 +36,7 @@ export function ErasurePage() {
 
 function Frozen(props: { readonly id: string; readonly onPlanned: (id: string) => void }) {
   const trpc = useTRPC();
-  const query = useQuery(trpc.erasure.get.queryOptions({ id: props.id }));
+  const query = useQuery(trpc.erasure.get.queryOptions({ id: props.id }, { staleTime: 0 }));
   return (
     <QueryView query={query} what="the erasure" consequence="It may have been applied." rows={6}>
       {(erasure) => {

@@ -10,7 +10,7 @@ const headers = new Headers({ authorization: "Bearer sgs_x" });
 /** A store that knows the token, with these scopes. */
 const knowing = (scopes: readonly string[]): Sql => ({
   query: async <Row extends object>() => [
-    { id: "t", name: "till", scopes, stale: false } as unknown as Row,
+    { id: "t", name: "till", scopes, machines: [], topics: [], stale: false } as unknown as Row,
   ],
 });
 
@@ -32,7 +32,12 @@ describe("the gate of HTTP", () => {
 
   it("lets in by the scope that the table names, and by no other", async () => {
     const at = (scopes: readonly string[]) => admitToken("/api/metrics", knowing(scopes), headers);
-    expect(await at(["metrics"])).toEqual({ kind: "admitted", id: "t", name: "till" });
+    expect(await at(["metrics"])).toEqual({
+      kind: "admitted",
+      id: "t",
+      name: "till",
+      scopes: ["metrics"],
+    });
     expect(await at(["administer"])).toMatchObject({ kind: "refused", status: 403 });
   });
 

@@ -8,6 +8,7 @@ export type FoundSession = NonNullable<Awaited<ReturnType<Auth["api"]["getSessio
 
 /** The session of a request, under this console's settings: a console with other settings may have opened or extended it. */
 export async function findSession(headers: Headers): Promise<FoundSession | undefined> {
+  if (!headers.has("cookie")) return undefined; // anonymous requests do not reach the database
   await secureStoredAccess();
   const found = await auth().api.getSession({ headers });
   if (!found) return undefined;

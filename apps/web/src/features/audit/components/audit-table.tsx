@@ -90,11 +90,11 @@ function AuditCells(props: {
       <Td className="max-w-32 truncate font-strong drawer:max-w-56" title={row.actor}>
         {row.actor}
       </Td>
-      <Td className="whitespace-nowrap">{actionWords(row.action)}</Td>
+      <Td className="max-drawer:whitespace-normal!">{actionWords(row.action)}</Td>
       <Td>
         <Target row={row} />
         {row.reason && (
-          <span className="block max-w-52 truncate text-ink-2 drawer:hidden" title={row.reason}>
+          <span className="block max-w-40 truncate text-ink-2 drawer:hidden" title={row.reason}>
             “{row.reason}”
           </span>
         )}
@@ -122,7 +122,10 @@ function Target({ row }: { readonly row: AuditRow }) {
       ) : kind ? (
         <IdText id={name} copy={false} />
       ) : (
-        <span className="mono inline-block max-w-72 truncate align-bottom" title={name}>
+        <span
+          className="mono inline-block max-w-40 truncate align-bottom drawer:max-w-72"
+          title={name}
+        >
           {name}
         </span>
       )}

@@ -1,5 +1,6 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
+import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
@@ -35,7 +36,7 @@ export function ApprovalRequests() {
     <Card label="Approval requests" className="flex-none">
       <CardHeader
         title="Approval requests"
-        sub="the requester starts the action once it is approved"
+        sub={`${formatCount(query.data.filter(({ state }) => state === "pending").length)} pending; the requester starts the action once it is approved`}
       />
       <ScrollArea className="max-h-[50vh] overflow-auto">
         <ul className="divide-y divide-line">
@@ -53,11 +54,17 @@ function Request(props: { readonly request: Approval; readonly onChanged: () => 
   const { id, permission, state, isOwn, isPermitted, targetId, hash, reason, options } = request;
   const trpc = useTRPC();
   const router = useRouter();
+  const client = useQueryClient();
   const decide = useMutation(trpc.approvals[DECIDE[permission]].mutationOptions({ onSettled }));
   const opened = {
     onSettled,
-    onSuccess: (started: { readonly id: string }) =>
-      router.push(permission === "erase" ? paths.erasure(started.id) : paths.replayJob(started.id)),
+    onSuccess: (started: { readonly id: string }) => {
+      if (permission !== "erase") return router.push(paths.replayJob(started.id));
+      // The cache holds the dry run under the same id, and the erased customer's data.
+      void client.resetQueries({ queryKey: trpc.erasure.get.queryKey() });
+      void client.invalidateQueries();
+      router.push(paths.erasure(started.id));
+    },
   };
   const start = {
     replay: useMutation(trpc.replayJobs.start.mutationOptions(opened)),

@@ -46,6 +46,7 @@ function UserCells({ user, onChange }: { readonly user: UserRow; readonly onChan
   const state = STATES[user.state];
   const isSsoOnly = useSignInWays()?.isSsoOnly === true;
   const none = user.state === "active" && !isSsoOnly ? "password reset pending" : "nothing yet";
+  const unused = user.hasPassword ? "password (turned off)" : none;
   return (
     <Tr>
       <Td>
@@ -58,7 +59,7 @@ function UserCells({ user, onChange }: { readonly user: UserRow; readonly onChan
       <Td>{user.email}</Td>
       <Td>{user.role ?? <span className="text-ink-3">none</span>}</Td>
       <Td className="text-ink-2">
-        {waysOf(user, isSsoOnly) || <span className="text-ink-3">{none}</span>}
+        {waysOf(user, isSsoOnly) || <span className="text-ink-3">{unused}</span>}
       </Td>
       <Td end className="max-drawer:hidden">
         {user.sessions}

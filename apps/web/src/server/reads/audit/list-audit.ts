@@ -10,6 +10,8 @@ export interface AuditRow {
   readonly actor: string;
   readonly action: string;
   readonly target: string;
+  /** Of a row about a user who still exists. */
+  readonly targetEmail?: string;
   readonly reason: string | null;
   readonly outcome: string;
   readonly detail: Shown;
@@ -48,11 +50,13 @@ export async function listAudit(
     prisma.auditEntry.count({ where, take: COUNT_MAX }),
   ]);
   const kept = rows.slice(0, page.limit);
+  const emails = await emailsByTarget(prisma, kept);
   return {
     rows: kept.map(({ seq, detail, prevHash: _previous, ...row }) => ({
       ...row,
       seq: String(seq),
       target: shownText(row.target, builtIn),
+      targetEmail: emails.get(row.target),
       reason: row.reason === null ? null : shownText(row.reason, builtIn),
       detail: shown(detail, builtIn),
     })),
@@ -60,6 +64,19 @@ export async function listAudit(
     count,
     countMax: COUNT_MAX,
   };
+}
+
+async function emailsByTarget(
+  prisma: PrismaClient,
+  rows: readonly { readonly target: string }[],
+): Promise<ReadonlyMap<string, string>> {
+  const ids = rows.flatMap(({ target }) => /^user:(.+)$/.exec(target)?.[1] ?? []);
+  if (ids.length === 0) return new Map();
+  const users = await prisma.user.findMany({
+    where: { id: { in: ids } },
+    select: { id: true, email: true },
+  });
+  return new Map(users.map(({ id, email }) => [`user:${id}`, email]));
 }
 
 /** What the audit can be filtered by. */

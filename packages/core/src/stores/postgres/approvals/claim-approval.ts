@@ -77,7 +77,7 @@ export async function claimApproval(
   const dryRuns = await listDryRuns?.();
   if (dryRuns?.length === 0) {
     throw approvalRefused(
-      "a request needs a finished dry run of this selection, with the same force option and newer than its last real job",
+      "a request needs a finished dry run of this selection, with the same force option and newer than its last real job: run the dry run first (in the CLI, without --no-dry-run)",
     );
   }
   const bound = [permission, targetId, hash, JSON.stringify(options), reason, actor, people];

@@ -21,6 +21,9 @@ import { type ErasureValues, mentions, namedList } from "./named-query.ts";
 /** One more than may be erased, to notice that there are too many. */
 const LIMIT = `LIMIT ${ERASED_SUBJECTS_MAX + 1}`;
 
+const LIST_FIELD_NAMES =
+  "SELECT DISTINCT field FROM sagascope.searchable_field WHERE NOT retired ORDER BY field LIMIT 20";
+
 const LIST_FIELDS = `
   SELECT id, machine_id AS "machineId" FROM sagascope.searchable_field WHERE field = $1 AND NOT retired`;
 
@@ -161,7 +164,12 @@ async function findByField(
     LIST_FIELDS,
     [field],
   );
-  if (fields.length === 0) throw erasureRefused("no machine declares this field searchable");
+  if (fields.length === 0) {
+    // The given name is not repeated, in case it is the customer's, typed into the wrong place.
+    const known = await sql.query<{ field: string }>("list searchable fields", LIST_FIELD_NAMES);
+    const names = known.map((row) => row.field).join(", ") || "none";
+    throw erasureRefused(`no machine declares this field searchable; searchable fields: ${names}`);
+  }
   const key = fieldKeyOf(value);
   const pattern = fieldPattern(field, value);
   const candidates = await sql.query<{
