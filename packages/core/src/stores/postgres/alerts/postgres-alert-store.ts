@@ -28,9 +28,9 @@ const LIST_OPEN = `
 const CLAIM = `
   UPDATE sagascope.alert_notice n
   SET attempts = n.attempts + 1, due_at = clock_timestamp() + $2::float8 * interval '1 ms'
-  FROM (SELECT id FROM sagascope.alert_notice WHERE ended_at IS NULL AND due_at <= clock_timestamp()
-        ORDER BY due_at LIMIT $1 FOR UPDATE SKIP LOCKED) AS due
-  WHERE n.id = due.id
+  WHERE n.id = ANY (ARRAY(
+    SELECT id FROM sagascope.alert_notice WHERE ended_at IS NULL AND due_at <= clock_timestamp()
+    ORDER BY due_at LIMIT $1 FOR UPDATE SKIP LOCKED))
   RETURNING n.id::text AS id, n.channel_id AS "channelId", n.attempts, n.message`;
 const FIND_CHANNELS = `
   SELECT id, settings, sealed FROM sagascope.alert_channel WHERE id = ANY ($1::text[])`;

@@ -21,10 +21,10 @@ const CLAIMABLE = `
   project = $3 AND status = 'pending' AND due_at <= ${NOW} AND (leased_until IS NULL OR leased_until <= clock_timestamp())`;
 
 const CLAIM_EFFECTS = `${LEASE}
-  WHERE e.id IN (
+  WHERE e.id = ANY (ARRAY(
     SELECT id FROM sagascope.effect
     WHERE ${CLAIMABLE} AND shard = ANY ($4::smallint[]) AND machine_id || ' ' || src <> ALL ($6::text[])
-    ORDER BY due_at LIMIT $5 FOR UPDATE SKIP LOCKED)
+    ORDER BY due_at LIMIT $5 FOR UPDATE SKIP LOCKED))
   RETURNING ${EFFECT_COLUMNS}`;
 
 /** A statement of its own, so that the claim behind it sees what the previous holder of the lock committed. */

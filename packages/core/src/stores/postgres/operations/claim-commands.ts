@@ -5,17 +5,20 @@ import type { Sql } from "../sql.ts";
 /** Long enough for any dry run; a worker that dies holds a command no longer. */
 export const COMMAND_LEASE_MS = 15_000;
 
-/** A command whose worker died is claimed again once its lease runs out; what it does is safe to begin twice. */
+/**
+ * A command whose worker died is claimed again once its lease runs out; what it does is safe to begin twice. The ids are an array
+ * because the planner may run an `IN` subquery once for each row, and each run would claim `$5` more.
+ */
 const CLAIM_COMMANDS = `
   WITH claimed AS (
     UPDATE sagascope.operator_command
     SET status = 'running', claimed_by = $1,
         claimed_until = clock_timestamp() + $2::double precision * interval '1 millisecond'
-    WHERE id IN (
+    WHERE id = ANY (ARRAY(
       SELECT id FROM sagascope.operator_command
       WHERE project = $3 AND (status = 'waiting' OR (status = 'running' AND claimed_until < clock_timestamp()))
         AND (shard IS NULL OR shard = ANY ($4::smallint[]))
-      ORDER BY requested_at LIMIT $5 FOR UPDATE SKIP LOCKED)
+      ORDER BY requested_at LIMIT $5 FOR UPDATE SKIP LOCKED))
     RETURNING id, kind, target, parameters, dry_run, force, reason, actor, requested_at
   )
   SELECT id, kind, target, parameters, dry_run, force, reason, actor FROM claimed ORDER BY requested_at, id`;

@@ -41,10 +41,10 @@ const TAKE_SHARDS = `
   UPDATE sagascope.lane_shard l
   SET owner = $2, token = l.token + 1,
       leased_until = clock_timestamp() + $3::double precision * interval '1 millisecond'
-  WHERE (l.project, l.shard) IN (
-    SELECT project, shard FROM sagascope.lane_shard
+  WHERE l.project = $1 AND l.shard = ANY (ARRAY(
+    SELECT shard FROM sagascope.lane_shard
     WHERE project = $1 AND (owner IS NULL OR leased_until <= clock_timestamp())
-    ORDER BY shard LIMIT $4 FOR UPDATE SKIP LOCKED)
+    ORDER BY shard LIMIT $4 FOR UPDATE SKIP LOCKED))
   RETURNING shard, token`;
 
 /** $1: project; $2: worker. */
