@@ -58,7 +58,7 @@ export function countSealed(
   { table, keyId }: SealedColumn,
 ): Promise<readonly { readonly keyId: string; readonly count: number }[]> {
   return sql.query(
-    "count seal keys",
+    "list seal key counts",
     `SELECT ${keyId} AS "keyId", count(*)::int AS count FROM sagascope.${table} WHERE sealed IS NOT NULL GROUP BY 1 ORDER BY 1`,
   );
 }
@@ -87,7 +87,7 @@ export async function sampleSealed(
   const unusable: UnusableKey[] = [];
   for (const { table, kind, keyId, isLost, aadOf } of columns) {
     const samples = await sql.query<{ keyId: string; id: string; sealed: Uint8Array }>(
-      "sample seal keys",
+      "list seal key samples",
       `SELECT k.key_id AS "keyId", t.id, t.sealed
        FROM (SELECT ${keyId} AS key_id, min(id) AS first, max(id) AS last FROM sagascope.${table}
              WHERE sealed IS NOT NULL AND NOT (${isLost}) GROUP BY 1) k

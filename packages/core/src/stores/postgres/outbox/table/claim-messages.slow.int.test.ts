@@ -24,6 +24,8 @@ beforeAll(async () => {
   database = await createTestDatabase();
   client = new pg.Client(database.url);
   await client.connect();
+  // Each test sets the statistics that it is about, and autovacuum would replace them at random moments.
+  await client.query("ALTER TABLE sagascope.outbox_message SET (autovacuum_enabled = off)");
 });
 afterAll(async () => {
   await client.end();
