@@ -6,7 +6,9 @@ import type { Report } from "../report-words.ts";
 /** Where an imported message would be sent, and the message itself with its secrets masked. */
 export function DeliveryView({ delivery }: { readonly delivery: NonNullable<Report["delivery"]> }) {
   const { destination, consumers, bytes, sha256, removedHeaders, message } = delivery;
-  const mono = (text: string) => <span className="mono break-all whitespace-normal">{text}</span>;
+  const mono = (text: string) => (
+    <span className="mono whitespace-normal wrap-anywhere">{text}</span>
+  );
   return (
     <section aria-label="Delivery" className="border-line px-3.5 py-2.5 not-last:border-b">
       <KeyValues
