@@ -15,7 +15,11 @@ export const bookingSchema = {
 };
 
 // Each function runs at least once. Pass `idempotencyKey` to the system that it calls.
-export const booking = sagaBuilder<Booking>("booking", { startEvent: "booking.requested" })
+export const booking = sagaBuilder<Booking>("booking", {
+  startEvent: "booking.requested",
+  // After a TypeError or a similar bug, wait for the fix with a dead letter instead of compensating.
+  pauseOn: "programming-error",
+})
   .step("reserve", {
     invoke: async ({ context, idempotencyKey }) => ({
       room: context.input.room,

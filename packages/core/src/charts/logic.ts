@@ -111,6 +111,8 @@ export interface MachineLogic {
   readonly timeouts?: Readonly<Record<string, number>>;
   /** Set by `sagaBuilder`: the steps whose attempts each get a new idempotency key. */
   readonly keyPerAttempt?: readonly string[];
+  /** Set by `sagaBuilder`: whether a step's last error pauses the saga instead of failing it. */
+  readonly pauseOn?: (error: unknown) => boolean;
   /** Set by `sagaBuilder`: problems of the declaration, which a worker logs when it starts. */
   readonly warnings?: readonly string[];
   /** Bounds of retry delays, by delay name. Needed to detect overdue instances. */

@@ -13,6 +13,7 @@ export type DeadLetterReason =
   | "causation_depth"
   | "missing_machine"
   | "unstorable_result"
+  | "paused"
   | "unknown_outcome"
   | "unused_event"
   | "imported";

@@ -41,6 +41,19 @@ export function isOutcomeUnknown(error: unknown): boolean {
   }
 }
 
+/** Whether an error points to a bug in the code that threw it, rather than to a network failure. */
+export function isProgrammingError(error: unknown): boolean {
+  if (typeof error !== "object" || error === null) return false;
+  const failure: Failure = error;
+  if (!PROGRAMMING_ERROR_NAME.test(String(failure.name))) return false;
+  // fetch reports each network error as a TypeError, whose cause says which.
+  return failure.cause === undefined || isInvalidUrl(failure.cause);
+}
+
+function isInvalidUrl(error: unknown): boolean {
+  return (error as Failure | null)?.code === "ERR_INVALID_URL";
+}
+
 function httpStatusOf({ status, statusCode, response, $metadata }: Failure): number | undefined {
   return [
     status,

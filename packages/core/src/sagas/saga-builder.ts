@@ -1,6 +1,7 @@
 import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { InvalidSagaError } from "./errors.ts";
+import { pauseLogic } from "./pause-policy.ts";
 import { buildSagaChart } from "./saga-chart.ts";
 import { sagaLogic } from "./saga-logic.ts";
 import { checkStageNames, compensationsOf, type SagaStage, waitStage } from "./saga-stage.ts";
@@ -29,6 +30,11 @@ export interface SagaOptions {
   readonly startEvent?: string;
   /** The chart's version, which migrations and filters refer to. Raise it with every change of the steps. Default: `0.0.0`. */
   readonly version?: string;
+  /**
+   * Errors for which a step that has no attempt left waits with a dead letter, instead of failing the saga. `programming-error`
+   * matches a `TypeError`, `ReferenceError`, `RangeError` or `SyntaxError` that is not a network failure. Default: none.
+   */
+  readonly pauseOn?: "programming-error" | ((error: unknown) => boolean);
 }
 
 type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
@@ -130,11 +136,12 @@ type AnyWaitOptions = TypedWaitOptions<unknown, unknown, string, string>;
  */
 export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>(
   name: string,
-  { startEvent, version }: SagaOptions = {},
+  { startEvent, version, pauseOn }: SagaOptions = {},
 ): SagaBuilder<Input, Event> {
   checkIdentifier("saga", name);
   if (startEvent !== undefined) checkEventName("startEvent", startEvent);
   if (version !== undefined) checkText("version", version);
+  const pause = pauseLogic(pauseOn);
   const stages: SagaStage[] = [];
   const onFailure: string[] = [];
   const functions: Record<string, Service> = {};
@@ -170,6 +177,7 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
   };
   const logic = (): MachineLogic => ({
     ...sagaLogic(stages),
+    ...pause,
     ...(startEvent === undefined ? {} : { startEvent }),
     ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
     ...(warnings.length === 0 ? {} : { warnings: [...warnings] }),

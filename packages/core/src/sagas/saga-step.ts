@@ -183,7 +183,7 @@ export function retryingState({ name }: SagaStep): string {
 }
 
 /** What the names of a step's retry logic start with: `reserve_stock` gives `reserveStockRetry`. */
-export function retryPrefix({ name }: SagaStep): string {
+export function retryPrefix({ name }: Pick<SagaStep, "name">): string {
   const [first = "", ...rest] = name.split("_");
   const words = rest.map((word) => word.charAt(0).toUpperCase() + word.slice(1));
   return `${[first, ...words].join("")}Retry`;

@@ -11,6 +11,7 @@ const REASONS: Readonly<Record<string, string>> = {
   imported: "another service dead-lettered it",
   causation_depth: "the causation chain is too long",
   unstorable_result: "the call succeeded, but its result cannot be stored",
+  paused: "the step failed, and its saga is paused",
   unknown_outcome: "the step may have taken effect, and was not compensated",
   unused_event: "the event was deferred and never used",
   missing_machine: "the machine is not registered",

@@ -208,6 +208,8 @@ function nextSteps(letter: LetterView): readonly (readonly [string, string])[] {
         ],
       ];
     }
+    case "paused":
+      return [["note", "the saga waits at this step. Deploy the fix, then replay"]];
     case "unknown_outcome":
       return [
         [

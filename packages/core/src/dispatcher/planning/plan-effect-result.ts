@@ -16,6 +16,7 @@ import { UnstorableResultError } from "../errors.ts";
 import { handlesError, type MachineRuntime } from "../machine-runtime.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
 import { instanceLetter, positionOf } from "./instance-letter.ts";
+import { pausesSaga, wasPaused } from "./pause-saga.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
@@ -96,9 +97,12 @@ function failedPlan(
     const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
     const scrub = (text: string) => env.capture.scrub(text, effect.machineId, knownOf(work));
     const step = "thrown" in event ? withErrorMasks(stepped, instance.snapshot, scrub) : stepped;
+    if (pausesSaga(runtime, effect, instance, step, error))
+      return deadPlan(env, work, runtime, instance, error, "paused");
     const cause = { ...causeOf(effect, instance, `error.platform.${effect.ref}`), errors };
     const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
+      ...(wasPaused(runtime, effect) ? resolved(effect) : []),
       ...concluded(effect, "processed"),
     ];
     const commit = buildStepCommit(
@@ -165,11 +169,11 @@ function deadPlan(
   runtime: MachineRuntime,
   instance: InstanceRecord | undefined,
   error: unknown,
+  reason: DeadLetterReason = deadReasonOf(work.effect, error),
 ): Plan {
   const { effect } = work;
   const errors = [...effect.errors, effectError(env, effect, error, knownOf(work))];
   const { replays } = effect.call;
-  const reason = deadReasonOf(effect, error);
   const letter = instanceLetter(env, runtime, {
     subject: effect.subject,
     correlationId: effect.causeEventId,

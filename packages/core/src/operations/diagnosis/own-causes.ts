@@ -100,7 +100,8 @@ function callCause(call: CallFacts, letters: readonly LetterFacts[]): OwnCause {
   if (isDead) {
     const letter = letters.find(({ effectId }) => effectId === id);
     if (letter?.reason === "unstorable_result") return letterCause(letter);
-    const clause = `${src} ${failed(attempts, error ?? letter?.error)}`;
+    const paused = letter?.reason === "paused" ? ", which paused the saga" : "";
+    const clause = `${src} ${failed(attempts, error ?? letter?.error)}${paused}`;
     return letter === undefined
       ? { status: "blocked", clause: `${clause} and is not being retried`, root: `call ${id}` }
       : { status: "blocked", clause, root: `letter ${letter.id}`, letterId: letter.id };

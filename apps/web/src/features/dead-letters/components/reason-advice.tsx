@@ -34,6 +34,13 @@ export function ReasonAdvice(props: { readonly letter: Letter; readonly mayOpera
           unless the service deduplicates.
         </Note>
       );
+    case "paused":
+      return (
+        <Note kind="info" title="The saga waits at this step, and has compensated nothing.">
+          Deploy the fix, then replay: the step runs again with the same idempotency key. To
+          compensate instead, cancel the saga, then replay.
+        </Note>
+      );
     case "unknown_outcome":
       return (
         <Note kind="warn" title="A replay runs the step’s compensation.">

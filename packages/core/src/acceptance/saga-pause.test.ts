@@ -1,0 +1,110 @@
+import { describe, expect, it } from "vitest";
+import { NonRetryableError } from "../kernel/non-retryable.ts";
+import { RetryPolicy } from "../sagas/retry-policy.ts";
+import { type SagaOptions, sagaBuilder } from "../sagas/saga-builder.ts";
+import { sagaBench } from "../testing/fixtures/saga-bench.ts";
+
+const DAY_MS = 86_400_000;
+const PAUSING: SagaOptions = { pauseOn: "programming-error" };
+const bug = () => new TypeError("Cannot read properties of undefined (reading 'id')");
+const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 100, jitter: "none" });
+
+/** The charge takes effect, then throws the next of `errors`, if there is one. */
+async function run(errors: Error[], { saga = PAUSING, step = {} } = {}) {
+  const world = { reserved: false, charges: new Set() };
+  const bench = sagaBench(() =>
+    sagaBuilder("order", saga)
+      .step("reserve", {
+        invoke: async () => void Object.assign(world, { reserved: true }),
+        compensate: async () => void Object.assign(world, { reserved: false }),
+      })
+      .step("charge", {
+        async invoke({ idempotencyKey }) {
+          world.charges.add(idempotencyKey);
+          if (errors.length > 0) throw errors.shift();
+          return "ch_1";
+        },
+        compensate: async ({ stepIdempotencyKey }) => world.charges.delete(stepIdempotencyKey),
+        timeoutMs: 1_000,
+        ...step,
+      })
+      .machine(),
+  );
+  await bench.client.start("order", "o-1");
+  await bench.advance(DAY_MS);
+  const reasons = async () => (await bench.openLetters()).map(({ reason }) => reason);
+  const state = async () => (await bench.client.get("order", "o-1"))?.value;
+  return { ...bench, world, reasons, state };
+}
+
+describe("a saga that pauses on programming errors", () => {
+  it("compensates nothing, ignores the step's timeout, and charges once after the replay", async () => {
+    const bench = await run([bug()]);
+    expect([await bench.reasons(), await bench.state()]).toEqual([["paused"], { steps: "charge" }]);
+
+    await bench.replay();
+
+    expect(await bench.client.result("order", "o-1")).toMatchObject({ charge: "ch_1" });
+    expect([bench.world.reserved, bench.world.charges.size]).toEqual([true, 1]);
+    expect(await bench.reasons()).toEqual([]);
+  });
+
+  it("stays paused when the replay meets the same bug", async () => {
+    const bench = await run([bug(), bug()]);
+    await bench.replay();
+    expect([await bench.reasons(), bench.world.reserved]).toEqual([["paused"], true]);
+  });
+
+  it("uses the step's attempts first", async () => {
+    const recovered = await run([new SyntaxError("Unexpected token '<'")], { step: { retry } });
+    expect([await recovered.reasons(), await recovered.state()]).toEqual([[], "completed"]);
+
+    const paused = await run([bug(), bug()], { step: { retry } });
+    expect(await paused.reasons()).toEqual(["paused"]);
+    await paused.replay();
+    expect([await paused.state(), paused.world.charges.size]).toEqual(["completed", 1]);
+  });
+
+  it("reports the first attempt's unknown outcome if the replay is refused", async () => {
+    const bench = await run([bug(), new NonRetryableError("declined")]);
+    await bench.replay();
+    expect([await bench.reasons(), bench.world.reserved]).toEqual([["unknown_outcome"], false]);
+
+    await bench.replay();
+    expect([await bench.reasons(), bench.world.charges.size]).toEqual([[], 0]);
+  });
+
+  it("compensates once it is cancelled and replayed, although the bug remains", async () => {
+    const bench = await run([bug(), bug()]);
+    await bench.client.cancel("order", "o-1");
+    await bench.runUntilQuiet();
+    await bench.replay();
+    expect([await bench.reasons(), bench.world.reserved]).toEqual([["unknown_outcome"], false]);
+  });
+
+  it.each([
+    new Error("card declined"),
+    new TypeError("fetch failed", { cause: Object.assign(new Error(), { code: "ECONNREFUSED" }) }),
+  ])("still fails on %s", async (error) => {
+    const bench = await run([error]);
+    expect([await bench.state(), bench.world.reserved]).toEqual(["failed", false]);
+  });
+
+  it("takes a function, and pauses if that function throws", async () => {
+    const saga = {
+      pauseOn: (error: unknown) => (error as { response: Response }).response.status === 401,
+    };
+    const withStatus = (status: number) => Object.assign(new Error(), { response: { status } });
+    expect(await (await run([withStatus(401)], { saga })).reasons()).toEqual(["paused"]);
+    expect(await (await run([withStatus(402)], { saga })).state()).toEqual("failed");
+    expect(await (await run([new Error()], { saga })).reasons()).toEqual(["paused"]);
+  });
+
+  it("is off by default, leaves the chart unchanged, and refuses an unknown policy", async () => {
+    expect(await (await run([bug()], { saga: {} })).state()).toEqual("failed");
+    const chart = (options: object) =>
+      sagaBuilder("order", options).step("a", { invoke: "a" }).build();
+    expect(chart({ pauseOn: "programming-error" })).toEqual(chart({}));
+    expect(() => chart({ pauseOn: "bug" })).toThrow("pauseOn must be 'programming-error'");
+  });
+});

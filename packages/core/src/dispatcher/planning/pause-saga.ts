@@ -1,0 +1,41 @@
+import { isCancelling } from "../../instances/cancel-saga.ts";
+import type { StepResult } from "../../instances/step-result.ts";
+import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
+import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
+import { retryPrefix } from "../../sagas/saga-step.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+
+/**
+ * Whether the saga's `pauseOn` keeps it at a failed step. Attempts that are left come first, because a gateway's error page also
+ * causes a `SyntaxError`. A cancelled saga is to compensate in any case.
+ *
+ * @param step - the step that the failure would cause
+ */
+export function pausesSaga(
+  { compiled }: MachineRuntime,
+  { ref }: EffectRecord,
+  instance: InstanceRecord,
+  step: StepResult,
+  error: unknown,
+): boolean {
+  const { pauseOn, guards } = compiled.logic;
+  if (pauseOn === undefined) return false;
+  const declared = sagaOutlineOf(compiled)?.steps.get(ref);
+  if (declared === undefined || isCancelling(compiled, instance.snapshot)) return false;
+  const canRetry = guards?.[`${retryPrefix(declared)}CanRetry`];
+  if (canRetry?.({ context: step.context, event: undefined }, undefined)) return false;
+  try {
+    return Boolean(pauseOn(error));
+  } catch {
+    return true; // A policy that throws is a programming error too.
+  }
+}
+
+/** Whether an operator replayed this call from a pause. */
+export function wasPaused({ compiled }: MachineRuntime, effect: EffectRecord): boolean {
+  return (
+    effect.commandId !== undefined &&
+    effect.errors.at(-1)?.code !== "UNSTORABLE_RESULT" &&
+    sagaOutlineOf(compiled)?.steps.has(effect.ref) === true
+  );
+}
