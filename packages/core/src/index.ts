@@ -193,6 +193,7 @@ export { type DurableCall, durableCall } from "./instances/actors/remote-actors.
 export type { ContextChange } from "./instances/context-diff.ts";
 export type { PlannedEffect, PlannedTimer, StepResult } from "./instances/step-result.ts";
 export { type Clock, systemClock } from "./kernel/clock.ts";
+export { engineNow } from "./kernel/engine-time.ts";
 export { type Fault, SagascopeError, StoreUnavailableError } from "./kernel/errors.ts";
 export { newId } from "./kernel/ids.ts";
 export type { JsonObject, JsonValue } from "./kernel/json.ts";

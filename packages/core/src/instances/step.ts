@@ -60,7 +60,7 @@ export function startInstance(
 
 /**
  * One step of an instance: what the event leads to. Pure: changes nothing, runs no service, reads no clock; the same
- * machine, snapshot and event give the same result. A finished instance takes no event and comes back as it was.
+ * machine, snapshot, event and `engineNow()` give the same result. A finished instance takes no event and comes back as it was.
  *
  * @throws {StepFailedError} if a guard, assigner or delay throws, if a service's failure is not handled by the chart, or
  *   if the chart does not come to rest within 1,000 microsteps

@@ -2,6 +2,7 @@ import { parseChart } from "../charts/parse-chart.ts";
 import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
 import { standingActors } from "../instances/actors/standing-tree.ts";
 import { asTreeSnapshot } from "../instances/actors/tree-snapshot.ts";
+import { atEngineTime } from "../kernel/engine-time.ts";
 import { isJsonObject, type JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
@@ -63,29 +64,31 @@ async function planAction(
   situation: Omit<Situation, "action">,
   action: InstanceAction,
 ): Promise<InstancePlan> {
+  const now = (plan: () => InstancePlan) => atEngineTime(deps.env.clock, plan);
   switch (action.kind) {
     case "send":
-      return planSend({ ...situation, action });
+      return now(() => planSend({ ...situation, action }));
     case "skip":
-      return planSkip({ ...situation, action });
+      return now(() => planSkip({ ...situation, action }));
     case "cancel":
       return planCancel({ ...situation, action });
     case "compensate":
-      return planCompensate({ ...situation, action });
-    case "rewind":
-      return planRewind({ ...situation, action }, await loadStep(deps, situation, action.revision));
+      return now(() => planCompensate({ ...situation, action }));
+    case "rewind": {
+      const step = await loadStep(deps, situation, action.revision);
+      return now(() => planRewind({ ...situation, action }, step));
+    }
     case "resume": {
       const resume = { ...situation, action };
       const target = resumeTarget(resume);
       const isReturn = target.kind === "revision";
       const step = isReturn ? await loadStep(deps, situation, target.revision) : undefined;
-      return planResume(resume, target, step);
+      return now(() => planResume(resume, target, step));
     }
-    case "migrate":
-      return planMigrate(
-        { ...situation, action },
-        await loadMigration(deps, situation.instance, action),
-      );
+    case "migrate": {
+      const migration = await loadMigration(deps, situation.instance, action);
+      return now(() => planMigrate({ ...situation, action }, migration));
+    }
   }
 }
 

@@ -243,6 +243,8 @@ export interface WorkerStore {
     readonly shards: readonly ShardFence[];
     /** Held beyond the fair share: to be drained and released. */
     readonly surplus: readonly number[];
+    /** The store's time, if it has a clock of its own. */
+    readonly nowMs?: number;
   }>;
   /** Replace what is stored about this worker's dead-letter sources and intakes. */
   reportInputs?(reports: readonly InputReport[]): Promise<void>;

@@ -125,6 +125,8 @@ export interface HistoryWrite {
   readonly causeId: string;
   /** The `eventSeq` of the delivery that caused it. */
   readonly causeSeq?: string;
+  /** What `engineNow()` returned during the step; absent if an earlier release wrote it, or it ran no machine code. */
+  readonly timeMs?: number;
   readonly event: string;
   readonly transitions: readonly TakenTransition[];
   readonly entered: readonly string[];

@@ -159,6 +159,9 @@ describe("workers whose clocks are an hour before and an hour behind", () => {
     expect(Math.min(...late)).toBeGreaterThanOrEqual(0);
     const workers = await rows("SELECT DISTINCT worker_id FROM sagascope.history");
     expect(workers).toHaveLength(2);
+    const skewedSteps = `SELECT revision FROM sagascope.history
+      WHERE time_ms IS NULL OR abs(time_ms - extract(epoch FROM at) * 1000) > ${HOUR_MS / 2}`;
+    expect(await rows(skewedSteps)).toEqual([]);
   });
 
   it("hand timers on with their times as they are: due by the database's clock, whoever set them and whoever fires them", async () => {

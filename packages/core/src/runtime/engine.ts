@@ -30,6 +30,7 @@ import { requireConnections } from "./require-connections.ts";
 import { type EngineRetention, retentionOf } from "./retention-of.ts";
 import { createSealGuard } from "./seal-guard.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
+import { followStoreClock } from "./store-clock.ts";
 import { watchStore } from "./store-watch.ts";
 import { upkeepTasks } from "./upkeep.ts";
 import { createRegistration } from "./worker-registration.ts";
@@ -116,11 +117,13 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const lost = createLostCalls({ ...options.stores, lanes: watch.lanes }, () =>
     claims.runIn(DOUBT_WAIT_MS),
   );
-  const stores = announceLetters(options.project, lost.stores, options.clock);
+  const { clock, stores: timed } = followStoreClock(lost.stores, options.clock);
+  const stores = announceLetters(options.project, timed, clock);
   const registration = createRegistration(stores.workers, options);
   const { env, prepareCharts, relays, ...parts } = createEngineParts({
     ...options,
     stores,
+    clock,
     onMissingVersion: registration.reportMissing,
   });
   const operations = { ...parts.operations, lanes: groupLoads(groupCommits(stores.lanes)) };

@@ -26,6 +26,7 @@ import {
   type RunResult,
 } from "./run-result.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
+import { followStoreClock } from "./store-clock.ts";
 
 /** Service calls at once in a run by hand. */
 export const DEFAULT_CONCURRENCY = 16;
@@ -156,8 +157,10 @@ export function createRoundContext(
   requireCount("concurrency", concurrency);
   requireCount("deliveriesMax", deliveriesMax);
   const lost = createLostCalls(options.stores);
-  const stores = announceLetters(options.project, lost.stores, options.clock);
-  const parts = createEngineParts({ ...options, stores });
+  // A clock that the caller passes may be simulated, and is not corrected.
+  const timed = options.clock ? { stores: lost.stores, clock } : followStoreClock(lost.stores);
+  const stores = announceLetters(options.project, timed.stores, timed.clock);
+  const parts = createEngineParts({ ...options, stores, clock: timed.clock });
   const nowMs = () => clock.now().getTime();
   const changes = createChangeSignal();
   const lanes = createLanes();

@@ -3,6 +3,7 @@ import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { endsCancelled } from "../../instances/cancel-saga.ts";
 import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
+import { engineNow } from "../../kernel/engine-time.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import type {
@@ -72,6 +73,7 @@ export function buildStepCommit(
       causeKind: cause.kind,
       causeId: cause.id,
       causeSeq: cause.seq,
+      timeMs: engineNow(),
       event: cause.event,
       transitions: step.transitions,
       entered: step.entered,

@@ -11,6 +11,7 @@ import {
 import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
+import { atEngineTime } from "../../kernel/engine-time.ts";
 import { parseExact } from "../../kernel/json-text.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
@@ -115,7 +116,7 @@ function planUnderstood(handling: Understood): Plan {
   if (refusal !== undefined) return refusedPlan(handling, refusal);
   if (delivery.attempts >= attemptsMaxOf(handling)) return spentPlan(handling);
   try {
-    return processedPlan(handling, mapped.event, fingerprint);
+    return atEngineTime(env.clock, () => processedPlan(handling, mapped.event, fingerprint));
   } catch (error) {
     return failedPlan(handling, error);
   }

@@ -1,3 +1,4 @@
+import { atEngineTime } from "../../kernel/engine-time.ts";
 import type { LoadedWork } from "../../ports/engine-store.ts";
 import type { DeliveryRecord, TimerRecord } from "../../ports/records.ts";
 import type { DeliverySettlements, DeliveryWork } from "../batches/delivery-work.ts";
@@ -16,6 +17,10 @@ const NEWER_ROUTE = "its route belongs to a newer revision of the project than t
 
 /** Decide on one piece of work. Pure: everything it needs was read before, nothing is written. */
 export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
+  return atEngineTime(env.clock, () => planKindOfWork(env, prepared, loaded));
+}
+
+function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
   const { work } = prepared;
   switch (work.kind) {
     case "delivery":

@@ -12,6 +12,7 @@ import {
   serviceFailed,
   timerFired,
 } from "../../instances/machine-events.ts";
+import { atEngineTime } from "../../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { EffectState } from "../../ports/engine-inspection.ts";
 import type { HistoryWrite } from "../../ports/step-commit.ts";
@@ -38,7 +39,7 @@ const FAILED_CALL = "error.platform.";
 /**
  * Replay an instance's recorded steps from the start, each on the result of the previous one, using its original chart or
  * another `chart`, and the given `logic`. Steps are pure, so unchanged code must give the same result; a difference means
- * that an assigner or guard reads a clock, a random number or external state.
+ * that an assigner or guard reads a clock other than `engineNow()`, a random number or external state.
  *
  * @throws {StepFailedError} if a step fails during the replay
  * @throws {ReplayDiffersError} if a step cannot be replayed because an operator command caused it, not an event
@@ -68,11 +69,13 @@ export async function replayInstance(
     }
     const sent = sentWith(engine, machine, recorded, snapshot);
     const instance = snapshot === undefined ? undefined : { snapshot };
-    const step = takeStep(
-      machine,
-      instance,
-      sent.length === 0 ? event : ({ ...event, sent } as EngineEvent),
-      subject,
+    const step = atEngineTime(recorded.timeMs ?? engine.clock, () =>
+      takeStep(
+        machine,
+        instance,
+        sent.length === 0 ? event : ({ ...event, sent } as EngineEvent),
+        subject,
+      ),
     );
     snapshot = step.snapshot;
     steps.push({

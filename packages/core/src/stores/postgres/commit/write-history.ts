@@ -12,8 +12,8 @@ const insertHistory = overRows(
   (rows) => `
   INSERT INTO sagascope.history
     (machine_id, subject, revision, chart_id, cause_kind, cause_id, cause_seq, event, transitions, entered, states, phase,
-     snapshot, worker_id)
-  SELECT h.*, $14 FROM ${rows} h`,
+     snapshot, time_ms, worker_id)
+  SELECT h.*, $15 FROM ${rows} h`,
 );
 
 /** One row a step, for timelines and time travel. */
@@ -41,6 +41,7 @@ export function writeHistory(
       texts.list(history.states),
       history.phase,
       text,
+      history.timeMs ?? null,
     ];
     if (text.length < LARGE_SNAPSHOT_LENGTH) small.push(row);
     else large.push({ row, text, previousSnapshot });

@@ -13,4 +13,5 @@ export const STEP_COLUMNS = {
   states: "text[]",
   phase: "text",
   snapshot: "json",
+  time_ms: "bigint",
 } as const;

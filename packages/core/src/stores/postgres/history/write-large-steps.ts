@@ -28,10 +28,10 @@ const insertLargeSteps = overRows(
   WITH now AS MATERIALIZED (SELECT clock_timestamp() AS at)
   INSERT INTO sagascope.history
     (machine_id, subject, revision, chart_id, cause_kind, cause_id, cause_seq, event, transitions, entered, states, phase,
-     snapshot, snapshot_hash, patch_depth, patch_bytes, at, worker_id)
+     snapshot, snapshot_hash, patch_depth, patch_bytes, at, time_ms, worker_id)
   SELECT h.machine_id, h.subject, h.revision, h.chart_id, h.cause_kind, h.cause_id, h.cause_seq, h.event, h.transitions, h.entered,
          h.states, h.phase, CASE WHEN chain.depth IS NULL THEN h.snapshot ELSE h.patch END,
-         h.hash, chain.depth, chain.bytes, (SELECT at FROM now), $17
+         h.hash, chain.depth, chain.bytes, (SELECT at FROM now), h.time_ms, $18
   FROM ${rows} h
   LEFT JOIN LATERAL (
     SELECT coalesce(p.patch_depth, 0) + 1 AS depth, coalesce(p.patch_bytes, 0) + octet_length(h.patch::text) AS bytes

@@ -32,7 +32,8 @@ const RENEW_SHARDS = `
   RETURNING shard, token`;
 
 const COUNT_ALIVE = `
-  SELECT greatest(1, count(*))::int AS alive, (SELECT count(*) FROM sagascope.lane_shard WHERE project = $1)::int AS shards
+  SELECT greatest(1, count(*))::int AS alive, (SELECT count(*) FROM sagascope.lane_shard WHERE project = $1)::int AS shards,
+         floor(extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "nowMs"
   FROM sagascope.worker
   WHERE project = $1 AND stopped_at IS NULL
     AND heartbeat_at > clock_timestamp() - $2::double precision * interval '1 millisecond'`;
@@ -89,7 +90,7 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
           leaseMs,
         ]);
         await freeGoneWorkers(tx, settings);
-        const share = await fairShare(tx, settings);
+        const { share, nowMs } = await fairShare(tx, settings);
         const taken =
           held.length >= share
             ? []
@@ -103,7 +104,7 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
           .sort(byShard)
           .slice(share)
           .map((fence) => fence.shard);
-        return { shards: [...held, ...taken], surplus };
+        return { shards: [...held, ...taken], surplus, nowMs };
       }),
 
     reportInputs: (reports) => reportInputs(sql, settings, reports),
@@ -139,10 +140,14 @@ function byShard(one: ShardFence, other: ShardFence): number {
   return one.shard - other.shard;
 }
 
-async function fairShare(sql: Sql, { project, leaseMs }: WorkerStoreSettings): Promise<number> {
-  const [row] = await sql.query<{ alive: number; shards: number }>("count workers", COUNT_ALIVE, [
-    project,
-    leaseMs,
-  ]);
-  return row === undefined ? 0 : Math.ceil(row.shards / row.alive);
+async function fairShare(
+  sql: Sql,
+  { project, leaseMs }: WorkerStoreSettings,
+): Promise<{ readonly share: number; readonly nowMs?: number }> {
+  const [row] = await sql.query<{ alive: number; shards: number; nowMs: number }>(
+    "count workers",
+    COUNT_ALIVE,
+    [project, leaseMs],
+  );
+  return { share: row === undefined ? 0 : Math.ceil(row.shards / row.alive), nowMs: row?.nowMs };
 }

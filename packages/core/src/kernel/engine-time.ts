@@ -1,0 +1,27 @@
+import type { Clock } from "./clock.ts";
+
+/** Shared through the global object, because a project and its worker may each load a copy of this module. */
+const STEP_TIME = Symbol.for("sagascope.stepTime");
+const shared = globalThis as { [STEP_TIME]?: { ms: number | undefined } };
+shared[STEP_TIME] ??= { ms: undefined };
+const current = shared[STEP_TIME];
+
+/**
+ * The engine's time in milliseconds since 1970: use it instead of `Date.now()` in guards, assigns and delays. It has one value
+ * throughout a step, follows a simulated clock, and is recorded in the history, so that a repeated step gives the same result.
+ * Outside a step, as in a service, it is `Date.now()`.
+ */
+export function engineNow(): number {
+  return current.ms ?? Date.now();
+}
+
+/** Run synchronous code with `engineNow()` fixed at this time. An enclosing call takes precedence, so that a step has one time. */
+export function atEngineTime<Result>(time: number | Clock, run: () => Result): Result {
+  if (current.ms !== undefined) return run();
+  current.ms = typeof time === "number" ? time : time.now().getTime();
+  try {
+    return run();
+  } finally {
+    current.ms = undefined;
+  }
+}
