@@ -1,23 +1,15 @@
 import { choreographyOfProject } from "../choreography/choreography-of-project.ts";
-import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
-import { backoffMs } from "../dispatcher/failures/backoff.ts";
-import { createMachineCatalog } from "../dispatcher/machine-catalog.ts";
-import { DEFAULT_CAUSATION_DEPTH_MAX } from "../dispatcher/planning/causation-depth.ts";
-import { createNewerRoutes } from "../dispatcher/planning/newer-routes.ts";
+import { createPlanEnvironment } from "../dispatcher/planning/create-plan-environment.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
-import { relayAttemptsMax } from "../dispatcher/relays/relay-runner.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
-import { type Clock, systemClock, systemTimers, type Timers } from "../kernel/clock.ts";
-import { newId } from "../kernel/ids.ts";
+import { type Clock, systemTimers, type Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { OperationDependencies } from "../operations/operation-dependencies.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { ChartRecord } from "../ports/records.ts";
 import type { RetentionPolicy } from "../ports/retention.ts";
-import { dataChecksOf, declaredChecksOf } from "../projects/data-schemas.ts";
 import type { Project } from "../projects/define-project.ts";
-import { mayStartOf } from "../projects/instance-starts.ts";
 import type { RelayDefinition } from "../projects/project.ts";
 import { projectWarningsOf } from "../projects/project-warnings.ts";
 import { createFarSides } from "./far-sides.ts";
@@ -63,36 +55,14 @@ export interface EngineParts {
  * @throws {InvalidChartError} if a chart does not fit its logic
  */
 export function createEngineParts(options: EnginePartsOptions): EngineParts {
-  const { project, stores, keys, random, logger } = options;
-  const capture = createLetterCapture(project, keys);
-  const catalog = createMachineCatalog(
-    project.machines,
-    options.charts,
-    stores.charts,
-    (machineId) => (value) => capture.redact(value, machineId).value,
-    options.onMissingVersion,
-  );
+  const { project, stores, keys, logger } = options;
+  const env = createPlanEnvironment(options, stores.charts);
   const relays = new Map((project.relays ?? []).map((relay) => [relay.name, relay]));
-  const env: PlanEnvironment = {
-    project: project.name,
-    machines: catalog,
-    markNewerRoutes: createNewerRoutes(project, stores.charts),
-    capture,
-    clock: options.clock ?? systemClock,
-    newId: options.newId ?? (() => newId()),
-    dataCheck: dataChecksOf(project),
-    mayStart: mayStartOf(project.routes),
-    declaredCheck: declaredChecksOf(project),
-    causationDepthMax: project.causationDepthMax ?? DEFAULT_CAUSATION_DEPTH_MAX,
-    receiptTtlMs: options.retention?.policy.receipts,
-    relayAttemptsMax: (relay) => relayAttemptsMax(relays.get(relay)),
-    retryDelayMs: (attempts) => backoffMs(attempts, random),
-  };
   warnOfCircles(project, logger);
   for (const problem of projectWarningsOf(project)) {
     logger.warn("a machine has an option that is ignored", { problem });
   }
-  const prepareCharts = (ids: readonly number[]) => catalog.prepare(ids);
+  const prepareCharts = (ids: readonly number[]) => env.machines.prepare(ids);
   const { lanes, commands, charts } = stores;
   const { feeds, timers = systemTimers } = options;
   const farSides = createFarSides({ project, lanes, feeds, keys, timers, intake: stores.intake });

@@ -1,9 +1,13 @@
 import { type CompiledMachine, compileChart } from "../../charts/compile-chart.ts";
 import { parseChart } from "../../charts/parse-chart.ts";
+import {
+  acceptedEventOf,
+  handledEarlyBy,
+  isCallFailure,
+  timerEventOf,
+} from "../../dispatcher/planning/recorded-cause.ts";
 import { takeStep } from "../../dispatcher/planning/take-step.ts";
-import { toMachineEvent } from "../../dispatcher/planning/to-machine-event.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
-import { asTreeSnapshot, DELAYED_EVENT } from "../../instances/actors/tree-snapshot.ts";
 import { type ContextChange, diffContext } from "../../instances/context-diff.ts";
 import {
   type EngineEvent,
@@ -32,9 +36,6 @@ export interface ReplayedStep {
   /** What differs from the recorded snapshot, by path in the snapshot; empty when nothing does. */
   readonly changes: readonly ContextChange[];
 }
-
-const DELAYED_RAISE = "raise.";
-const FAILED_CALL = "error.platform.";
 
 /**
  * Replay an instance's recorded steps from the start, each on the result of the previous one, using its original chart or
@@ -123,7 +124,7 @@ function eventOf(
   if (causeKind === "event") return storedEventOf(engine, machine, causeId, event, causeSeq);
   const effect = effects.find(({ id }) => id === causeId);
   if (causeKind !== "effect" || effect === undefined) return undefined;
-  if (!event.startsWith(FAILED_CALL)) return serviceDone(effect.ref, effect.output);
+  if (!isCallFailure(event)) return serviceDone(effect.ref, effect.output);
   return serviceFailed(effect.ref, effect.errors.at(-1) ?? { name: "Error", message: "" });
 }
 
@@ -134,9 +135,7 @@ function sentWith(
   recorded: HistoryWrite,
   before: JsonValue = null,
 ): readonly SentEvent[] {
-  const known = asTreeSnapshot(before)?.handledEarly ?? [];
-  const ids =
-    asTreeSnapshot(recorded.snapshot)?.handledEarly?.filter((id) => !known.includes(id)) ?? [];
+  const ids = handledEarlyBy(before, recorded.snapshot);
   return ids.flatMap((id) => (storedEventOf(engine, machine, id) as SentEvent | undefined) ?? []);
 }
 
@@ -151,17 +150,5 @@ function storedEventOf(
     .rows()
     .find((row) => (seq === undefined ? row.id === id : String(row.seq) === seq));
   if (found === undefined) return undefined;
-  const mapped = toMachineEvent(
-    readEnvelope(found.envelope),
-    name,
-    { machineId: machine.id, compiled: machine, eventKeys: ["*"] },
-    found.topic,
-  );
-  return mapped.kind === "event" ? mapped.event : undefined;
-}
-
-/** An `after` is sent under its own id; a delayed raise says its event in its label. */
-function timerEventOf({ internals }: CompiledMachine, ref: string, label: string): string {
-  if (internals.timers.has(ref)) return ref;
-  return internals.tree === undefined ? label.slice(DELAYED_RAISE.length) : DELAYED_EVENT + ref;
+  return acceptedEventOf(machine, readEnvelope(found.envelope), found.topic, name);
 }

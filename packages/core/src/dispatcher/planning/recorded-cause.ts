@@ -1,0 +1,38 @@
+// How the engine presented the cause of a recorded step to the chart, for code that runs the step again.
+import type { CompiledMachine } from "../../charts/compile-chart.ts";
+import type { Envelope } from "../../envelope/envelope.ts";
+import { asTreeSnapshot, DELAYED_EVENT } from "../../instances/actors/tree-snapshot.ts";
+import type { MachineEvent } from "../../instances/machine-events.ts";
+import type { JsonValue } from "../../kernel/json.ts";
+import { toMachineEvent } from "./to-machine-event.ts";
+
+const DELAYED_RAISE = "raise.";
+
+/** Whether the event of a history row is the failure of a call. */
+export function isCallFailure(event: string): boolean {
+  return event.startsWith("error.platform.");
+}
+
+/** The event of a fired timer. An `after` is sent under its own id; a delayed raise names its event in its label. */
+export function timerEventOf({ internals }: CompiledMachine, ref: string, label: string): string {
+  if (internals.timers.has(ref)) return ref;
+  return internals.tree === undefined ? label.slice(DELAYED_RAISE.length) : DELAYED_EVENT + ref;
+}
+
+/** Ids of the envelopes whose events a step handled early, together with a call's result. */
+export function handledEarlyBy(before: JsonValue | undefined, after: JsonValue): readonly string[] {
+  const known = asTreeSnapshot(before ?? null)?.handledEarly ?? [];
+  return asTreeSnapshot(after)?.handledEarly?.filter((id) => !known.includes(id)) ?? [];
+}
+
+/** The chart's event for an envelope that was accepted before. */
+export function acceptedEventOf(
+  compiled: CompiledMachine,
+  envelope: Envelope,
+  topic: string,
+  name?: string,
+): MachineEvent | undefined {
+  const machine = { machineId: compiled.id, compiled, eventKeys: ["*"] };
+  const mapped = toMachineEvent(envelope, name, machine, topic);
+  return mapped.kind === "event" ? mapped.event : undefined;
+}
