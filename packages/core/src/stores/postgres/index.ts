@@ -77,4 +77,5 @@ export {
   type SqlPool,
   type TransactionalSql,
 } from "./sql.ts";
+export type { Transaction } from "./transactions/transaction.ts";
 export { type AnswerPatience, watchAnswers } from "./watch-answers.ts";

@@ -203,6 +203,7 @@ export interface PrismaTransaction {
 /** Bind to an open Prisma transaction, so that an application's own writes commit or roll back together with ours. */
 export function fromPrisma(transaction: PrismaTransaction): Sql {
   return {
+    notifier: undefined, // marks it as a Sql for `joinTransaction`
     async query<Row extends object>(
       operation: string,
       text: string,

@@ -1,4 +1,5 @@
 import type { Sql } from "../sql.ts";
+import { type Transaction, toSql } from "../transactions/transaction.ts";
 
 /** In one order, so that two callers never wait for each other. */
 const CANCEL = `
@@ -14,10 +15,11 @@ const CANCEL = `
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function cancelScheduled(
-  sql: Sql,
+  target: Sql | Transaction,
   topic: string,
   keys: readonly string[],
 ): Promise<readonly string[]> {
+  const sql = toSql(target);
   if (keys.length === 0) return [];
   const rows = await sql.query<{ key: string }>("cancel scheduled events", CANCEL, [topic, keys]);
   return rows.map(({ key }) => key).sort();

@@ -39,5 +39,6 @@ export async function publishAndWake({
 }: Publication): Promise<PublishedCounts> {
   const { operation, text, values } = publish(rows, hintOf(events, direction));
   const [row] = await sql.query<Pick<PublishedCounts, "deliveries">>(operation, text, values);
-  return { events: events.length, deliveries: row?.deliveries ?? 0 };
+  // The application's connection may parse integers as something else.
+  return { events: events.length, deliveries: Number(row?.deliveries ?? 0) };
 }

@@ -1,6 +1,7 @@
 import { checkIndexable } from "../../../envelope/check-indexable.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
 import type { Sql } from "../sql.ts";
+import { type Transaction, toSql } from "../transactions/transaction.ts";
 import type { Direction } from "./direction.ts";
 import { eventRows, type OutgoingEvent } from "./event-rows.ts";
 import { type PublishedCounts, publishAndWake } from "./publish-and-wake.ts";
@@ -15,7 +16,7 @@ import { publishOnPool } from "./publish-on-pool.ts";
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export function publishEvents(
-  sql: Sql,
+  target: Sql | Transaction,
   publication: {
     readonly topic: string;
     readonly envelopes: readonly Envelope[];
@@ -24,7 +25,7 @@ export function publishEvents(
 ): Promise<PublishedCounts> {
   const { topic, envelopes, direction } = publication;
   return insertEvents(
-    sql,
+    target,
     envelopes.map((envelope) => ({ topic, envelope })),
     direction,
   );
@@ -32,10 +33,11 @@ export function publishEvents(
 
 /** {@link publishEvents} for envelopes that go to different topics. */
 export async function insertEvents(
-  sql: Sql,
+  target: Sql | Transaction,
   events: readonly OutgoingEvent[],
   direction: Direction,
 ): Promise<PublishedCounts> {
+  const sql = toSql(target);
   if (events.length === 0) return { events: 0, deliveries: 0 };
   for (const { envelope } of events) checkIndexable(envelope);
   const rows = eventRows(events, direction); // of an envelope that is too large only its publisher is told

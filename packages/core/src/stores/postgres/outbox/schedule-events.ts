@@ -3,6 +3,7 @@ import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import { planSchedule, type ScheduledEvent } from "../../../ports/schedule-store.ts";
 import type { Sql } from "../sql.ts";
 import { toJsonColumn } from "../statement.ts";
+import { type Transaction, toSql } from "../transactions/transaction.ts";
 import { EVENT_KEY } from "./event-rows.ts";
 
 /**
@@ -56,10 +57,11 @@ export interface Scheduled {
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function scheduleEvents(
-  sql: Sql,
+  target: Sql | Transaction,
   events: readonly ScheduledEvent[],
   direction: "received" | "published",
 ): Promise<Scheduled> {
+  const sql = toSql(target);
   const planned = planSchedule(events);
   if (planned.length === 0) return { keys: [], replaced: 0 };
   const envelopes = planned.map(({ envelope }) => envelope);
@@ -81,5 +83,5 @@ export async function scheduleEvents(
     toJsonColumn(envelopes.map((envelope) => encodeEnvelope(envelope))),
     direction,
   ]);
-  return { keys, replaced: row?.replaced ?? 0 };
+  return { keys, replaced: Number(row?.replaced ?? 0) };
 }

@@ -1,5 +1,6 @@
 import { redactErrorText } from "../../../../kernel/redaction/redactor.ts";
 import type { Sql } from "../../sql.ts";
+import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
 /** A dead-lettered message, without its body. */
@@ -28,10 +29,11 @@ export interface OutboxLetterFilter {
 
 /** The dead letters of an outbox table, newest first. */
 export async function listDeadLetters(
-  sql: Sql,
+  target: Sql | Transaction,
   outbox: OutboxTable,
   { withResolved = false, limit }: OutboxLetterFilter,
 ): Promise<readonly OutboxLetterView[]> {
+  const sql = toSql(target);
   const { table, deadLetterTable, columns: c } = outbox;
   const isOwn = deadLetterTable !== undefined;
   const resolvedAt = isOwn ? "resolved_at" : c.settledAt;
@@ -48,6 +50,8 @@ export async function listDeadLetters(
   );
   return rows.map((row) => ({
     ...row,
+    attempts: Number(row.attempts),
+    deliveries: Number(row.deliveries),
     error: row.error === null ? null : redactErrorText(row.error),
   }));
 }

@@ -1,6 +1,7 @@
 import { newId } from "../../../../kernel/ids.ts";
 import { checkOutgoing, type OutgoingMessage } from "../../../../outbox/outgoing.ts";
 import type { Sql } from "../../sql.ts";
+import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import { ms } from "./claim-conditions.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
@@ -9,16 +10,17 @@ import type { OutboxTable } from "./outbox-table.ts";
  *
  * Listening consumers are notified on commit, once per topic. Delayed messages are found by polling when they are due.
  *
- * @param sql - bound to the caller's open transaction: `fromPg(client)` or `fromPrisma(tx)`
+ * @param target - the caller's open transaction, or `fromPg(pool)` to write outside one
  * @returns their ids, in order; no messages are no statement
  * @throws {InvalidConfigError} if a delay or time cannot be used, or goes with a key
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function publishMessages(
-  sql: Sql,
+  target: Sql | Transaction,
   outbox: OutboxTable,
   messages: readonly OutgoingMessage[],
 ): Promise<readonly string[]> {
+  const sql = toSql(target);
   if (messages.length === 0) return [];
   checkOutgoing(messages);
   const rows = await sql.query<{ readonly id: string }>("publish messages", statementOf(outbox), [

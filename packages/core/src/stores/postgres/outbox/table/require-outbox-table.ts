@@ -1,5 +1,6 @@
 import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import type { Sql } from "../../sql.ts";
+import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
 const COLUMNS = `
@@ -20,7 +21,11 @@ const LETTER_COLUMNS = ["reason", "died_at", "resolved_at"];
  *
  * @throws {InvalidConfigError} naming every column that is missing, and the migration that has it
  */
-export async function requireOutboxTable(sql: Sql, outbox: OutboxTable): Promise<void> {
+export async function requireOutboxTable(
+  target: Sql | Transaction,
+  outbox: OutboxTable,
+): Promise<void> {
+  const sql = toSql(target);
   const { timerId: _forTimersOnly, ...c } = outbox.columns;
   await requireColumns(sql, "table", outbox.table, Object.values(c));
   if (outbox.deadLetterTable === undefined) return;

@@ -1,6 +1,7 @@
 import { newId } from "../../../../kernel/ids.ts";
 import { type OutgoingTimer, planTimers, type TimerOptions } from "../../../../outbox/outgoing.ts";
 import type { Sql } from "../../sql.ts";
+import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { columnsOf, DUE, hasMintedIds, toldOf } from "./publish-messages.ts";
 
@@ -15,17 +16,18 @@ interface SetRow {
  * A pending timer of the same name is replaced, or kept on request. One that is being handled is replaced too, so a handler can
  * set its own next run. The table needs a column and an index for the names: see `outboxTableSql`.
  *
- * @param sql - bound to the caller's open transaction: `fromPg(client)` or `fromPrisma(tx)`
+ * @param target - the caller's open transaction, or `fromPg(pool)` to write outside one
  * @returns the timers that were written, in the order of their names; with `keep` not those that one of their name kept out
  * @throws {InvalidConfigError} if a name, delay or time cannot be used, or there is a key
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function setTimers(
-  sql: Sql,
+  target: Sql | Transaction,
   outbox: OutboxTable,
   timers: readonly OutgoingTimer[],
   options: TimerOptions = {},
 ): Promise<readonly SetRow[]> {
+  const sql = toSql(target);
   const planned = planTimers(timers, options);
   if (planned.length === 0) return [];
   const rows = await sql.query<SetRow>("set timers", statementOf(outbox, options), [
@@ -45,11 +47,12 @@ export async function setTimers(
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function cancelTimers(
-  sql: Sql,
+  target: Sql | Transaction,
   outbox: OutboxTable,
   topic: string,
   timerIds: readonly string[],
 ): Promise<readonly string[]> {
+  const sql = toSql(target);
   if (timerIds.length === 0) return [];
   const { table, columns: c } = outbox;
   const text = `

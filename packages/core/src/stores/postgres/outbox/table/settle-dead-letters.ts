@@ -1,5 +1,6 @@
 import { newId } from "../../../../kernel/ids.ts";
 import type { Sql } from "../../sql.ts";
+import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { hasMintedIds } from "./publish-messages.ts";
 
@@ -10,10 +11,11 @@ import { hasMintedIds } from "./publish-messages.ts";
  * @returns how many there were
  */
 export async function requeueDeadLetters(
-  sql: Sql,
+  target: Sql | Transaction,
   outbox: OutboxTable,
   ids: readonly string[],
 ): Promise<number> {
+  const sql = toSql(target);
   if (ids.length === 0) return 0;
   const rows = await sql.query(
     "requeue dead letters",
@@ -30,10 +32,11 @@ export async function requeueDeadLetters(
  * @returns how many there were
  */
 export async function resolveDeadLetters(
-  sql: Sql,
+  target: Sql | Transaction,
   outbox: OutboxTable,
   ids: readonly string[],
 ): Promise<number> {
+  const sql = toSql(target);
   if (ids.length === 0) return 0;
   const { table, deadLetterTable, columns: c, idType } = outbox;
   const text =

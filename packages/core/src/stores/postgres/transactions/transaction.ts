@@ -1,0 +1,149 @@
+import type { PoolClient } from "pg";
+import { InvalidConfigError } from "../../../kernel/errors.ts";
+import { fromPg, fromPrisma, type PrismaTransaction, type Sql } from "../sql.ts";
+import { fromKysely, fromPostgresJs, type Kysely, type PostgresJs } from "./drivers.ts";
+
+type Method = (...parameters: never[]) => unknown;
+
+/** An open transaction of one of these libraries. A pool or root client has the same shape, and is refused at run time. */
+export type Transaction =
+  | { readonly query: Method } // pg, TypeORM
+  | { readonly $queryRawUnsafe: Method } // Prisma
+  | { readonly execute: Method } // Drizzle
+  | { readonly executeQuery: Method } // Kysely
+  | { readonly raw: Method } // Knex
+  | { readonly unsafe: Method }; // postgres.js
+
+/** The members by which the libraries are recognized, without importing them. */
+interface Members {
+  readonly [member: string]: unknown;
+  readonly _?: { readonly session?: { readonly client?: unknown } };
+  readonly client?: { readonly dialect?: string; acquireConnection?(): Promise<PoolClient> };
+}
+
+const LIBRARIES = "pg, postgres.js, Prisma, Drizzle, Kysely, Knex or TypeORM";
+
+/** Sent without parameters, a statement that is its own transaction starts at the same instant as that transaction. */
+const CHECK_OPEN = "SELECT 1 WHERE transaction_timestamp() <> statement_timestamp()";
+
+/**
+ * Bind to what an application passed to a publish, schedule or outbox function. A {@link Sql} is used as it is, even on a pool.
+ *
+ * @throws {InvalidConfigError} as {@link joinTransaction}
+ */
+export function toSql(target: Sql | Transaction): Sql {
+  const members: Members = Object(target);
+  if ("notifier" in members) return target as Sql;
+  return fromLibrary(members) ?? (has(members, "query") ? (target as Sql) : unsupported());
+}
+
+/**
+ * Bind to an open transaction.
+ *
+ * @throws {InvalidConfigError} for a pool, a root client or a transaction that has ended; where only the server can tell, `query`
+ *   throws it before it sends its statement
+ */
+export function joinTransaction(transaction: object): Sql {
+  const members: Members = Object(transaction);
+  if (!("notifier" in members)) return fromLibrary(members) ?? fromPgClient(members);
+  if (members.notifier !== undefined) refuse("a pool", "a client of it after BEGIN");
+  return whileOpen(transaction as Sql);
+}
+
+/** Statements go to the driver's connection where it can be reached, past the library's placeholders, plugins and row mappers. */
+function fromLibrary(given: Members): Sql | undefined {
+  if (has(given, "$queryRawUnsafe")) {
+    if (has(given, "$connect")) refuse("the root Prisma client", "the tx of prisma.$transaction");
+    return fromPrisma(given as unknown as PrismaTransaction);
+  }
+  if (given._?.session !== undefined) return fromDrizzle(Object(given._.session.client));
+  if (has(given, "unsafe")) {
+    if (has(given, "end")) refuse("the root postgres.js client", "the sql of sql.begin");
+    return whileOpen(fromPostgresJs(given as unknown as PostgresJs));
+  }
+  if (has(given, "withoutPlugins")) {
+    if (!given.isTransaction) refuse("the root Kysely instance", "the trx of db.transaction()");
+    if (given.isCommitted || given.isRolledBack) notOpen();
+    return fromKysely(given as unknown as Kysely);
+  }
+  if (has(given, "raw") && given.client?.acquireConnection) return fromKnex(given);
+  if ("@instanceof" in given || "isTransactionActive" in given) return fromTypeOrm(given);
+  return isPool(given) || has(given, "escapeLiteral") ? fromPgClient(given) : undefined;
+}
+
+function fromDrizzle(driver: Members): Sql {
+  if (isPool(driver) || (has(driver, "unsafe") && has(driver, "end"))) {
+    refuse("the root Drizzle database", "the tx of db.transaction");
+  }
+  return fromLibrary(driver) ?? unsupported();
+}
+
+function fromKnex(knex: Members): Sql {
+  const { client, isTransaction, isCompleted } = knex;
+  if (client?.dialect !== "postgresql") unsupported();
+  if (!isTransaction) refuse("the root Knex instance", "the trx of knex.transaction");
+  if (typeof isCompleted === "function" && isCompleted()) notOpen();
+  return onConnection(async () => client.acquireConnection?.());
+}
+
+/** An `EntityManager` or a `QueryRunner`. */
+function fromTypeOrm(given: Members): Sql {
+  const runner: Members = "isTransactionActive" in given ? given : Object(given.queryRunner);
+  if (!has(runner, "connect")) {
+    refuse("a TypeORM DataSource or its manager", "the manager of dataSource.transaction");
+  }
+  if (runner.isReleased || !runner.isTransactionActive) notOpen();
+  return onConnection(() => (runner as { connect(): Promise<unknown> }).connect());
+}
+
+function onConnection(connect: () => Promise<unknown>): Sql {
+  return {
+    query: async (operation, text, values) =>
+      (fromLibrary(Object(await connect())) ?? unsupported()).query(operation, text, values),
+  };
+}
+
+function fromPgClient(given: Members): Sql {
+  if (isPool(given)) refuse("a pool", "a client of it after BEGIN");
+  if (!has(given, "query")) unsupported();
+  const client = given as unknown as PoolClient;
+  // Older versions of pg do not report the status, and pg-native not during a query.
+  if (!has(given, "getTransactionStatus") || "native" in given) return whileOpen(fromPg(client));
+  return ["T", "E"].includes(client.getTransactionStatus() ?? "") ? fromPg(client) : notOpen();
+}
+
+/** For a connection that does not say whether it is in a transaction. Costs a round trip. */
+function whileOpen(sql: Sql): Sql {
+  return {
+    async query(operation, text, values) {
+      if ((await sql.query("check transaction", CHECK_OPEN)).length === 0) notOpen();
+      return sql.query(operation, text, values);
+    },
+  };
+}
+
+function has(members: Members, method: string): boolean {
+  return typeof members[method] === "function";
+}
+
+function isPool(members: Members): boolean {
+  return "totalCount" in members;
+}
+
+function refuse(found: string, instead: string): never {
+  throw new InvalidConfigError(
+    "transaction",
+    `must be an open transaction, not ${found}; pass ${instead}`,
+  );
+}
+
+function notOpen(): never {
+  throw new InvalidConfigError(
+    "transaction",
+    "is not open; await BEGIN first, and await this call before the transaction ends",
+  );
+}
+
+function unsupported(): never {
+  throw new InvalidConfigError("transaction", `must be a PostgreSQL transaction of ${LIBRARIES}`);
+}
