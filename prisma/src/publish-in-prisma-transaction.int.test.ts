@@ -1,12 +1,14 @@
-import { createEnvelope } from "@sagascope/core";
+import { createClient, createEnvelope, defineProject, sagaBuilder } from "@sagascope/core";
 import {
   cancelScheduled,
+  fromPgPool,
   fromPrisma,
   publishEvents,
+  registerProject,
   scheduleEvents,
 } from "@sagascope/core/postgres";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import type { PrismaClient } from "../generated/client.ts";
 import { makePrisma } from "./make-prisma.ts";
 
@@ -73,4 +75,40 @@ describe("publishing inside prisma.$transaction", () => {
     expect(await prisma.event.count()).toBe(0);
     expect(await prisma.scheduledEvent.count()).toBe(0);
   });
+});
+
+it("takes a Prisma transaction as it is, and refuses the root client", async () => {
+  const order = sagaBuilder("order")
+    .step("pay", { invoke: async () => 1 })
+    .machine();
+  await registerProject(
+    fromPgPool(database.pool),
+    defineProject({ name: "shop", machines: [order] }),
+  );
+  const client = createClient({ databaseUrl: database.url });
+  onTestFinished(() => client.close());
+  const publication = {
+    topic: "events",
+    envelopes: [envelope("a")],
+    direction: "published",
+  } as const;
+  const place = (isKept: boolean) =>
+    prisma.$transaction(async (transaction) => {
+      expect(await client.start(order, "o-1", {}, { transaction })).toEqual({
+        alreadyKnown: false,
+      });
+      await publishEvents(transaction, publication);
+      if (!isKept) throw new ChangedMind();
+    });
+
+  for (const transaction of [prisma, prisma.$extends({}), fromPrisma(prisma)]) {
+    await expect(client.start(order, "o-1", {}, { transaction })).rejects.toThrow(
+      /not the root Prisma client|is not open/,
+    );
+  }
+  await expect(publishEvents(prisma, publication)).rejects.toThrow("not the root Prisma client");
+  await expect(place(false)).rejects.toThrow(ChangedMind);
+  expect(await prisma.event.count()).toBe(0);
+  await place(true);
+  expect(await prisma.event.count()).toBe(2);
 });

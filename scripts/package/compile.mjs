@@ -5,13 +5,10 @@ import { buildSync, transformSync } from "esbuild";
 import ts from "typescript";
 import { sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
 import { fromRoot, ROOT } from "../steps/paths.mjs";
+import { makeBundleable, REQUIRE_SHIM } from "./bundleable.mjs";
 import { readManifest, VENDORED } from "./manifest.mjs";
 
 const OPTIONAL_PEERS = Object.keys(readManifest(".").peerDependencies);
-const IMPORT_META_IN_COMMONJS = {
-  "import.meta.url": 'require("node:url").pathToFileURL(__filename).href',
-  "import.meta.dirname": "__dirname",
-};
 
 /**
  * Compile the `targets` of a package's `exports`, with their imports, file by file, into a folder that mirrors the repository.
@@ -31,13 +28,21 @@ export function compile(dist, targets, programs = []) {
       const target = VENDORED.includes(specifier) ? vendored(specifier) : own && outputOf(own);
       return target ? relativeSpecifier(outputOf(file), target) : specifier;
     });
+  const shim = path.join(dist, "require-shim.cjs");
 
+  mkdirSync(dist, { recursive: true });
+  writeFileSync(shim, REQUIRE_SHIM);
   for (const file of collectFiles(programs, library)) {
     const output = outputOf(file);
     mkdirSync(path.dirname(output), { recursive: true });
     if (!file.endsWith(".ts")) cpSync(file, output);
-    else
-      writeFileSync(output, transpile(relink(file, readFileSync(file, "utf8")), shared.has(file)));
+    else {
+      const source = relink(file, readFileSync(file, "utf8"));
+      const code = shared.has(file)
+        ? makeBundleable(toCommonjs(source), relativeSpecifier(output, shim))
+        : transformSync(source, { loader: "ts", format: "esm" }).code;
+      writeFileSync(output, code);
+    }
   }
   emitDeclarations([...library], (file, text) => {
     const output = outputOf(file).replace(/\.([cm])js$/, ".d.$1ts");
@@ -87,18 +92,14 @@ function relativeSpecifier(from, to) {
   return relative.startsWith(".") ? relative : `./${relative}`;
 }
 
-function transpile(text, isCommonjs) {
-  if (!isCommonjs) return transformSync(text, { loader: "ts", format: "esm" }).code;
+function toCommonjs(text) {
   // esbuild compiles faster, but its CommonJS output goes through two getters for every call between modules.
   const { outputText } = ts.transpileModule(text, {
     fileName: "module.cts",
     jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
     compilerOptions: { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.NodeNext },
   });
-  return outputText.replace(
-    /import\.meta\.(url|dirname)/g,
-    (meta) => IMPORT_META_IN_COMMONJS[meta],
-  );
+  return outputText;
 }
 
 function emitDeclarations(files, write) {

@@ -35,6 +35,8 @@ export interface PendingWork {
 export interface ClientStore {
   /** @throws {UnknownMachineError} if the machine is not registered */
   requireMachine(machineId: string): Promise<void>;
+  /** Whether the instance exists or a start is pending. */
+  isKnown(key: InstanceKey, transaction?: object): Promise<boolean>;
   /** Store an envelope on the machine's direct topic. */
   publish(machineId: string, envelope: Envelope, transaction?: object): Promise<void>;
   /** One reading for each key, in order. With `settledOnly`, an instance that is not settled may be reported as missing. */

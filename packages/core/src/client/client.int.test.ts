@@ -135,6 +135,30 @@ describe("a client on the database", () => {
     void (() => client.send(booking, "b-1", { type: "APPROVE" }));
   });
 
+  it("says whether the subject was already known", async () => {
+    const start = (subject: string) => client.start(booking, subject, { nights: 1 });
+    expect(await start("b-known")).toEqual({ alreadyKnown: false });
+    expect(await start("b-known")).toEqual({ alreadyKnown: true });
+    await found("booking", "b-known");
+    expect(await Promise.all(["b-new", "b-known"].map(start))).toEqual([
+      { alreadyKnown: false },
+      { alreadyKnown: true },
+    ]);
+    expectTypeOf(start).returns.toExtend<Promise<void>>();
+  });
+
+  it("keeps an event behind a start that was not awaited, and takes types without the machine", async () => {
+    await Promise.all([
+      client.start<typeof booking>("booking", "b-eager", { nights: 1 }),
+      client.send<typeof booking>("booking", "b-eager", { type: "APPROVE", by: "desk" }),
+    ]);
+    const result = await client.result<typeof booking>("booking", "b-eager");
+    expect(result).toEqual({ total: 90, by: "desk" });
+    expectTypeOf(result).toEqualTypeOf<{ total: number; by: string }>();
+    // @ts-expect-error the input has another type
+    void (() => client.start<typeof booking>("booking", "b", { nights: "1" }));
+  });
+
   it("is woken by a notification, not by its poll", async () => {
     const never = vi
       .spyOn(globalThis, "setInterval")

@@ -13,8 +13,8 @@ export interface InstanceState<Ref = string> {
 /** Options of `start` and `send`. */
 export interface WriteOptions {
   /**
-   * A `pg` client with an open transaction, or a Prisma transaction: the event is stored only if that transaction commits.
-   * Only for a client with a `databaseUrl`.
+   * An open transaction of `pg`, postgres.js, Prisma, Drizzle, Kysely, Knex or TypeORM: the event is stored only if it commits.
+   * A pool or root client is refused. Only for a client with a `databaseUrl`.
    */
   readonly transaction?: object;
   /** Groups events into one conversation; default `<machine>/<subject>`. */
@@ -40,31 +40,45 @@ export interface ResultOptions {
   readonly signal?: AbortSignal;
 }
 
+/** What `start` found when it stored its request. */
+export interface StartResult {
+  /**
+   * True if the subject had an instance or a pending start, so this input is ignored. False does not prove that this call creates
+   * the instance: a concurrent or uncommitted start may come first.
+   */
+  readonly alreadyKnown: boolean;
+}
+
 /** The input may be left out only where the machine's type allows it. */
 type StartArguments<Input> = undefined extends Input
   ? [input?: Input, options?: WriteOptions]
   : [input: Input, options?: WriteOptions];
 
-/** Starts instances, sends them events and reads them. Inputs and events are JSON. */
+/**
+ * Starts instances, sends them events and reads them. Inputs and events are JSON.
+ *
+ * To use a machine's types without its code, import it with `import type`: `client.start<typeof booking>("booking", …)`.
+ */
 export interface Client {
   /**
    * Start the instance of a subject; nothing happens if it exists. Resolves once the request is stored, before a worker runs it.
    *
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
-  start<Ref extends MachineRef>(
-    machine: Ref,
+  start<Ref extends MachineRef = string>(
+    machine: Ref | string,
     subject: string,
     ...rest: StartArguments<TypesOf<Ref>["input"]>
-  ): Promise<void>;
+    // biome-ignore lint/suspicious/noConfusingVoidType: callers may return this promise as a Promise<void>
+  ): Promise<StartResult & void>;
   /**
    * Send an event to an instance, behind everything sent to it before. Resolves once the event is stored. If the instance does
    * not exist or is done, the event becomes a dead letter.
    *
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
-  send<Ref extends MachineRef>(
-    machine: Ref,
+  send<Ref extends MachineRef = string>(
+    machine: Ref | string,
     subject: string,
     event: TypesOf<Ref>["event"],
     options?: SendOptions,
@@ -78,8 +92,8 @@ export interface Client {
    */
   cancel(machine: MachineRef, subject: string, options?: CancelOptions): Promise<void>;
   /** The committed state of an instance; undefined until a worker has started it. */
-  get<Ref extends MachineRef>(
-    machine: Ref,
+  get<Ref extends MachineRef = string>(
+    machine: Ref | string,
     subject: string,
   ): Promise<InstanceState<Ref> | undefined>;
   /**
@@ -88,8 +102,8 @@ export interface Client {
    * @returns the machine's output; for a saga, the results of its steps by name
    * @throws {NoResultError} if it failed, was cancelled, is blocked by a dead letter, or is still running after `timeoutMs`
    */
-  result<Ref extends MachineRef>(
-    machine: Ref,
+  result<Ref extends MachineRef = string>(
+    machine: Ref | string,
     subject: string,
     options?: ResultOptions,
   ): Promise<TypesOf<Ref>["output"]>;

@@ -1,5 +1,6 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { type Revival, reviveValue } from "../kernel/stored-value.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, WriteOptions } from "./client.ts";
 import { ClientRequestError, type NoResult, NoResultError, UnknownMachineError } from "./errors.ts";
@@ -32,32 +33,49 @@ interface Call {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** A {@link Client} that calls the console's HTTP API. What it reads is redacted, and is plain JSON. */
-export function createHttpClient({ url, token }: HttpClientOptions): Client {
-  if (!URL.canParse(url)) throw new InvalidConfigError("url", "must be the console's URL");
-  if (!token) throw new InvalidConfigError("token", "is required with a url");
-  const closed = new AbortController();
+/**
+ * A client that calls the console's HTTP API, and needs only `fetch`. What it reads is masked, unless the token has the scope `unmasked`.
+ *
+ * @throws {InvalidConfigError} unless both `url` and `token` are set
+ */
+export function createHttpClient(options: HttpClientOptions): Client {
+  const { origin, token } = checkOptions(options);
+  const inFlight = new Set<() => void>();
+  let isClosed = false;
 
-  const request = async ({ machine, subject, path, body, signal }: Call): Promise<JsonObject> => {
-    const machineId = idOfMachine(machine);
-    requireSubject(subject);
-    const instance = `${encodeURIComponent(machineId)}/instances/${pathSegment(subject)}`;
-    const limit = AbortSignal.timeout(HTTP_WAIT_MAX_MS + ANSWER_MS);
-    const response = await fetch(new URL(`/api/v1/machines/${instance}${path}`, url), {
-      method: body === undefined ? "GET" : "POST",
-      headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
-      body: body === undefined ? null : JSON.stringify(body),
-      signal: AbortSignal.any([closed.signal, limit, ...(signal === undefined ? [] : [signal])]),
-      redirect: "error",
-    }).catch((cause: unknown) => {
-      signal?.throwIfAborted();
-      throw new ClientRequestError(
-        `no answer from the console at ${new URL(url).origin}`,
-        undefined,
-        { cause },
-      );
-    });
-    const answer = (await response.json().catch(() => undefined)) as JsonObject | undefined;
+  /** Without `AbortSignal.any` and `AbortSignal.timeout`, which some edge runtimes lack. */
+  const exchange = async (path: string, { body, signal }: Call) => {
+    const controller = new AbortController();
+    const abort = () => controller.abort();
+    const timer = setTimeout(abort, HTTP_WAIT_MAX_MS + ANSWER_MS);
+    inFlight.add(abort);
+    signal?.addEventListener("abort", abort);
+    if (isClosed || signal?.aborted) abort();
+    try {
+      const response = await fetch(new URL(path, origin).href, {
+        method: body === undefined ? "GET" : "POST",
+        headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+        body: body === undefined ? null : JSON.stringify(body),
+        signal: controller.signal,
+        redirect: "manual", // Cloudflare Workers refuse "error"
+      });
+      return { response, text: await response.text() };
+    } catch (cause) {
+      if (signal?.aborted) throw signal.reason;
+      throw new ClientRequestError(`no answer from the console at ${origin}`, undefined, { cause });
+    } finally {
+      clearTimeout(timer);
+      inFlight.delete(abort);
+      signal?.removeEventListener("abort", abort);
+    }
+  };
+
+  const request = async (call: Call): Promise<JsonObject> => {
+    const machineId = idOfMachine(call.machine);
+    requireSubject(call.subject);
+    const instance = `${encodeURIComponent(machineId)}/instances/${pathSegment(call.subject)}`;
+    const { response, text } = await exchange(`/api/v1/machines/${instance}${call.path}`, call);
+    const answer = parseAnswer(text);
     if (answer !== undefined && (response.ok || answer.code === "UNKNOWN_INSTANCE")) return answer;
     throw errorOf(machineId, response.status, answer ?? {});
   };
@@ -68,7 +86,8 @@ export function createHttpClient({ url, token }: HttpClientOptions): Client {
   return {
     async start(machine, subject, ...[input, options]) {
       const body = { input: inputJson(input), ...bodyOptions(options) };
-      await request({ machine, subject, path: "/start", body });
+      const { alreadyKnown } = await request({ machine, subject, path: "/start", body });
+      return { alreadyKnown: alreadyKnown === true } as never;
     },
 
     async send(machine, subject, event, options) {
@@ -97,9 +116,7 @@ export function createHttpClient({ url, token }: HttpClientOptions): Client {
       { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal }: ResultOptions = {},
     ) {
       requireTimeout(timeoutMs);
-      const endsAtMs = performance.now() + timeoutMs;
-      for (;;) {
-        const leftMs = Math.max(0, endsAtMs - performance.now());
+      for (let leftMs = timeoutMs; ; leftMs -= HTTP_WAIT_MAX_MS) {
         const answer = await waitOnce(machine, subject, Math.min(leftMs, HTTP_WAIT_MAX_MS), signal);
         if (answer.outcome === "done") return answer.output as never;
         if (answer.outcome === "timeout" && leftMs > HTTP_WAIT_MAX_MS) continue;
@@ -110,8 +127,46 @@ export function createHttpClient({ url, token }: HttpClientOptions): Client {
       }
     },
 
-    close: async () => closed.abort(),
+    async close() {
+      isClosed = true;
+      for (const abort of inFlight) abort();
+    },
   };
+}
+
+function checkOptions(options: HttpClientOptions): { origin: string; token: string } {
+  const { url, token, databaseUrl } = Object(options) as HttpClientOptions & {
+    databaseUrl?: string;
+  };
+  if (databaseUrl) {
+    throw new InvalidConfigError(
+      "databaseUrl",
+      'needs the createClient of "sagascope/client/postgres"',
+    );
+  }
+  const origin = originOf(url);
+  if (origin === undefined) throw new InvalidConfigError("url", "must be the console's URL");
+  if (!token) throw new InvalidConfigError("token", "is required with a url");
+  return { origin, token };
+}
+
+function originOf(url: string): string | undefined {
+  try {
+    const { origin } = new URL(url);
+    return origin === "null" ? undefined : origin;
+  } catch {
+    return undefined;
+  }
+}
+
+/** An unmasked answer lists under `revive` the parts that are not JSON, such as dates. */
+function parseAnswer(text: string): JsonObject | undefined {
+  try {
+    const { revive, ...answer } = JSON.parse(text) as JsonObject;
+    return revive ? (reviveValue(answer, revive as unknown as Revival[]) as JsonObject) : answer;
+  } catch {
+    return undefined;
+  }
 }
 
 /** URLs resolve `.` and `..` however they are encoded, so such a subject would name another instance. */

@@ -1,4 +1,4 @@
-import { durableIdOf } from "../charts/xstate/load-machine.ts";
+import { durableIdOf } from "../charts/xstate/durable-id.ts";
 import { isReservedEventName, START_EVENT } from "../envelope/event-names.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";

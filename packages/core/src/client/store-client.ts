@@ -1,4 +1,5 @@
 import { createEnvelope, type EnvelopeSources } from "../envelope/create-envelope.ts";
+import type { Envelope } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
@@ -21,6 +22,11 @@ const CLIENT_SOURCE = "sagascope/client";
 /** The longest CloudEvents attribute that is indexed. */
 const CORRELATION_MAX = 512;
 
+interface ClientEvent {
+  readonly type: string;
+  readonly data: JsonValue | undefined;
+}
+
 /** A {@link Client} that works on the database itself. */
 export function createStoreClient(
   store: ClientStore,
@@ -34,31 +40,50 @@ export function createStoreClient(
     return { machineId, subject };
   };
 
-  const publish = async (
-    machine: MachineRef,
-    subject: string,
-    event: { readonly type: string; readonly data: JsonValue | undefined },
-    { id, correlationId, transaction }: SendOptions = {},
-  ): Promise<void> => {
-    const { machineId } = await keyOf(machine, subject);
+  const envelopeOf = (
+    { machineId, subject }: InstanceKey,
+    { type, data }: ClientEvent,
+    { id, correlationId }: SendOptions = {},
+  ): Envelope => {
     const correlationid =
       correlationId ?? [...`${machineId}/${subject}`].slice(0, CORRELATION_MAX).join("");
-    const envelope = createEnvelope(
-      { type: event.type, data: event.data, id, subject, correlationid, source: CLIENT_SOURCE },
+    return createEnvelope(
+      { type, data, id, subject, correlationid, source: CLIENT_SOURCE },
       sources,
     );
-    await store.publish(machineId, envelope, transaction);
+  };
+
+  // A start reads before it writes. An event that is sent without awaiting the start must not overtake it.
+  const inTurn = createTurns();
+
+  const send = async (
+    machine: MachineRef,
+    subject: string,
+    event: ClientEvent,
+    options?: SendOptions,
+  ) => {
+    const key = await keyOf(machine, subject);
+    const envelope = envelopeOf(key, event, options);
+    await inTurn(key, options?.transaction, async () => undefined);
+    await store.publish(key.machineId, envelope, options?.transaction);
   };
 
   return {
-    start: async (machine, subject, ...[input, options]) =>
-      publish(machine, subject, { type: START_EVENT, data: inputJson(input) }, options),
+    async start(machine, subject, ...[input, options]) {
+      const event = { type: START_EVENT, data: inputJson(input) };
+      const key = await keyOf(machine, subject);
+      const envelope = envelopeOf(key, event, options);
+      const transaction = options?.transaction;
+      const alreadyKnown = await inTurn(key, transaction, () => store.isKnown(key, transaction));
+      await store.publish(key.machineId, envelope, transaction);
+      return { alreadyKnown } as never;
+    },
 
     send: async (machine, subject, event, options) =>
-      publish(machine, subject, eventJson(event), options),
+      send(machine, subject, eventJson(event), options),
 
     cancel: async (machine, subject, options) =>
-      publish(machine, subject, { type: CANCEL_EVENT, data: cancelJson(options?.reason) }, options),
+      send(machine, subject, { type: CANCEL_EVENT, data: cancelJson(options?.reason) }, options),
 
     async get(machine, subject) {
       const [reading] = await store.read([await keyOf(machine, subject)]);
@@ -80,5 +105,24 @@ export function createStoreClient(
     },
 
     close: settling.close,
+  };
+}
+
+/** Run the tasks of one instance in the order of the calls. Different transactions never wait for each other. */
+function createTurns() {
+  const scopes = new WeakMap<object, Map<string, Promise<unknown>>>();
+  return <Result>(
+    { machineId, subject }: InstanceKey,
+    transaction: object | undefined,
+    task: () => Promise<Result>,
+  ): Promise<Result> => {
+    const scope = transaction instanceof Object ? transaction : scopes;
+    const lasts = scopes.get(scope) ?? new Map<string, Promise<unknown>>();
+    const name = `${machineId}/${subject}`;
+    const turn = lasts.get(name)?.then(task, task) ?? task();
+    const release = () => lasts.get(name) === turn && lasts.delete(name);
+    scopes.set(scope, lasts.set(name, turn));
+    turn.then(release, release);
+    return turn;
   };
 }

@@ -30,7 +30,7 @@ export type AnyClass = abstract new (...args: never[]) => unknown;
 
 const BUILT_IN = [
   AggregateError,
-  DOMException,
+  ...(typeof DOMException === "undefined" ? [] : [DOMException]), // not every edge runtime has it
   RangeError,
   ReferenceError,
   SyntaxError,

@@ -1,3 +1,4 @@
+import { fromBase64, toBase64 } from "./base64.ts";
 import { SagascopeError } from "./errors.ts";
 import { type JsonObject, type JsonValue, MAX_JSON_DEPTH } from "./json.ts";
 import {
@@ -175,7 +176,7 @@ function revivePart(kind: PartKind, stored: JsonValue): unknown {
     case "number":
       return Number(stored);
     case "bytes":
-      return Buffer.from(String(stored), "base64");
+      return fromBase64(String(stored));
     case "error":
       return reviveError(stored as JsonObject);
   }
@@ -269,8 +270,7 @@ function snapshotData(snapshot: object): object {
 
 function storeInstance(value: object, walk: Walk): JsonValue | undefined {
   if (value instanceof Date) return noted(walk, "date", value.toJSON() ?? "Invalid Date");
-  if (value instanceof Uint8Array)
-    return noted(walk, "bytes", Buffer.from(value).toString("base64"));
+  if (value instanceof Uint8Array) return noted(walk, "bytes", toBase64(value));
   if (value instanceof Error) return described(walk, value, storeError(value, walk));
   if (value instanceof Map) return refuse(walk, "a Map", "a plain object");
   if (value instanceof Set) return refuse(walk, "a Set", "an array");

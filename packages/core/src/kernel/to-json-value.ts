@@ -1,3 +1,4 @@
+import { toBase64 } from "./base64.ts";
 import { InvalidJsonError, SagascopeError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
 import { MAX_JSON_DEPTH } from "./json.ts";
@@ -78,7 +79,7 @@ function copyPart(value: unknown, depthLeft: number): JsonValue | undefined {
 }
 
 function copyObject(value: object, depthLeft: number): JsonValue | undefined {
-  if (value instanceof Uint8Array) return Buffer.from(value).toString("base64");
+  if (value instanceof Uint8Array) return toBase64(value);
   if ("toJSON" in value && typeof value.toJSON === "function") {
     return copyPart(value.toJSON(), depthLeft - 1);
   }

@@ -1,6 +1,7 @@
 import type { AnyStateMachine } from "xstate";
 import { InvalidChartError } from "../charts/errors.ts";
-import { durableIdOf, loadMachine } from "../charts/xstate/load-machine.ts";
+import { durableIdOf } from "../charts/xstate/durable-id.ts";
+import { loadMachine } from "../charts/xstate/load-machine.ts";
 import { actorLogicOf } from "../instances/actors/actor-services.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { type AnyClass, KnownClasses } from "../kernel/stored-class.ts";

@@ -6,27 +6,27 @@ import type pg from "pg";
 const REASON_MAX = 1_000;
 
 /** A request of the client API that changes an instance. Its payload is not audited. */
-export interface ClientWrite {
+export interface ClientWrite<Result> {
   readonly action: "start" | "send" | "cancel";
   readonly reason: string | undefined;
   /** The type of the event that is sent. */
   readonly event?: string;
-  readonly run: (client: Client) => Promise<void>;
+  readonly run: (client: Client) => Promise<Result>;
 }
 
 /** Store the event and its audit entry in one transaction. */
-export function auditedWrite(
+export function auditedWrite<Result>(
   pool: pg.Pool,
   {
     token,
     machine,
     subject,
   }: { readonly token: TokenGrant; readonly machine: string; readonly subject: string },
-  { action, reason, event, run }: ClientWrite,
-): Promise<void> {
+  { action, reason, event, run }: ClientWrite<Result>,
+): Promise<Result> {
   return fromPgPool(pool).transaction("audit client request", async (sql) => {
     // The process's client would need a second connection while this one is held. Writes subscribe to nothing.
-    await run(clientOn(sql, async () => ({ close: async () => {} })));
+    const result = await run(clientOn(sql, async () => ({ close: async () => {} })));
     await appendAudit(sql, [
       {
         actor: `token:${token.name}`,
@@ -37,6 +37,7 @@ export function auditedWrite(
         detail: { tokenId: token.id, ...(event === undefined ? {} : { event }) },
       },
     ]);
+    return result;
   });
 }
 

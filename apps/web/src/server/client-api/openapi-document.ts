@@ -9,6 +9,7 @@ import {
   resultQuery,
   sendBody,
   startBody,
+  started,
 } from "./schemas.ts";
 
 const WRITE_SCOPES = "Needs a token with the scope `client` or `operate`.";
@@ -32,7 +33,12 @@ export function clientOpenApi(): object {
         get: read("getInstance", "Read the committed state of an instance.", instanceState),
       },
       [`${path}/start`]: {
-        post: write("startInstance", "Start an instance. Nothing happens if it exists.", startBody),
+        post: write(
+          "startInstance",
+          "Start an instance. Nothing happens if it exists.",
+          startBody,
+          started,
+        ),
       },
       [`${path}/events`]: { post: write("sendEvent", "Send an event to an instance.", sendBody) },
       [`${path}/cancel`]: {
@@ -51,12 +57,17 @@ export function clientOpenApi(): object {
   };
 }
 
-function write(operationId: string, summary: string, body: z.ZodType): object {
+function write(
+  operationId: string,
+  summary: string,
+  body: z.ZodType,
+  answer: z.ZodType = accepted,
+): object {
   return {
     ...{ operationId, summary, description: WRITE_SCOPES, parameters: pathParameters() },
     requestBody: { required: true, content: contentOf(body) },
     responses: {
-      202: { description: "Stored; a worker will run it.", content: contentOf(accepted) },
+      202: { description: "Stored; a worker will run it.", content: contentOf(answer) },
       ...refusals({
         413: "The body is larger than 1 MiB.",
         429: "The token's rate limit is used up; see Retry-After.",

@@ -55,8 +55,17 @@ export const resultQuery = z.strictObject({
   timeoutMs: z.coerce.number().int().min(0).max(HTTP_WAIT_MAX_MS).default(HTTP_WAIT_MAX_MS),
 });
 
-/** The answer to a start, send or cancel. */
+/** The answer to a send or cancel. */
 export const accepted = z.object({ accepted: z.literal(true) });
+
+/** The answer to a start. */
+export const started = accepted.extend({
+  alreadyKnown: z
+    .boolean()
+    .describe(
+      "The subject had an instance or a pending start. Concurrent starts may all answer false.",
+    ),
+});
 
 /** The answer to a read. */
 export const instanceState = z.object({

@@ -88,7 +88,11 @@ const post = (path: string, body: string) =>
 it("starts, reads, sends and awaits over HTTP, with secrets masked", async () => {
   const subject = "заказ/50%25 #1";
   expect(await client.get(booking, subject)).toBeUndefined();
-  await client.start(booking, subject, { password: "hunter2", nights: 2 });
+  for (const alreadyKnown of [false, true]) {
+    expect(await client.start(booking, subject, { password: "hunter2", nights: 2 })).toEqual({
+      alreadyKnown,
+    });
+  }
   expect(await eventually("the instance", () => client.get(booking, subject))).toEqual({
     ...{ status: "active", value: "waiting", output: undefined },
     context: { input: { password: "***", nights: 2 } },

@@ -44,32 +44,35 @@ const ACCEPTED: JsonAnswer = { status: 202, body: { accepted: true } };
 /** `POST …/start` */
 export const answerStart: Answer = operation("/start", async (call) => {
   const { input, reason, correlationId } = await bodyOf(call, startBody);
-  return write(call, {
+  const { alreadyKnown } = await write(call, {
     action: "start",
     reason,
     run: (client) => client.start(call.machine, call.subject, input, { correlationId }),
   });
+  return { status: 202, body: { accepted: true, alreadyKnown } };
 });
 
 /** `POST …/events` */
 export const answerSend: Answer = operation("/events", async (call) => {
   const { event, reason, ...options } = await bodyOf(call, sendBody);
-  return write(call, {
+  await write(call, {
     action: "send",
     reason,
     event: event.type,
     run: (client) => client.send(call.machine, call.subject, event, options),
   });
+  return ACCEPTED;
 });
 
 /** `POST …/cancel` */
 export const answerCancel: Answer = operation("/cancel", async (call) => {
   const options = await bodyOf(call, cancelBody);
-  return write(call, {
+  await write(call, {
     action: "cancel",
     reason: options.reason,
     run: (client) => client.cancel(call.machine, call.subject, options),
   });
+  return ACCEPTED;
 });
 
 /** `GET …` */
@@ -117,10 +120,10 @@ function forNext(answer: Answer): Serve {
 }
 
 /** An `operate` token acts for an operator, so its changes are audited. A service's `client` token skips that cost. */
-async function write(call: Operation, change: ClientWrite): Promise<JsonAnswer> {
-  if (call.token.scopes.includes("operate")) await auditedWrite(database().pool, call, change);
-  else await change.run(call.client);
-  return ACCEPTED;
+function write<Result>(call: Operation, change: ClientWrite<Result>): Promise<Result> {
+  return call.token.scopes.includes("operate")
+    ? auditedWrite(database().pool, call, change)
+    : change.run(call.client);
 }
 
 function ok(body: object): JsonAnswer {

@@ -13,6 +13,7 @@ import { actorKindOf, isWrapped } from "./actor-kind.ts";
 import { type Derivation, deriveState } from "./derive-states.ts";
 import { type DerivedEmit, type DerivedFacts, derivedFactsOf } from "./derived-facts.ts";
 import { type CodeCollector, sourceHashOf } from "./describe-code.ts";
+import { durableIdOf } from "./durable-id.ts";
 import { hasDelayedAction, testedClassesOf } from "./inspect-code.ts";
 import {
   type ActorSource,
@@ -44,11 +45,6 @@ export interface LoadOptions {
 
 /** What all machines of a tree share. */
 type Shared = Pick<LoadedMachine, "classes" | "warn">;
-
-/** The id under which a machine object is stored: its own, with `-` for characters that names cannot hold. */
-export function durableIdOf({ id }: Pick<AnyStateMachine, "id">): string {
-  return id.replace(/[^A-Za-z0-9_.-]+/g, "-").replace(/^[_.-]+|(?<!-)-$/g, "") || "machine";
-}
 
 /**
  * Prepare a machine object and its child machines: derive the chart, and name the code that runs outside a step.

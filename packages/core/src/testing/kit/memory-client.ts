@@ -89,6 +89,13 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     async requireMachine(machineId) {
       if (db.machines.get(machineId) === undefined) throw new UnknownMachineError(machineId);
     },
+    isKnown: async (key) =>
+      db.deliveries
+        .rows()
+        .some(
+          ({ sink, subject, type }) =>
+            sink === key.machineId && subject === key.subject && type === START_EVENT,
+        ) || (await instanceOf(key)) !== undefined,
     publish: async (machineId, envelope) =>
       void insertEvents(db, [{ topic: directTopicOf(machineId), envelope }], "received"),
     read: (keys) => Promise.all(keys.map(readOne)),

@@ -24,6 +24,20 @@ const command = (type: string, subject = "o-1") =>
   createEnvelope({ type, source: "/test", subject, data: {} });
 
 describe("createMemoryEngine", () => {
+  it("has a client whose start says whether the subject was already known", async () => {
+    const engine = createMemoryEngine(defineProject({ name: "known", machines: [ticker] }));
+    const isKnown = async (subject: string) =>
+      (await engine.client.start("ticker", subject)).alreadyKnown;
+    await engine.client.send("ticker", "b", { type: "GO" });
+    expect([await isKnown("a"), await isKnown("a"), await isKnown("b")]).toEqual([
+      false,
+      true,
+      false,
+    ]);
+    await engine.advance(1);
+    expect(await isKnown("a")).toBe(true);
+  });
+
   it("publishes scheduled events at their own times, and what was cancelled never", async () => {
     const engine = createMemoryEngine(
       defineProject({

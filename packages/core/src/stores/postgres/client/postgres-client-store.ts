@@ -1,4 +1,3 @@
-import type { PoolClient } from "pg";
 import type {
   ClientStore,
   InstanceReading,
@@ -7,11 +6,12 @@ import type {
 } from "../../../client/client-store.ts";
 import { UnknownMachineError } from "../../../client/errors.ts";
 import { START_EVENT } from "../../../envelope/event-names.ts";
-import { InvalidConfigError } from "../../../kernel/errors.ts";
 import { directTopicOf } from "../../../projects/direct-topic.ts";
 import { insertEvents } from "../outbox/publish-events.ts";
-import { fromPg, fromPrisma, type PrismaTransaction, type Sql } from "../sql.ts";
+import type { Sql } from "../sql.ts";
+import { joinTransaction } from "../transactions/transaction.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
+import { knownSubjects } from "./known-subjects.ts";
 
 const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
 
@@ -69,8 +69,10 @@ export function postgresClientStore(sql: Sql): ClientStore {
       return found;
     },
 
+    isKnown: knownSubjects(sql),
+
     async publish(machineId, envelope, transaction) {
-      const on = transaction === undefined ? sql : sqlOf(transaction);
+      const on = transaction === undefined ? sql : joinTransaction(transaction);
       const { deliveries } = await insertEvents(
         on,
         [{ topic: directTopicOf(machineId), envelope }],
@@ -102,20 +104,4 @@ export function postgresClientStore(sql: Sql): ClientStore {
       };
     },
   };
-}
-
-function sqlOf(transaction: object): Sql {
-  if ("$queryRawUnsafe" in transaction) return fromPrisma(transaction as PrismaTransaction);
-  if ("totalCount" in transaction || !("query" in transaction)) {
-    throw new InvalidConfigError(
-      "transaction",
-      "must be a pg client with an open transaction (not a pool), or a Prisma transaction",
-    );
-  }
-  if ("notifier" in transaction) return transaction as Sql;
-  // Older versions of pg do not report the status.
-  if ((transaction as Partial<PoolClient>).getTransactionStatus?.() === "I") {
-    throw new InvalidConfigError("transaction", "is not open; await BEGIN on this pg client first");
-  }
-  return fromPg(transaction as PoolClient);
 }

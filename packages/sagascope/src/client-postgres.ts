@@ -1,0 +1,16 @@
+// `sagascope/client/postgres`: both forms of the client, without the engine.
+export { createClient } from "../../core/src/stores/create-client.ts";
+export {
+  type CancelOptions,
+  type Client,
+  ClientRequestError,
+  type InstanceState,
+  NoResultError,
+  type NoResultReason,
+  type ResultOptions,
+  SagascopeError,
+  type SendOptions,
+  type StartResult,
+  UnknownMachineError,
+  type WriteOptions,
+} from "./client.ts";

@@ -1,0 +1,18 @@
+// `sagascope/client`: the HTTP client. It imports neither Node's modules nor a package, so it runs on edge runtimes.
+export type {
+  CancelOptions,
+  Client,
+  InstanceState,
+  ResultOptions,
+  SendOptions,
+  StartResult,
+  WriteOptions,
+} from "../../core/src/client/client.ts";
+export {
+  ClientRequestError,
+  NoResultError,
+  type NoResultReason,
+  UnknownMachineError,
+} from "../../core/src/client/errors.ts";
+export { createHttpClient as createClient } from "../../core/src/client/http-client.ts";
+export { SagascopeError } from "../../core/src/kernel/errors.ts";
