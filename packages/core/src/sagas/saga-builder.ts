@@ -1,5 +1,6 @@
 import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { pauseLogic } from "./pause-policy.ts";
 import { buildSagaChart } from "./saga-chart.ts";
@@ -14,14 +15,19 @@ import {
   type SagaStep,
 } from "./saga-step.ts";
 import type {
+  Conditional,
+  ConditionalNames,
   DataOf,
   Merged,
   SagaContext,
   SagaEvent,
+  SleepOptions,
   StepOptions,
   Stored,
   TypedWaitOptions,
+  WithResult,
 } from "./saga-types.ts";
+import { type SleepDeclaration, sleepStage } from "./sleep-stage.ts";
 import { unknownOptionsOf } from "./unknown-options.ts";
 
 /** Settings of a saga as a whole. */
@@ -64,40 +70,51 @@ export interface SagaBuilder<
    *
    * @throws {InvalidSagaError} if the name or an option is invalid, or conflicts with an earlier step
    */
-  step<Name extends string, Result = unknown>(
+  step<Name extends string, Result = unknown, Holds extends boolean = never>(
     name: Name,
-    options: StepOptions<Input, Results, Name, Result>,
-  ): SagaBuilder<Input, Event, Merged<Results & { readonly [Key in Name]: Stored<Result> }>>;
+    options: StepOptions<Input, Results, Name, Result> & Conditional<Input, Results, Holds>,
+  ): SagaBuilder<Input, Event, WithResult<Results, Name, Stored<Result>, NoInfer<Holds>>>;
   /**
    * Add steps that run at the same time. The saga waits for all of them, even after one has failed, and then compensates exactly
    * those that succeeded.
    *
    * @throws {InvalidSagaError} as `step` does, or if there is no step
    */
-  parallel<Branches extends Record<string, unknown>>(
+  parallel<Branches extends Record<string, unknown>, Holds = unknown>(
     name: string,
     steps: {
       readonly [Name in keyof Branches]: StepOptions<Input, Results, Name & string, Branches[Name]>;
-    },
+    } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> },
   ): SagaBuilder<
     Input,
     Event,
-    Merged<Results & { readonly [Name in keyof Branches]: Stored<Branches[Name]> }>
+    Merged<
+      Results &
+        Omit<StoredResults<Branches>, ConditionalNames<Holds>> &
+        Partial<StoredResults<Branches>>
+    >
   >;
   /**
    * Add a step that waits for an event, such as an approval.
    *
    * @throws {InvalidSagaError} as `step` does
    */
-  waitFor<Name extends string, Type extends Event["type"]>(
+  waitFor<Name extends string, Type extends Event["type"], Holds extends boolean = never>(
     name: Name,
     options: TypedWaitOptions<
       Input,
       Results & { readonly [Key in Name]: DataOf<Event, NoInfer<Type>> },
       Type,
       Event["type"]
-    >,
-  ): SagaBuilder<Input, Event, Merged<Results & { readonly [Key in Name]: DataOf<Event, Type> }>>;
+    > &
+      Conditional<Input, Results, Holds>,
+  ): SagaBuilder<Input, Event, WithResult<Results, Name, DataOf<Event, Type>, NoInfer<Holds>>>;
+  /**
+   * Add a step that sleeps on a durable timer. A cancellation ends it at once.
+   *
+   * @throws {InvalidSagaError} as `step` does
+   */
+  sleep(name: string, options: SleepOptions<Input, Results>): SagaBuilder<Input, Event, Results>;
   /**
    * Side-effect actions to run once the saga has failed and compensation is complete.
    *
@@ -122,8 +139,10 @@ export interface SagaBuilder<
   readonly steps: readonly SagaStep[];
 }
 
-type AnyStepOptions = StepOptions<unknown, unknown, string, unknown>;
-type AnyWaitOptions = TypedWaitOptions<unknown, unknown, string, string>;
+type StoredResults<Branches> = { readonly [Name in keyof Branches]: Stored<Branches[Name]> };
+type When = { readonly when?: FromContext };
+type AnyStepOptions = StepOptions<unknown, unknown, string, unknown> & When;
+type AnyWaitOptions = TypedWaitOptions<unknown, unknown, string, string> & When;
 
 /**
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
@@ -146,6 +165,7 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
   const onFailure: string[] = [];
   const functions: Record<string, Service> = {};
   const warnings: string[] = [];
+  let conditions: ReadonlyMap<string, FromContext> = new Map();
   const allSteps = (): SagaStep[] => stages.flatMap(({ steps }) => steps);
 
   const add = (
@@ -165,18 +185,29 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
     }
     if (steps.length === 0)
       throw new InvalidSagaError(`parallel step '${stageName}' needs at least one step`);
-    return push({ kind, name: stageName, steps } as SagaStage, services);
+    return push({ kind, name: stageName, steps } as SagaStage, services, given);
   };
-  const push = (stage: SagaStage, services: Record<string, Service>) => {
-    checkStageNames(stage, stages);
+  /** @param given - the options of the stage's steps, by name */
+  const push = (
+    stage: SagaStage,
+    services: Record<string, Service>,
+    given: Readonly<Record<string, When>> = {},
+  ) => {
+    const all = new Map(conditions);
+    for (const [step, { when }] of Object.entries(given)) {
+      checkFromContext(step, "when", when);
+      if (when !== undefined) all.set(step, when);
+    }
+    checkStageNames(stage, stages, all);
     const compensations = compensationsOf([...stages, stage]);
     for (const own of compensationsOf([stage])) checkSharedCompensation(own, compensations);
     stages.push(stage);
+    conditions = all;
     Object.assign(functions, services);
     return builder;
   };
   const logic = (): MachineLogic => ({
-    ...sagaLogic(stages),
+    ...sagaLogic(stages, conditions),
     ...pause,
     ...(startEvent === undefined ? {} : { startEvent }),
     ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
@@ -194,8 +225,10 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
       const services: Record<string, Service> = {};
       const named = { compensate: nameOf(compensate, `compensate_${stepName}`, services) };
       warnings.push(...unknownOptionsOf(name, "wait", stepName, options));
-      return push(waitStage(stepName, { ...options, ...named }), services);
+      return push(waitStage(stepName, { ...options, ...named }), services, { [stepName]: options });
     },
+    sleep: (stepName: string, options: SleepDeclaration & When = {}) =>
+      push(sleepStage(stepName, options), {}, { [stepName]: options }),
     onFailure(...actions: readonly string[]) {
       for (const action of actions) checkText("onFailure", action);
       onFailure.push(...actions);
@@ -203,7 +236,7 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
     },
     build(): JsonObject {
       if (stages.length === 0) throw new InvalidSagaError("a saga needs at least one step");
-      return buildSagaChart({ name, version, startEvent, stages, onFailure });
+      return buildSagaChart({ name, version, startEvent, stages, conditions, onFailure });
     },
     logic,
     machine(named: Pick<MachineLogic, "services" | "actions"> = {}) {

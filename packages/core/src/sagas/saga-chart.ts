@@ -1,6 +1,8 @@
 import type { JsonObject } from "../kernel/json.ts";
+import { type Conditions, choice, choiceState, pastSkipped } from "./conditions.ts";
 import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
 import { attemptField, retryingState, retryPrefix, type SagaStep } from "./saga-step.ts";
+import { sleepState } from "./sleep-stage.ts";
 
 /** All that a saga declares. */
 export interface SagaDeclaration {
@@ -8,6 +10,7 @@ export interface SagaDeclaration {
   readonly version: string | undefined;
   readonly startEvent: string | undefined;
   readonly stages: readonly SagaStage[];
+  readonly conditions: Conditions;
   readonly onFailure: readonly string[];
 }
 
@@ -25,7 +28,7 @@ export function buildSagaChart(saga: SagaDeclaration): JsonObject {
     ...(awaited.length === 0 ? {} : { meta: { defer: [...new Set(awaited)] } }),
     states: {
       ...idleState(saga),
-      steps: { initial: saga.stages[0]?.name ?? "", states: stepStates(saga) },
+      steps: { initial: entryOf(saga, saga.stages[0]?.name ?? ""), states: stepStates(saga) },
       ...(compensable.length === 0
         ? {}
         : {
@@ -80,17 +83,35 @@ interface StepPlace {
 }
 
 function stepStates(saga: SagaDeclaration): JsonObject {
-  return Object.assign({}, ...saga.stages.map((stage, at) => stageStates(saga, stage, at)));
+  const states = saga.stages.map((stage, at) => {
+    const { name } = stage;
+    const own = stageStates(saga, stage, at);
+    if (!saga.conditions.has(name)) return own;
+    const decide = choice(saga.name, name, `#${saga.name}.steps.${name}`, nextTarget(saga, at));
+    return { [choiceState(name)]: decide, ...own };
+  });
+  return Object.assign({}, ...states);
+}
+
+/** The state that a stage begins with. */
+function entryOf({ conditions }: SagaDeclaration, stage: string): string {
+  return conditions.has(stage) ? choiceState(stage) : stage;
+}
+
+function nextTarget(saga: SagaDeclaration, at: number): string {
+  const next = saga.stages[at + 1];
+  return `#${saga.name}.${next === undefined ? "completed" : `steps.${entryOf(saga, next.name)}`}`;
 }
 
 function stageStates(saga: SagaDeclaration, stage: SagaStage, at: number): JsonObject {
-  const next = saga.stages[at + 1];
   const within = `#${saga.name}.steps.`;
-  const succeeded = next === undefined ? `#${saga.name}.completed` : within + next.name;
+  const succeeded = nextTarget(saga, at);
   const undoesItself =
     stage.kind === "parallel" || compensationsOf([stage])[0]?.compensateOnFailure;
   const failed = giveUpTarget(saga, undoesItself ? at + 1 : at);
   if (stage.kind === "wait") return { [stage.name]: waitState(saga, stage, { succeeded, failed }) };
+  if (stage.kind === "sleep")
+    return { [stage.name]: sleepState(saga.name, stage, { succeeded, failed }) };
   if (stage.kind === "parallel")
     return { [stage.name]: parallelState(saga, stage, { succeeded, failed }) };
   const [step] = stage.steps;
@@ -138,7 +159,10 @@ function parallelState(
       ...{ succeeded: `${within}succeeded`, failed: `${within}failed` },
     });
     const states = { ...calling, succeeded: { type: "final" }, failed: { type: "final" } };
-    return [step.name, { initial: "running", states }];
+    if (!saga.conditions.has(step.name)) return [step.name, { initial: "running", states }];
+    const deciding = choice(saga.name, step.name, `${within}running`, `${within}skipped`);
+    const all = { deciding, ...states, skipped: { type: "final" } };
+    return [step.name, { initial: "deciding", states: all }];
   });
   const params = { steps: steps.map((step) => step.name) };
   return {
@@ -236,8 +260,12 @@ function compensationState(
     ({ kind, steps }) => kind === "parallel" && steps.some((one) => one === step),
   );
   const guard = { type: "sagaAnyFailed", params: { steps: [step.name] } };
+  const [pass, ...more] = [
+    ...(saga.conditions.has(step.name) ? [pastSkipped(step.name, target)] : []),
+    ...(mayHaveFailed && !step.compensateOnFailure ? [{ guard, target }] : []),
+  ];
   return {
-    ...(mayHaveFailed && !step.compensateOnFailure ? { always: { guard, target } } : {}),
+    ...(pass === undefined ? {} : { always: more.length === 0 ? pass : [pass, ...more] }),
     ...(step.compensateOnFailure ? { meta: { compensateOnFailure: true } } : {}),
     invoke: {
       id: `compensate_${step.name}`,

@@ -1,10 +1,12 @@
 import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { vouchPure } from "../charts/pure-logic.ts";
+import { type Conditions, conditionLogic, wasSkipped } from "./conditions.ts";
 import { retryLogic } from "./retry-logic.ts";
 import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
 import { attemptField, retryPrefix, type SagaStep } from "./saga-step.ts";
 import type { SagaFailure } from "./saga-types.ts";
+import { sleepLogic } from "./sleep-stage.ts";
 
 /**
  * How much longer than its step a call may take: the step's own limit is to end it, as a timeout, and not the call's, as an
@@ -25,7 +27,7 @@ interface GroupParams {
 }
 
 /** The pure logic behind the names that a saga's chart uses; services and `onFailure` actions are the user's. */
-export function sagaLogic(stages: readonly SagaStage[]): MachineLogic {
+export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions): MachineLogic {
   const steps: SagaStep[] = stages.flatMap((stage) => stage.steps);
   const has = (kind: SagaStage["kind"]) => stages.some((stage) => stage.kind === kind);
   const retries = steps.flatMap((step) =>
@@ -33,6 +35,11 @@ export function sagaLogic(stages: readonly SagaStage[]): MachineLogic {
       ? []
       : retryLogic(step.retry, { prefix: retryPrefix(step), counter: attemptField(step) }),
   );
+  const parts = [
+    ...retries,
+    conditionLogic(conditions),
+    ...stages.flatMap((stage) => (stage.kind === "sleep" ? sleepLogic(stage) : [])),
+  ];
   const compensations = compensationsOf(stages);
   const undoing = Object.fromEntries(
     compensations.flatMap(({ compensate, compensateRetry }) =>
@@ -59,7 +66,7 @@ export function sagaLogic(stages: readonly SagaStage[]): MachineLogic {
             sagaFailJoin: assign(vouchPure(joinFailures)),
           }
         : {},
-      ...retries.map(({ actions }) => actions),
+      ...parts.map(({ actions }) => actions),
     ),
     guards: Object.assign(
       has("parallel")
@@ -68,9 +75,9 @@ export function sagaLogic(stages: readonly SagaStage[]): MachineLogic {
               firstFailed(args, params) !== undefined,
           }
         : {},
-      ...retries.map(({ guards }) => guards),
+      ...parts.map(({ guards }) => guards),
     ),
-    delays: Object.assign({}, ...retries.map(({ delays }) => delays)),
+    delays: Object.assign({}, ...parts.map(({ delays }) => delays)),
     waits: Object.assign({}, ...retries.map(({ waits }) => waits)),
     ...(Object.keys(undoing).length === 0 ? {} : { retries: undoing }),
     ...(Object.keys(timeouts).length === 0 ? {} : { timeouts }),
@@ -125,7 +132,9 @@ function joinFailures(args: LogicArgs, params: GroupParams) {
 }
 
 function firstFailed({ context }: LogicArgs, { steps }: GroupParams): string | undefined {
-  return steps.find((step) => !Object.hasOwn(context.results, step));
+  return steps.find(
+    (step) => !Object.hasOwn(context.results, step) && !wasSkipped({ context }, step),
+  );
 }
 
 function recordCompensation({ context }: LogicArgs, { step }: StepParams) {

@@ -1,3 +1,4 @@
+import { type Conditions, choiceState } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
 import {
   type Compensation,
@@ -9,6 +10,7 @@ import {
   retryingState,
   type SagaStep,
 } from "./saga-step.ts";
+import type { SleepStage } from "./sleep-stage.ts";
 
 /** What a saga waits for. */
 export interface SagaWaitOptions<Event extends string = string, Rejection extends string = string> {
@@ -22,6 +24,7 @@ export interface SagaWaitOptions<Event extends string = string, Rejection extend
 
 /** One stage in the sequence of a saga. */
 export type SagaStage =
+  | SleepStage
   | { readonly kind: "step"; readonly name: string; readonly steps: readonly [SagaStep] }
   | { readonly kind: "parallel"; readonly name: string; readonly steps: readonly SagaStep[] }
   | ({
@@ -58,10 +61,18 @@ export function compensationsOf(stages: readonly SagaStage[]): Compensable[] {
 }
 
 /** @throws {InvalidSagaError} if a stage would share a state name or a result name with one before it */
-export function checkStageNames(stage: SagaStage, before: readonly SagaStage[]): void {
+export function checkStageNames(
+  stage: SagaStage,
+  before: readonly SagaStage[],
+  conditions: Conditions,
+): void {
   checkIdentifier("step", stage.name);
-  const taken = new Set(before.flatMap(namesOf));
-  const names = namesOf(stage);
+  const allNamesOf = (one: SagaStage) => [
+    ...namesOf(one),
+    ...(conditions.has(one.name) ? [choiceState(one.name)] : []),
+  ];
+  const taken = new Set(before.flatMap(allNamesOf));
+  const names = allNamesOf(stage);
   const clash = names.find((name, at) => taken.has(name) || names.indexOf(name) < at);
   if (clash !== undefined) throw new InvalidSagaError(`duplicate step '${clash}'`);
 }

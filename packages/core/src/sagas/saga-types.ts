@@ -25,6 +25,8 @@ export interface SagaContext<Input, Results> {
   /** By step name. */
   readonly results: Results;
   readonly compensated: readonly string[];
+  /** The steps whose `when` did not hold; absent until there is one. */
+  readonly skipped?: readonly string[];
   readonly error: SagaFailure | null;
   /** Set once the saga has accepted a cancellation, with the step that it was at. */
   readonly cancellation?: { readonly step: string; readonly reason?: string };
@@ -98,6 +100,45 @@ export interface TypedWaitOptions<Input, Results, Type extends string, Rejection
   /** Runs if the event was received and the saga then fails or is cancelled. A function is registered as `compensate_<step>`. */
   readonly compensate?: string | null | ((call: SagaCall<Input, Results>) => Promise<unknown>);
 }
+
+/** A synchronous, pure function of a saga's context. It runs inside the step, and reads the time with `engineNow()`. */
+export type OfContext<Input, Results, Value> = (args: {
+  readonly context: SagaContext<Input, Results>;
+}) => Value;
+
+/** The option that makes a step conditional. `Holds` is inferred only if it is given. */
+export interface Conditional<Input, Results, Holds> {
+  /** Evaluated once, when the saga reaches the step. If it is false, the step has no result and is never compensated. */
+  readonly when?: OfContext<Input, Results, Holds>;
+}
+
+/** The results after a step; that of a conditional step may be absent. */
+export type WithResult<Results, Name extends string, Result, Holds> = Merged<
+  Results &
+    ([Holds] extends [never]
+      ? { readonly [Key in Name]: Result }
+      : { readonly [Key in Name]?: Result })
+>;
+
+/** The names of the parallel steps that have a `when`. */
+export type ConditionalNames<Holds> = {
+  [Name in keyof Holds]: [Holds[Name]] extends [boolean]
+    ? Name
+    : unknown extends Holds[Name]
+      ? never
+      : Name;
+}[keyof Holds];
+
+/** How long a saga sleeps. A value that is no duration or date fails the step. */
+export type SleepOptions<Input, Results> = Conditional<Input, Results, boolean> &
+  (
+    | { readonly durationMs: number | OfContext<Input, Results, number>; readonly until?: never }
+    | {
+        /** A `Date`, an ISO 8601 string, or milliseconds since 1970. If it has passed, the saga continues at once. */
+        readonly until: OfContext<Input, Results, Date | string | number>;
+        readonly durationMs?: never;
+      }
+  );
 
 /** Makes an intersection read as one object. */
 export type Merged<Value> = { readonly [Key in keyof Value]: Value[Key] } & {};

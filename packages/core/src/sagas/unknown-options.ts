@@ -1,7 +1,17 @@
+import { InvalidSagaError } from "./errors.ts";
+
 const COMPENSATION = ["compensate", "compensateRetry", "compensateTimeoutMs"];
 const OPTIONS = {
-  step: ["invoke", "timeoutMs", "retry", "keyPerAttempt", ...COMPENSATION, "compensateOnFailure"],
-  wait: ["event", "rejectEvent", "timeoutMs", ...COMPENSATION],
+  step: [
+    "invoke",
+    "timeoutMs",
+    "retry",
+    "keyPerAttempt",
+    ...COMPENSATION,
+    "compensateOnFailure",
+    "when",
+  ],
+  wait: ["event", "rejectEvent", "timeoutMs", ...COMPENSATION, "when"],
 };
 
 /** A warning for each option that a step does not have. The types refuse these, but earlier releases accepted them at run time. */
@@ -18,4 +28,17 @@ export function unknownOptionsOf(
       (option) =>
         `step '${step}' of saga '${saga}' has the unknown option '${option}'; its options are ${known.join(", ")}`,
     );
+}
+
+/** @throws {InvalidSagaError} if there is an option that is not known */
+export function refuseUnknownOptions(
+  owner: string,
+  options: object,
+  known: readonly string[],
+): void {
+  const unknown = Object.keys(options).find((option) => !known.includes(option));
+  if (unknown === undefined) return;
+  throw new InvalidSagaError(
+    `${owner} has the unknown option '${unknown}'; its options are ${known.join(", ")}`,
+  );
 }

@@ -1,0 +1,69 @@
+import { assign } from "xstate";
+import { isAsyncFunction } from "../charts/builtin-actions.ts";
+import type { Guard, LogicArgs, MachineLogic } from "../charts/logic.ts";
+import { vouchPure } from "../charts/pure-logic.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import { InvalidSagaError } from "./errors.ts";
+
+/** A user's function of the context, which runs inside the step. */
+export type FromContext = (args: Pick<LogicArgs, "context">) => unknown;
+
+/** The `when` of each step that has one, by step name. */
+export type Conditions = ReadonlyMap<string, FromContext>;
+
+/** @throws {InvalidSagaError} unless the option is absent or a synchronous function */
+export function checkFromContext(step: string, option: string, value: unknown): void {
+  if (value === undefined || (typeof value === "function" && !isAsyncFunction(value))) return;
+  throw new InvalidSagaError(`${option} of step '${step}' must be a synchronous function`);
+}
+
+/** Name of the state that decides whether a stage runs. */
+export function choiceState(stage: string): string {
+  return `${stage}If`;
+}
+
+/**
+ * A state that evaluates a condition once and is left at once. On the step's own state, the guard would be evaluated again after
+ * every transition, and could abandon a call in flight.
+ */
+export function choice(saga: string, step: string, run: string, skip: string): JsonObject {
+  return {
+    always: [
+      { guard: `${step}When`, target: run },
+      {
+        target: skip,
+        actions: [{ type: "sagaSkip", params: { step } }],
+        meta: { publish: { type: `${saga}.${step}.skipped` } },
+      },
+    ],
+  };
+}
+
+/** The transition past the compensation of a step that was skipped. */
+export function pastSkipped(step: string, target: string): JsonObject {
+  return { guard: { type: "sagaWasSkipped", params: { step } }, target };
+}
+
+/** Whether a step's condition did not hold. */
+export function wasSkipped({ context }: Pick<LogicArgs, "context">, step: string): boolean {
+  return context.skipped?.includes(step) === true;
+}
+
+/** The guards and actions behind the names in {@link choice} and {@link pastSkipped}. */
+export function conditionLogic(conditions: Conditions): MachineLogic {
+  if (conditions.size === 0) return {};
+  const skip = ({ context }: LogicArgs, { step }: { readonly step: string }) => ({
+    skipped: [...(context.skipped ?? []), step],
+  });
+  const guards = [...conditions].map(([step, when]): [string, Guard] => [
+    `${step}When`,
+    ({ context }) => when({ context }) as boolean,
+  ]);
+  return {
+    actions: { sagaSkip: assign(vouchPure(skip)) },
+    guards: {
+      ...Object.fromEntries(guards),
+      sagaWasSkipped: (args, { step }: { step: string }) => wasSkipped(args, step),
+    },
+  };
+}

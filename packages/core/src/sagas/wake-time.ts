@@ -1,0 +1,62 @@
+/** The limit of any timer. */
+export const SLEEP_MAX_MS = 100 * 365 * 24 * 60 * 60 * 1_000;
+/** As milliseconds these are dates before 1974, and as seconds dates since 1973. */
+const SECONDS = { min: 1e8, max: 1e11 };
+const ISO_DATE =
+  /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/i;
+
+/** The end of a sleep in milliseconds since 1970, or what is wrong with the value that should give it. */
+export type WakeTime = number | { readonly problem: string };
+
+/** The end of a sleep of this duration. A negative one has passed. */
+export function wakeTimeAfter(durationMs: unknown, nowMs: number): WakeTime {
+  if (typeof durationMs === "number" && Number.isFinite(durationMs))
+    return bounded(nowMs + Math.max(0, Math.ceil(durationMs)), nowMs);
+  return {
+    problem: `durationMs returned ${shown(durationMs)}, which is not a number of milliseconds`,
+  };
+}
+
+/** Stricter than `new Date`, which reads `null` or `"5"` as a past date, and 30 February as a day in March. */
+export function wakeTimeAt(date: unknown, nowMs: number): WakeTime {
+  const time = timeOf(date);
+  if (typeof time === "string") return { problem: `until returned ${shown(date)}, which ${time}` };
+  return bounded(time, nowMs);
+}
+
+/** @returns the time, or a clause that says why there is none */
+function timeOf(date: unknown): number | string {
+  if (typeof date === "string") return timeOfText(date);
+  if (typeof date === "number" && date >= SECONDS.min && date < SECONDS.max)
+    return "looks like seconds; multiply it by 1000";
+  const time = typeof date === "number" || isDate(date) ? new Date(date).getTime() : Number.NaN;
+  return Number.isNaN(time) ? "is not a date" : time;
+}
+
+function timeOfText(text: string): number | string {
+  const [, day, clock, zone] = ISO_DATE.exec(text) ?? [];
+  if (day === undefined) return "is not an ISO 8601 date";
+  if (clock !== undefined && zone === undefined) return "has no time zone; add 'Z' or an offset";
+  const offset = (zone ?? "Z")
+    .toUpperCase()
+    .replace(/^(.\d\d):?(\d\d)?$/, (_all, hours, minutes = "00") => `${hours}:${minutes}`);
+  const time = Date.parse(`${day}T${clock ?? "00:00"}${offset}`);
+  return Number.isNaN(time) || !new Date(day).toISOString().startsWith(day)
+    ? "does not exist"
+    : time;
+}
+
+function bounded(timeMs: number, nowMs: number): WakeTime {
+  return timeMs - nowMs <= SLEEP_MAX_MS
+    ? timeMs
+    : { problem: "it would end in more than 100 years" };
+}
+
+/** Also true for a date of another realm. */
+function isDate(value: unknown): value is Date {
+  return Object.prototype.toString.call(value) === "[object Date]";
+}
+
+function shown(value: unknown): string {
+  return typeof value === "string" ? `'${value.slice(0, 40)}'` : String(value);
+}
