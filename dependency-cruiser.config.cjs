@@ -12,6 +12,7 @@ const SLICES = [
   "instances",
   "inbox",
   "projects",
+  "schedules",
   "choreography",
   "dead-letters",
   "ports",

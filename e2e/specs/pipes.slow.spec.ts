@@ -49,3 +49,32 @@ test("looks back an hour, a day or a week, and draws no zero where nobody looked
   await pipes.lookBack("24 h");
   await expect(pipes.backlog).toContainText(/No sample was recorded in \d+ of the 23 hours/);
 });
+
+test("lists a schedule, and pauses and runs it with a reason that the audit log shows", async ({
+  pipes,
+  page,
+  database,
+}) => {
+  const act = async (button: string, verb: string) => {
+    await page.getByRole("button", { name: button }).click();
+    const dialog = page.getByRole("dialog");
+    await expect(dialog.getByRole("button", { name: verb, exact: true })).toBeDisabled();
+    await dialog.getByRole("textbox").fill("year-end check");
+    await dialog.getByRole("button", { name: verb, exact: true }).click();
+    await expect(dialog).toBeHidden();
+  };
+  await database.withSchedule("yearly", async () => {
+    await pipes.open();
+    const schedules = page.getByRole("region", { name: "Schedules" });
+    await expect(schedules).toContainText(/publishes tick.*-01-01 00:00/);
+
+    await act("Pause yearly", "Pause");
+    await expect(schedules).toContainText("Paused");
+    await act("Run now: yearly", "Run now");
+    await expect(schedules).toContainText("started manually");
+  });
+  await page.goto("/audit");
+  await expect(page.getByRole("row", { name: /run a schedule now/ })).toContainText(
+    "year-end check",
+  );
+});

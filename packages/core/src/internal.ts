@@ -239,6 +239,8 @@ export { listPartitions, type PartitionView } from "./stores/postgres/retention/
 export { listRetention, noteRetention } from "./stores/postgres/retention/policy-notes.ts";
 export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";
 export { purgeByHand } from "./stores/postgres/retention/purge-by-hand.ts";
+export { actOnSchedule, type ScheduleAction } from "./stores/postgres/schedules/act-on-schedule.ts";
+export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/list-schedules.ts";
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
 export { diagnoseSubject } from "./stores/postgres/subjects/diagnose-subject.ts";

@@ -45,6 +45,12 @@ import {
 } from "./commands/replay-job.ts";
 import { scheduledCancel, scheduledList } from "./commands/scheduled.ts";
 import {
+  schedulesList,
+  schedulesPause,
+  schedulesResume,
+  schedulesRun,
+} from "./commands/schedules.ts";
+import {
   sealKeysAcceptLoss,
   sealKeysList,
   sealKeysNew,
@@ -103,6 +109,10 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "outbox purge": outboxPurge,
   "scheduled list": scheduledList,
   "scheduled cancel": scheduledCancel,
+  "schedules list": schedulesList,
+  "schedules pause": schedulesPause,
+  "schedules resume": schedulesResume,
+  "schedules run": schedulesRun,
   "chart check": chartCheck,
   "project check": projectCheck,
   "asyncapi list": asyncapiList,

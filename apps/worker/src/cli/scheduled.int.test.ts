@@ -1,6 +1,8 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { defineProject } from "@sagascope/core";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { runInProcess } from "./testing/run-in-process.ts";
@@ -107,5 +109,23 @@ describe("sagascope publish, later", () => {
     expect(refused.code).toBe(2);
     expect(refused.remarks).toContain(said);
     expect((await sagascope("scheduled", "list")).out).toBe("nothing is scheduled");
+  });
+});
+
+describe("sagascope schedules", () => {
+  it("lists, pauses and runs a schedule, and names the known ones for a wrong name", async () => {
+    const schedules = [{ name: "yearly", cron: "0 0 1 1 *", topic: "ticks", type: "tick" }];
+    const project = defineProject({ name: "clock", topics: ["ticks"], schedules });
+    await registerProject(fromPgPool(database.pool), project);
+    const before = await published();
+
+    expect((await sagascope("schedules", "list")).out).toMatch(/yearly .*-01-01T00:00:00Z +none/);
+    await sagascope("schedules", "pause", "yearly", "--reason", "audit");
+    await sagascope("schedules", "run", "clock/yearly", "--reason", "once");
+
+    expect((await sagascope("schedules", "list")).out).toMatch(/paused +yearly-manual-/);
+    expect(await published()).toBe(before + 1);
+    const wrong = await sagascope("schedules", "run", "monthly", "--reason", "once");
+    expect(wrong.remarks).toContain("registered schedules: clock/yearly");
   });
 });

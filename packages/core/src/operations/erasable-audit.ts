@@ -9,7 +9,7 @@ const DIGEST_AT_END = /"\$erasable":"([0-9a-f]{64})"\}$/;
 
 /** Entries about staff and the installation. Only their reason can name a customer. */
 const ADMINISTRATIVE_TARGET =
-  /^(?:users?|unknown account|all accounts|role|token|alert|worker|service|feed|erasure|approval|audit chain|dead letters|outbox)(?:[ :]|$)/;
+  /^(?:users?|unknown account|all accounts|role|token|alert|worker|service|feed|schedule|erasure|approval|audit chain|dead letters|outbox)(?:[ :]|$)/;
 /** Targets that are named by an id which Sagascope generated. */
 const GENERATED_TARGET = /^(?:dead letter|replay job|cause) /;
 const GENERATED_KEYS: ReadonlySet<string> = new Set([

@@ -1,6 +1,7 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
+import type { SchedulePlan } from "../schedules/plan-runs.ts";
 
 /** When a scheduled event is published: one of the two. The store's clock decides, also from when a delay counts. */
 export type ScheduleTime =
@@ -34,6 +35,15 @@ export interface ScheduleStore {
    * @param limit - how many due ones to look at
    */
   promoteDue(limit: number): Promise<Promotion>;
+  /** Start or skip due occurrences of the project's recurring schedules, each exactly once among any number of callers. */
+  runDueSchedules?(): Promise<DueSchedules>;
+}
+
+/** What one call of `runDueSchedules` stored. More may be due unless `plans` is empty. */
+export interface DueSchedules {
+  readonly plans: readonly SchedulePlan[];
+  /** How long until the next occurrence, if that is known. */
+  readonly nextDueInMs: number | undefined;
 }
 
 /** A scheduled event whose key is known and whose settings can be used. */

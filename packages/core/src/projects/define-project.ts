@@ -21,6 +21,7 @@ import { requireConsumerNames } from "./require-consumer-names.ts";
 import { requireIntakes } from "./require-intakes.ts";
 import { requireMachineCode } from "./require-machine-code.ts";
 import { requireName } from "./require-name.ts";
+import { requireSchedules } from "./schedule.ts";
 import { requireSearchable } from "./searchable-fields.ts";
 
 export { machineIdOf, outboundTopicOf };
@@ -66,6 +67,11 @@ export function defineProject(options: ProjectOptions): Project {
   requireAnnouncements(definition, new Set(topics.map((topic) => topic.name)));
   requireIntakes(definition, new Set(topics.map((topic) => topic.name)));
   requireDirectSinks(definition.directSinks ?? [], new Set(topics.map((topic) => topic.name)));
+  requireSchedules(
+    definition.schedules ?? [],
+    new Set(topics.map(({ name }) => name)),
+    new Set(machineIds),
+  );
   requireDocumentSettings(definition);
   const schemas = declaredDataSchemas(definition);
   requireRouteSchemas(definition, schemas);

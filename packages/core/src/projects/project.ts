@@ -9,6 +9,7 @@ import type { DirectSinkDefinition } from "./direct-sink.ts";
 import type { FeedDefinition } from "./feed.ts";
 import type { IntakeDefinition } from "./intake.ts";
 import type { RelayPublish } from "./relay-publish.ts";
+import type { ScheduleDefinition } from "./schedule.ts";
 
 /** What one `sagascope.config.ts` declares: the unit of deployment. */
 export interface ProjectDefinition {
@@ -26,6 +27,8 @@ export interface ProjectDefinition {
   readonly intakes?: readonly IntakeDefinition[];
   /** Other services' dead-letter queues, whose messages are imported as dead letters. */
   readonly deadLetterSources?: readonly DeadLetterSourceDefinition[];
+  /** Recurring starts of machines, or recurring events. */
+  readonly schedules?: readonly ScheduleDefinition[];
   /** Topics whose dead letters are announced on `<topic>.dlq`, which must be among the topics. */
   readonly announceLetters?: readonly string[];
   /**

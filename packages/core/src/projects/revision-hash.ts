@@ -3,11 +3,12 @@ import { chartVersionOf } from "./chart-version.ts";
 import { machineIdOf, outboundTopicOf, type Project } from "./define-project.ts";
 import { typeFilterOf } from "./feed-settings.ts";
 import { redactionRulesOf } from "./redaction-rules.ts";
+import { scheduleOf } from "./schedule.ts";
 import { subscriptionsOf } from "./subscriptions.ts";
 
 /**
- * Identifies what a project declares to the database: charts, routes, relays, feeds, observers, sources and redaction rules. Code,
- * addresses and the order of declarations are left out, so that all workers of one deploy agree.
+ * Identifies what a project declares to the database: charts, routes, relays, feeds, observers, sources, schedules and redaction rules.
+ * Code, addresses and the order of declarations are left out, so that all workers of one deploy agree.
  */
 export function revisionHashOf(project: Project): string {
   const lists: readonly (readonly unknown[])[] = [
@@ -23,7 +24,9 @@ export function revisionHashOf(project: Project): string {
   );
   const sources = (project.deadLetterSources ?? []).map(({ name }) => name);
   // Left out when empty, so that projects without them keep their hash.
-  const optional = [searchable, sources].filter((list) => list.length > 0);
+  const optional = [searchable, sources, (project.schedules ?? []).map(scheduleOf)].filter(
+    (list) => list.length > 0,
+  );
   const sorted = [...lists, ...optional].map((list: readonly unknown[]) =>
     list.map((entry) => JSON.stringify(entry)).sort(),
   );

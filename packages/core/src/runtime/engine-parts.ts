@@ -14,6 +14,7 @@ import type { RelayDefinition } from "../projects/project.ts";
 import { projectWarningsOf } from "../projects/project-warnings.ts";
 import { createFarSides } from "./far-sides.ts";
 import { createProjectSources, type ProjectSources } from "./project-sources.ts";
+import { runSchedules } from "./run-schedules.ts";
 
 /** What an engine is made of, whoever drives it. */
 export interface EnginePartsOptions {
@@ -47,6 +48,8 @@ export interface EngineParts {
   readonly relays: ReadonlyMap<string, RelayDefinition>;
   /** Whoever drives the engine closes them. */
   readonly sources: ProjectSources;
+  /** Start the due occurrences of recurring schedules. @returns how long until the next one, if that is known */
+  readonly runSchedules: () => Promise<number | undefined>;
 }
 
 /**
@@ -77,6 +80,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
       findSource: sources.find,
     },
     relays,
+    runSchedules: () => runSchedules(stores.schedule, project, logger),
   };
 }
 

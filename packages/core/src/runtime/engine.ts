@@ -223,7 +223,10 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   );
   const promotions: Repeated = every(
     timings.claimMs,
-    async () => promotions.runIn((await promoteScheduled(stores.schedule)) ?? timings.claimMs),
+    async () => {
+      promotions.runIn((await promoteScheduled(stores.schedule)) ?? timings.claimMs);
+      promotions.runIn((await parts.runSchedules()) ?? timings.claimMs);
+    },
     logger,
     "scheduled events could not be published",
   );

@@ -91,6 +91,7 @@ export async function runRound(context: RoundContext, tally: Tally): Promise<voi
 async function takeStock(context: RoundContext, tally: Tally): Promise<readonly number[]> {
   const { stores, lanes, timers, effects, lost, stock, keeper } = context;
   await promoteScheduled(stores.schedule);
+  await context.parts.runSchedules();
   await keeper.balance();
   const shards = keeper.held();
   await effects.renew(lanes.heldEffectIds());

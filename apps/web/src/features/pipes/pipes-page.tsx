@@ -16,6 +16,7 @@ import { HandBackDialog } from "./components/hand-back-dialog.tsx";
 import { InputsCard } from "./components/inputs-card.tsx";
 import { MoveFeedDialog } from "./components/move-feed-dialog.tsx";
 import { OutboxCard } from "./components/outbox-card.tsx";
+import { SchedulesCard } from "./components/schedules-card.tsx";
 import { TimersCard } from "./components/timers-card.tsx";
 import { TrendCards } from "./components/trend-cards.tsx";
 import { WorkersCard } from "./components/workers-card.tsx";
@@ -44,8 +45,11 @@ export function PipesPage() {
   const query = useLiveQuery(
     trpc.pipes.get.queryOptions({ range }, { placeholderData: (old) => old }),
     { anyInstance: true, anyCorrelation: true, deadLetters: true, workers: true, audit: true },
-    // No notification announces a change in a source's status.
-    { intervalMs: REFRESH_MS, pollWhile: ({ inputs }) => inputs.length > 0 },
+    // No notification announces a change in a source's status, or a skipped occurrence.
+    {
+      intervalMs: REFRESH_MS,
+      pollWhile: ({ inputs, schedules }) => inputs.length + schedules.length > 0,
+    },
   );
   return (
     <>
@@ -72,6 +76,11 @@ export function PipesPage() {
             {pipes.inputs.length > 0 && (
               <div id="sources" className="grid flex-none">
                 <InputsCard inputs={pipes.inputs} />
+              </div>
+            )}
+            {pipes.schedules.length > 0 && (
+              <div id="schedules" className="grid flex-none">
+                <SchedulesCard schedules={pipes.schedules} mayOperate={mayOperate === true} />
               </div>
             )}
             <TrendCards pipes={pipes} range={range} />

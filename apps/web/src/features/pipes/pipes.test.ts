@@ -162,6 +162,7 @@ describe("the page in one line", () => {
         holders: [],
         dispatchers: [],
         scheduled: { waiting: 0, due: 0, isCut: false, nextDueAt: null },
+        schedules: [],
       },
       outbox: [line({ waiting: 12 }), line({ name: "order", kind: "queue", waiting: 3 })],
       feeds: [feed({ partition: 0 }), feed({ partition: 1 })],

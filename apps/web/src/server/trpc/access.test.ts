@@ -135,6 +135,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "replayJobs.selection": "view",
   "replayJobs.setPace": "replay",
   "replayJobs.start": "replay",
+  "pipes.actOnSchedule": "operate",
   "pipes.get": "view",
   "pipes.handBack": "operate",
   "pipes.moveFeed": "operate",

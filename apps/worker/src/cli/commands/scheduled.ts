@@ -55,8 +55,8 @@ export const scheduledCancel: Command = {
   },
 };
 
-/** Taken back by a person, it is gone without a trace elsewhere. */
-function reasonOf(options: Invocation["options"]): string {
+/** @throws {UsageError} if `--reason` is missing or blank */
+export function reasonOf(options: Invocation["options"]): string {
   const reason = textOf(options, "reason") ?? "";
   if (reason.trim() === "") throw new UsageError("--reason is required for the audit log");
   return reason;

@@ -1,5 +1,6 @@
 import { type Clock, systemClock } from "../../kernel/clock.ts";
 import type { WorkCounts } from "../../ports/work-counts.ts";
+import type { ScheduleState } from "../../schedules/schedule-state.ts";
 import type {
   AuditRow,
   ChartRow,
@@ -42,6 +43,7 @@ export interface MemoryTables {
   /** Events that nobody was handed, until somebody asks for them. */
   readonly untaken: Table<EventRow>;
   readonly scheduled: Table<ScheduledEventRow>;
+  readonly schedules: Table<ScheduleState & { readonly project: string }>;
   readonly deliveries: Table<DeliveryRow>;
   readonly receipts: Table<ReceiptRow>;
   readonly instances: Table<InstanceRow>;
@@ -161,6 +163,7 @@ function createTables(journal: Journal): MemoryTables {
     events: createTable(journal),
     untaken: createTable(journal),
     scheduled: createTable(journal),
+    schedules: createTable(journal),
     deliveries: createTable(journal),
     receipts: createTable(journal),
     instances: createTable(journal),

@@ -7,6 +7,7 @@ import type { MemoryWorker } from "./memory-worker.ts";
 import { memoryCommandStore } from "./operations/memory-command-store.ts";
 import { memoryIntakeStore } from "./outbox/memory-intake-store.ts";
 import { memoryScheduleStore } from "./outbox/schedule-events.ts";
+import { runDueSchedules } from "./projects/schedules.ts";
 import { memoryReplayJobStore } from "./replay-jobs/memory-replay-job-store.ts";
 import { keyOf } from "./table.ts";
 import { memoryWorkerStore } from "./workers/memory-worker-store.ts";
@@ -35,7 +36,10 @@ export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): En
         return [...new Set(newestFirst.map(({ version }) => version))];
       },
     },
-    schedule: memoryScheduleStore(db),
+    schedule: {
+      ...memoryScheduleStore(db),
+      runDueSchedules: async () => runDueSchedules(db, worker.project),
+    },
     intake: memoryIntakeStore(db),
     upkeep: memoryUpkeepStore(db, worker),
     wakeUps: memoryWakeUps(db, worker.project),

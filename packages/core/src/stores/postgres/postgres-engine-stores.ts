@@ -10,6 +10,7 @@ import { postgresScheduleStore } from "./outbox/promote-scheduled.ts";
 import { findChart, findVersion, listVersions } from "./projects/find-chart.ts";
 import { listSubscriptions } from "./projects/list-subscriptions.ts";
 import { advanceJob } from "./replay-jobs/advance-job.ts";
+import { runDueSchedules } from "./schedules/run-due-schedules.ts";
 import { fromPgPool } from "./sql.ts";
 import { checkSealKeys } from "./workers/check-seal-keys.ts";
 import { postgresWakeUps } from "./workers/listen.ts";
@@ -72,7 +73,10 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
       listSubscriptions: () => listSubscriptions(sql, project),
     },
     checkSealKeys: (ring) => checkSealKeys(sql, owner, ring),
-    schedule: postgresScheduleStore(sql),
+    schedule: {
+      ...postgresScheduleStore(sql),
+      runDueSchedules: () => runDueSchedules(sql, project),
+    },
     intake: postgresIntakeStore(sql),
     upkeep: postgresUpkeepStore(sql, project),
     wakeUps: postgresWakeUps(settings.connectionString, project, settings.logger),

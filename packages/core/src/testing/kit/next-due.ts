@@ -17,6 +17,7 @@ export function nextDueMs(
     inLanesMs,
     clock.nextDueAt()?.getTime(),
     ...db.scheduled.rows().map(({ dueAtMs }) => dueAtMs),
+    ...db.schedules.rows().map(({ nextAtMs }) => nextAtMs),
     ...db.deliveries.rows().map(({ dueAtMs }) => dueAtMs),
     ...db.timers.rows().map(({ dueAtMs }) => dueAtMs),
     ...db.openEffects

@@ -16,7 +16,8 @@ export function ActionDialog(props: {
   readonly wouldDo: ReactNode | undefined;
   readonly error: string | undefined;
   readonly isBusy: boolean;
-  readonly onDryRun: () => void;
+  /** Absent if the result is known without a dry run. */
+  readonly onDryRun?: () => void;
   readonly verb: string;
   readonly onDo: (reason: string) => void;
   /** The same for a terminal. */
@@ -41,9 +42,11 @@ export function ActionDialog(props: {
       </div>
       <div className="flex justify-end gap-2 border-t border-line px-5 py-3">
         <Button onClick={onClose}>Cancel</Button>
-        <Button kind="solid" disabled={isBusy} onClick={props.onDryRun}>
-          Dry run
-        </Button>
+        {props.onDryRun && (
+          <Button kind="solid" disabled={isBusy} onClick={props.onDryRun}>
+            Dry run
+          </Button>
+        )}
         <Button
           kind="danger"
           disabled={isBusy || wouldDo === undefined || reason.trim() === ""}

@@ -10,10 +10,12 @@ import {
   listInputs,
   listLeaseHolders,
   listRelays,
+  listSchedules,
   listWorkers,
   measureBacklog,
   readCounts,
   readPipeTrend,
+  type ScheduleView,
   samplesOf,
   type WorkerView,
 } from "@sagascope/core/internal";
@@ -39,6 +41,7 @@ export interface Pipes {
     readonly isCut: boolean;
     readonly nextDueAt: Date | null;
   };
+  readonly schedules: readonly ScheduleView[];
   readonly feeds: readonly FeedView[];
   /** Transactions that feeds wait for. */
   readonly holders: readonly FeedHolder[];
@@ -57,16 +60,18 @@ export interface Pipes {
  * @param range - how far back the trend and the outcomes look
  */
 export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
-  const [backlog, relays, feeds, holders, workers, leases, timers, inputs] = await Promise.all([
-    measureBacklog(sql),
-    listRelays(sql),
-    listFeeds(sql),
-    listFeedHolders(sql),
-    listWorkers(sql),
-    listLeaseHolders(sql),
-    countDueTimers(sql),
-    listInputs(sql),
-  ]);
+  const [backlog, relays, feeds, holders, workers, leases, timers, inputs, schedules] =
+    await Promise.all([
+      measureBacklog(sql),
+      listRelays(sql),
+      listFeeds(sql),
+      listFeedHolders(sql),
+      listWorkers(sql),
+      listLeaseHolders(sql),
+      countDueTimers(sql),
+      listInputs(sql),
+      listSchedules(sql),
+    ]);
   const { now, isCut, scheduled } = backlog;
   const outbox = outboxLines(backlog, relays);
   const buckets = bucketsOf(range, now); // by the database's time
@@ -81,6 +86,7 @@ export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
     now,
     isCut,
     scheduled,
+    schedules,
     inputs,
     outbox,
     feeds,

@@ -1,4 +1,4 @@
-import { handBackLeases, moveFeedCursor } from "@sagascope/core/internal";
+import { actOnSchedule, handBackLeases, moveFeedCursor } from "@sagascope/core/internal";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
@@ -27,6 +27,16 @@ export const pipesRouter = router({
       const held = await handBackLeases(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email });
       ctx.reads.clear();
       return held;
+    }),
+
+  /** Pause or resume a recurring schedule, or run it now. */
+  actOnSchedule: protectedProcedure("operate")
+    .input(z.object({ project: name, name, action: z.enum(["pause", "resume", "run"]), reason }))
+    .mutation(async ({ ctx, input }) => {
+      const action = { ...input, reason: input.reason, actor: ctx.actor.email };
+      const done = await actOnSchedule(fromPgPool(ctx.pool), action);
+      ctx.reads.clear();
+      return done;
     }),
 
   /** Put a feed's cursors somewhere else; a dry run says from where to where. */

@@ -8,6 +8,7 @@ import { registerFeeds } from "../feeds/register-feeds.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { SHARDS } from "../shard-of.ts";
 import { keyOf } from "../table.ts";
+import { registerSchedules } from "./schedules.ts";
 
 /**
  * Make a project known: its charts' versions, topics, routes, feeds and shards. May be repeated; a chart that did not change
@@ -25,6 +26,7 @@ export function registerProject(db: MemoryDatabase, project: Project): readonly 
     );
     registerSubscriptions(db, project);
     registerFeeds(db, project);
+    registerSchedules(db, project);
     return charts;
   });
 }

@@ -173,6 +173,7 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   observer: DECLARED,
   project_revision: DECLARED,
   redaction_rule: DECLARED,
+  schedule: DECLARED,
   subscription: DECLARED,
   topic: DECLARED,
   letter_tally: NUMBERS,

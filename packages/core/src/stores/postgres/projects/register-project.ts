@@ -7,6 +7,7 @@ import type { MachineDefinition } from "../../../projects/project.ts";
 import { revisionHashOf } from "../../../projects/revision-hash.ts";
 import { registerDocuments } from "../documents/register-documents.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
+import { registerSchedules } from "../schedules/register-schedules.ts";
 import { registerFields } from "../search/register-fields.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { registerLetterSources } from "./letter-sources.ts";
@@ -87,6 +88,7 @@ export function registerRevision(
       await registerRedaction(sql, project);
       await registerFields(sql, project);
       await registerFeeds(sql, project);
+      await registerSchedules(sql, project);
       await registerDocuments(sql, project, charts);
       await setCurrentRevision(sql, revision);
     }

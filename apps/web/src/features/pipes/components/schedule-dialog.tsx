@@ -1,0 +1,47 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { messageOf } from "@/trpc/query-view.tsx";
+import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
+import { readAllAgain } from "@/trpc/read-again.ts";
+import { type Schedule, targetWords } from "../schedules.ts";
+import { ActionDialog } from "./action-dialog.tsx";
+
+/** What an operator chose to do with a schedule. */
+export interface ScheduleChoice {
+  readonly schedule: Schedule;
+  readonly action: RouterInputs["pipes"]["actOnSchedule"]["action"];
+}
+
+const VERBS = { pause: "Pause", resume: "Resume", run: "Run now" } as const;
+
+/** Asks for the reason of an action on a schedule. */
+export function ScheduleDialog(props: ScheduleChoice & { readonly onClose: () => void }) {
+  const { schedule, action, onClose } = props;
+  const { project, name } = schedule;
+  const trpc = useTRPC();
+  const client = useQueryClient();
+  const act = useMutation(
+    trpc.pipes.actOnSchedule.mutationOptions({
+      onSuccess: async () => {
+        await readAllAgain(client, trpc.pipes.pathFilter());
+        onClose();
+      },
+    }),
+  );
+  const effects = {
+    pause: "Occurrences are skipped until the schedule is resumed. Runs in flight continue.",
+    resume: "The schedule continues with its next occurrence. Skipped occurrences are not run.",
+    run: `Adds a run that ${targetWords(schedule)}, with the current time as scheduledFor. It does not replace an occurrence.`,
+  };
+  return (
+    <ActionDialog
+      title={`${VERBS[action]}: ${name}`}
+      onClose={onClose}
+      wouldDo={effects[action]}
+      error={act.error ? messageOf(act.error) : undefined}
+      isBusy={act.isPending}
+      verb={VERBS[action]}
+      onDo={(reason) => act.mutate({ project, name, action, reason })}
+      command={`sagascope schedules ${action} ${project}/${name} --reason …`}
+    />
+  );
+}

@@ -1,0 +1,127 @@
+import Link from "next/link";
+import { useState } from "react";
+import { paths } from "@/lib/paths.ts";
+import { Button } from "@/ui/button.tsx";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { localWords, nextRunOf, type Schedule, skipWords, targetWords } from "../schedules.ts";
+import { type ScheduleChoice, ScheduleDialog } from "./schedule-dialog.tsx";
+
+/** The next and last runs of each recurring schedule. */
+export function SchedulesCard(props: {
+  readonly schedules: readonly Schedule[];
+  readonly mayOperate: boolean;
+}) {
+  const { schedules, mayOperate } = props;
+  const [choice, setChoice] = useState<ScheduleChoice>();
+  const hasProjects = new Set(schedules.map(({ project }) => project)).size > 1;
+  return (
+    <Card label="Schedules" className="flex flex-col overflow-hidden">
+      <CardHeader title="Schedules" sub="times are in each schedule’s time zone" />
+      <div className="overflow-x-auto">
+        <Table caption="Schedules">
+          <thead>
+            <tr>
+              <Th>Name</Th>
+              <Th>Cron</Th>
+              <Th>Next run</Th>
+              <Th>Last runs</Th>
+              {mayOperate && <Th end>Actions</Th>}
+            </tr>
+          </thead>
+          <tbody>
+            {schedules.map((schedule) => (
+              <Tr key={`${schedule.project}/${schedule.name}`}>
+                <Td className="max-w-56 py-1.5 align-top" title={schedule.name}>
+                  <div className="mono truncate font-strong">
+                    {hasProjects && `${schedule.project}/`}
+                    {schedule.name}
+                  </div>
+                  <div className="truncate text-ink-3">{targetWords(schedule)}</div>
+                </Td>
+                <Td className="py-1.5 align-top">
+                  <div className="mono">{schedule.cron}</div>
+                  <div className="text-ink-3">{schedule.timeZone}</div>
+                </Td>
+                <NextRun schedule={schedule} />
+                <Td className="w-full min-w-44 whitespace-normal py-1.5 align-top">
+                  <LastRuns runs={schedule.runs} />
+                </Td>
+                {mayOperate && <Actions schedule={schedule} onChoose={setChoice} />}
+              </Tr>
+            ))}
+          </tbody>
+        </Table>
+      </div>
+      {choice && <ScheduleDialog {...choice} onClose={() => setChoice(undefined)} />}
+    </Card>
+  );
+}
+
+function NextRun({ schedule }: { readonly schedule: Schedule }) {
+  const { words, detail, isWarning } = nextRunOf(schedule);
+  return (
+    <Td className="py-1.5 align-top">
+      <div className={isWarning ? "text-amber" : undefined}>{words}</div>
+      <div className="whitespace-normal text-ink-3">{detail}</div>
+    </Td>
+  );
+}
+
+function LastRuns({ runs }: Pick<Schedule, "runs">) {
+  const [last, ...earlier] = runs;
+  if (last === undefined) return <span className="text-ink-3">none</span>;
+  return (
+    <>
+      <Run run={last} />
+      {earlier.length > 0 && (
+        <details>
+          <summary className="cursor-pointer py-1 text-ink-3">{earlier.length} earlier</summary>
+          {earlier.map((run) => (
+            <Run key={`${run.kind} ${run.scheduledFor}`} run={run} />
+          ))}
+        </details>
+      )}
+    </>
+  );
+}
+
+function Run({ run }: { readonly run: Schedule["runs"][number] }) {
+  if (run.kind === "skipped") return <div className="py-0.5 text-amber">{skipWords(run)}</div>;
+  const { kind, machine, subject, scheduledFor } = run;
+  const href = machine === undefined ? paths.subject(subject) : paths.instance(machine, subject);
+  return (
+    <div className="py-0.5">
+      <Link href={href} className="underline">
+        {localWords(scheduledFor)}
+      </Link>
+      <span className="text-ink-2"> {kind === "manual" ? "started manually" : "started"}</span>
+    </div>
+  );
+}
+
+function Actions(props: {
+  readonly schedule: Schedule;
+  readonly onChoose: (choice: ScheduleChoice) => void;
+}) {
+  const { schedule, onChoose } = props;
+  const toggle = schedule.isPaused ? "Resume" : "Pause";
+  return (
+    <Td end className="space-x-1.5 py-1.5 align-top">
+      <Button
+        size="sm"
+        aria-label={`${toggle} ${schedule.name}`}
+        onClick={() => onChoose({ schedule, action: schedule.isPaused ? "resume" : "pause" })}
+      >
+        {toggle}…
+      </Button>
+      <Button
+        size="sm"
+        aria-label={`Run now: ${schedule.name}`}
+        onClick={() => onChoose({ schedule, action: "run" })}
+      >
+        Run now…
+      </Button>
+    </Td>
+  );
+}

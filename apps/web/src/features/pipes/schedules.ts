@@ -1,0 +1,47 @@
+import { formatDuration } from "@/lib/format-duration.ts";
+import type { Pipes } from "./pipes.ts";
+
+/** A recurring schedule with its runs. */
+export type Schedule = Pipes["schedules"][number];
+
+/** A worker polls about once per second. */
+const LATE_MS = 10_000;
+
+const SKIP_REASONS = {
+  missed: "missed",
+  overlap: "the previous run was active",
+  paused: "paused",
+} as const;
+
+/** `2027-01-01 03:00`, with seconds only if it has any. */
+export function localWords(isoTime: string): string {
+  return isoTime.slice(0, 19).replace("T", " ").replace(/:00$/, "");
+}
+
+/** What a run does. */
+export function targetWords({ target }: Pick<Schedule, "target">): string {
+  return "machine" in target ? `starts ${target.machine}` : `publishes ${target.type}`;
+}
+
+/** Which occurrences were skipped, and why. */
+export function skipWords(run: Extract<Schedule["runs"][number], { kind: "skipped" }>): string {
+  const until = run.until === run.scheduledFor ? "" : ` to ${localWords(run.until)}`;
+  return `${localWords(run.scheduledFor)}${until} skipped: ${SKIP_REASONS[run.reason]}`;
+}
+
+/** When the next run is, or why it has not started. */
+export function nextRunOf({ isPaused, nextAt, nextLocal, now, overlap }: Schedule): {
+  readonly words: string;
+  readonly detail: string;
+  readonly isWarning: boolean;
+} {
+  if (isPaused) return { words: "Paused", detail: "occurrences are skipped", isWarning: true };
+  const words = localWords(nextLocal);
+  const lateMs = now.getTime() - nextAt.getTime();
+  if (lateMs < LATE_MS) {
+    const detail = lateMs < 0 ? `in ${formatDuration(-lateMs)}` : "due";
+    return { words, detail, isWarning: false };
+  }
+  const why = overlap === "wait" ? "waits for the previous run or a worker" : "waits for a worker";
+  return { words, detail: `${formatDuration(lateMs)} late: ${why}`, isWarning: true };
+}

@@ -1,0 +1,85 @@
+import type { ScheduleAction, ScheduleView } from "@sagascope/core/internal";
+import { currentActor } from "../actor.ts";
+import { argumentsOf } from "../arguments.ts";
+import type { Command } from "../command.ts";
+import { NotFoundError, UsageError } from "../errors.ts";
+import { tableText } from "../table-text.ts";
+import { reasonOf } from "./scheduled.ts";
+
+/** `sagascope schedules list` */
+export const schedulesList: Command = {
+  summary: "List recurring schedules with their next and last runs.",
+  usage: "",
+  options: {},
+  help: {},
+  run: async (invocation) => {
+    const { listSchedules } = await import("@sagascope/core/internal");
+    const { withDatabase } = await import("../open-database.ts");
+    argumentsOf(invocation.positionals, []);
+    const schedules = await withDatabase(invocation, listSchedules);
+    invocation.output.result({ schedules }, schedulesText(schedules));
+  },
+};
+
+/** `sagascope schedules pause` */
+export const schedulesPause: Command = actionCommand(
+  "pause",
+  "Pause a recurring schedule. Its occurrences are skipped until it is resumed.",
+);
+
+/** `sagascope schedules resume` */
+export const schedulesResume: Command = actionCommand("resume", "Resume a paused schedule.");
+
+/** `sagascope schedules run` */
+export const schedulesRun: Command = actionCommand(
+  "run",
+  "Run a schedule now, in addition to its occurrences.",
+);
+
+function actionCommand(action: ScheduleAction["action"], summary: string): Command {
+  return {
+    summary,
+    usage: "[PROJECT/]NAME --reason TEXT",
+    options: { reason: { type: "string" } },
+    help: { reason: "reason for the audit log" },
+    run: async (invocation) => {
+      const { actOnSchedule, listSchedules } = await import("@sagascope/core/internal");
+      const { withDatabase } = await import("../open-database.ts");
+      const { NAME: wanted } = argumentsOf(invocation.positionals, ["NAME"]);
+      const request = { action, actor: currentActor(), reason: reasonOf(invocation.options) };
+      const done = await withDatabase(invocation, async (sql) => {
+        const { project, name } = scheduleNamed(await listSchedules(sql), wanted);
+        return { project, name, ...(await actOnSchedule(sql, { ...request, project, name })) };
+      });
+      const outcome = action === "run" ? `started '${done.subject}'` : `is ${action}d`;
+      invocation.output.result(done, `schedule '${done.name}' ${outcome}`);
+    },
+  };
+}
+
+function scheduleNamed(schedules: readonly ScheduleView[], wanted: string): ScheduleView {
+  const fullName = ({ project, name }: ScheduleView): string => `${project}/${name}`;
+  const found = schedules.filter((one) => one.name === wanted || fullName(one) === wanted);
+  if (found.length > 1)
+    throw new UsageError(`'${wanted}' is ambiguous: use ${found.map(fullName).join(" or ")}`);
+  if (found[0] !== undefined) return found[0];
+  const known = schedules.map(fullName).join(", ") || "none";
+  throw new NotFoundError(`no schedule '${wanted}' is registered; registered schedules: ${known}`);
+}
+
+function schedulesText(schedules: readonly ScheduleView[]): string {
+  return tableText(
+    ["PROJECT", "NAME", "CRON", "TIME ZONE", "NEXT", "LAST"],
+    schedules.map((schedule) => {
+      const { project, name, cron, timeZone, isPaused, nextAt, nextLocal, now } = schedule;
+      const next = isPaused ? "paused" : `${nextLocal}${nextAt <= now ? " (due)" : ""}`;
+      return [project, name, cron, timeZone, next, lastRunText(schedule)];
+    }),
+    "no project has registered a schedule",
+  );
+}
+
+function lastRunText({ runs: [last] }: ScheduleView): string {
+  if (last === undefined) return "none";
+  return last.kind === "skipped" ? `skipped ${last.until} (${last.reason})` : last.subject;
+}

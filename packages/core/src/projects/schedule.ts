@@ -1,0 +1,125 @@
+import { Cron } from "croner";
+import { findNonJson } from "../kernel/find-non-json.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import { toJsonValue } from "../kernel/to-json-value.ts";
+import { InvalidProjectError } from "./errors.ts";
+import { requireName } from "./require-name.ts";
+
+const OVERLAP = ["allow", "skip", "wait"] as const;
+const MISSED = ["latest", "all", "skip"] as const;
+const OPTIONS = ["name", "cron", "timeZone", "input", "missed", "missedAfterMs", "overlap"];
+const DEFAULT_MISSED_AFTER_MS = 60_000;
+
+/** Starts a machine, or publishes an event, at each occurrence of a cron expression. */
+export type ScheduleDefinition = {
+  readonly name: string;
+  /** Five fields, or six with seconds first: `0 3 1 * *`. */
+  readonly cron: string;
+  /** An IANA name such as `Europe/Berlin`; default `UTC`. */
+  readonly timeZone?: string;
+  /** The machine's input or the event's data. `scheduledFor` is added: the occurrence in ISO 8601, in the schedule's time zone. */
+  readonly input?: JsonObject;
+  /** Which missed occurrences run: the `latest` (default), `all` or none (`skip`). */
+  readonly missed?: (typeof MISSED)[number];
+  /** How late an occurrence is when it counts as missed; default 60,000. */
+  readonly missedAfterMs?: number;
+} & (
+  | {
+      /** The id of the machine to start. */
+      readonly machine: string;
+      /** While the previous run is active: start anyway (`allow`, the default), `skip` the occurrence, or `wait`. */
+      readonly overlap?: (typeof OVERLAP)[number];
+    }
+  | { readonly topic: string; readonly type: string }
+);
+
+/** A checked schedule with its defaults, as it is stored. */
+export interface Schedule {
+  readonly name: string;
+  readonly cron: string;
+  readonly timeZone: string;
+  readonly input: JsonObject;
+  readonly missed: (typeof MISSED)[number];
+  readonly missedAfterMs: number;
+  readonly overlap: (typeof OVERLAP)[number];
+  readonly target: { readonly machine: string } | { readonly topic: string; readonly type: string };
+}
+
+/** Fill in the defaults. */
+export function scheduleOf(definition: ScheduleDefinition): Schedule {
+  const { name, cron, timeZone = "UTC", input = {}, missed = "latest" } = definition;
+  const { missedAfterMs = DEFAULT_MISSED_AFTER_MS } = definition;
+  const common = { name, cron, timeZone, input, missed, missedAfterMs };
+  if ("machine" in definition) {
+    const { machine, overlap = "allow" } = definition;
+    return { ...common, overlap, target: { machine } };
+  }
+  const { topic, type } = definition;
+  return { ...common, overlap: "allow", target: { topic, type } };
+}
+
+/** With `no-wildcard`, a list of hours such as `30 2,14 * * *` also runs once each when daylight saving time starts or ends. */
+export function cronOf({ cron, timeZone }: Pick<Schedule, "cron" | "timeZone">): Cron {
+  return new Cron(cron, { timezone: timeZone, mode: "5-or-6-parts", fixedTimeRule: "no-wildcard" });
+}
+
+/** @throws {InvalidProjectError} naming the field that cannot be used */
+export function requireSchedules(
+  schedules: readonly ScheduleDefinition[],
+  topics: ReadonlySet<string>,
+  machines: ReadonlySet<string>,
+): void {
+  for (const [index, definition] of schedules.entries()) {
+    const refuse = (field: string, problem: string): never => {
+      throw new InvalidProjectError(`schedules[${index}].${field}`, problem);
+    };
+    const schedule = scheduleOf(definition);
+    const { name, target, input, missed, missedAfterMs, overlap } = schedule;
+    // A misspelt `timezone` would silently mean UTC.
+    const known = [...OPTIONS, ...Object.keys(target)];
+    const unknown = Object.keys(definition).find((key) => !known.includes(key));
+    if (unknown !== undefined) refuse(unknown, `is not an option; use ${known.join(", ")}`);
+    requireName(`schedules[${index}].name`, name ?? "");
+    if (schedules.findIndex((other) => other.name === name) < index)
+      refuse("name", `'${name}' appears twice`);
+    if ("machine" in target) {
+      if (!machines.has(target.machine)) refuse("machine", "must be the id of one of the machines");
+    } else {
+      if (target.topic === undefined) refuse("machine", "is required, or else topic and type");
+      if (!topics.has(target.topic)) refuse("topic", `'${target.topic}' is not among the topics`);
+      if (typeof target.type !== "string" || target.type === "") refuse("type", "is required");
+      if ("overlap" in definition) refuse("overlap", "needs a machine, whose runs have an end");
+    }
+    if (!OVERLAP.includes(overlap)) refuse("overlap", `must be one of ${OVERLAP.join(", ")}`);
+    if (!MISSED.includes(missed)) refuse("missed", `must be one of ${MISSED.join(", ")}`);
+    if (!(Number.isSafeInteger(missedAfterMs) && missedAfterMs >= 1_000))
+      refuse("missedAfterMs", `must be an integer of at least 1000, got ${missedAfterMs}`);
+    if (typeof input !== "object" || input === null || Array.isArray(input))
+      refuse("input", "must be an object");
+    try {
+      toJsonValue(input);
+    } catch {
+      refuse("input", `must be JSON: ${findNonJson(input, "input")}`);
+    }
+    if ("scheduledFor" in input) refuse("input.scheduledFor", "is set by the schedule");
+    requireTimes(schedule, refuse);
+  }
+}
+
+function requireTimes(schedule: Schedule, refuse: (field: string, problem: string) => never): void {
+  const { cron, timeZone } = schedule;
+  try {
+    new Intl.DateTimeFormat("en", { timeZone });
+  } catch {
+    refuse("timeZone", `must be an IANA name such as 'Europe/Berlin', got '${timeZone}'`);
+  }
+  // croner reads a text with a colon as a single date.
+  if (typeof cron !== "string" || cron.includes(":")) refuse("cron", "must be a cron expression");
+  let next: Date | null = null;
+  try {
+    next = cronOf(schedule).nextRun();
+  } catch (error) {
+    refuse("cron", `'${cron}' is invalid: ${(error as Error).message}`);
+  }
+  if (next === null) refuse("cron", `'${cron}' never occurs`);
+}

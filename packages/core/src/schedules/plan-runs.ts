@@ -1,0 +1,123 @@
+import { createEnvelope } from "../envelope/create-envelope.ts";
+import type { Envelope } from "../envelope/envelope.ts";
+import { START_EVENT } from "../envelope/event-names.ts";
+import { directTopicOf } from "../projects/direct-topic.ts";
+import { cronOf } from "../projects/schedule.ts";
+import {
+  localTime,
+  occurrenceAfter,
+  type ScheduleRun,
+  type ScheduleState,
+  withRun,
+} from "./schedule-state.ts";
+
+/** Bounds one transaction; the rest of a backlog follows at once. */
+const OCCURRENCES_MAX = 100;
+
+type SkipReason = Extract<ScheduleRun, { kind: "skipped" }>["reason"];
+
+/** The new state and its events, which must be stored together. */
+export interface SchedulePlan {
+  readonly state: ScheduleState;
+  readonly events: readonly { readonly topic: string; readonly envelope: Envelope }[];
+  /** Oldest first. */
+  readonly runs: readonly ScheduleRun[];
+}
+
+/** What a store reads besides the state, while it holds the schedule's lock. */
+export interface ScheduleFacts {
+  readonly project: string;
+  readonly nowMs: number;
+  /** The last run's instance is active, or its start is pending. */
+  readonly isRunning: boolean;
+}
+
+/** Start or skip the occurrences that are due. With `overlap: "wait"`, one may stay due. */
+export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): SchedulePlan {
+  const { schedule, isPaused } = state;
+  const { nowMs } = facts;
+  let plan: SchedulePlan = { state, events: [], runs: [] };
+  while (plan.runs.length < OCCURRENCES_MAX) {
+    const { nextAtMs } = plan.state;
+    if (nextAtMs === undefined || nextAtMs > nowMs) break;
+    const missedUntilMs = isPaused ? undefined : lastToSkipAsMissed(plan.state, nextAtMs, nowMs);
+    const overlaps = schedule.overlap !== "allow" && (facts.isRunning || plan.events.length > 0);
+    if (isPaused) plan = skip(plan, "paused", nextAtMs, lastUpTo(plan.state, nextAtMs, nowMs));
+    else if (missedUntilMs !== undefined) plan = skip(plan, "missed", nextAtMs, missedUntilMs);
+    else if (!overlaps) plan = advance(start(plan, facts, "scheduled", nextAtMs), nextAtMs);
+    else if (schedule.overlap === "wait") break;
+    else plan = skip(plan, "overlap", nextAtMs, lastUpTo(plan.state, nextAtMs, nowMs));
+  }
+  return plan;
+}
+
+/** An extra run, which leaves the occurrences as they are. */
+export function planManualRun(state: ScheduleState, facts: ScheduleFacts): SchedulePlan {
+  return start({ state, events: [], runs: [] }, facts, "manual", facts.nowMs);
+}
+
+/** Undefined if the occurrence at `firstMs` is to run. */
+function lastToSkipAsMissed(
+  state: ScheduleState,
+  firstMs: number,
+  nowMs: number,
+): number | undefined {
+  const { missed, missedAfterMs } = state.schedule;
+  const lastMissedMs = nowMs - missedAfterMs - 1;
+  if (missed === "all" || firstMs > lastMissedMs) return undefined;
+  const latestMs = missed === "latest" ? lastUpTo(state, firstMs, nowMs) : Number.POSITIVE_INFINITY;
+  if (latestMs === firstMs) return undefined;
+  return lastUpTo(state, firstMs, Math.min(lastMissedMs, latestMs - 1));
+}
+
+/** The last occurrence from `firstMs` up to a time, without enumerating them: a long outage may have millions. */
+function lastUpTo({ schedule, floorMs }: ScheduleState, firstMs: number, untilMs: number): number {
+  const nextSecond = new Date((Math.floor(untilMs / 1_000) + 1) * 1_000);
+  const lastMs = cronOf(schedule).previousRuns(1, nextSecond)[0]?.getTime() ?? firstMs;
+  return lastMs > Math.max(firstMs, floorMs) ? lastMs : firstMs;
+}
+
+function skip(
+  plan: SchedulePlan,
+  reason: SkipReason,
+  firstMs: number,
+  lastMs: number,
+): SchedulePlan {
+  const { timeZone } = plan.state.schedule;
+  const times = { scheduledFor: localTime(firstMs, timeZone), until: localTime(lastMs, timeZone) };
+  return advance(record(plan, { kind: "skipped", reason, ...times }), lastMs);
+}
+
+function start(
+  plan: SchedulePlan,
+  { project, nowMs }: ScheduleFacts,
+  kind: "scheduled" | "manual",
+  atMs: number,
+): SchedulePlan {
+  const { name, timeZone, target, input } = plan.state.schedule;
+  const scheduledFor = localTime(atMs, timeZone);
+  const subject = `${name}${kind === "manual" ? "-manual" : ""}-${scheduledFor}`;
+  const { topic, type } =
+    "machine" in target ? { topic: directTopicOf(target.machine), type: START_EVENT } : target;
+  // The id is the same wherever the occurrence is published, so that consumers can deduplicate it.
+  const envelope = createEnvelope({
+    id: `${project}/${subject}`,
+    source: `sagascope/schedule/${name}`,
+    time: new Date(nowMs).toISOString(),
+    data: { ...input, scheduledFor },
+    type,
+    subject,
+  });
+  const run = { kind, scheduledFor, subject, ...("machine" in target ? target : {}) };
+  return { ...record(plan, run), events: [...plan.events, { topic, envelope }] };
+}
+
+function record(plan: SchedulePlan, run: ScheduleRun): SchedulePlan {
+  return { ...plan, state: withRun(plan.state, run), runs: [...plan.runs, run] };
+}
+
+function advance(plan: SchedulePlan, handledMs: number): SchedulePlan {
+  const floorMs = Math.max(plan.state.floorMs, handledMs);
+  const nextAtMs = occurrenceAfter(plan.state.schedule, floorMs);
+  return { ...plan, state: { ...plan.state, floorMs, nextAtMs } };
+}

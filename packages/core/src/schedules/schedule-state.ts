@@ -1,0 +1,73 @@
+import { cronOf, type Schedule } from "../projects/schedule.ts";
+
+const RUNS_KEPT = 20;
+
+/** A run that was started, or consecutive occurrences that were skipped. Times are ISO 8601 in the schedule's time zone. */
+export type ScheduleRun =
+  | {
+      readonly kind: "scheduled" | "manual";
+      readonly scheduledFor: string;
+      readonly subject: string;
+      /** Absent if the schedule published an event. */
+      readonly machine?: string;
+    }
+  | {
+      readonly kind: "skipped";
+      readonly reason: "missed" | "overlap" | "paused";
+      readonly scheduledFor: string;
+      /** The last of the skipped occurrences. */
+      readonly until: string;
+    };
+
+/** What is stored of a schedule. */
+export interface ScheduleState {
+  readonly schedule: Schedule;
+  /** The first occurrence that was neither started nor skipped; absent while the project does not declare the schedule. */
+  readonly nextAtMs: number | undefined;
+  /** No occurrence up to this time follows `nextAtMs`, even after the expression has changed or the clock was set back. */
+  readonly floorMs: number;
+  readonly isPaused: boolean;
+  /** The subject of the last run. */
+  readonly lastSubject: string | undefined;
+  /** Newest first. */
+  readonly runs: readonly ScheduleRun[];
+}
+
+/** The first occurrence after a time. */
+export function occurrenceAfter(schedule: Schedule, afterMs: number): number | undefined {
+  return cronOf(schedule).nextRun(new Date(afterMs))?.getTime();
+}
+
+/** The state once a project declares a schedule. A new or changed expression starts now; an occurrence that is already due stays due. */
+export function declareSchedule(
+  stored: ScheduleState | undefined,
+  schedule: Schedule,
+  nowMs: number,
+): ScheduleState {
+  const before = stored ?? { floorMs: nowMs, isPaused: false, lastSubject: undefined, runs: [] };
+  const dueAtMs = stored?.nextAtMs ?? Number.POSITIVE_INFINITY;
+  const hasSameTimes =
+    stored?.schedule.cron === schedule.cron && stored.schedule.timeZone === schedule.timeZone;
+  if (stored?.nextAtMs !== undefined && hasSameTimes) return { ...stored, schedule };
+  const floorMs = Math.max(before.floorMs, nowMs);
+  const nextAtMs = dueAtMs <= nowMs ? dueAtMs : occurrenceAfter(schedule, floorMs);
+  return { ...before, schedule, floorMs, nextAtMs };
+}
+
+/** The state with one more run. Consecutive skips for one reason share an entry, so that they do not displace the started runs. */
+export function withRun(state: ScheduleState, run: ScheduleRun): ScheduleState {
+  const [last, ...older] = state.runs;
+  if (run.kind === "skipped" && last?.kind === "skipped" && last.reason === run.reason)
+    return { ...state, runs: [{ ...last, until: run.until }, ...older] };
+  const lastSubject = run.kind === "skipped" ? state.lastSubject : run.subject;
+  return { ...state, lastSubject, runs: [run, ...state.runs].slice(0, RUNS_KEPT) };
+}
+
+/** ISO 8601 with the zone's offset, so that its date is the local one: `2027-01-01T00:00:00+01:00`. */
+export function localTime(atMs: number, timeZone: string): string {
+  const format = new Intl.DateTimeFormat("en", { timeZone, timeZoneName: "longOffset" });
+  const [offset = "Z", sign, hours = 0, minutes = 0] =
+    /([+-])(\d\d):(\d\d)/.exec(format.format(atMs)) ?? [];
+  const offsetMs = (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+  return new Date(atMs + offsetMs).toISOString().slice(0, 19) + (offsetMs === 0 ? "Z" : offset);
+}

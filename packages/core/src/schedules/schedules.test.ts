@@ -1,0 +1,164 @@
+import { describe, expect, it } from "vitest";
+import { defineProject } from "../projects/define-project.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
+import { planDueRuns } from "./plan-runs.ts";
+
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+
+/** `billed` is what the outside world sees. With `isLong`, each run waits for the event DONE. */
+function deployment(start: string, isLong = false) {
+  const clock = simulatedClock();
+  clock.advance(Date.parse(start) - clock.now().getTime());
+  const database = createMemoryDatabase({ clock });
+  const billed: string[] = [];
+  const saga = sagaBuilder<{ scheduledFor: string }>("billing").step("bill", {
+    invoke: async ({ context }) => billed.push(context.input.scheduledFor),
+  });
+  const machines = [(isLong ? saga.waitFor("end", { event: "DONE" }) : saga).machine()];
+  const deploy = (options?: object) => {
+    const schedule = { name: "run", cron: "0 * * * *", machine: "billing", ...options };
+    const project = defineProject({ name: "shop", machines, schedules: options ? [schedule] : [] });
+    return createMemoryEngine(project, { clock, database });
+  };
+  const state = () => database.schedules.rows()[0];
+  return { clock, billed, deploy, state, hours: () => billed.map((at) => at.slice(11, 13)).sort() };
+}
+
+describe("a recurring schedule", () => {
+  it("starts its machine once per occurrence, with the local time as input", async () => {
+    const { deploy, billed } = deployment("2027-01-15T00:00Z");
+    const engine = deploy({ cron: "0 0 1 * *", timeZone: "Europe/Berlin" });
+    await engine.advance(80 * DAY_MS);
+    expect(billed).toEqual([
+      "2027-02-01T00:00:00+01:00",
+      "2027-03-01T00:00:00+01:00",
+      "2027-04-01T00:00:00+02:00",
+    ]);
+    expect(await engine.client.get("billing", `run-${billed[0]}`)).toMatchObject({
+      status: "done",
+    });
+  });
+
+  it.each([
+    ["2027-03-13T12:00Z", "30 2 * * *", ["03-14T03:00:00-04:00", "03-15T02:30:00-04:00"]],
+    ["2027-11-06T12:00Z", "30 1 * * *", ["11-07T01:30:00-04:00", "11-08T01:30:00-05:00"]],
+    ["2027-11-06T12:00Z", "30 1,4 7 * *", ["11-07T01:30:00-04:00", "11-07T04:30:00-05:00"]],
+  ])("from %s, runs '%s' once when daylight saving time changes", async (start, cron, times) => {
+    const { deploy, billed } = deployment(start);
+    await deploy({ cron, timeZone: "America/New_York" }).advance(2 * DAY_MS);
+    expect(billed.map((at) => at.slice(5))).toEqual(times);
+  });
+
+  it.each([
+    ["latest", 3.5, ["03"]],
+    ["latest", 3, ["03"]],
+    ["all", 3.5, ["01", "02", "03"]],
+    ["skip", 3.5, []],
+    ["skip", 3, ["03"]],
+  ])("with missed '%s', after %d hours without a worker runs %j", async (missed, down, run) => {
+    const { deploy, clock, hours, state } = deployment("2027-01-01T00:00Z");
+    deploy({ missed });
+    clock.advance(down * HOUR_MS);
+    await deploy({ missed }).runUntilQuiet();
+    expect(hours()).toEqual(run);
+    expect(state()?.nextAtMs).toBe(Date.parse("2027-01-01T04:00Z"));
+    if (missed === "all") return;
+    const until = `2027-01-01T0${3 - run.length}:00:00Z`;
+    const skipped = { reason: "missed", scheduledFor: "2027-01-01T01:00:00Z", until };
+    expect(state()?.runs.at(-1)).toMatchObject(skipped);
+  });
+
+  it("skips a year of seconds without enumerating them, and catches up on more than one batch", async () => {
+    const year = deployment("2027-01-01T00:00Z");
+    const engine = year.deploy({ cron: "* * * * * *", missedAfterMs: 1_000 });
+    year.clock.advance(365 * DAY_MS);
+    await engine.runUntilQuiet();
+    expect(year.billed.sort()).toEqual(["2027-12-31T23:59:59Z", "2028-01-01T00:00:00Z"]);
+
+    const all = deployment("2027-01-01T00:00Z");
+    const catchingUp = all.deploy({ missed: "all" });
+    all.clock.advance(120 * HOUR_MS);
+    await catchingUp.runUntilQuiet();
+    expect([all.billed.length, new Set(all.billed).size]).toEqual([120, 120]);
+  });
+
+  it.each([
+    [{ overlap: "allow" }, ["01", "02", "03"], ["01", "02", "03"]],
+    [{ overlap: "skip" }, ["01"], ["01"]],
+    [{ overlap: "wait" }, ["01"], ["01", "03"]],
+    [{ overlap: "wait", missed: "all" }, ["01"], ["01", "02"]],
+  ])("with %j runs %j during a long run, and %j after it", async (options, during, after) => {
+    const { deploy, hours } = deployment("2027-01-01T00:00Z", true);
+    const engine = deploy(options);
+    await engine.advance(3.5 * HOUR_MS);
+    expect(hours()).toEqual(during);
+    await engine.client.send("billing", "run-2027-01-01T01:00:00Z", { type: "DONE" });
+    await engine.advance(1_000);
+    expect(hours()).toEqual(after);
+  });
+
+  it("does not repeat a month when its hour changes, and keeps an occurrence that is due", async () => {
+    const { deploy, clock, billed } = deployment("2027-01-31T00:00Z");
+    await deploy({ cron: "0 3 1 * *" }).advance(15 * DAY_MS);
+    await deploy({ cron: "0 4 1 * *" }).advance(DAY_MS);
+    clock.advance(15 * DAY_MS);
+    await deploy({ cron: "0 5 1 * *" }).advance(31 * DAY_MS);
+    expect(billed.map((at) => at.slice(5, 13))).toEqual(["02-01T03", "03-01T04", "04-01T05"]);
+  });
+
+  it("ends when it is no longer declared, and does not catch up when it returns", async () => {
+    const { deploy, hours } = deployment("2027-01-01T00:00Z");
+    await deploy({ missed: "all" }).advance(1.5 * HOUR_MS);
+    await deploy().advance(2 * HOUR_MS);
+    await deploy({ missed: "all" }).advance(HOUR_MS);
+    expect(hours()).toEqual(["01", "04"]);
+  });
+
+  it("repeats nothing when the clock is set back", async () => {
+    const { deploy, state } = deployment("2027-01-01T00:00Z");
+    await deploy({}).advance(2.5 * HOUR_MS);
+    const facts = { project: "shop", nowMs: Date.parse("2027-01-01T02:00Z"), isRunning: false };
+    expect(planDueRuns(state() as never, facts).events).toEqual([]);
+  });
+
+  it("publishes an event with its input to a topic", async () => {
+    const seen: unknown[] = [];
+    const engine = createMemoryEngine(
+      defineProject({
+        name: "shop",
+        topics: ["ticks"],
+        relays: [
+          {
+            name: "out",
+            topic: "ticks",
+            publish: async ({ envelope }) => void seen.push(JSON.parse(envelope)),
+          },
+        ],
+        schedules: [{ name: "t", cron: "@daily", topic: "ticks", type: "tick", input: { n: 1 } }],
+      }),
+    );
+    await engine.advance(DAY_MS);
+    expect(seen).toMatchObject([
+      { type: "tick", data: { n: 1, scheduledFor: expect.any(String) } },
+    ]);
+  });
+
+  it.each([
+    [{ cron: "0 3 * *" }, "cron '0 3 * *' is invalid"],
+    [{ cron: "0 0 30 2 *" }, "never occurs"],
+    [{ cron: "2027-01-01T00:00" }, "must be a cron expression"],
+    [{ timeZone: "Berlin" }, "IANA name"],
+    [{ timezone: "Europe/Berlin" }, "timezone is not an option"],
+    [{ machine: "biling" }, "one of the machines"],
+    [{ overlap: "queue" }, "allow, skip, wait"],
+    [{ missed: "once" }, "latest, all, skip"],
+    [{ input: { limits: new Map() } }, "input.limits"],
+  ])("refuses %j", (options, problem) => {
+    const words = new RegExp(problem.replaceAll("*", "\\*").replace(/^(\w+) /, "$1.{1,3}"));
+    expect(() => deployment("2027-01-01T00:00Z").deploy(options)).toThrow(words);
+  });
+});
