@@ -15,6 +15,7 @@ import {
   type SagaStep,
 } from "./saga-step.ts";
 import type {
+  BranchResults,
   Conditional,
   ConditionalNames,
   DataOf,
@@ -85,15 +86,7 @@ export interface SagaBuilder<
     steps: {
       readonly [Name in keyof Branches]: StepOptions<Input, Results, Name & string, Branches[Name]>;
     } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> },
-  ): SagaBuilder<
-    Input,
-    Event,
-    Merged<
-      Results &
-        Omit<StoredResults<Branches>, ConditionalNames<Holds>> &
-        Partial<StoredResults<Branches>>
-    >
-  >;
+  ): SagaBuilder<Input, Event, Merged<Results & BranchResults<Branches, ConditionalNames<Holds>>>>;
   /**
    * Add a step that waits for an event, such as an approval.
    *
@@ -139,7 +132,6 @@ export interface SagaBuilder<
   readonly steps: readonly SagaStep[];
 }
 
-type StoredResults<Branches> = { readonly [Name in keyof Branches]: Stored<Branches[Name]> };
 type When = { readonly when?: FromContext };
 type AnyStepOptions = StepOptions<unknown, unknown, string, unknown> & When;
 type AnyWaitOptions = TypedWaitOptions<unknown, unknown, string, string> & When;

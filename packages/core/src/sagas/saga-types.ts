@@ -129,6 +129,11 @@ export type ConditionalNames<Holds> = {
       : Name;
 }[keyof Holds];
 
+/** The results of parallel steps, of which those in `Optional` may be absent. */
+export type BranchResults<Branches, Optional> = {
+  readonly [Name in keyof Branches as Exclude<Name, Optional>]: Stored<Branches[Name]>;
+} & { readonly [Name in keyof Branches as Extract<Name, Optional>]?: Stored<Branches[Name]> };
+
 /** How long a saga sleeps. A value that is no duration or date fails the step. */
 export type SleepOptions<Input, Results> = Conditional<Input, Results, boolean> &
   (
