@@ -201,6 +201,8 @@ export { jsonLogger, type LogFields, type Logger, silentLogger } from "./kernel/
 export { NonRetryableError } from "./kernel/non-retryable.ts";
 export type { RedactionSettings } from "./kernel/redaction/redaction-settings.ts";
 export { createRedactor, type Redactor, redact } from "./kernel/redaction/redactor.ts";
+export { RetryAfterError } from "./kernel/retry-after.ts";
+export { saveProgress } from "./kernel/save-progress.ts";
 export { generateSealKey, parseSealKeys, type SealKeyRing } from "./kernel/seal/seal-key-ring.ts";
 export { NotDurableError } from "./kernel/stored-value.ts";
 export { OperationRefusedError, ReplayRefusedError } from "./operations/errors.ts";

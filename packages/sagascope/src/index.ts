@@ -27,6 +27,7 @@ export {
   NoResultError,
   type Project,
   type ProjectDefinition,
+  RetryAfterError,
   RetryPolicy,
   type RetryPolicyOptions,
   type Route,
@@ -39,4 +40,5 @@ export {
   type Service,
   type ServiceCall,
   sagaBuilder,
+  saveProgress,
 } from "@sagascope/core";

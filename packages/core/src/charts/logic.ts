@@ -21,6 +21,8 @@ export interface ServiceCall {
   readonly stepIdempotencyKey?: string;
   /** 1 on the first attempt. */
   readonly attempt: number;
+  /** What an earlier attempt passed to `saveProgress` last. */
+  readonly progress?: JsonValue;
   /** Aborted when the state was left, the lease was lost or the worker stops. */
   readonly signal: AbortSignal;
 }

@@ -44,6 +44,8 @@ export interface ErrorRecord {
   readonly causes?: readonly Pick<ErrorRecord, "name" | "message" | "code">[];
   /** The service call that failed may have taken effect. */
   readonly outcomeUnknown?: true;
+  /** The delay that the service asked for before its next attempt. */
+  readonly retryAfterMs?: number;
 }
 
 /** A dead letter as it is captured: redacted for people, sealed for replay. */

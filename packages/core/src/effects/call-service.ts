@@ -4,11 +4,14 @@ import type { MachineCatalog } from "../dispatcher/machine-runtime.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { Timers } from "../kernel/clock.ts";
 import { findNonJson } from "../kernel/find-non-json.ts";
+import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { limitKeyOf } from "../projects/service-limits.ts";
 import { sagaOutlineOf } from "../sagas/saga-outline.ts";
+import { findLimit } from "./call-admission.ts";
 import type { CallControl } from "./call-control.ts";
 import type { CallLog } from "./call-log.ts";
 import type { OpenHost } from "./create-call-host.ts";
@@ -24,6 +27,9 @@ export interface CallDependencies {
   readonly host?: OpenHost | undefined;
   /** Told of an answer that came after the time limit. */
   readonly onLate: (outcome: EffectOutcome) => void;
+  readonly saveProgress?: ProgressSaver[typeof SAVE_PROGRESS];
+  /** The service has returned or thrown, in time or not. */
+  readonly onSettled?: (() => void) | undefined;
 }
 
 /**
@@ -53,20 +59,23 @@ export function callService(
       if (error instanceof WorkerStoppingError) end({ kind: "failed", error });
     };
     const asked = ask(deps, effect, control);
+    if (deps.onSettled !== undefined) void asked.then(deps.onSettled);
     void (deps.host === undefined ? asked : asked.then(deps.host.close)).then(end);
   });
 }
 
 async function ask(
-  { machines, host, log }: CallDependencies,
+  { machines, host, log, saveProgress }: CallDependencies,
   effect: EffectRecord,
   control: CallControl,
 ): Promise<EffectOutcome> {
   await undefined; // no code of the user's runs before the runner has noted the call
   try {
     const service = findService(machines, effect);
+    const limit = findLimit(machines, effect);
+    if (limit !== undefined) limitKeyOf(limit, effect.subject, effect.call); // throws if there is none
     const output = await service(
-      toCall(effect, control) as never,
+      toCall(effect, control, saveProgress) as never,
       effect.call.params,
       host as OpenHost,
     );
@@ -104,8 +113,19 @@ function isResultUnused(machines: MachineCatalog, effect: EffectRecord): boolean
   );
 }
 
-function toCall(effect: EffectRecord, control: CallControl) {
+function toCall(
+  effect: EffectRecord,
+  control: CallControl,
+  save: CallDependencies["saveProgress"],
+) {
   const { machineId, subject, idempotencyKey, attempts, call } = effect;
   const attempt = attempts + (call.earlierAttempts ?? 0);
-  return withSignal(control, { machineId, subject, idempotencyKey, attempt, ...call });
+  return withSignal(control, {
+    machineId,
+    subject,
+    idempotencyKey,
+    attempt,
+    ...call,
+    [SAVE_PROGRESS]: save,
+  });
 }

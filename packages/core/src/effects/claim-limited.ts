@@ -2,15 +2,21 @@ import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 
-/** `store.claimLimited`, or a rejection that names the service if the store does not implement it. */
+/** `store.claimLimited`, or a rejection that names the service if the store cannot enforce its limits. */
 export async function claimLimitedFrom(
   store: EffectStore,
   service: ServiceLimit,
   limit: number,
+  onNext?: (delayMs: number) => void,
 ): Promise<readonly EffectRecord[]> {
+  const name = `service "${service.src}" of "${service.machineId}"`;
+  if ((service.rate ?? service.perKey) !== undefined && store.reportPermits === undefined)
+    throw new Error(
+      `${name} has a rate or perKey limit, but the effect store has no reportPermits method`,
+    );
   if (store.claimLimited === undefined)
     throw new Error(
-      `service "${service.src}" of "${service.machineId}" has a concurrency limit, but the effect store has no claimLimited method`,
+      `${name} has a concurrency limit, but the effect store has no claimLimited method`,
     );
-  return store.claimLimited(service, limit);
+  return store.claimLimited(service, limit, onNext);
 }

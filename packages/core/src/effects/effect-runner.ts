@@ -3,6 +3,7 @@ import type { EffectCalls } from "../dispatcher/planning/effect-calls.ts";
 import { effectError } from "../dispatcher/planning/plan-effect-result.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { createCallAdmission } from "./call-admission.ts";
 import { createCallBacklog } from "./call-backlog.ts";
 import { CallControl } from "./call-control.ts";
 import { createCallLog } from "./call-log.ts";
@@ -21,6 +22,8 @@ export interface EffectRunner extends EffectCalls {
   room(): number;
   /** A claim ended; if it got all that it asked for, the next one should follow as soon as there is room. */
   noteClaim(wasFull: boolean): void;
+  /** Report to the store which limited calls have been sent or have ended; call it before each claim. */
+  reportLimited(): Promise<void>;
   /** The calls it runs, or will run. */
   heldIds(): readonly string[];
   /** Keep the leases of what runs and of these, and abort what is not held any more; call it well within a lease. */
@@ -50,7 +53,14 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   const overflowing = new Set<string>(); // ids on their way back to the store
   const callbacks = createRunningCallbacks(deps.logger);
   const log = createCallLog(deps.logger, () => deps.env.clock.now().getTime());
-  const callDeps = { ...deps, callbacks, log };
+  const admission = createCallAdmission({
+    store: deps.store,
+    machines: deps.env.machines,
+    timers: deps.timers ?? systemTimers,
+    runnerIds: () => runnerIds(),
+    onChange: () => deps.onLimited?.(),
+  });
+  const callDeps = { ...deps, callbacks, log, admission };
   let stopping = false;
 
   const room = () => Math.max(0, deps.concurrency - running.size - waiting.length);
@@ -103,6 +113,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
         if (running.get(effect.id)?.controller === controller) running.delete(effect.id);
         pump();
         askForBacklog();
+        if (effect.permitId !== undefined) deps.onLimited?.();
         deps.onEnded?.();
       });
     running.set(effect.id, { effect, controller, ended });
@@ -136,14 +147,16 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     suspects.remove(isMeant);
   };
 
-  const heldIds = () => [
+  const runnerIds = (): readonly string[] => [
     ...running.keys(),
     ...[...waiting, ...callbacks.effects()].map(({ id }) => id),
     ...suspects.heldIds(),
   ];
+  const heldIds = () => [...runnerIds(), ...admission.heldIds()];
 
   return {
-    start(effects) {
+    start(leased) {
+      const effects = leased.filter(admission.admits);
       if (stopping) return release(effects);
       const isToTryAlone = (effect: EffectRecord) =>
         deps.onSuspect !== undefined &&
@@ -179,10 +192,12 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
 
     room,
     noteClaim: backlog.note,
+    reportLimited: admission.report,
 
     heldIds: () => [...heldIds(), ...overflowing],
 
     async renew(alsoIds) {
+      await admission.report({ renew: true });
       const asked = [...running.values()];
       const listening = new Set(callbacks.effects());
       const ids = [...heldIds(), ...alsoIds];
@@ -224,6 +239,9 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       }
       release(callbacks.stop(() => true));
       await Promise.all(released);
+      await admission.report().catch((error: unknown) => {
+        deps.logger.warn("limited service calls count until their leases expire", { error });
+      });
     },
   };
 }

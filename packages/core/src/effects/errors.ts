@@ -51,3 +51,14 @@ export class UnknownServiceError extends SagascopeError {
     super(`machine '${machineId}' has no service or action '${name}' in this worker`);
   }
 }
+
+/** `saveProgress` stored nothing. A call that fails with this error has begun its work, so its outcome is unknown. */
+export class ProgressNotSavedError extends SagascopeError {
+  readonly code = "PROGRESS_NOT_SAVED";
+  readonly fault = "message";
+  readonly outcomeUnknown = true;
+
+  constructor(service: string, reason: string) {
+    super(`the progress of service '${service}' was not saved: ${reason}`);
+  }
+}

@@ -86,8 +86,8 @@ export function createLostCalls<Stores extends WatchedStores>(
 
   const claimEffects: EffectStore["claimEffects"] = (...args) =>
     claim(effects.claimEffects(...args));
-  const claimLimited: EffectStore["claimLimited"] = (service, limit) =>
-    claim(claimLimitedFrom(effects, service, limit));
+  const claimLimited: EffectStore["claimLimited"] = (...args) =>
+    claim(claimLimitedFrom(effects, ...args));
 
   const claim = async (
     claimed: Promise<readonly EffectRecord[]>,

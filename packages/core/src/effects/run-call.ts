@@ -17,8 +17,10 @@ import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import type { IntakeStore } from "../ports/intake-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { WORKER_DIED } from "../ports/worker-died.ts";
+import type { CallAdmission } from "./call-admission.ts";
 import type { CallControl } from "./call-control.ts";
 import type { CallLog } from "./call-log.ts";
+import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
 import { callService } from "./call-service.ts";
 import { createCallHost } from "./create-call-host.ts";
 import { CallKillsWorkerError, StateLeftError, WorkerStoppingError } from "./errors.ts";
@@ -53,6 +55,8 @@ export interface EffectRunnerDependencies {
   readonly onSuspect?: () => void;
   /** A slot is free, and calls wait in the store. Without this, all calls wait in memory. */
   readonly onBacklog?: () => void;
+  /** A claim may admit more calls of a limited service. */
+  readonly onLimited?: () => void;
   /** A call is over, whatever came of it. */
   readonly onEnded?: () => void;
   /** Limits calls in time; those of the process by default. */
@@ -64,6 +68,7 @@ export interface EffectRunnerDependencies {
 type CallRunDependencies = EffectRunnerDependencies & {
   readonly callbacks: RunningCallbacks;
   readonly log: CallLog;
+  readonly admission: CallAdmission;
 };
 
 /** One attempt of a call, and what follows from it: its result, a retry, or a callback that keeps running. */
@@ -86,7 +91,23 @@ export async function runCall(
     // The try that was counted when it was claimed is not made.
     return deps.onResult({ ...effect, attempts: effect.attempts - 1 }, { kind: "failed", error });
   }
-  const outcome = await call(deps, effect, policy, controller);
+  const resumed = continuesStep(effect)
+    ? await withEarlierProgress(deps.store, effect, controller)
+    : effect;
+  if (continuesStep(effect) && controller.reason !== undefined) return; // ended during that read
+  const progress = new AttemptProgress(deps.store, resumed, controller);
+  const outcome = await call(deps, progress, policy, controller);
+  if (progress.saving !== undefined) await progress.saving;
+  return settleAttempt(deps, progress.effect, policy, controller, outcome);
+}
+
+async function settleAttempt(
+  deps: CallRunDependencies,
+  effect: EffectRecord,
+  policy: EffectPolicy,
+  controller: CallControl,
+  outcome: EffectOutcome,
+): Promise<void> {
   const { reason } = controller;
   if (reason instanceof WorkerStoppingError) return; // given back; another worker calls again
   if (reason instanceof StateLeftError) {
@@ -101,7 +122,7 @@ export async function runCall(
   if (effect.attempts >= policy.attemptsMax || isNonRetryable(outcome.error)) {
     return deps.onResult(effect, outcome);
   }
-  const delayMs = effectBackoffMs(policy, effect.attempts, deps.random);
+  const delayMs = record.retryAfterMs ?? effectBackoffMs(policy, effect.attempts, deps.random);
   await whenAvailable(controller.signal, () =>
     deps.store.rescheduleEffect(effect, delayMs, [...effect.errors, record]),
   );
@@ -118,16 +139,25 @@ export function isDeadly(
 
 function call(
   deps: CallRunDependencies,
-  effect: EffectRecord,
+  { effect, save }: AttemptProgress,
   { timeoutMs }: EffectPolicy,
   controller: CallControl,
 ): Promise<EffectOutcome> {
   const { env, timers = systemTimers } = deps;
   const onLate = (outcome: EffectOutcome) => noteLateAnswer(deps, effect, outcome);
   const host = effect.call.actor && createCallHost(deps, effect, controller);
+  const onSettled = deps.admission.begin(effect, timeoutMs);
   const make = () =>
     callService(
-      { machines: env.machines, timers, onLate, host, log: deps.log },
+      {
+        machines: env.machines,
+        timers,
+        onLate,
+        onSettled,
+        saveProgress: save,
+        host,
+        log: deps.log,
+      },
       effect,
       timeoutMs,
       controller,

@@ -36,6 +36,8 @@ export interface ErrorFacts {
   readonly code?: string | number;
   /** The service said that retrying cannot help. */
   readonly nonRetryable?: true;
+  /** The delay that the service asked for before its next attempt. */
+  readonly retryAfterMs?: number;
 }
 
 /** An event that only the engine makes: the end of a service, or a timer. Has the exact shape XState expects. */
@@ -56,12 +58,13 @@ export function serviceDone(ref: string, output: JsonValue | undefined): EngineE
 
 /** The service behind the invoke `ref` has failed for good. */
 export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
-  const { name, message, code, nonRetryable } = error;
+  const { name, message, code, nonRetryable, retryAfterMs } = error;
   const facts = {
     name,
     message,
     ...(code === undefined ? {} : { code }),
     ...(nonRetryable ? { nonRetryable } : {}),
+    ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
   };
   return { type: `xstate.error.actor.${ref}`, error: facts, actorId: ref };
 }

@@ -1,5 +1,6 @@
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
+import { withQueue } from "../dispatcher/planning/queue-call.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../ports/records.ts";
 import { type EffectWrite, settleOnly } from "../ports/step-commit.ts";
@@ -118,7 +119,7 @@ function compensationCall(
   const results = { ...(context.results as JsonObject), [step]: lateOutput ?? null };
   // A compensation that ran before the call took effect did nothing, so the one after the late success needs another key.
   const purpose = `${ref}/${call.hasSucceededLate ? "late" : "unconfirmed"}`;
-  return {
+  return withQueue(runtime, subject, {
     revision: letter.revision ?? revision,
     ref: `${ref}#${command.id}`,
     kind: "action",
@@ -130,7 +131,6 @@ function compensationCall(
       stepIdempotencyKey: call.idempotencyKey,
       replays: { workKey: letter.workKey, occurrences: letter.occurrences },
     },
-    ...(runtime.definition.services?.[src]?.concurrency === undefined ? {} : { isQueued: true }),
     idempotencyKey: idempotencyKeyOf(machineId, subject, purpose, revision),
     causeEventId,
     causeDepth,
@@ -140,5 +140,5 @@ function compensationCall(
       actor: command.actor,
       ...(command.reason === undefined ? {} : { reason: command.reason }),
     },
-  };
+  });
 }

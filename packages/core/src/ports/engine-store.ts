@@ -1,8 +1,9 @@
 import type { InputReport } from "../dead-letters/input-report.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
-import type { JsonObject } from "../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
+import type { PermitReport, QueuedCall } from "./call-limits.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type {
   ChartRecord,
@@ -147,6 +148,8 @@ export interface EffectStore {
   /**
    * Lease due calls nobody holds, in this worker's shards, counting the try that is about to begin. One whose lease ran out had a
    * try that never ended: that is a death, and a try only if the call was tried alone.
+   *
+   * @param except - services whose queues are left to `claimLimited`
    */
   claimEffects(
     shards: readonly number[],
@@ -154,10 +157,27 @@ export interface EffectStore {
     except?: readonly ServiceLimit[],
   ): Promise<readonly EffectRecord[]>;
   /**
-   * The same for one service with a concurrency limit, atomically across workers. It takes the oldest calls of any shard, so that
-   * no worker's backlog starves another's. A store without this method cannot run a project that sets such a limit.
+   * The same for the queues of one service, within its limits and atomically across workers. It takes the oldest calls of any shard,
+   * and keys take turns. A store without this method cannot run a project that sets a limit.
+   *
+   * @param onNext - receives the time after which another claim may admit more, if that is known
    */
-  claimLimited?(service: ServiceLimit, limit: number): Promise<readonly EffectRecord[]>;
+  claimLimited?(
+    service: ServiceLimit,
+    limit: number,
+    onNext?: (delayMs: number) => void,
+  ): Promise<readonly EffectRecord[]>;
+  /**
+   * Move leased calls into queues, without counting their attempt or changing their due time. Without this method and
+   * `reportPermits`, `concurrency` is the only limit that a project can set.
+   */
+  queueCalls?(calls: readonly QueuedCall[]): Promise<void>;
+  /** Renew or end the permits that `claimLimited` gave. One that is not renewed ends with its lease. */
+  reportPermits?(permits: readonly PermitReport[]): Promise<void>;
+  /** @returns false, and stores nothing, if the attempt no longer holds the call's lease */
+  saveProgress?(effect: EffectRecord, progress: JsonValue): Promise<boolean>;
+  /** The progress saved last by the `call.earlierAttempts` calls of the same saga step before this one. */
+  findEarlierProgress?(effect: EffectRecord): Promise<JsonValue | undefined>;
   /** Those of these calls whose subjects are in none of these shards. Without this method, a callback actor stays with its worker when its shard moves. */
   findOutside?(ids: readonly string[], shards: readonly number[]): Promise<readonly string[]>;
   /**

@@ -65,6 +65,10 @@ export interface EffectRecord {
   readonly commandId?: string;
   /** Who had it tried again, and why. */
   readonly replay?: ReplayOrigin;
+  /** The queue in which it waited for its service's limits. */
+  readonly queue?: string;
+  /** Set if those limits admitted this attempt. */
+  readonly permitId?: string;
 }
 
 export interface TimerRecord {

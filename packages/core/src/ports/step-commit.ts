@@ -142,8 +142,9 @@ export interface EffectWrite {
   readonly kind: "invoke" | "action";
   readonly src: string;
   readonly call: EffectCall;
-  /** Its service has a concurrency limit: it is written without a lease, and runs when a claim admits it. */
+  /** Its service has a limit: it is written into `queue` without a lease, and runs when a claim admits it. */
   readonly isQueued?: true;
+  readonly queue?: string;
   readonly idempotencyKey: string;
   /** The envelope that led here: the cause of what follows, and what a dead letter of this call shows. */
   readonly causeEventId: string;
@@ -164,6 +165,8 @@ export interface EffectCall {
   readonly actor?: ActorCall;
   /** Failed attempts of a saga step before this call; the service's `attempt` continues from them. */
   readonly earlierAttempts?: number;
+  /** What an earlier attempt saved. It is stored beside the call, and added when the call is read. */
+  readonly progress?: JsonValue;
   /** Of a saga's compensation: the idempotency key of the step's call. */
   readonly stepIdempotencyKey?: string;
   /** Of a compensation that the replay of a dead letter runs as a side effect: that dead letter. */
@@ -173,6 +176,8 @@ export interface EffectCall {
 }
 
 export interface TimerWrite {
+  /** It is the timeout of this call: it pauses while the call waits in a queue, and restarts with each attempt. */
+  readonly callRef?: string;
   readonly revision: number;
   readonly ref: string;
   readonly event: string;

@@ -2,6 +2,7 @@ import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { timeBudgetMs } from "../charts/time-budget.ts";
 import type { MachineDefinition } from "../projects/project.ts";
+import { serviceLimitsOf } from "../projects/service-limits.ts";
 import { effectPolicyOf, longestCallMs } from "./effect-policy.ts";
 
 /**
@@ -10,7 +11,9 @@ import { effectPolicyOf, longestCallMs } from "./effect-policy.ts";
  *
  * @throws {InvalidChartError} if the chart is malformed
  */
-export function timeBudgetOf({ chart, logic, services }: MachineDefinition): number | undefined {
+export function timeBudgetOf(machine: MachineDefinition): number | undefined {
+  if (serviceLimitsOf([machine]).length > 0) return undefined; // a call may wait for any time
+  const { chart, logic, services } = machine;
   const graph = chartGraph(parseChart(chart));
   const answered = new Set(
     graph.transitions.filter(({ kind }) => kind === "error").map(({ event }) => event),

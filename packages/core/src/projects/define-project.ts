@@ -23,6 +23,7 @@ import { requireMachineCode } from "./require-machine-code.ts";
 import { requireName } from "./require-name.ts";
 import { requireSchedules } from "./schedule.ts";
 import { requireSearchable } from "./searchable-fields.ts";
+import { requireLimits } from "./service-limits.ts";
 
 export { machineIdOf, outboundTopicOf };
 
@@ -118,6 +119,7 @@ function requireTries({ machines, relays = [], topics }: ProjectDefinition): voi
       requireCount(`machines[${index}].services.${name}.timeoutMs`, policy.timeoutMs);
       requireCount(`machines[${index}].services.${name}.concurrency`, policy.concurrency);
       requireOnePolicy(`machines[${index}].services.${name}`, policy);
+      requireLimits(`machines[${index}].services.${name}`, policy);
     }
   }
   for (const [index, relay] of relays.entries()) {

@@ -11,3 +11,18 @@ export class InvalidProjectError extends SagascopeError {
     this.field = field;
   }
 }
+
+/** The `perKey.key` function of a service gave no key, so the call was not made. */
+export class LimitKeyError extends SagascopeError {
+  readonly code = "LIMIT_KEY";
+  readonly fault = "message";
+  readonly nonRetryable = true;
+  readonly outcomeUnknown = false;
+
+  constructor(service: string, problem: string, options?: ErrorOptions) {
+    super(
+      `service '${service}' was not called, because its perKey.key function ${problem}`,
+      options,
+    );
+  }
+}

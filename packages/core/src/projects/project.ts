@@ -1,5 +1,5 @@
 import type { AsyncapiServer, AsyncapiVersion } from "../asyncapi/asyncapi-options.ts";
-import type { CallRetries, MachineLogic } from "../charts/logic.ts";
+import type { CallRetries, LogicArgs, MachineLogic } from "../charts/logic.ts";
 import type { DedupKey } from "../inbox/dedup-key.ts";
 import type { RedactionSettings } from "../kernel/redaction/redaction-settings.ts";
 import type { DataSchema } from "../schemas/data-schema.ts";
@@ -157,6 +157,30 @@ export interface ServicePolicy {
   readonly retry?: CallRetries;
   /** Calls that may run at once, across all workers; the others wait, oldest first. Default no limit. */
   readonly concurrency?: number;
+  /** Attempts that may start in any window of time, across all workers. Default no limit. */
+  readonly rate?: CallRate;
+  /** Limits for each key, such as a tenant. Keys take turns within the limits of the whole service. */
+  readonly perKey?: KeyLimits;
+}
+
+/** At most `limit` attempts in any `perMs` milliseconds. */
+export interface CallRate {
+  readonly limit: number;
+  readonly perMs: number;
+}
+
+/** The limits that each key of a service has to itself. */
+export interface KeyLimits {
+  /** A synchronous, pure function. If it throws or returns no key, the call fails without being made. */
+  key(
+    call: LogicArgs & {
+      readonly subject: string;
+      readonly input: LogicArgs["context"];
+      readonly params?: LogicArgs["context"];
+    },
+  ): string | number;
+  readonly concurrency?: number;
+  readonly rate?: CallRate;
 }
 
 /** Forwards a topic's envelopes to a broker or function, in order per subject. */

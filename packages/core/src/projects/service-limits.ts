@@ -1,18 +1,126 @@
+import { createHash } from "node:crypto";
+import { describeThrown } from "../kernel/thrown.ts";
+import { InvalidProjectError, LimitKeyError } from "./errors.ts";
 import { machineIdOf } from "./machine-names.ts";
-import type { MachineDefinition } from "./project.ts";
+import type { CallRate, KeyLimits, MachineDefinition, ServicePolicy } from "./project.ts";
 
-/** A service of which only so many calls may run at once, across all workers. */
+/** A service whose calls wait until its limits admit them, across all workers. */
 export interface ServiceLimit {
   readonly machineId: string;
   readonly src: string;
+  /** Infinity if only other limits are declared. */
   readonly concurrency: number;
+  readonly rate?: CallRate | undefined;
+  readonly perKey?: KeyLimits | undefined;
 }
+
+type KeyArguments = Omit<Parameters<KeyLimits["key"]>[0], "subject">;
+
+const DIGEST_LENGTH = 16;
+const WINDOW_MAX_MS = 366 * 86_400_000;
 
 /** The limits that these machines declare. */
 export function serviceLimitsOf(machines: readonly MachineDefinition[]): readonly ServiceLimit[] {
   return machines.flatMap((machine) =>
-    Object.entries(machine.services ?? {}).flatMap(([src, { concurrency }]) =>
-      concurrency === undefined ? [] : [{ machineId: machineIdOf(machine), src, concurrency }],
-    ),
+    Object.keys(machine.services ?? {}).flatMap((src) => serviceLimitOf(machine, src) ?? []),
   );
+}
+
+/** Undefined if the service has no limit. */
+export function serviceLimitOf(machine: MachineDefinition, src: string): ServiceLimit | undefined {
+  const { concurrency, rate, perKey } = machine.services?.[src] ?? {};
+  if ((concurrency ?? rate ?? perKey) === undefined) return undefined;
+  return {
+    machineId: machineIdOf(machine),
+    src,
+    concurrency: concurrency ?? Infinity,
+    rate,
+    perKey,
+  };
+}
+
+/**
+ * The service's queues sort from `first`, inclusive, to `end`. They change when a key is declared or removed, which is how calls
+ * that were stored before that are recognized. `first` holds the calls without a key.
+ */
+export function queueRangeOf({ machineId, src, perKey }: ServiceLimit): {
+  readonly first: string;
+  readonly end: string;
+} {
+  const first = digestOf([machineId, src, perKey !== undefined]);
+  return { first, end: `${first}~` };
+}
+
+/** The queue in which a call waits. A key is user data, so only its digest is stored. */
+export function queueOf(limit: ServiceLimit, subject: string, call: KeyArguments): string {
+  const { first } = queueRangeOf(limit);
+  if (limit.perKey === undefined) return first;
+  try {
+    return first + digestOf([first, limitKeyOf(limit, subject, call)]);
+  } catch {
+    return first; // The step still commits; its call fails with this error when it is admitted.
+  }
+}
+
+/** @throws {LimitKeyError} if the key function throws or returns no key */
+export function limitKeyOf(
+  { src, perKey }: ServiceLimit,
+  subject: string,
+  { context, event, input, params }: KeyArguments,
+): string | undefined {
+  if (perKey === undefined) return undefined;
+  let key: unknown;
+  try {
+    key = perKey.key({ subject, context, event, input, params });
+  } catch (cause) {
+    throw new LimitKeyError(src, `threw: ${describeThrown(cause).message}`, { cause });
+  }
+  if (typeof key === "string" || Number.isFinite(key)) return String(key);
+  if (key instanceof Promise) key.catch(() => undefined);
+  const found =
+    key instanceof Promise ? "a promise" : key instanceof Object ? "an object" : String(key);
+  throw new LimitKeyError(src, `returned ${found} instead of a string or number`);
+}
+
+/** @throws {InvalidProjectError} if `rate` or `perKey` is malformed */
+export function requireLimits(field: string, { rate, perKey }: ServicePolicy): void {
+  requireRate(`${field}.rate`, rate);
+  if (perKey === undefined) return;
+  if (typeof perKey?.key !== "function") {
+    throw new InvalidProjectError(
+      `${field}.perKey.key`,
+      "must be a function that returns the call's key",
+    );
+  }
+  const unknown = Object.keys(perKey).find(
+    (name) => !["key", "concurrency", "rate"].includes(name),
+  );
+  if (unknown !== undefined) {
+    throw new InvalidProjectError(
+      `${field}.perKey`,
+      `takes 'key', 'concurrency' and 'rate', not '${unknown}'`,
+    );
+  }
+  if (perKey.concurrency !== undefined)
+    requireUpTo(`${field}.perKey.concurrency`, perKey.concurrency);
+  requireRate(`${field}.perKey.rate`, perKey.rate);
+}
+
+function requireRate(field: string, rate: CallRate | undefined): void {
+  if (rate === undefined) return;
+  if (typeof rate !== "object" || rate === null) {
+    throw new InvalidProjectError(field, `must be { limit, perMs }, got ${String(rate)}`);
+  }
+  requireUpTo(`${field}.limit`, rate.limit);
+  requireUpTo(`${field}.perMs`, rate.perMs, WINDOW_MAX_MS);
+}
+
+function requireUpTo(field: string, value: number, max = Number.MAX_SAFE_INTEGER): void {
+  if (Number.isInteger(value) && value >= 1 && value <= max) return;
+  const bound = value > max ? `at most ${max}` : "at least 1";
+  throw new InvalidProjectError(field, `must be an integer of ${bound}, got ${value}`);
+}
+
+function digestOf(parts: readonly unknown[]): string {
+  return createHash("sha256").update(JSON.stringify(parts)).digest("hex").slice(0, DIGEST_LENGTH);
 }

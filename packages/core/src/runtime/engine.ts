@@ -164,6 +164,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     onPutOff: (delayMs) => claims.runIn(delayMs),
     onSuspect: () => dispatcher.wake(),
     onBacklog: () => claims.runIn(0),
+    onLimited: () => claims.runIn(0),
   });
   const effects = lost.startThrough(runner);
   const feeds = createEngineFeeds(options);
@@ -182,13 +183,13 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     renewedAtMs = performance.now();
     await effects.releaseCallbacksOutside(shards.held());
   };
-  const claimEffects = async () => {
+  const claimEffects = async (): Promise<void> => {
     // After an outage our own leases may have run out: what we hold is not to be claimed by us again.
     if (performance.now() - renewedAtMs > timings.effectLeaseMs / 2) await renewEffects();
     effects.start(await lost.find([...effects.heldIds(), ...dispatcher.heldEffectIds()]));
     const held = shards.held();
     if (held.length === 0) return;
-    await claimLimitedCalls(stores.effects, effects, limits);
+    await claimLimitedCalls(stores.effects, effects, limits, claims.runIn);
     const room = effects.room();
     if (room === 0) return;
     const claimed = await stores.effects.claimEffects(held, room, limits);

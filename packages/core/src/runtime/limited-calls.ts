@@ -11,13 +11,15 @@ import type { ServiceLimit } from "../projects/service-limits.ts";
  */
 export async function claimLimitedCalls(
   store: EffectStore,
-  effects: Pick<EffectRunner, "room" | "start">,
+  effects: Pick<EffectRunner, "room" | "start" | "reportLimited">,
   limits: readonly ServiceLimit[],
+  onNext?: (delayMs: number) => void,
 ): Promise<number> {
+  if (limits.length > 0) await effects.reportLimited();
   let started = 0;
   for (const limit of limits) {
     const room = effects.room();
-    const claimed = room === 0 ? [] : await claimLimitedFrom(store, limit, room);
+    const claimed = room === 0 ? [] : await claimLimitedFrom(store, limit, room, onNext);
     effects.start(claimed);
     started += claimed.length;
   }

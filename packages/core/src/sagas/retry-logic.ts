@@ -17,7 +17,7 @@ export interface RetryNames {
  * `<prefix>Delay` is the wait before it, `<prefix>Reset` forgets the count and the error after a success. A policy
  * with `decorrelated` jitter also keeps its previous delay, in the context field `<counter>_delay_ms`.
  * A non-retryable error sets
- * `<counter>_final`, which ends the retries without a wait.
+ * `<counter>_final`, which ends the retries without a wait. An error with `retryAfterMs` sets the delay before the next attempt.
  *
  * Unless the policy has a source of chance of its own, the draw follows from the context: the step stays pure, a dry run
  * shows the delay that will really be waited, and instances still spread.
@@ -61,6 +61,9 @@ export function retryLogic(policy: RetryPolicy, { prefix, counter }: RetryNames)
     delays: {
       [`${prefix}Delay`]: (args) => {
         if (args.context[finalField]) return 0;
+        const askedMs: unknown = args.event?.error?.retryAfterMs;
+        if (typeof askedMs === "number" && policy.canRetry(countOf(args.context[counter])))
+          return askedMs;
         return isDecorrelated ? (args.context[delayField] ?? policy.baseMs) : delayMs(args);
       },
     },

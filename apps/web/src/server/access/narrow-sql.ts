@@ -54,6 +54,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   remembered_place: "true", // each person's own, which is what its reads ask for
   saved_view: "NOT shared", // what others shared may name other machines
   worker: "true", // whether somebody works, for the banner; its page is refused
+  call_permit: "machine_id = ANY($M)",
   service_limit: "machine_id = ANY($M)",
   lane_shard: "true", // names no machine; for the report of stalled work
   setting: "key IN ('asyncapi.public', 'approval.required')",

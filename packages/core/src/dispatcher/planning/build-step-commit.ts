@@ -21,6 +21,7 @@ import { DEPTH_EXTENSION } from "./causation-depth.ts";
 import { idempotencyKeyOf } from "./idempotency-key.ts";
 import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import { callRefOf, withQueue } from "./queue-call.ts";
 import { type CallFacts, lineageOf, trackCalls } from "./saga-calls.ts";
 import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
 import { unusedEventLetters } from "./unused-events.ts";
@@ -83,11 +84,14 @@ export function buildStepCommit(
     },
     previousSnapshot: instance?.snapshot,
     events: eventsOf(env, runtime, subject, revision, step, cause),
-    effects: step.effects.map((effect) => effectWrite(runtime, position, step, effect, cause)),
+    effects: step.effects.map((effect) =>
+      withQueue(runtime, subject, effectWrite(runtime, position, step, effect, cause)),
+    ),
     cancelledEffects: step.stoppedEffects,
     timers: step.timers.map((timer) => ({
       revision,
       ...timer,
+      ...callRefOf(runtime, timer),
       causeEventId: cause.causeEventId,
       causeDepth: cause.causeDepth,
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
@@ -132,7 +136,7 @@ function effectWrite(
   effect: StepResult["effects"][number],
   cause: StepCause,
 ): EffectWrite {
-  const { machineId, definition } = runtime;
+  const { machineId } = runtime;
   const { keyRevision, earlierAttempts, compensates } = lineageOf(runtime, snapshot, effect.ref);
   return {
     revision,
@@ -158,7 +162,6 @@ function effectWrite(
           }),
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },
-    ...(definition.services?.[effect.src]?.concurrency === undefined ? {} : { isQueued: true }),
     idempotencyKey: idempotencyKeyOf(machineId, subject, effect.ref, keyRevision ?? revision),
     causeEventId: cause.causeEventId,
     causeDepth: cause.causeDepth,

@@ -6,6 +6,7 @@ import { stepInstance } from "../../instances/step.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import { parseTagged } from "../../kernel/json-text.ts";
 import { isNonRetryable } from "../../kernel/non-retryable.ts";
+import { retryAfterMsOf } from "../../kernel/retry-after.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
@@ -84,11 +85,12 @@ function failedPlan(
   if (work.mustGiveUp || isUnstorable(error) || !handlesError(runtime, effect))
     return deadPlan(env, work, runtime, instance, error);
   const errors = [...effect.errors, effectError(env, effect, error, knownOf(work))];
-  const { name, message, code } = errors[errors.length - 1] as ErrorRecord;
+  const { name, message, code, retryAfterMs } = errors[errors.length - 1] as ErrorRecord;
   const failed = serviceFailed(effect.ref, {
     name,
     message,
     code,
+    retryAfterMs,
     ...(isNonRetryable(error) ? { nonRetryable: true } : {}),
   });
   try {
@@ -304,5 +306,10 @@ export function effectError(
     scrub: (text) => env.capture.scrub(text, effect.machineId, known),
   });
   const isUnknown = error instanceof UnstorableResultError || isOutcomeUnknown(error);
-  return isUnknown ? { ...record, outcomeUnknown: true } : record;
+  const retryAfterMs = retryAfterMsOf(error, env.clock.now());
+  return {
+    ...record,
+    ...(isUnknown ? { outcomeUnknown: true } : {}),
+    ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
+  };
 }

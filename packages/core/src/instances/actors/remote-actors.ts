@@ -1,4 +1,5 @@
 import type { ServiceCall } from "../../charts/logic.ts";
+import { type ProgressSaver, SAVE_PROGRESS } from "../../kernel/save-progress.ts";
 import type { KnownClasses } from "../../kernel/stored-class.ts";
 import { NotDurableError, storeValue } from "../../kernel/stored-value.ts";
 import type { ActorAddress } from "../machine-events.ts";
@@ -6,7 +7,10 @@ import type { ActorService, CallHost, FlatEvent } from "./call-host.ts";
 import { instanceIdOf, sessionIdOf } from "./instance-id.ts";
 
 /** What identifies one call of a promise, callback or action. */
-export type DurableCall = Pick<ServiceCall, "machineId" | "subject" | "idempotencyKey" | "attempt">;
+export type DurableCall = Pick<
+  ServiceCall,
+  "machineId" | "subject" | "idempotencyKey" | "attempt" | "progress"
+>;
 
 /** One call, and what it reaches its instance through. */
 export interface CallScope {
@@ -19,7 +23,7 @@ const CALL = Symbol.for("sagascope.call");
 const SERIAL = Symbol("sagascope.serial");
 
 /**
- * The idempotency key, subject and attempt of the call that a `fromPromise`, `fromCallback` or action function is running in.
+ * The idempotency key, subject, attempt and progress of the call that a `fromPromise`, `fromCallback` or action function is running in.
  *
  * @param self - the `self` among the function's arguments
  * @returns undefined when plain XState runs the machine
@@ -30,7 +34,17 @@ export function durableCall(self: object): DurableCall | undefined {
 
 /** The `self` and `system` of a call. */
 export function referencesOf(scope: CallScope) {
-  const { actor, machineId, subject, idempotencyKey, attempt } = scope.call;
+  const { actor, machineId, subject, idempotencyKey, attempt, progress } = scope.call;
+  const call = {
+    machineId,
+    subject,
+    idempotencyKey,
+    attempt,
+    ...(progress === undefined ? {} : { progress }),
+  };
+  Object.defineProperty(call, SAVE_PROGRESS, {
+    value: (scope.call as ProgressSaver)[SAVE_PROGRESS],
+  });
   const actorAt = (serial: number, fallbackId: string) =>
     remoteActor(scope, serial, actor.ids?.[serial] ?? fallbackId);
   const all = Object.entries(actor.system ?? {}).map(
@@ -44,7 +58,7 @@ export function referencesOf(scope: CallScope) {
     ...remoteActor(scope, actor.serial, actor.id),
     system,
     _parent: actor.parent === undefined ? undefined : actorAt(actor.parent, "parent"),
-    [CALL]: { machineId, subject, idempotencyKey, attempt },
+    [CALL]: call,
   };
   return { self, system };
 }

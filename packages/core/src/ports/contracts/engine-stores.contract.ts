@@ -1,4 +1,5 @@
 import type { EngineContractOptions } from "../../testing/fixtures/contract-stores.ts";
+import { callLimitsContract } from "./call-limits.contract.ts";
 import { commandStoreContract } from "./command-store.contract.ts";
 import { effectStoreContract } from "./effect-store.contract.ts";
 import { instanceWorkContract } from "./instance-work.contract.ts";
@@ -12,6 +13,7 @@ import { workerStoreContract } from "./worker-store.contract.ts";
 export function engineStoresContract(options: EngineContractOptions): void {
   laneStoreContract(options);
   effectStoreContract(options);
+  callLimitsContract(options);
   commandStoreContract(options);
   instanceWorkContract(options);
   scheduleStoreContract(options);

@@ -19,6 +19,7 @@ import type {
   JobRow,
   LetterRow,
   MachineRow,
+  PermitRow,
   ReceiptRow,
   ScheduledEventRow,
   SelectionRow,
@@ -51,6 +52,9 @@ export interface MemoryTables {
   readonly effects: Table<EffectRow>;
   /** The pending and dead ones among the effects, so that a claim does not look at all there ever were. */
   readonly openEffects: Table<EffectRow>;
+  readonly permits: Table<PermitRow>;
+  /** The queue that each limited service served last. */
+  readonly lastQueues: Table<string>;
   readonly timers: Table<TimerRow>;
   readonly shards: Table<ShardRow>;
   readonly workers: Table<WorkerRow>;
@@ -70,7 +74,7 @@ export interface MemoryTables {
 }
 
 /** What an id is counted up in. Like a database's sequences, these are not rolled back. */
-export type Sequence = "event" | "scheduled" | "delivery" | "effect" | "chart";
+export type Sequence = "event" | "scheduled" | "delivery" | "effect" | "permit" | "chart";
 
 /** A database in process memory, shared by the stores of all its workers. */
 export interface MemoryDatabase extends MemoryTables {
@@ -170,6 +174,8 @@ function createTables(journal: Journal): MemoryTables {
     history: createTable(journal),
     effects: createTable(journal),
     openEffects: createTable(journal),
+    permits: createTable(journal),
+    lastQueues: createTable(journal),
     timers: createTable(journal),
     shards: createTable(journal),
     workers: createTable(journal),

@@ -123,9 +123,24 @@ export interface EffectRow extends Omit<EffectWrite, "call"> {
   readonly late: JsonObject | undefined;
   readonly commandId: string | undefined;
   readonly replay: ReplayOrigin | undefined;
+  readonly progress?: string;
+}
+
+/** One attempt's share of its service's limits; see `PermitReport`. */
+export interface PermitRow {
+  readonly id: number;
+  readonly machineId: string;
+  readonly src: string;
+  readonly queue: string;
+  readonly effectId: number;
+  readonly workerId: string;
+  readonly heldUntilMs: number;
+  readonly sentAtMs: number;
+  readonly windowsMs: readonly number[];
 }
 
 export interface TimerRow extends Omit<TimerWrite, "delayMs"> {
+  readonly timeoutMs: number;
   readonly deliveries: number;
   readonly attempts: number;
   readonly takenBy: string | undefined;

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { queueOf } from "../../projects/service-limits.ts";
 import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
 import { createSignalReader } from "./alerts/read-signals.ts";
 import { forgetOldCounts } from "./counts/fold-counts.ts";
@@ -127,6 +128,39 @@ describe("what is due", () => {
     await store.releaseEffects(ids);
     expect((await readOf("effect")) - before).toBeLessThan(WAITING / 2);
   });
+
+  it.each(["stale", "fresh"])(
+    "claims past a tenant's backlog without reading it, with %s statistics",
+    async (statistics) => {
+      const perKey = { key: ({ subject }: { subject: string }) => subject, concurrency: 2 };
+      const limit = { machineId: "order", src: statistics, concurrency: Infinity, perKey };
+      const call = { context: {}, event: {}, input: null };
+      await database.pool.query(
+        `INSERT INTO sagascope.effect
+         (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth, status, queue)
+       SELECT $1, n % 64, 'order', 'order-' || n, 1, $1, 'invoke', $1, '{}', 'k', 'e', 0, 'pending',
+              CASE WHEN n < ${WAITING} THEN $2 ELSE $3 END ${EACH}`,
+        [statistics, queueOf(limit, "busy", call), queueOf(limit, "quiet", call)],
+      );
+      if (statistics === "fresh") await database.pool.query("ANALYZE sagascope.effect");
+      const store = postgresEffectStore(sql, { ...OWNER, project: statistics });
+      const before = await readOf("effect");
+      const claimed: string[] = [];
+      // A prepared statement gets its generic plan after five runs.
+      for (let round = 0; round < 7; round += 1) {
+        const calls = [
+          ...((await store.claimLimited?.(limit, 100)) ?? []),
+          ...(await store.claimEffects(SHARDS, 100, [limit])),
+        ];
+        claimed.push(...calls.map(({ subject }) => subject));
+        await store.reportPermits?.(
+          calls.map(({ permitId = "" }) => ({ id: permitId, state: "ended" })),
+        );
+      }
+      expect([claimed.length, claimed.indexOf(`order-${WAITING}`)]).toEqual([15, 2]);
+      expect((await readOf("effect")) - before).toBeLessThan(WAITING / 10);
+    },
+  );
 
   it("renews leases without waiting for a commit that ends one of the calls", async () => {
     const store = postgresEffectStore(sql, OWNER);

@@ -1,3 +1,4 @@
+import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
 import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
 import type { MemoryWorker } from "../../stores/memory/memory-worker.ts";
 import type { ManualClock } from "./manual-clock.ts";
@@ -19,7 +20,13 @@ export function nextDueMs(
     ...db.scheduled.rows().map(({ dueAtMs }) => dueAtMs),
     ...db.schedules.rows().map(({ nextAtMs }) => nextAtMs),
     ...db.deliveries.rows().map(({ dueAtMs }) => dueAtMs),
-    ...db.timers.rows().map(({ dueAtMs }) => dueAtMs),
+    ...db.timers.rows().map(({ dueAtMs }) => (dueAtMs === PAUSED_DUE_AT_MS ? undefined : dueAtMs)),
+    ...db.permits
+      .rows()
+      .flatMap((permit) => [
+        permit.workerId === workerId ? undefined : permit.heldUntilMs,
+        ...permit.windowsMs.map((ms) => permit.sentAtMs + ms),
+      ]),
     ...db.openEffects
       .rows()
       .filter(({ status, leasedBy }) => status === "pending" && leasedBy !== workerId)

@@ -22,7 +22,7 @@ export const OVERDUE_INSTANCES = Prisma.sql`
       SELECT machine_id, subject, due_at FROM sagascope.timer
       UNION ALL
       SELECT machine_id, subject, due_at FROM sagascope.effect
-      WHERE status = 'pending' AND (leased_until IS NULL OR leased_until < clock_timestamp())
+      WHERE status = 'pending' AND queue = '' AND (leased_until IS NULL OR leased_until < clock_timestamp())
       UNION ALL
       SELECT i.machine_id, i.subject, i.started_at + v.time_budget_ms * interval '1 millisecond'
       FROM sagascope.machine_version v

@@ -1,4 +1,5 @@
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
+import { PAUSED_DUE_AT_MS } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { shardOf } from "../shard-of.ts";
@@ -22,13 +23,26 @@ export function writeTimers(
 ): void {
   for (const ref of cancelledTimers) db.timers.remove(keyOf(machineId, subject, ref));
   for (const { delayMs, ...timer } of timers) {
+    const isPaused =
+      timer.callRef !== undefined &&
+      db.openEffects
+        .rows()
+        .some(
+          (call) =>
+            call.machineId === machineId &&
+            call.subject === subject &&
+            call.ref === timer.callRef &&
+            call.queue !== undefined &&
+            call.leasedBy === undefined,
+        );
     db.timers.put(keyOf(machineId, subject, timer.ref), {
       ...timer,
       machineId,
       subject,
       project,
       shard: shardOf(subject),
-      dueAtMs: db.nowMs() + delayMs,
+      timeoutMs: delayMs,
+      dueAtMs: isPaused ? PAUSED_DUE_AT_MS : db.nowMs() + delayMs,
       deliveries: 0,
       attempts: 0,
       takenBy: undefined,

@@ -1,12 +1,14 @@
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { EffectStore, LaneChoice } from "../../../ports/engine-store.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
-import type { ServiceLimit } from "../../../projects/service-limits.ts";
+import { queueRangeOf, type ServiceLimit } from "../../../projects/service-limits.ts";
 import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import type { EffectRow } from "../rows.ts";
+import { keyOf } from "../table.ts";
 import { workerDied } from "../worker-died.ts";
+import { admitCalls, findPermitId, reportPermit } from "./call-permits.ts";
 import { putEffect } from "./put-effect.ts";
 import { toEffectRecord } from "./to-effect-record.ts";
 
@@ -36,28 +38,56 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
 
   return {
     claimEffects: async (shards, limit, except = []) =>
-      db.transaction(() =>
-        claimable(db, worker.project)
-          .filter((row) => shards.includes(row.shard) && !except.some((one) => isOf(one, row)))
-          .slice(0, limit)
-          .map(lease),
-      ),
-
-    claimLimited: async (service, limit) =>
       db.transaction(() => {
-        const running = db.openEffects
-          .rows()
-          .filter(
-            (row) =>
-              isOf(service, row) &&
-              row.status === "pending" &&
-              (row.leasedUntilMs ?? 0) > db.nowMs(),
-          );
+        const isQueued = inQueuesOf(except);
         return claimable(db, worker.project)
-          .filter((row) => isOf(service, row))
-          .slice(0, Math.max(0, Math.min(limit, service.concurrency - running.length)))
+          .filter((row) => shards.includes(row.shard) && !isQueued(row))
+          .slice(0, limit)
           .map(lease);
       }),
+
+    claimLimited: async (service, limit, onNext = () => undefined) =>
+      db.transaction(() => {
+        const due = claimable(db, worker.project).filter(inQueuesOf([service]));
+        const admitted = admitCalls(db, worker, service, due, limit, onNext);
+        return admitted.map(({ row, permitId }) => ({ ...lease(row), permitId }));
+      }),
+
+    queueCalls: async (calls) =>
+      db.transaction(() => {
+        for (const { id, token, queue, timerRef = "" } of calls) {
+          const row = mine(id);
+          if (row === undefined || String(row.token) !== token) continue;
+          const key = keyOf(row.machineId, row.subject, timerRef);
+          const timer = db.timers.get(key);
+          if (timer !== undefined) db.timers.put(key, { ...timer, callRef: row.ref });
+          putEffect(db, { ...freed(row), queue, attempts: Math.max(0, row.attempts - 1) });
+        }
+      }),
+
+    reportPermits: async (permits) =>
+      db.transaction(() => {
+        for (const permit of permits) reportPermit(db, worker, permit);
+      }),
+
+    saveProgress: async ({ id, token }, progress) =>
+      db.transaction(() => {
+        const row = mine(id);
+        if (row === undefined || String(row.token) !== token) return false;
+        putEffect(db, { ...row, progress: JSON.stringify(progress) });
+        return true;
+      }),
+
+    findEarlierProgress: async ({ machineId, subject, ref, revision, call }) => {
+      const saved = db.effects
+        .rows()
+        .filter((row) => row.machineId === machineId && row.subject === subject)
+        .filter((row) => row.ref === ref && row.revision < revision)
+        .sort((first, second) => second.revision - first.revision)
+        .slice(0, call.earlierAttempts ?? 0)
+        .find(({ progress }) => progress !== undefined)?.progress;
+      return saved === undefined ? undefined : JSON.parse(saved);
+    },
 
     findOutside: async (ids, shards) =>
       ids.filter((id) => !shards.includes(db.effects.get(id)?.shard ?? -1)),
@@ -70,7 +100,8 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
             const leasedUntilMs = db.nowMs() + worker.effectLeaseMs;
             const claimed = { ...row, token: row.token + 1, leasedUntilMs };
             putEffect(db, claimed);
-            return toEffectRecord(db, claimed);
+            const permitId = findPermitId(db, row);
+            return { ...toEffectRecord(db, claimed), ...(permitId && { permitId }) };
           }),
       ),
 
@@ -125,8 +156,9 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
   };
 }
 
-function isOf({ machineId, src }: ServiceLimit, row: EffectRow): boolean {
-  return row.machineId === machineId && row.src === src;
+function inQueuesOf(services: readonly ServiceLimit[]): (row: EffectRow) => boolean {
+  const ranges = services.map(queueRangeOf);
+  return ({ queue }) => ranges.some(({ first }) => queue?.startsWith(first));
 }
 
 /** Due calls nobody holds, soonest first. */

@@ -17,7 +17,10 @@ export function toEffectRecord(db: MemoryDatabase, row: EffectRow): EffectRecord
     ref: row.ref,
     kind: row.kind,
     src: row.src,
-    call: JSON.parse(row.call) as EffectCall,
+    call: {
+      ...(JSON.parse(row.call) as EffectCall),
+      ...(row.progress === undefined ? {} : { progress: JSON.parse(row.progress) }),
+    },
     idempotencyKey: row.idempotencyKey,
     causeEventId: row.causeEventId,
     causeDepth: row.causeDepth,
@@ -26,5 +29,6 @@ export function toEffectRecord(db: MemoryDatabase, row: EffectRow): EffectRecord
     errors: row.errors,
     ...(row.commandId === undefined ? {} : { commandId: row.commandId }),
     ...(row.replay === undefined ? {} : { replay: row.replay }),
+    ...(row.queue === undefined ? {} : { queue: row.queue }),
   };
 }

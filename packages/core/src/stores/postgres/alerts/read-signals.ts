@@ -33,7 +33,7 @@ const OVERDUE = `
     UNION ALL
     SELECT machine_id, subject, due_at FROM sagascope.effect
     WHERE project IN (SELECT project FROM sagascope.machine)
-      AND status = 'pending' AND (leased_until IS NULL OR leased_until < statement_timestamp())
+      AND status = 'pending' AND queue = '' AND (leased_until IS NULL OR leased_until < statement_timestamp())
     UNION ALL
     SELECT i.machine_id, i.subject, i.started_at + v.time_budget_ms * interval '1 ms'
     FROM sagascope.machine_version v

@@ -23,13 +23,14 @@ const insertEffects = overRows(
     cause_depth: "int",
     attempts: "int",
     brief_call: "text",
+    queue: "text",
   },
   (rows) => `
   INSERT INTO sagascope.effect
     (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth, attempts,
-     brief_call, status, leased_by, token, leased_until, started_at)
-  SELECT $13, sagascope.shard_of(e.subject), e.*, 'pending', CASE WHEN e.attempts = 1 THEN $14 END, 1,
-         CASE WHEN e.attempts = 1 THEN clock_timestamp() + $15::double precision * interval '1 millisecond' END,
+     brief_call, queue, status, leased_by, token, leased_until, started_at)
+  SELECT $14, sagascope.shard_of(e.subject), e.*, 'pending', CASE WHEN e.attempts = 1 THEN $15 END, 1,
+         CASE WHEN e.attempts = 1 THEN clock_timestamp() + $16::double precision * interval '1 millisecond' END,
          CASE WHEN e.attempts = 1 THEN clock_timestamp() END
   FROM ${rows} e
   RETURNING id`,
@@ -83,6 +84,7 @@ function rowOf({ commit, effect }: Asked): Row {
     effect.causeDepth,
     effect.isQueued ? 0 : 1,
     call.length < LARGE_SNAPSHOT_LENGTH ? null : briefCall(effect.call, call.length),
+    effect.queue ?? "",
   ];
 }
 

@@ -5,7 +5,7 @@ import type { EffectCall, ReplayOrigin } from "../../../ports/step-commit.ts";
 /** Of `sagascope.effect e`. */
 export const EFFECT_COLUMNS = `
   e.id, e.token, e.machine_id, e.subject, e.revision, e.ref, e.kind, e.src, e.call, e.idempotency_key, e.cause_event_id,
-  e.cause_depth, e.attempts, e.deaths, e.errors, e.command_id, e.replay, e.status,
+  e.cause_depth, e.attempts, e.deaths, e.errors, e.command_id, e.replay, e.status, e.queue, e.progress::text,
   (SELECT i.chart_id FROM sagascope.instance i WHERE i.machine_id = e.machine_id AND i.subject = e.subject) AS chart_id`;
 
 export interface EffectRow {
@@ -27,7 +27,11 @@ export interface EffectRow {
   readonly command_id: string | null;
   readonly replay: ReplayOrigin | null;
   readonly status: string;
+  readonly queue: string;
+  readonly progress: string | null;
   readonly chart_id: number | null;
+  /** Only where a call is leased under its limits. */
+  readonly permit_id?: string | null;
 }
 
 export function toEffect(row: EffectRow): EffectRecord {
@@ -40,7 +44,7 @@ export function toEffect(row: EffectRow): EffectRecord {
     ref: row.ref,
     kind: row.kind,
     src: row.src,
-    call: row.call,
+    call: row.progress === null ? row.call : { ...row.call, progress: JSON.parse(row.progress) },
     idempotencyKey: row.idempotency_key,
     causeEventId: row.cause_event_id,
     causeDepth: row.cause_depth,
@@ -50,5 +54,7 @@ export function toEffect(row: EffectRow): EffectRecord {
     ...(row.chart_id === null ? {} : { chartId: row.chart_id }),
     ...(row.command_id === null ? {} : { commandId: row.command_id }),
     ...(row.replay === null ? {} : { replay: row.replay }),
+    ...(row.queue === "" ? {} : { queue: row.queue }),
+    ...(row.permit_id ? { permitId: row.permit_id } : {}),
   };
 }

@@ -1,50 +1,24 @@
 import type { EffectStore } from "../../../ports/engine-store.ts";
+import { queueRangeOf } from "../../../projects/service-limits.ts";
 import { NOW } from "../now.ts";
 import type { SqlPool } from "../sql.ts";
-import { withDeath } from "../worker-died.ts";
+import { postgresCallProgress } from "./call-progress.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
+import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
+import { postgresLimitedCalls } from "./limited-calls.ts";
 
-/**
- * The try is counted when it begins. A lease that ran out stands for a worker that died: the try that it had begun is not
- * counted unless the call was alone, so that nobody pays for what another one does.
- */
-const LEASE = `
-  UPDATE sagascope.effect e
-  SET leased_by = $1, token = e.token + 1, started_at = clock_timestamp(),
-      attempts = e.attempts + CASE WHEN e.leased_by IS NULL OR e.alone THEN 1 ELSE 0 END,
-      deaths = e.deaths + CASE WHEN e.leased_by IS NULL THEN 0 ELSE 1 END,
-      errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")} ELSE e.errors END, alone = false,
-      leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'`;
-
-/** Claims order by `due_at` alone, as the index does: with a tie-breaker, a plan made for an empty table sorts the whole backlog. */
-const CLAIMABLE = `
-  project = $3 AND status = 'pending' AND due_at <= ${NOW} AND (leased_until IS NULL OR leased_until <= clock_timestamp())`;
-
-const CLAIM_EFFECTS = `${LEASE}
-  WHERE e.id = ANY (ARRAY(
-    SELECT id FROM sagascope.effect
-    WHERE ${CLAIMABLE} AND shard = ANY ($4::smallint[]) AND machine_id || ' ' || src <> ALL ($6::text[])
-    ORDER BY due_at LIMIT $5 FOR UPDATE SKIP LOCKED))
-  RETURNING ${EFFECT_COLUMNS}`;
-
-/** A statement of its own, so that the claim behind it sees what the previous holder of the lock committed. */
-const LOCK_LIMIT = `
-  INSERT INTO sagascope.service_limit AS l (machine_id, src) VALUES ($1, $2)
-  ON CONFLICT (machine_id, src) DO UPDATE SET effect_ids = l.effect_ids
-  RETURNING effect_ids::text[] AS ids`;
-
-const CLAIM_LIMITED = `
-  WITH running AS MATERIALIZED (
-    SELECT id FROM sagascope.effect
-    WHERE id = ANY ($6::bigint[]) AND finished_at IS NULL AND leased_until > clock_timestamp()
-  ), chosen AS MATERIALIZED (
-    SELECT id FROM sagascope.effect WHERE ${CLAIMABLE} AND machine_id = $4 AND src = $5
-    ORDER BY due_at LIMIT greatest(0, least($7::int - (SELECT count(*) FROM running), $8::int)) FOR UPDATE SKIP LOCKED
-  ), admitted AS (
-    UPDATE sagascope.service_limit SET effect_ids = ARRAY (SELECT id FROM running UNION SELECT id FROM chosen)
-    WHERE machine_id = $4 AND src = $5
+/** Calls without a limit, and then those in the queues from $6 to $7, whose limit was removed or changed. */
+const CLAIM_EFFECTS = `
+  WITH unlimited AS MATERIALIZED (
+    SELECT id FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '' AND shard = ANY ($4::smallint[])
+    ORDER BY due_at LIMIT $5 FOR UPDATE SKIP LOCKED
+  ), stranded AS MATERIALIZED (
+    SELECT c.id FROM unnest($6::text[], $7::text[]) AS gap (after, before) CROSS JOIN LATERAL (
+      SELECT id FROM sagascope.effect
+      WHERE ${CLAIMABLE} AND queue > gap.after AND queue < gap.before AND shard = ANY ($4::smallint[])
+      ORDER BY queue, due_at LIMIT $5 FOR UPDATE SKIP LOCKED) c
   ) ${LEASE}
-  WHERE e.id IN (SELECT id FROM chosen)
+  WHERE e.id = ANY (ARRAY(SELECT id FROM unlimited UNION ALL SELECT id FROM stranded LIMIT $5))
   RETURNING ${EFFECT_COLUMNS}`;
 
 const FIND_OUTSIDE =
@@ -56,7 +30,10 @@ const RECLAIM_EFFECTS = `
       leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'
   WHERE project = $3 AND status = 'pending' AND leased_by = $1 AND id <> ALL ($6::bigint[])
     AND ((machine_id, subject) IN (SELECT * FROM unnest($4::text[], $5::text[]))) = $7::boolean
-  RETURNING ${EFFECT_COLUMNS}`;
+  RETURNING ${EFFECT_COLUMNS}, (
+    SELECT max(p.id) FROM sagascope.call_permit p
+    WHERE p.machine_id = e.machine_id AND p.src = e.src AND p.effect_id = e.id AND p.worker_id = $1
+      AND p.held_until > ${NOW}) AS permit_id`;
 
 const MARK_ALONE = `
   UPDATE sagascope.effect SET alone = $1, started_at = CASE WHEN $1 THEN clock_timestamp() ELSE started_at END
@@ -105,40 +82,24 @@ const RELEASE_EFFECTS = `
   WHERE id = ANY ($1::bigint[]) AND leased_by = $2 AND finished_at IS NULL`;
 
 /** {@link EffectStore} of one worker over Postgres. */
-export function postgresEffectStore(
-  sql: SqlPool,
-  owner: { readonly project: string; readonly workerId: string; readonly effectLeaseMs: number },
-): EffectStore {
+export function postgresEffectStore(sql: SqlPool, owner: EffectOwner): EffectStore {
   return {
+    ...postgresLimitedCalls(sql, owner),
+    ...postgresCallProgress(sql, owner),
+
     claimEffects: async (shards, limit, except = []) => {
+      const ranges = except.map(queueRangeOf);
       const rows = await sql.query<EffectRow>("claim service calls", CLAIM_EFFECTS, [
         owner.workerId,
         owner.effectLeaseMs,
         owner.project,
         shards,
         limit,
-        except.map(({ machineId, src }) => `${machineId} ${src}`),
+        ["", ...ranges.map(({ end }) => end).sort()],
+        [...ranges.map(({ first }) => first).sort(), "~"],
       ]);
       return rows.map(toEffect);
     },
-
-    claimLimited: ({ machineId, src, concurrency }, limit) =>
-      sql.transaction("claim limited service calls", async (transaction) => {
-        const [lock] = await transaction.query<{ ids: string[] }>(
-          "lock a service limit",
-          LOCK_LIMIT,
-          [machineId, src],
-        );
-        const rows = await transaction.query<EffectRow>(
-          "claim limited service calls",
-          CLAIM_LIMITED,
-          [
-            ...[owner.workerId, owner.effectLeaseMs, owner.project],
-            ...[machineId, src, lock?.ids ?? [], concurrency, limit],
-          ],
-        );
-        return rows.map(toEffect);
-      }),
 
     findOutside: async (ids, shards) => {
       const rows = await sql.query<{ id: string }>("find calls of other shards", FIND_OUTSIDE, [

@@ -16,7 +16,7 @@ export interface ErasedRows {
 export const TEXT_OF = {
   instance: "subject, correlation_id, snapshot",
   history: "cause_id, snapshot",
-  effect: "call, output, errors, late",
+  effect: "call, output, errors, late, progress",
   event: "envelope",
   scheduled_event: "key, envelope",
   dead_letter: "subject, envelope_id, correlation_id, cause_title, errors, envelope, snapshot",
@@ -103,6 +103,12 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
   // A feed needs only the shard of the hash, and passes over a position whose event is gone.
   { table: "feed_pending", where: HAS_SUBJECT_HASH, set: "subject_hash = subject_hash & 63" },
   { table: "feed_position", where: HAS_SUBJECT_HASH, set: "subject_hash = subject_hash & 63" },
+  // A permit still counts for its service, but no longer holds the digest of a key.
+  {
+    table: "call_permit",
+    where: `effect_id IN (SELECT x.id FROM sagascope.effect x WHERE ${OF_INSTANCE})`,
+    set: "queue = ''",
+  },
   { table: "feed_cursor", where: mentions("last_error"), set: "last_error = NULL" },
   { table: "worker", where: mentions("inputs"), set: "inputs = NULL" },
   {

@@ -33,9 +33,14 @@ const LIST = `
      WHERE NOT ${waitsForDelivery("t")})
     UNION ALL
     (SELECT machine_id, subject, greatest(due_at, leased_until) FROM sagascope.effect e
-     WHERE project = i.project AND shard = ANY (i.shards) AND status = 'pending' AND due_at < ${CUTOFF} AND NOT EXISTS (
+     WHERE project = i.project AND shard = ANY (i.shards) AND status = 'pending' AND queue = '' AND due_at < ${CUTOFF} AND NOT EXISTS (
        SELECT 1 FROM sagascope.service_limit l JOIN sagascope.effect running ON running.id = ANY (l.effect_ids)
        WHERE l.machine_id = e.machine_id AND l.src = e.src AND running.leased_until > statement_timestamp())
+     LIMIT $2)
+    UNION ALL
+    (SELECT machine_id, subject, greatest(due_at, leased_until) FROM sagascope.effect
+     WHERE project = i.project AND status = 'pending' AND queue > '' AND due_at < ${CUTOFF} AND NOT EXISTS (
+       SELECT FROM sagascope.lane_shard l WHERE l.project = i.project AND l.leased_until > statement_timestamp())
      LIMIT $2)
   ) due
   WHERE due.due_at < ${CUTOFF} AND (NOT $3::boolean OR (
@@ -54,7 +59,7 @@ export interface StalledWork {
 /**
  * Deliveries, timers and service calls that have been due for a minute in a shard that has no owner, or whose owner has committed
  * nothing in that minute. A backlog that is being processed is not stalled, however old it is, and neither are calls that wait
- * behind a concurrency limit. `exceptHeld` leaves out the work of held instances, for a caller that reports those separately.
+ * for a limit while a worker runs. `exceptHeld` leaves out the work of held instances, for a caller that reports those separately.
  */
 export function listStalledWork(
   sql: Sql,

@@ -1,0 +1,40 @@
+import type { EffectWrite, TimerWrite } from "../../ports/step-commit.ts";
+import { queueOf, type ServiceLimit, serviceLimitOf } from "../../projects/service-limits.ts";
+import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+
+/** The limits that a call is subject to. An event for a running callback calls nothing. */
+export function limitOfCall(
+  { definition }: MachineRuntime,
+  { src, call }: Pick<EffectWrite, "src" | "call">,
+): ServiceLimit | undefined {
+  return call.actor?.kind === "message" ? undefined : serviceLimitOf(definition, src);
+}
+
+/** The call, in its queue if its service has a limit. */
+export function withQueue(
+  runtime: MachineRuntime,
+  subject: string,
+  effect: EffectWrite,
+): EffectWrite {
+  const limit = limitOfCall(runtime, effect);
+  if (limit === undefined) return effect;
+  return { ...effect, isQueued: true, queue: queueOf(limit, subject, effect.call) };
+}
+
+/** Marks the timeout of a saga step whose service has a limit, so that waiting does not count. */
+export function callRefOf(
+  { compiled, definition }: MachineRuntime,
+  { state }: Pick<TimerWrite, "state">,
+): Pick<TimerWrite, "callRef"> {
+  if (definition.services === undefined) return {};
+  const steps = [...(sagaOutlineOf(compiled)?.steps.values() ?? [])];
+  const step = steps.find((one) => one.state === state);
+  return step && serviceLimitOf(definition, step.src) ? { callRef: step.name } : {};
+}
+
+/** The ref of the timer that times out this call, if it is a saga step's. */
+export function timerRefOf({ compiled }: MachineRuntime, callRef: string): string | undefined {
+  const step = sagaOutlineOf(compiled)?.steps.get(callRef);
+  return step && [...compiled.internals.timers].find(([, { state }]) => state === step.state)?.[0];
+}

@@ -1,0 +1,134 @@
+import type { MachineCatalog } from "../dispatcher/machine-runtime.ts";
+import { limitOfCall, timerRefOf } from "../dispatcher/planning/queue-call.ts";
+import type { Timers } from "../kernel/clock.ts";
+import type { PermitReport, QueuedCall } from "../ports/call-limits.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import { queueOf, queueRangeOf, type ServiceLimit } from "../projects/service-limits.ts";
+import { versionOf } from "./find-service.ts";
+
+/** A service that has run for this long is assumed to have reached its destination. */
+const SENT_AFTER_MS = 1_000;
+
+/** Lets a call of a limited service run only with a permit, and reports to the store what becomes of each permit. */
+export interface CallAdmission {
+  /** Whether a leased call may run. If not, as when it was stored before its limit was declared, the next report queues it. */
+  admits(effect: EffectRecord): boolean;
+  /**
+   * The service is about to be called. One that ignores its signal keeps the permit after its timeout, for at most as long again.
+   *
+   * @returns what to call when the service has returned or thrown
+   */
+  begin(effect: EffectRecord, timeoutMs: number): (() => void) | undefined;
+  /** Calls that are leased only until they are queued. */
+  heldIds(): readonly string[];
+  /** Write what has changed; with `renew`, also extend the permits that are in use. */
+  report(options?: { readonly renew?: boolean }): Promise<void>;
+}
+
+export interface CallAdmissionDependencies {
+  readonly store: Pick<EffectStore, "queueCalls" | "reportPermits">;
+  readonly machines: MachineCatalog;
+  readonly timers: Timers;
+  /** The calls that the runner still holds. */
+  readonly runnerIds: () => readonly string[];
+  /** There is something to report. */
+  readonly onChange: () => void;
+}
+
+interface Permit {
+  readonly effectId: string;
+  hasBegun: boolean;
+  state: PermitReport["state"];
+  reported: PermitReport["state"];
+}
+
+export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmission {
+  const { store, machines, timers, onChange } = deps;
+  const permits = new Map<string, Permit>();
+  const unqueued = new Map<string, QueuedCall>();
+  let lastReport: Promise<unknown> = Promise.resolve();
+
+  const queue = async (): Promise<void> => {
+    const calls = [...unqueued.values()];
+    if (calls.length === 0) return;
+    await store.queueCalls?.(calls);
+    for (const call of calls) if (unqueued.get(call.id) === call) unqueued.delete(call.id);
+  };
+
+  const reportPermits = async (renew: boolean): Promise<void> => {
+    if (permits.size === 0) return;
+    const held = new Set(deps.runnerIds());
+    const reports: PermitReport[] = [];
+    for (const [id, permit] of permits) {
+      if (!permit.hasBegun && !held.has(permit.effectId)) permit.state = "ended";
+      if (renew || permit.state !== permit.reported) reports.push({ id, state: permit.state });
+    }
+    if (reports.length > 0) await store.reportPermits?.(reports);
+    for (const { id, state } of reports) {
+      const permit = permits.get(id);
+      if (state === "ended") permits.delete(id);
+      else if (permit !== undefined) permit.reported = state;
+    }
+  };
+
+  return {
+    admits(effect) {
+      const { id, token, permitId } = effect;
+      if (permitId !== undefined) {
+        permits.set(permitId, { effectId: id, hasBegun: false, state: "held", reported: "held" });
+      }
+      const limit = store.queueCalls && findLimit(machines, effect);
+      if (limit === undefined) return true;
+      if (permitId !== undefined && !hasGainedKey(limit, effect)) return true;
+      const lookup = versionOf(machines, effect);
+      const timerRef = lookup.kind === "found" ? timerRefOf(lookup.runtime, effect.ref) : undefined;
+      unqueued.set(id, { id, token, queue: queueOf(limit, effect.subject, effect.call), timerRef });
+      onChange();
+      return false;
+    },
+
+    begin(effect, timeoutMs) {
+      const permit = effect.permitId === undefined ? undefined : permits.get(effect.permitId);
+      if (permit === undefined) return undefined;
+      permit.hasBegun = true;
+      const moveTo = (state: Permit["state"]) => () => {
+        if (permit.state === "ended") return;
+        permit.state = state;
+        onChange();
+      };
+      const limit = findLimit(machines, effect);
+      const hasRate = (limit?.rate ?? limit?.perKey?.rate) !== undefined;
+      const cancelSent = hasRate ? timers.after(SENT_AFTER_MS, moveTo("sent")) : undefined;
+      const cancelEnd = timers.after(2 * timeoutMs, moveTo("ended"));
+      return () => {
+        cancelSent?.();
+        cancelEnd();
+        moveTo("ended")();
+      };
+    },
+
+    heldIds: () => [...unqueued.keys()],
+
+    report({ renew = false } = {}) {
+      // One at a time, so that a renewal cannot overtake the end of its permit.
+      const report = lastReport.then(() => reportPermits(renew)).then(queue);
+      lastReport = report.catch(() => undefined);
+      return report;
+    },
+  };
+}
+
+/** The limits of a call's service, as this worker declares them. */
+export function findLimit(
+  machines: MachineCatalog,
+  effect: EffectRecord,
+): ServiceLimit | undefined {
+  const lookup = machines.current(effect.machineId);
+  return lookup.kind === "found" ? limitOfCall(lookup.runtime, effect) : undefined;
+}
+
+/** Its key function failed when the call was queued, and has been fixed since. */
+function hasGainedKey(limit: ServiceLimit, { queue, subject, call }: EffectRecord): boolean {
+  return queue === queueRangeOf(limit).first && queueOf(limit, subject, call) !== queue;
+}

@@ -1,0 +1,50 @@
+/** A longer delay is more likely a wrong unit or clock than a request. */
+const RETRY_AFTER_MAX_MS = 7 * 86_400_000;
+const SECONDS = /^\d+(\.\d+)?$/;
+/** HTTP dates begin with the day of the week; `Date.parse` alone would accept almost any text with a number. */
+const DATE = /^((Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]*,? |\d{4}-\d\d-\d\dT)/;
+/** The obsolete asctime format is in GMT without saying so. */
+const ASCTIME = /^\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}$/;
+
+interface RetryAfterOptions extends ErrorOptions {
+  /** A `Retry-After` header: seconds or an HTTP date. If it is missing or malformed, the retry policy decides. */
+  readonly retryAfter?: string | number | Date | null | undefined;
+  /** The delay in milliseconds; takes precedence over `retryAfter`. */
+  readonly retryAfterMs?: number | undefined;
+}
+
+/**
+ * Throw this from a service to choose the delay before its next attempt, up to 7 days. The failure uses an attempt like any other.
+ * Any error with a numeric `retryAfterMs` works as well.
+ */
+export class RetryAfterError extends Error {
+  override readonly name: string = "RetryAfterError";
+  readonly retryAfterMs: number | undefined;
+  /** Set instead of `retryAfterMs` for a date, which the engine compares with its own clock. */
+  readonly retryAt: Date | undefined;
+
+  constructor(message: string, { retryAfter, retryAfterMs, ...options }: RetryAfterOptions) {
+    super(message, options);
+    const text = String(retryAfter).trim();
+    this.retryAfterMs = retryAfterMs ?? (SECONDS.test(text) ? Number(text) * 1_000 : undefined);
+    this.retryAt = retryAfter instanceof Date ? retryAfter : parseDate(text);
+  }
+}
+
+/** The delay that a thrown value asks for, if any. */
+export function retryAfterMsOf(error: unknown, now: Date): number | undefined {
+  try {
+    const { retryAfterMs, retryAt } = error as Partial<RetryAfterError>;
+    const isDated = typeof retryAt?.getTime === "function" && "retryAfterMs" in (error as object);
+    const ms = retryAfterMs ?? (isDated ? retryAt.getTime() - now.getTime() : undefined);
+    if (typeof ms !== "number" || Number.isNaN(ms)) return undefined;
+    return Math.min(RETRY_AFTER_MAX_MS, Math.max(0, Math.ceil(ms)));
+  } catch {
+    return undefined; // not an object, or a getter threw
+  }
+}
+
+function parseDate(text: string): Date | undefined {
+  if (!DATE.test(text)) return undefined;
+  return new Date(ASCTIME.test(text) ? `${text} GMT` : text);
+}

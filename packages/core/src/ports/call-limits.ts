@@ -1,0 +1,64 @@
+import type { CallRate } from "../projects/project.ts";
+import type { ServiceLimit } from "../projects/service-limits.ts";
+
+/** The due time of a step's timeout while its call waits for a limit. The trigger `effect_lease_changed` uses the same. */
+export const PAUSED_DUE_AT = "9999-01-01T00:00:00Z";
+
+/**
+ * What a worker knows of an admitted attempt. `held`: the destination may not have received it yet. `sent`: it has, and the attempt
+ * is still in flight. A rate window counts an attempt from its admission until `perMs` after it was `sent` or `ended`, so no delay
+ * between the claim and the request can bring two windows' calls together.
+ */
+export interface PermitReport {
+  readonly id: string;
+  readonly state: "held" | "sent" | "ended";
+}
+
+/** A leased call that is to wait for its service's limits. */
+export interface QueuedCall {
+  readonly id: string;
+  readonly token: string;
+  readonly queue: string;
+  /** The timer of its saga step, which pauses while it waits. */
+  readonly timerRef?: string | undefined;
+}
+
+/** A service's limits as JSON. */
+export interface DeclaredLimits {
+  readonly concurrency?: number | undefined;
+  readonly rate?: CallRate | undefined;
+  readonly keyConcurrency?: number | undefined;
+  readonly keyRate?: CallRate | undefined;
+}
+
+export function declaredLimitsOf({ concurrency, rate, perKey }: ServiceLimit): DeclaredLimits {
+  return {
+    concurrency: Number.isFinite(concurrency) ? concurrency : undefined,
+    rate,
+    keyConcurrency: perKey?.concurrency,
+    keyRate: perKey?.rate,
+  };
+}
+
+/** How long a permit is needed after its attempt was sent. */
+export function longestWindowMs({ rate, perKey }: ServiceLimit): number {
+  return Math.max(rate?.perMs ?? 0, perKey?.rate?.perMs ?? 0);
+}
+
+/** A queue with due calls, and how many its key's limits allow. */
+export interface ReadyQueue {
+  readonly queue: string;
+  readonly allowed: number;
+}
+
+/** Divide `room` evenly among at most as many queues. `hasMore` if that leaves a queue with less than it is allowed. */
+export function shareRoom(
+  queues: readonly ReadyQueue[],
+  room: number,
+): { readonly shares: readonly ReadyQueue[]; readonly hasMore: boolean } {
+  const share = Math.floor(room / queues.length);
+  return {
+    shares: queues.map(({ queue, allowed }) => ({ queue, allowed: Math.min(allowed, share) })),
+    hasMore: queues.some(({ allowed }) => allowed > share),
+  };
+}

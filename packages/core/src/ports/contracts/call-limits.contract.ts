@@ -1,0 +1,222 @@
+import { describe, expect, it } from "vitest";
+import { queueOf, type ServiceLimit } from "../../projects/service-limits.ts";
+import { commitOf, effectWrite, timerWrite } from "../../testing/fixtures/commit-makers.ts";
+import {
+  CONTRACT_EFFECT_LEASE_MS,
+  contractBench,
+  type EngineContractOptions,
+} from "../../testing/fixtures/contract-stores.ts";
+import type { PermitReport } from "../call-limits.ts";
+import type { EffectRecord } from "../records.ts";
+
+const MINUTE_MS = 60_000;
+const service = (limits: Partial<ServiceLimit>): ServiceLimit => ({
+  machineId: "order",
+  src: "charge",
+  concurrency: Infinity,
+  ...limits,
+});
+/** The tenant of `a-1` is `a`. */
+const key = ({ subject }: { readonly subject: string }) => subject.charAt(0);
+const subjectsOf = (calls: readonly EffectRecord[]) => calls.map(({ subject }) => subject).sort();
+
+/** What an `EffectStore` with limits and progress must do. */
+export function callLimitsContract(options: EngineContractOptions): void {
+  const setUp = () => {
+    const bench = contractBench(options);
+    const effects = (worker = "first") => bench().under.storesOf(worker).effects;
+    return {
+      bench,
+      effects,
+      async queue(limit: ServiceLimit, ...subjects: string[]) {
+        for (const subject of subjects) {
+          const write = effectWrite("charge");
+          const queued = {
+            ...write,
+            isQueued: true as const,
+            queue: queueOf(limit, subject, write.call),
+          };
+          await bench().stores.lanes.commit([commitOf(subject, [], { effects: [queued] })]);
+        }
+      },
+      claim: async (limit: ServiceLimit, worker = "first") =>
+        (await effects(worker).claimLimited?.(limit, 100)) ?? [],
+      report: (calls: readonly EffectRecord[], state: PermitReport["state"]) =>
+        effects().reportPermits?.(calls.map(({ permitId = "" }) => ({ id: permitId, state }))),
+      end: (calls: readonly EffectRecord[]) =>
+        bench().stores.lanes.commit(
+          calls.map(({ id, token, subject }) =>
+            commitOf(subject, [{ kind: "effect-done", effectId: id, token, output: null }]),
+          ),
+        ),
+    };
+  };
+
+  describe("limits of service calls", () => {
+    const { bench, effects, queue, claim, report, end } = setUp();
+    const finish = async (calls: readonly EffectRecord[]) => {
+      await report(calls, "ended");
+      await end(calls);
+    };
+
+    it("count a call in the rate window from when it was sent, not from its claim", async () => {
+      const limit = service({ rate: { limit: 2, perMs: 10_000 } });
+      await queue(limit, "a-1", "a-2", "a-3");
+      const first = await claim(limit);
+      expect(subjectsOf(first)).toEqual(["a-1", "a-2"]);
+      await bench().under.passTime(8_000);
+      await finish(first);
+      await bench().under.passTime(5_000);
+
+      const waits: number[] = [];
+      expect(await effects("second").claimLimited?.(limit, 9, (ms) => waits.push(ms))).toEqual([]);
+      expect(Math.min(...waits)).toBeLessThanOrEqual(5_000);
+      await bench().under.passTime(5_000);
+      expect(subjectsOf(await claim(limit, "second"))).toEqual(["a-3"]);
+    });
+
+    it("count the calls of a crashed worker as sent when their lease ended", async () => {
+      const limit = service({ rate: { limit: 1, perMs: MINUTE_MS } });
+      await queue(limit, "a-1");
+      await claim(limit);
+      await bench().under.passTime(MINUTE_MS + 1_000);
+      expect(await claim(limit, "second")).toEqual([]);
+      await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS);
+      expect(await claim(limit, "second")).toMatchObject([{ subject: "a-1", deaths: 1 }]);
+    });
+
+    it("apply to each key, however many workers claim at once", async () => {
+      const limit = service({
+        perKey: { key, concurrency: 2, rate: { limit: 3, perMs: MINUTE_MS } },
+      });
+      await queue(limit, "a-1", "a-2", "a-3", "a-4", "b-1");
+      const first = (
+        await Promise.all(["first", "second", "third"].map((id) => claim(limit, id)))
+      ).flat();
+      expect(subjectsOf(first)).toEqual(["a-1", "a-2", "b-1"]);
+      await finish(first);
+      expect(subjectsOf(await claim(limit))).toEqual(["a-3"]);
+    });
+
+    it("let keys take turns within the service's limit", async () => {
+      const limit = service({ concurrency: 1, perKey: { key } });
+      await queue(limit, "a-1", "a-2", "a-3", "b-1", "b-2", "c-1");
+      const served: EffectRecord[] = [];
+      for (let turn = 0; turn < 6; turn += 1) {
+        const calls = await claim(limit);
+        served.push(...calls);
+        await finish(calls);
+      }
+      expect(subjectsOf(served.slice(0, 3))).toEqual(["a-1", "b-1", "c-1"]);
+      expect(subjectsOf(served.slice(3))).toEqual(["a-2", "a-3", "b-2"]);
+    });
+
+    it("count a cancelled call until its worker reports its end", async () => {
+      const limit = service({ concurrency: 1 });
+      await queue(limit, "a-1", "a-2");
+      const running = await claim(limit);
+      await bench().stores.lanes.commit([commitOf("a-1", [], { cancelledEffects: ["charge"] })]);
+      await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS - 5_000);
+      await report(running, "sent");
+      await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS - 5_000);
+      expect(await claim(limit, "second")).toEqual([]);
+      await report(running, "ended");
+      expect(subjectsOf(await claim(limit, "second"))).toEqual(["a-2"]);
+    });
+
+    it("leave a queue to the ordinary claim once its limit is removed or gets a key", async () => {
+      const [limit, other] = [
+        service({ concurrency: 1 }),
+        service({ src: "ship", concurrency: 1 }),
+      ];
+      await queue(limit, "a-1");
+      const claimExcept = (...limits: ServiceLimit[]) =>
+        effects().claimEffects(bench().shards, 9, limits);
+      expect(await claimExcept(other, limit)).toEqual([]);
+      expect(subjectsOf(await claimExcept(other, service({ perKey: { key } })))).toEqual(["a-1"]);
+      await queue(limit, "a-2");
+      expect(subjectsOf(await claimExcept())).toEqual(["a-2"]);
+    });
+
+    it("keep the permit of a claim whose answer was lost", async () => {
+      const limit = service({ concurrency: 1 });
+      await queue(limit, "a-1");
+      const [lost] = await claim(limit);
+      const found = await effects().reclaimEffects({
+        lanes: { kind: "except", names: [] },
+        exceptIds: [],
+      });
+      expect(found).toMatchObject([{ permitId: lost?.permitId ?? "none" }]);
+    });
+
+    it("pause the timeout of a call whenever it waits, also if it was stored before its limit", async () => {
+      const limit = service({ concurrency: 1 });
+      const { stores, under, shards } = bench();
+      const dueAfter = async (ms: number) => {
+        await under.passTime(ms);
+        return (await stores.lanes.dueTimers(shards, 9)).timers.length;
+      };
+      const timers = [timerWrite("late", { delayMs: MINUTE_MS })];
+      const written = await stores.lanes.commit([
+        commitOf("a-1", [], { effects: [effectWrite("charge")], timers }),
+      ]);
+      await effects().queueCalls?.(
+        written.effects.map(({ id, token, call }) => ({
+          id,
+          token,
+          queue: queueOf(limit, "a-1", call),
+          timerRef: "late",
+        })),
+      );
+      expect(await dueAfter(2 * MINUTE_MS)).toBe(0);
+
+      const calls = await claim(limit);
+      expect(calls).toMatchObject([{ attempts: 1, deaths: 0 }]);
+      await report(calls, "ended");
+      for (const call of calls) await effects().rescheduleEffect(call, 0, []);
+      expect(await dueAfter(2 * MINUTE_MS)).toBe(0);
+
+      await claim(limit);
+      expect([await dueAfter(MINUTE_MS / 2), await dueAfter(MINUTE_MS / 2 + 1_000)]).toEqual([
+        0, 1,
+      ]);
+    });
+  });
+
+  describe("progress of service calls", () => {
+    const { bench, effects, end } = setUp();
+    const create = async (revision: number, earlierAttempts?: number) => {
+      const write = effectWrite("charge", { revision });
+      const call = { ...write.call, earlierAttempts };
+      const written = await bench().stores.lanes.commit([
+        commitOf("o-1", [], { effects: [{ ...write, call }] }),
+      ]);
+      return written.effects[0] as EffectRecord;
+    };
+
+    it("reaches the attempt after a crash, and the stale attempt cannot overwrite it", async () => {
+      const stale = await create(1);
+      expect(await effects().saveProgress?.(stale, { page: 1 })).toBe(true);
+      const takeOver = async () => {
+        await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS);
+        return (await effects().claimEffects(bench().shards, 1))[0] as EffectRecord;
+      };
+      const next = await takeOver();
+      expect(next.call.progress).toEqual({ page: 1 });
+      await effects().saveProgress?.(next, null);
+      expect(await effects().saveProgress?.(stale, { page: 2 })).toBe(false);
+      expect((await takeOver()).call.progress).toBeNull();
+    });
+
+    it("is found in the earlier attempts of a saga step, and not in a run before those", async () => {
+      const first = await create(1);
+      await effects().saveProgress?.(first, 7);
+      await end([first]);
+      expect(await effects().saveProgress?.(first, 8)).toBe(false);
+      await create(2, 1);
+      expect(await effects().findEarlierProgress?.(await create(3, 2))).toBe(7);
+      await create(4);
+      expect(await effects().findEarlierProgress?.(await create(5, 1))).toBeUndefined();
+    });
+  });
+}

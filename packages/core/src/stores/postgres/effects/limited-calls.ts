@@ -1,0 +1,203 @@
+import {
+  declaredLimitsOf,
+  longestWindowMs,
+  type ReadyQueue,
+  shareRoom,
+} from "../../../ports/call-limits.ts";
+import type { EffectStore } from "../../../ports/engine-store.ts";
+import type { EffectRecord } from "../../../ports/records.ts";
+import { queueRangeOf, type ServiceLimit } from "../../../projects/service-limits.ts";
+import { NOW } from "../now.ts";
+import type { Sql, SqlPool } from "../sql.ts";
+import { EFFECT_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
+import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
+import { countInFlight, countInWindow, windowStart } from "./permit-counts.ts";
+
+/** Bounds how often a worker claims while a rate window frees one permit after another. */
+const WAIT_MIN_MS = 10;
+
+const LEASE_END = "clock_timestamp() + $2::double precision * interval '1 millisecond'";
+const OF_SERVICE = "p.machine_id = $1 AND p.src = $2";
+
+/** A statement of its own, so that those behind it see what the previous holder of the lock committed. */
+const LOCK_LIMIT = `
+  INSERT INTO sagascope.service_limit (machine_id, src, declared) VALUES ($1, $2, $3::json)
+  ON CONFLICT (machine_id, src) DO UPDATE SET declared = excluded.declared
+  RETURNING effect_ids::text[] AS ids, last_queue AS "lastQueue"`;
+
+const untilExpiry = (perMs: string): string => `(
+  SELECT extract(epoch FROM min(p.sent_at) - ${windowStart(perMs)}) * 1000
+  FROM sagascope.call_permit p WHERE ${OF_SERVICE} AND p.sent_at > ${windowStart(perMs)})`;
+
+/** `effect_ids` are counted too: running callbacks have no permit any more, and workers of earlier releases take none. */
+const EXPIRE_AND_COUNT = `
+  WITH expired AS (
+    DELETE FROM sagascope.call_permit p
+    WHERE ${OF_SERVICE} AND p.sent_at <= ${windowStart("$4")} AND (p.held_until IS NULL OR p.held_until <= ${NOW})
+  ), leased AS MATERIALIZED (
+    SELECT id FROM sagascope.effect WHERE id = ANY ($3::bigint[]) AND finished_at IS NULL AND leased_until > ${NOW}
+  )
+  SELECT ARRAY(SELECT id::text FROM leased) AS "leasedIds",
+         (${countInFlight(OF_SERVICE)} + (SELECT count(*) FROM (
+           SELECT id FROM leased EXCEPT
+           SELECT effect_id FROM sagascope.call_permit p WHERE ${OF_SERVICE} AND p.held_until > ${NOW}) other))::int AS "inFlight",
+         ${countInWindow(OF_SERVICE, "$5")}::int AS "inWindow",
+         least(${untilExpiry("$5")}, ${untilExpiry("$6")})::double precision AS "nextMs"`;
+
+const firstQueue = (from: string): string => `(
+  SELECT e.queue FROM sagascope.effect e
+  WHERE e.project = $3 AND e.status = 'pending' AND e.queue ${from} AND e.queue < $2 ORDER BY e.queue LIMIT 1)`;
+
+/** Skips from queue to queue in the index, so a backlog costs one probe however long it is. Stops once it has $4 queues. */
+const LIST_READY = `
+  WITH RECURSIVE queues (queue) AS (
+    SELECT ${firstQueue(">= $1")}
+    UNION ALL
+    SELECT ${firstQueue("> q.queue")} FROM queues q WHERE q.queue IS NOT NULL
+  )
+  SELECT queue, allowed::int FROM (
+    SELECT q.queue, least($4::int, $5::bigint - ${countInFlight("p.queue = q.queue")},
+                          $6::bigint - ${countInWindow("p.queue = q.queue", "$7")}) AS allowed
+    FROM queues q WHERE q.queue IS NOT NULL OFFSET 0) q
+  WHERE CASE WHEN allowed > 0 THEN (
+    SELECT true FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = q.queue ORDER BY due_at LIMIT 1) END
+  LIMIT $4`;
+
+const ADMIT = `
+  WITH chosen AS MATERIALIZED (
+    SELECT c.id, c.queue FROM unnest($6::text[], $7::int[]) AS share (queue, allowed) CROSS JOIN LATERAL (
+      SELECT id, queue FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = share.queue
+      ORDER BY due_at LIMIT share.allowed FOR UPDATE SKIP LOCKED) c
+  ), permits AS (
+    INSERT INTO sagascope.call_permit (machine_id, src, queue, effect_id, worker_id, held_until, sent_at)
+    SELECT $4, $5, queue, id, $1, ${LEASE_END}, ${LEASE_END} FROM chosen
+    RETURNING id, effect_id
+  ), noted AS (
+    UPDATE sagascope.service_limit
+    SET last_queue = $6[cardinality($6)], effect_ids = $8::bigint[] || ARRAY(SELECT id FROM chosen WHERE $9::boolean)
+    WHERE machine_id = $4 AND src = $5
+  ), leased AS (${LEASE}
+    WHERE e.id = ANY (ARRAY(SELECT id FROM chosen))
+    RETURNING ${EFFECT_COLUMNS}, e.due_at
+  )
+  SELECT l.*, p.id AS permit_id FROM leased l JOIN permits p ON p.effect_id = l.id ORDER BY l.due_at, l.id`;
+
+const REPORT_PERMITS = `
+  UPDATE sagascope.call_permit p
+  SET held_until = CASE WHEN r.state <> 'ended' THEN ${LEASE_END} END,
+      sent_at = CASE WHEN r.state = 'held' THEN ${LEASE_END} ELSE least(p.sent_at, clock_timestamp()) END
+  FROM unnest($1::bigint[], $3::text[]) AS r (id, state)
+  WHERE p.id = ANY ($1) AND p.id = r.id`;
+
+/** The trigger `effect_lease_changed` then pauses the timers. */
+const QUEUE_CALLS = `
+  WITH queued AS (
+    UPDATE sagascope.effect e
+    SET queue = c.queue, leased_by = NULL, leased_until = NULL, alone = false, attempts = greatest(0, e.attempts - 1),
+        started_at = CASE WHEN e.attempts > 1 OR e.deaths > 0 THEN e.started_at END
+    FROM unnest($1::bigint[], $2::bigint[], $3::text[], $4::text[]) AS c (id, token, queue, timer_ref)
+    WHERE e.id = ANY ($1) AND e.id = c.id AND e.token = c.token AND e.leased_by = $5 AND e.finished_at IS NULL
+    RETURNING e.machine_id, e.subject, e.ref, c.timer_ref
+  )
+  UPDATE sagascope.timer t
+  SET call_ref = q.ref, timeout_ms = extract(epoch FROM t.due_at - t.scheduled_at) * 1000
+  FROM queued q
+  WHERE t.machine_id = q.machine_id AND t.subject = q.subject AND t.ref = q.timer_ref
+    AND t.call_ref IS NULL AND t.due_at > clock_timestamp()`;
+
+interface Usage {
+  readonly leasedIds: readonly string[];
+  readonly inFlight: number;
+  readonly inWindow: number;
+  readonly nextMs: number | null;
+}
+
+/** The part of {@link EffectStore} that enforces the limits of services. */
+export function postgresLimitedCalls(
+  pool: SqlPool,
+  owner: EffectOwner,
+): Pick<EffectStore, "claimLimited" | "queueCalls" | "reportPermits"> {
+  return {
+    claimLimited: (service, limit, onNext = () => undefined) =>
+      pool.transaction("claim limited service calls", (sql) =>
+        admit(sql, owner, service, limit, onNext),
+      ),
+
+    async queueCalls(calls) {
+      await pool.query("queue service calls", QUEUE_CALLS, [
+        calls.map(({ id }) => id),
+        calls.map(({ token }) => token),
+        calls.map(({ queue }) => queue),
+        calls.map(({ timerRef }) => timerRef ?? null),
+        owner.workerId,
+      ]);
+    },
+
+    async reportPermits(permits) {
+      await pool.query("report call permits", REPORT_PERMITS, [
+        permits.map(({ id }) => id),
+        owner.effectLeaseMs,
+        permits.map(({ state }) => state),
+      ]);
+    },
+  };
+}
+
+async function admit(
+  sql: Sql,
+  { project, workerId, effectLeaseMs }: EffectOwner,
+  service: ServiceLimit,
+  limit: number,
+  onNext: (delayMs: number) => void,
+): Promise<readonly EffectRecord[]> {
+  const { machineId, src, concurrency, rate, perKey } = service;
+  const declared = JSON.stringify(declaredLimitsOf(service));
+  const [lock] = await sql.query<{ ids: string[]; lastQueue: string }>(
+    "lock a service limit",
+    LOCK_LIMIT,
+    [machineId, src, declared],
+  );
+  const [usage] = await sql.query<Usage>("expire call permits", EXPIRE_AND_COUNT, [
+    ...[machineId, src, lock?.ids ?? []],
+    ...[longestWindowMs(service), rate?.perMs ?? null, perKey?.rate?.perMs ?? null],
+  ]);
+  if (lock === undefined || usage === undefined) throw new Error("the service limit was not read");
+  if (usage.nextMs !== null) onNext(Math.max(WAIT_MIN_MS, Math.ceil(usage.nextMs)));
+  const room = Math.min(
+    limit,
+    concurrency - usage.inFlight,
+    (rate?.limit ?? Infinity) - usage.inWindow,
+  );
+  const ready = room > 0 ? await listReady(sql, project, service, lock.lastQueue, room) : [];
+  if (ready.length === 0) return [];
+  const { shares, hasMore } = shareRoom(ready, room);
+  const rows = await sql.query<EffectRow>("claim limited service calls", ADMIT, [
+    ...[workerId, effectLeaseMs, project, machineId, src],
+    shares.map(({ queue }) => queue),
+    shares.map(({ allowed }) => allowed),
+    ...[usage.leasedIds, Number.isFinite(concurrency)],
+  ]);
+  if (hasMore && rows.length > 0) onNext(0);
+  return rows.map(toEffect);
+}
+
+/** Up to `room` queues, beginning after the one that was served last. */
+async function listReady(
+  sql: Sql,
+  project: string,
+  service: ServiceLimit,
+  lastQueue: string,
+  room: number,
+): Promise<readonly ReadyQueue[]> {
+  const { first, end } = queueRangeOf(service);
+  const { concurrency = null, rate } = service.perKey ?? {};
+  const list = (from: string, before: string) =>
+    sql.query<ReadyQueue>("list call queues", LIST_READY, [
+      ...[from, before, project, room],
+      ...[concurrency, rate?.limit ?? null, rate?.perMs ?? null],
+    ]);
+  if (service.perKey === undefined || !lastQueue.startsWith(first)) return list(first, end);
+  const next = `${lastQueue} `; // sorts directly after it
+  const later = await list(next, end);
+  return later.length === room ? later : [...later, ...(await list(first, next))].slice(0, room);
+}
