@@ -9,7 +9,7 @@ import { planMigrations } from "./plan-migrations.ts";
 import { MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 
 export { MigrationError } from "./errors.ts";
-export { MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
+export { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 
 /** A migration may run for long, but must not queue for a table lock for long: all other statements queue behind it. */
 const SETTINGS = { statement_timeout: "0", lock_timeout: "5s" };
@@ -91,7 +91,17 @@ export async function migrate(
   }
 }
 
-async function listApplied(client: pg.PoolClient): Promise<AppliedMigration[]> {
+/**
+ * The names of the migrations that {@link migrate} would apply. Writes nothing.
+ *
+ * @throws {MigrationError} if the database's record does not fit the folder
+ */
+export async function listPendingMigrations(pool: pg.Pool): Promise<string[]> {
+  const pending = planMigrations(await readMigrations(MIGRATIONS_DIR), await listApplied(pool));
+  return pending.map(({ name }) => name);
+}
+
+async function listApplied(client: pg.Pool | pg.PoolClient): Promise<AppliedMigration[]> {
   if (!(await findSchema(client))?.hasRecord) return [];
   const { rows } = await client.query<{ name: string; checksum: string; finished_at: Date | null }>(
     SELECT_APPLIED,
@@ -103,7 +113,7 @@ async function listApplied(client: pg.PoolClient): Promise<AppliedMigration[]> {
   }));
 }
 
-async function findSchema(client: pg.PoolClient) {
+async function findSchema(client: pg.Pool | pg.PoolClient) {
   return (await client.query<{ hasRecord: boolean }>(FIND_RECORD)).rows[0];
 }
 

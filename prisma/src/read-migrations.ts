@@ -1,10 +1,16 @@
 import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import type { MigrationFile } from "./plan-migrations.ts";
 
 /** The folder that holds this version's migrations. */
 export const MIGRATIONS_DIR = path.join(import.meta.dirname, "../migrations");
+
+/** False in an application's bundle, where {@link MIGRATIONS_DIR} is missing or holds the application's own migrations. */
+export function hasMigrationFiles(): boolean {
+  return existsSync(path.join(MIGRATIONS_DIR, "20261129220000_first_tables"));
+}
 
 /** Read every `<time>_<what>/migration.sql` of a folder, in the order in which they apply. */
 export async function readMigrations(dir: string): Promise<MigrationFile[]> {

@@ -16,7 +16,12 @@ const ADDED = EXPORTS.filter(
 );
 
 /** The API reference covers all that these export. */
-const MAIN_ENTRY_POINTS = ["sagascope", "sagascope/brokers", "sagascope/outbox"];
+const MAIN_ENTRY_POINTS = [
+  "sagascope",
+  "sagascope/brokers",
+  "sagascope/outbox",
+  "sagascope/worker",
+];
 const IMPORT = /\{([^{}]*)\} (?:from |= await import\(\s*)"(@sagascope\/core[^"]*)"/g;
 
 function readFiles(folder, pattern) {

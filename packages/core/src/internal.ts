@@ -79,6 +79,7 @@ export { createDisplayRedaction, type DisplayRedaction } from "./projects/redact
 export { fieldKeyOf } from "./projects/searchable-fields.ts";
 export { adviseOnSource, undeclaredSourcesOf } from "./projects/source-advice.ts";
 export { startAlertWatch } from "./runtime/alert-watch.ts";
+export { type DueWorkResult, runDueWork } from "./runtime/run-due-work.ts";
 export { wrongSealKey } from "./runtime/seal-guard.ts";
 export {
   checkApiToken,

@@ -76,6 +76,8 @@ export interface Broker {
    * @param options.drainMs - default 5,000
    */
   close(options?: { readonly drainMs?: number }): Promise<void>;
+  /** Make a closed broker usable again; a worker calls it when it starts. Does not connect, and does nothing to an open one. */
+  reopen?(): Promise<void>;
 }
 
 /** One envelope dispatched to a consumer, until it is settled. */

@@ -21,13 +21,15 @@ const DEFAULT_DRAIN_MS = 5_000;
 /**
  * Create a broker from a driver, adding per-subject order, settlement, counters, hooks and handling of undecodable messages.
  *
+ * @param source - a function that makes the driver lets the broker be reopened
  * @throws {InvalidConfigError} if `maxBytes` is invalid
  */
 export function createBroker(
-  driver: BrokerDriver,
+  source: BrokerDriver | (() => BrokerDriver),
   options: BrokerOptions = {},
   clock: BrokerClock = (options as { [BROKER_CLOCK]?: BrokerClock })[BROKER_CLOCK] ?? SYSTEM,
 ): Broker {
+  let driver = typeof source === "function" ? source() : source;
   const { maxBytes = DEFAULT_MAX_BYTES } = options;
   checkByteLimit("maxBytes", maxBytes);
   const watch = createConnectionWatch(driver.name, options, options.logger);
@@ -47,16 +49,23 @@ export function createBroker(
     await driver.close();
   };
 
-  const ping = async (ask: () => Promise<void>): Promise<void> => {
+  const reopen = async (): Promise<void> => {
+    const closed = closing;
+    await closed?.catch(() => undefined);
+    if (closed === undefined || closing !== closed || typeof source !== "function") return;
+    driver = source();
+    closing = undefined;
+  };
+
+  const ping = async (): Promise<void> => {
     try {
-      await ask();
+      await driver.ping?.();
       asking.worked();
     } catch (error) {
       asking.failed(error);
       throw error;
     }
   };
-  const askDriver = driver.ping?.bind(driver);
 
   const watchPublish = async (publish: () => Promise<void>): Promise<void> => {
     try {
@@ -83,27 +92,35 @@ export function createBroker(
   };
 
   const endpointsOf = (
-    existing: ExistingDriver,
+    existing: () => ExistingDriver,
   ): Pick<Broker, "input" | "output" | "findNamesake"> => ({
     input(address, group) {
-      const { open, ...input } = existing.input(address, group);
+      const { open, ...input } = existing().input(address, group);
       const from: BrokerDriver = { ...driver, open: (_, inflow) => open(inflow) };
       return { ...input, subscribe: (settings) => subscribe(from, addressName(address), settings) };
     },
     output(address) {
-      const output = existing.output(address);
+      // A relay keeps its output while the broker is closed and reopened.
+      let opened = { driver, output: existing().output(address) };
+      const output = () => {
+        if (opened.driver !== driver) opened = { driver, output: existing().output(address) };
+        return opened.output;
+      };
       return {
-        ...output,
+        ...output(),
+        check: () => output().check(),
         async publish(envelope, encode) {
           const message = addressedMessage(envelope, encode, maxBytes);
-          await watchPublish(() => output.publish(message));
+          await watchPublish(() => output().publish(message));
         },
       };
     },
     async findNamesake(topic) {
-      for (const address of (await existing.namesakes?.(topic)) ?? []) {
+      for (const address of (await existing().namesakes?.(topic)) ?? []) {
         try {
-          await existing.input({ ...address, dedicated: true }, "").check();
+          await existing()
+            .input({ ...address, dedicated: true }, "")
+            .check();
           return address;
         } catch (error) {
           if (!(error instanceof BrokerAddressMissingError)) throw error;
@@ -113,6 +130,7 @@ export function createBroker(
     },
   });
 
+  const { existing } = driver;
   return {
     name: driver.name,
     capabilities: driver.capabilities,
@@ -122,7 +140,7 @@ export function createBroker(
       await watchPublish(() => driver.publish(message));
     },
     subscribe: (topic, settings) => subscribe(driver, topic, settings),
-    ...(driver.existing === undefined ? {} : endpointsOf(driver.existing)),
+    ...(existing === undefined ? {} : endpointsOf(() => driver.existing ?? existing)),
     async ack(delivery) {
       await settledBy.get(delivery)?.settle(delivery, { kind: "ack" });
     },
@@ -131,9 +149,11 @@ export function createBroker(
       await settledBy.get(delivery)?.settle(delivery, how);
     },
     createTopics: (topics) => driver.createTopics(topics),
-    ...(askDriver === undefined ? {} : { ping: () => ping(askDriver) }),
+    ...(driver.ping === undefined ? {} : { ping }),
     ...(driver.layoutOf === undefined ? {} : { layoutOf: driver.layoutOf }),
-    ...(driver.checkTopic === undefined ? {} : { checkTopic: driver.checkTopic }),
+    ...(driver.checkTopic === undefined
+      ? {}
+      : { checkTopic: async (topic: string) => driver.checkTopic?.(topic) }),
     health: () => ({
       ...watch.health(),
       inFlight: all().reduce((sum, subscription) => sum + subscription.inFlight(), 0),
@@ -146,6 +166,7 @@ export function createBroker(
       closing ??= close(drainMs);
       return closing;
     },
+    reopen,
   };
 }
 

@@ -15,16 +15,23 @@ export function retentionOf(
   logger: Logger,
   signal: AbortSignal,
 ): Repeated {
-  const purge = async (): Promise<void> => {
-    // Each receipt has its own expiry. Purging by age would cut short a machine's longer window.
-    const { receipts: _receipts, ...policy } = retention?.policy ?? {};
-    if (retention === undefined || Object.keys(policy).length === 0) return;
-    const { purged } = await retention.store.purge(policy, signal);
-    for (const { what, kind, name, rows, kept, heldBy } of purged) {
-      const fields = { what, kind, name, rows, kept };
-      if (heldBy === undefined) logger.info("retention deleted expired data", fields);
-      else logger.warn("retention could not delete some expired data", { ...fields, heldBy });
-    }
-  };
+  const purge = () => purgeExpired(retention, logger, signal);
   return every(intervalMs, purge, logger, "retention failed");
+}
+
+/** Delete expired data once, and log what was deleted and what could not be. */
+export async function purgeExpired(
+  retention: EngineRetention | undefined,
+  logger: Logger,
+  signal: AbortSignal,
+): Promise<void> {
+  // Each receipt has its own expiry. Purging by age would cut short a machine's longer window.
+  const { receipts: _receipts, ...policy } = retention?.policy ?? {};
+  if (retention === undefined || Object.keys(policy).length === 0) return;
+  const { purged } = await retention.store.purge(policy, signal);
+  for (const { what, kind, name, rows, kept, heldBy } of purged) {
+    const fields = { what, kind, name, rows, kept };
+    if (heldBy === undefined) logger.info("retention deleted expired data", fields);
+    else logger.warn("retention could not delete some expired data", { ...fields, heldBy });
+  }
 }

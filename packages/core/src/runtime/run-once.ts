@@ -98,6 +98,14 @@ export interface OnceRunner {
  * @throws {InvalidConfigError} if `concurrency` or `deliveriesMax` is no integer of at least 1
  */
 export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
+  return assembleOnceRunner(options).runner;
+}
+
+/** A runner with its state, for a caller that renews its leases and stops its calls. */
+export function assembleOnceRunner(options: OnceRunnerOptions): {
+  readonly runner: OnceRunner;
+  readonly context: RoundContext;
+} {
   const sinks = createProjectSinks(options.project, options.logger, options.onResult);
   const context = createRoundContext(options, sinks.onResult);
   let last: Promise<unknown> = Promise.resolve();
@@ -129,7 +137,7 @@ export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
     ...{ clock: parts.env.clock, round },
   };
 
-  return {
+  const runner: OnceRunner = {
     runOnce,
     handle: (envelope, topic) => inTurn(() => handleEnvelope(handling, envelope, topic)),
     async runUntilQuiet({ maxRounds = DEFAULT_ROUNDS_MAX } = {}) {
@@ -145,6 +153,7 @@ export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
     hasCallbacks: context.effects.hasCallbacks,
     nextDueMs: () => context.lanes.nextDueMs(context.nowMs()),
   };
+  return { runner, context };
 }
 
 /** The state that lasts from one round to the next. */

@@ -19,9 +19,9 @@ export const worker: Command = {
     const project = locateProject({ named: textOf(options, "project") ?? env.project, cwd });
     const { runWorker } = await import("../../services/worker/run-worker.ts");
     const { checkProject } = await import("../../services/worker/check-project.ts");
-    await checkProject(project);
+    const loaded = await checkProject(project);
     const { ANNOUNCE_DRAINS_VARIABLE } = await import("../../services/up/drain-notice.ts");
     const announcesDrains = invocation.variables[ANNOUNCE_DRAINS_VARIABLE] === "1";
-    await runWorker({ ...env, project, databaseUrl, healthPort, announcesDrains }, signal);
+    await runWorker(loaded, { ...env, databaseUrl, healthPort, announcesDrains }, signal);
   },
 };

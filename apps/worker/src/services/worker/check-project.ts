@@ -1,9 +1,9 @@
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { type Project, parseChart, SagascopeError } from "@sagascope/core";
-import { compileChart } from "@sagascope/core/internal";
+import { type Project, SagascopeError } from "@sagascope/core";
 import { UsageError } from "../../cli/errors.ts";
 import { ROOT } from "../../installation.ts";
+import { compileProject } from "./compile-project.ts";
 import { loadProject } from "./load-project.ts";
 
 const ENGINE_FOLDERS = ["packages", "apps", "dist"].map((name) => path.join(ROOT, name, path.sep));
@@ -27,8 +27,7 @@ class ProjectLoadError extends SagascopeError {
 export async function checkProject(file: string): Promise<Project> {
   try {
     const project = await loadProject(file);
-    const versions = project.machines.flatMap((machine) => [machine, ...(machine.previous ?? [])]);
-    for (const { chart, logic } of versions) compileChart(parseChart(chart), logic);
+    compileProject(project);
     return project;
   } catch (error) {
     throw error instanceof UsageError ? error : new ProjectLoadError(file, error);

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import {
   createEngine,
+  type EngineOptions,
   type Logger,
   type MonitoredEngine,
   type Project,
@@ -25,11 +26,11 @@ import {
   postgresFeedStores,
   type Registration,
 } from "@sagascope/core/postgres";
-import { migrate } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type { Env } from "../../env.ts";
 import { enginePace } from "./engine-pace.ts";
 import { logDeadLetters } from "./log-dead-letters.ts";
+import { prepareSchema } from "./prepare-schema.ts";
 import { readProcessFacts } from "./process-facts.ts";
 import { aborted, atMost, unlessAborted } from "./waits.ts";
 
@@ -37,74 +38,107 @@ const SESSION_SWEEP_MS = 10_000;
 /** For each shutdown step that the engine's own deadline does not cover. */
 const CLEANUP_MS = 2_000;
 
-/** What a worker needs of the environment. */
-export type WorkerEnv = Env & {
+/** The settings that an engine runs with. */
+export type EngineSettings = Pick<
+  Env,
+  | "directDatabaseUrl"
+  | "sealKeys"
+  | "sessionGraceMs"
+  | "leases"
+  | "pace"
+  | "rollbackMs"
+  | "retention"
+  | "alertHosts"
+> & {
   readonly databaseUrl: string;
-  /** It was started by `up` or `dev`, which warn before it drains a queue. */
-  readonly announcesDrains?: boolean;
+  /** False: pending migrations are an error. */
+  readonly migrate?: boolean;
 };
 
 /** What outlives an engine. None of it was read from the database. */
 export interface WorkerContext {
-  readonly env: WorkerEnv;
+  readonly env: EngineSettings;
   readonly project: Project;
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly signal: AbortSignal;
   /** Ids under which this process may still hold leases. */
   readonly workerIds: Set<string>;
-  onStarted(engine: MonitoredEngine, machines: readonly string[]): void;
+}
+
+/** A migrated database in which the project is registered. */
+interface Session {
+  readonly options: EngineOptions;
+  readonly workerId: string;
+  readonly pools: EnginePools;
+  /** Aborted when a connection reaches a server that was restarted or replaced. */
+  readonly serverChanged: AbortSignal;
 }
 
 /**
  * Run one engine against one run of the database server: until the signal, or until a connection reaches a server that was
  * restarted or replaced. Everything that the engine cached is discarded with it.
  */
-export async function runEngine(context: WorkerContext, isReconnect: boolean): Promise<void> {
+export function runEngine(
+  context: WorkerContext,
+  isReconnect: boolean,
+  onStarted: (engine: MonitoredEngine, machines: readonly string[]) => void,
+): Promise<void> {
+  const { env, logger, signal } = context;
+  return withSession(context, isReconnect, async ({ options, workerId, pools, serverChanged }) => {
+    const engine = createEngine(options);
+    await engine.start();
+    const alerts = startAlertWatch({
+      store: postgresAlertStore(fromPgPool(pools.work), context.keys),
+      owner: workerId,
+      send: createAlertSender(env.alertHosts),
+      logger,
+    });
+    onStarted(
+      engine,
+      options.charts.map(({ machineId }) => machineId),
+    );
+    await aborted(signal, serverChanged);
+    if (signal.aborted) logger.info("worker stopping");
+    else logger.warn("PostgreSQL was restarted or replaced; discarding cached state");
+    const alertsStopped = alerts.stop();
+    await engine.stop(serverChanged.aborted ? 0 : env.pace.stopMs);
+    await atMost(CLEANUP_MS, alertsStopped);
+  });
+}
+
+/** Prepare the database and register the project for as long as `use` runs, then close every connection. */
+export async function withSession<Result>(
+  context: WorkerContext,
+  isReconnect: boolean,
+  use: (session: Session) => Promise<Result>,
+): Promise<Result> {
   const { env, project, logger, signal, workerIds } = context;
-  const onWait = (reason: string) => logger.warn("waiting to migrate", { reason });
-  await unlessAborted(signal, migrate(directUrlOf(env), undefined, { onWait }));
+  await unlessAborted(signal, prepareSchema(directUrlOf(env), env.migrate ?? true, logger));
   const pin = createServerPin();
   const onError = (error: Error) => logger.warn("an idle database connection broke", { error });
   const pools = openEnginePools(env.databaseUrl, onError, { pin });
   const sql = fromPgPool(pools.work);
   const sweeps = setInterval(() => void sweepSessions(pools, logger), SESSION_SWEEP_MS);
-  let registration: Registration | undefined;
+  let registering: Promise<Registration> | undefined;
   try {
     await unlessAborted(signal, prepare(context, pools));
-    registration = await unlessAborted(
-      signal,
-      keepRegistered(sql, project, { logger, isReconnect, rollbackMs: env.rollbackMs }),
-    );
+    registering = keepRegistered(sql, project, { logger, isReconnect, rollbackMs: env.rollbackMs });
+    const registration = await unlessAborted(signal, registering);
     const retention = { policy: env.retention, letters: project.letterRetention ?? {} };
     await unlessAborted(signal, noteRetention(sql, project.name, retention));
-    const { engine, workerId } = assemble(context, pools, registration);
+    const { options, workerId } = assemble(context, pools, registration);
     workerIds.add(workerId);
-    await engine.start();
-    const alerts = startAlertWatch({
-      store: postgresAlertStore(sql, context.keys),
-      owner: workerId,
-      send: createAlertSender(env.alertHosts),
-      logger,
-    });
-    context.onStarted(
-      engine,
-      registration.charts.map(({ machineId }) => machineId),
-    );
-    await aborted(signal, pin.changed);
-    if (signal.aborted) logger.info("worker stopping");
-    else logger.warn("PostgreSQL was restarted or replaced; discarding cached state");
-    const alertsStopped = alerts.stop();
-    await engine.stop(pin.changed.aborted ? 0 : env.pace.stopMs);
-    await atMost(CLEANUP_MS, alertsStopped);
+    return await use({ options, workerId, pools, serverChanged: pin.changed });
   } finally {
     clearInterval(sweeps);
-    await atMost(CLEANUP_MS, registration?.release());
+    const released = registering?.then((registration) => registration.release());
+    await atMost(CLEANUP_MS, Promise.allSettled([released]));
     await pools.close();
   }
 }
 
-function directUrlOf(env: WorkerEnv): string {
+function directUrlOf(env: EngineSettings): string {
   return env.directDatabaseUrl ?? env.databaseUrl;
 }
 
@@ -145,14 +179,14 @@ function assemble(
     store: postgresRetentionStore(fromPgPool(pools.work)),
     policy: env.retention,
   };
-  const engine = createEngine({
+  const options: EngineOptions = {
     ...{ project, charts, stores, feeds, keys, logger, retention },
     ...enginePace(env.pace),
     timings: { balanceMs: heartbeatMs, effectLeaseMs },
     ...facts,
     onResult: logDeadLetters(logger),
-  });
-  return { engine, workerId };
+  };
+  return { options, workerId };
 }
 
 async function sweepSessions(pools: EnginePools, logger: Logger): Promise<void> {

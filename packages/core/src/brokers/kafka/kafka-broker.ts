@@ -25,7 +25,7 @@ const TIMEOUT_MS = 5_000;
  * @throws {InvalidConfigError} if a setting is invalid
  */
 export function kafkaBroker(options: KafkaOptions): Broker {
-  return createBroker(kafkaDriver(kafkaSettingsOf(options)), options);
+  return createBroker(() => kafkaDriver(kafkaSettingsOf(options)), options);
 }
 
 /**

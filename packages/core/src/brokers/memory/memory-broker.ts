@@ -53,7 +53,7 @@ export function memoryBroker(
   server: MemoryBrokerServer = createMemoryBrokerServer(),
   options: BrokerOptions = {},
 ): Broker {
-  return createBroker(memoryDriver(server), options);
+  return createBroker(() => memoryDriver(server), options);
 }
 
 /** The driver of {@link memoryBroker}. */

@@ -54,7 +54,7 @@ export function natsBroker(options: NatsOptions): Broker {
   checkWhole("shards", shards, 1, 1_024);
   checkWhole("leaseMs", leaseMs, 100, 3_600_000);
   checkWhole("timeoutMs", timeoutMs, 100, 600_000);
-  return createBroker(natsDriver({ ...options, shards, leaseMs, timeoutMs }), options);
+  return createBroker(() => natsDriver({ ...options, shards, leaseMs, timeoutMs }), options);
 }
 
 type Settings = NatsOptions & Required<Pick<NatsOptions, "shards" | "leaseMs" | "timeoutMs">>;

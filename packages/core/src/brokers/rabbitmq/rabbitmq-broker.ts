@@ -45,7 +45,7 @@ export function rabbitMqBroker(options: RabbitMqOptions): Broker {
   checkUrl("url", options.url, ["amqp", "amqps"]);
   checkWhole("shards", shards, 1, 1_024);
   checkWhole("timeoutMs", timeoutMs, 100, 600_000);
-  return createBroker(rabbitMqDriver({ ...options, shards, timeoutMs }), options);
+  return createBroker(() => rabbitMqDriver({ ...options, shards, timeoutMs }), options);
 }
 
 type Settings = RabbitMqOptions & Required<Pick<RabbitMqOptions, "shards" | "timeoutMs">>;

@@ -45,7 +45,7 @@ const GONE = /NOGROUP/;
  * @throws {InvalidConfigError} if a setting cannot be used
  */
 export function redisStreamsBroker(options: RedisStreamsOptions): Broker {
-  return createBroker(redisStreamsDriver(options), options);
+  return createBroker(() => redisStreamsDriver(options), options);
 }
 
 /** The driver of {@link redisStreamsBroker}. */

@@ -43,7 +43,7 @@ export function sqsBroker(options: SqsOptions = {}): Broker {
   const { leaseMs = LEASE_MS, timeoutMs = TIMEOUT_MS } = options;
   checkWhole("leaseMs", leaseMs, 1_000, 43_200_000);
   checkWhole("timeoutMs", timeoutMs, 100, 600_000);
-  return createBroker(sqsDriver({ ...options, leaseMs, timeoutMs }), options);
+  return createBroker(() => sqsDriver({ ...options, leaseMs, timeoutMs }), options);
 }
 
 type Settings = SqsOptions & Required<Pick<SqsOptions, "leaseMs" | "timeoutMs">>;

@@ -1,0 +1,79 @@
+import type { Project } from "@sagascope/core";
+import { InvalidConfigError } from "@sagascope/core/errors";
+import { type DueWorkResult, runDueWork } from "@sagascope/core/internal";
+import { launchWorker, withWorkerContext } from "./launch-worker.ts";
+import { withSession } from "./run-engine.ts";
+import { readWorkerOptions, type WorkerOptions } from "./worker-options.ts";
+
+/** The longest delay of a Node timer. */
+const TIME_LIMIT_MAX_MS = 2 ** 31 - 1;
+
+/** A worker that runs in this process. */
+export interface Worker {
+  /** Finish in-flight work within `SAGASCOPE_STOP_MS`, release the rest and close every connection. Idempotent; never rejects. */
+  stop(): Promise<void>;
+  /** Resolves after `stop()`, and rejects if a fatal error ended the worker. The error is also logged, so this may be ignored. */
+  readonly stopped: Promise<void>;
+  /** For a readiness probe. Only `ok` is ready; the worker recovers from `database-unavailable` and `stalled` by itself. */
+  status(): "ok" | "database-unavailable" | "stalled" | "stopped";
+}
+
+/** How `runOnce` runs. */
+export interface RunOnceOptions extends WorkerOptions {
+  /** After this time no further round of up to 1,000 events starts. The round in progress and its service calls are awaited. */
+  readonly timeLimitMs?: number;
+}
+
+/**
+ * Run a project in this process, as `sagascope worker` does. Resolves once the worker is processing.
+ *
+ * It installs no signal handlers and never exits the process.
+ *
+ * @throws {SagascopeError} if the options, the project or the database cannot be used; nothing is left open
+ */
+export async function startWorker(project: Project, options: WorkerOptions): Promise<Worker> {
+  const launch = readWorkerOptions(project, options);
+  const stopping = new AbortController();
+  const worker = launchWorker({ ...launch, signal: stopping.signal });
+  await worker.started;
+  const ended = worker.stopped.catch((error: unknown) =>
+    launch.logger.error("worker stopped after a fatal error", { error }),
+  );
+  return {
+    stopped: worker.stopped,
+    stop() {
+      stopping.abort();
+      return ended;
+    },
+    status() {
+      const status = worker.status();
+      return status === "stopping" || status === "starting" ? "stopped" : status;
+    },
+  };
+}
+
+/**
+ * Process the work that is due, close every connection and return. For cron jobs and serverless functions.
+ *
+ * @throws {SagascopeError} if the options, the project or the database cannot be used
+ */
+export async function runOnce(project: Project, options: RunOnceOptions): Promise<DueWorkResult> {
+  const launch = readWorkerOptions(project, options);
+  const { timeLimitMs = TIME_LIMIT_MAX_MS } = options;
+  if (typeof timeLimitMs !== "number" || !(timeLimitMs >= 0)) {
+    throw new InvalidConfigError(
+      "timeLimitMs",
+      `must be a number of at least 0, got ${timeLimitMs}`,
+    );
+  }
+  const timeUp = new AbortController();
+  const timer = setTimeout(() => timeUp.abort(), Math.min(timeLimitMs, TIME_LIMIT_MAX_MS));
+  try {
+    // The time limit does not interrupt the start: every run makes progress.
+    return await withWorkerContext({ ...launch, signal: new AbortController().signal }, (context) =>
+      withSession(context, false, (session) => runDueWork(session.options, timeUp.signal)),
+    );
+  } finally {
+    clearTimeout(timer);
+  }
+}

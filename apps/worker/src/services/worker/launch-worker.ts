@@ -1,0 +1,113 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { type Broker, type MonitoredEngine, parseSealKeys, SagascopeError } from "@sagascope/core";
+import { brokersOf, sqlStateOf } from "@sagascope/core/internal";
+import { checkDatabase } from "../up/check-database.ts";
+import type { InputHealth, WorkerStatus } from "./health-server.ts";
+import { runEngine, type WorkerContext } from "./run-engine.ts";
+import { atMost } from "./waits.ts";
+
+const RETRY_MS = 1_000;
+const CLOSE_BROKERS_MS = 5_000;
+const LOCK_TIMEOUT_SQLSTATE = "55P03";
+
+/** Workers and runs of one process may overlap; the last one closes a broker that they share. */
+const brokerUsers = new WeakMap<Broker, number>();
+
+/** What a worker runs, and the signal that stops it. */
+export type WorkerLaunch = Pick<WorkerContext, "project" | "env" | "logger" | "signal">;
+
+/** A worker that may still be starting. Neither promise causes an unhandled rejection. */
+export interface LaunchedWorker {
+  /** False if it was stopped first. Rejects, after everything is closed, if it cannot start. */
+  readonly started: Promise<boolean>;
+  /** Settles when everything is closed. Rejects with the error that ended the worker. */
+  readonly stopped: Promise<void>;
+  status(): WorkerStatus;
+  inputs(): readonly InputHealth[];
+}
+
+/** Run the project until the signal, across database outages and failovers. It does not touch the process. */
+export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
+  const { project, logger, signal } = launch;
+  let engine: MonitoredEngine | undefined;
+  let hasStarted = false;
+  let hasEnded = false;
+  let reportStart: (hasStarted: boolean) => void;
+  const firstStart = new Promise<boolean>((resolve) => {
+    reportStart = resolve;
+  });
+  const onStarted = (next: MonitoredEngine, machines: readonly string[]): void => {
+    if (hasStarted) logger.info("PostgreSQL outage ended", { stateReloaded: true });
+    else logger.info("worker started", { project: project.name, machines });
+    hasStarted = true;
+    engine = next;
+    reportStart(true);
+  };
+
+  /** A first start fails fast, since the cause is usually configuration. After that, the worker waits for its database. */
+  const runEngines = async (context: WorkerContext): Promise<void> => {
+    while (!signal.aborted) {
+      try {
+        await runEngine(context, hasStarted, onStarted);
+      } catch (error) {
+        if (signal.aborted) return;
+        if (error instanceof SagascopeError && error.fault !== "infrastructure") throw error;
+        if (!hasStarted && sqlStateOf(error) !== LOCK_TIMEOUT_SQLSTATE) throw error;
+        logger.warn("PostgreSQL is not ready; retrying", { error });
+        await delay(RETRY_MS);
+      }
+      engine = undefined;
+    }
+  };
+
+  const stopped = withWorkerContext(launch, runEngines).finally(() => {
+    hasEnded = true;
+  });
+  const started = Promise.race([firstStart, stopped.then(() => false)]);
+  started.catch(() => undefined);
+  return {
+    started,
+    stopped,
+    status() {
+      if (signal.aborted || hasEnded) return "stopping";
+      return engine?.status() ?? (hasStarted ? "database-unavailable" : "starting");
+    },
+    inputs: () => engine?.inputs?.() ?? [],
+  };
+}
+
+/**
+ * Check the seal keys and the database, run `use`, and disconnect the project's brokers.
+ *
+ * @throws {CannotStartError} if the database cannot be reached
+ */
+export async function withWorkerContext<Result>(
+  launch: WorkerLaunch,
+  use: (context: WorkerContext) => Promise<Result>,
+): Promise<Result> {
+  const { project, env, logger } = launch;
+  const keys = env.sealKeys === undefined ? undefined : parseSealKeys(env.sealKeys);
+  await checkDatabase(env.databaseUrl);
+  if (env.directDatabaseUrl !== undefined) await checkDatabase(env.directDatabaseUrl);
+  if (keys === undefined) {
+    logger.warn("no seal keys: original payloads of dead letters are not stored", {
+      fix: "set SAGASCOPE_SEAL_KEYS",
+    });
+  }
+  const brokers = brokersOf(project);
+  const countUsers = (broker: Broker, change: number): number => {
+    const users = (brokerUsers.get(broker) ?? 0) + change;
+    brokerUsers.set(broker, users);
+    return users;
+  };
+  for (const broker of brokers) countUsers(broker, 1);
+  try {
+    await Promise.all(brokers.map((broker) => broker.reopen?.()));
+    return await use({ ...launch, keys, workerIds: new Set() });
+  } finally {
+    const closed = brokers
+      .filter((broker) => countUsers(broker, -1) === 0)
+      .map((broker) => broker.close());
+    await atMost(CLOSE_BROKERS_MS, Promise.allSettled(closed));
+  }
+}

@@ -1,0 +1,51 @@
+import { type Logger, SagascopeError } from "@sagascope/core";
+import { openPool } from "@sagascope/core/postgres";
+import { hasMigrationFiles, listPendingMigrations, migrate } from "@sagascope/database/migrate";
+import { checkSchema } from "@sagascope/database/schema-check";
+
+const BUNDLED_ADVICE =
+  "A bundled worker has no migration files, so it cannot migrate; alternatively, mark 'sagascope' as external in the bundler";
+
+/** The database needs migrations that this worker may not or cannot apply. */
+class NotMigratedError extends SagascopeError {
+  readonly code = "NOT_MIGRATED";
+  readonly fault = "caller";
+
+  constructor(missing: readonly string[], advice: string) {
+    const more = missing.length > 1 ? ` and ${missing.length - 1} more` : "";
+    super(`the database lacks ${missing[0]}${more}: run 'sagascope migrate'. ${advice}`);
+  }
+}
+
+/**
+ * Apply pending migrations, or check that there are none. Without the migration files, tables and columns are checked instead.
+ *
+ * @throws {NotMigratedError | MigrationError} if the schema is not this version's afterwards
+ */
+export async function prepareSchema(
+  databaseUrl: string,
+  mayMigrate: boolean,
+  logger: Logger,
+): Promise<void> {
+  const hasFiles = hasMigrationFiles();
+  if (mayMigrate && hasFiles) {
+    const onWait = (reason: string) => logger.warn("waiting to migrate", { reason });
+    await migrate(databaseUrl, undefined, { onWait });
+    return;
+  }
+  const pool = openPool(databaseUrl, { max: 1, name: "sagascope-migrate" });
+  try {
+    const missing = hasFiles
+      ? (await listPendingMigrations(pool)).map((name) => `migration '${name}'`)
+      : (await checkSchema(pool))
+          .filter(({ kind, what }) => kind === "missing" && /^(table|column|function) /.test(what))
+          .map(({ what }) => what);
+    if (missing.length === 0) return;
+    throw new NotMigratedError(
+      missing,
+      hasFiles ? "The worker does not migrate because 'migrate' is false" : BUNDLED_ADVICE,
+    );
+  } finally {
+    await pool.end();
+  }
+}

@@ -1,0 +1,59 @@
+import { env as processEnv } from "node:process";
+import { jsonLogger, type Logger, type Project } from "@sagascope/core";
+import { InvalidConfigError } from "@sagascope/core/errors";
+import { isPostgresUrl, parseEnv } from "../../env.ts";
+import { compileProject } from "./compile-project.ts";
+import type { WorkerLaunch } from "./launch-worker.ts";
+import { readProcessFacts } from "./process-facts.ts";
+
+/** Variables that locate a database, a console or a port. They may describe another deployment than the options do. */
+const NOT_FOR_EMBEDDED = /DATABASE_URL|^SAGASCOPE_(CONSOLE|TOKEN|HEALTH)/;
+
+/** How a worker runs inside an application. */
+export interface WorkerOptions {
+  /** A connection URL of `pg`. Required; the type admits `process.env.DATABASE_URL`. */
+  readonly databaseUrl: string | undefined;
+  /** The same database without a pooler, for `LISTEN` and migrations. */
+  readonly directDatabaseUrl?: string;
+  /** The keys that seal the originals of dead letters; default `SAGASCOPE_SEAL_KEYS`. */
+  readonly sealKeys?: string;
+  /** Whether to apply pending migrations; default true. If false, a pending migration is an error. */
+  readonly migrate?: boolean;
+  /** Default: redacted JSON lines on standard output. Another logger receives the fields unredacted, and must not throw. */
+  readonly logger?: Logger;
+  /** Where the worker's `SAGASCOPE_*` settings, such as `SAGASCOPE_CALLS_MAX`, are read; default `process.env`. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+}
+
+/** @throws {SagascopeError} naming the argument, variable or chart that cannot be used */
+export function readWorkerOptions(
+  project: Project,
+  options: WorkerOptions | undefined,
+): Omit<WorkerLaunch, "signal"> {
+  if (typeof project?.name !== "string" || !Array.isArray(project.machines)) {
+    throw new InvalidConfigError("project", "must be the result of defineProject(…)");
+  }
+  const { databaseUrl, directDatabaseUrl, sealKeys, migrate, logger, env } = options ?? {};
+  if (!databaseUrl) throw new InvalidConfigError("databaseUrl", "is required");
+  for (const [name, url] of Object.entries({ databaseUrl, directDatabaseUrl })) {
+    if (url && !isPostgresUrl(url))
+      throw new InvalidConfigError(name, "must be a postgresql:// URL");
+  }
+  const variables = Object.entries(env ?? processEnv).filter(
+    ([name]) => name.startsWith("SAGASCOPE_") && !NOT_FOR_EMBEDDED.test(name),
+  );
+  const settings = parseEnv(Object.fromEntries(variables));
+  compileProject(project);
+  const level = settings.debug ? "debug" : "info";
+  return {
+    project,
+    logger: logger ?? jsonLogger(readProcessFacts().writeLine, { level }),
+    env: {
+      ...settings,
+      databaseUrl,
+      directDatabaseUrl: directDatabaseUrl || undefined,
+      sealKeys: sealKeys || settings.sealKeys,
+      migrate,
+    },
+  };
+}

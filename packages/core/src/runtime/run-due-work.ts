@@ -1,0 +1,109 @@
+import { createFeedRunner } from "../feeds/feed-runner.ts";
+import { every } from "../kernel/every.ts";
+import { DEFAULT_TIMINGS, type EngineOptions } from "./engine.ts";
+import { purgeExpired } from "./retention-of.ts";
+import { assembleOnceRunner, DEFAULT_ROUNDS_MAX, type OnceRunner } from "./run-once.ts";
+import { isQuiet } from "./run-result.ts";
+import { createSealGuard } from "./seal-guard.ts";
+import { doUpkeep } from "./upkeep.ts";
+import { createRegistration } from "./worker-registration.ts";
+
+/** What one scheduled run did. */
+export interface DueWorkResult {
+  /** Events that were handled. */
+  readonly processed: number;
+  /** Events that became dead letters. */
+  readonly deadLettered: number;
+  /** Attempts at events that failed or could not run yet; a later run retries them. */
+  readonly retried: number;
+  /** Steps caused by results of service calls, timers and operator commands. */
+  readonly steps: number;
+  /** Feeds that could not deliver their backlog. The log has the errors. */
+  readonly failedFeeds: readonly string[];
+  /** A limit ended the run before it found that nothing else was due. */
+  readonly hasMore: boolean;
+}
+
+/**
+ * Be a worker until nothing is due: register, run rounds, deliver feeds, do the upkeep and leave. Leases are renewed meanwhile,
+ * so that no other worker takes over a slow service call.
+ *
+ * @param timeUp - once aborted, no further round starts; the first always runs
+ */
+export async function runDueWork(
+  options: EngineOptions,
+  timeUp: AbortSignal,
+): Promise<DueWorkResult> {
+  const { project, stores, logger } = options;
+  const { balanceMs } = { ...DEFAULT_TIMINGS, ...options.timings };
+  if (project.intakes?.length || project.deadLetterSources?.length) {
+    logger.warn("runOnce does not read intakes or dead-letter sources; they need a running worker");
+  }
+  const registration = createRegistration(stores.workers, options);
+  const { runner, context } = assembleOnceRunner({
+    ...options,
+    concurrency: options.effectConcurrency,
+    onMissingVersion: registration.reportMissing,
+  });
+  const renew = async (): Promise<void> => {
+    await stores.workers.balance({ release: [] });
+    await context.effects.renew(context.lanes.heldEffectIds());
+  };
+  const renewals = every(balanceMs, renew, logger, "leases could not be renewed");
+  await registration.register();
+  renewals.start();
+  try {
+    // No source imports here, so a wrong key is only a warning.
+    const withoutSources = { ...options, project: { ...project, deadLetterSources: [] } };
+    await createSealGuard(withoutSources, context.parts.env.capture).check();
+    const counts = await runRounds(runner, timeUp);
+    const failedFeeds = await deliverFeeds(options);
+    await maintain(options, timeUp);
+    return { ...counts, failedFeeds };
+  } finally {
+    await context.effects.stop(0);
+    await renewals.stop();
+    await stores.workers.leave();
+  }
+}
+
+async function runRounds(runner: OnceRunner, timeUp: AbortSignal) {
+  const counts = { processed: 0, deadLettered: 0, retried: 0, steps: 0, hasMore: true };
+  let rounds = 0;
+  do {
+    const result = await runner.runOnce();
+    counts.processed += result.processed;
+    counts.deadLettered += result.deadLettered;
+    counts.retried += result.retried;
+    counts.steps += result.steps;
+    counts.hasMore = !isQuiet(result);
+    rounds += 1;
+  } while (counts.hasMore && rounds < DEFAULT_ROUNDS_MAX && !timeUp.aborted);
+  return counts;
+}
+
+/** @returns the names of the feeds that failed */
+async function deliverFeeds({ project, feeds: stores, keys, logger }: EngineOptions) {
+  if (stores === undefined || !project.feeds?.length) return [];
+  const feeds = createFeedRunner({ project, stores, keys, logger });
+  const runs = await feeds.runOnce().finally(() => feeds.stop(0));
+  const failed = runs.filter((run) => run.kind === "failed");
+  for (const { feed, partition, error } of failed) {
+    logger.error("a feed failed", { feed, partition, error });
+  }
+  return [...new Set(failed.map(({ feed }) => feed))];
+}
+
+/** What a running worker does periodically. A failure is logged, because the run's work is already committed. */
+async function maintain(options: EngineOptions, timeUp: AbortSignal): Promise<void> {
+  const { project, stores, retention, logger } = options;
+  await doUpkeep(stores.upkeep, project.letterRetention, logger);
+  const tasks = [
+    () => stores.upkeep.foldCounts(),
+    () => stores.upkeep.foldTallies(),
+    () => purgeExpired(retention, logger, timeUp),
+  ];
+  for (const task of tasks) {
+    await task().catch((error: unknown) => logger.warn("upkeep failed", { error }));
+  }
+}
