@@ -54,7 +54,7 @@ async function setUp({
   const publish = (id: string) =>
     publishEvents(fromPgPool(database.pool), {
       topic: "audit",
-      direction: "in",
+      direction: "published",
       envelopes: [createEnvelope({ id, type: "noted", source: "test", subject: "a" })],
     });
   return { database, client, order, project, options, charges, logger, workerSessions, publish };
