@@ -1,9 +1,11 @@
+import { createHash } from "node:crypto";
 import { MigrationError } from "./errors.ts";
 
 /** One folder of `prisma/migrations`. */
 export interface MigrationFile {
   /** The folder's name; names sort in the order in which they apply. */
   readonly name: string;
+  /** With LF line endings, whatever the file has. */
   readonly sql: string;
   /** SHA-256 of the SQL in hex, as Prisma computes it. */
   readonly checksum: string;
@@ -40,7 +42,16 @@ function checkApplied(row: AppliedMigration, file: MigrationFile | undefined): v
   if (file === undefined) {
     throw new MigrationError(row.name, "is unknown here: the database belongs to a newer version");
   }
-  if (file.checksum !== row.checksum) {
+  // Earlier releases recorded the checksum of the file as it was, and Git on Windows checks out CRLF.
+  if (
+    file.checksum !== row.checksum &&
+    checksumOf(file.sql.replaceAll("\n", "\r\n")) !== row.checksum
+  ) {
     throw new MigrationError(row.name, "was changed after it had been applied");
   }
+}
+
+/** SHA-256 in hex. */
+export function checksumOf(sql: string): string {
+  return createHash("sha256").update(sql).digest("hex");
 }

@@ -1,8 +1,7 @@
-import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
-import type { MigrationFile } from "./plan-migrations.ts";
+import { checksumOf, type MigrationFile } from "./plan-migrations.ts";
 
 /** The folder that holds this version's migrations. */
 export const MIGRATIONS_DIR = path.join(import.meta.dirname, "../migrations");
@@ -20,6 +19,9 @@ export async function readMigrations(dir: string): Promise<MigrationFile[]> {
 }
 
 async function readMigration(dir: string, name: string): Promise<MigrationFile> {
-  const sql = await readFile(path.join(dir, name, "migration.sql"), "utf8");
-  return { name, sql, checksum: createHash("sha256").update(sql).digest("hex") };
+  const sql = (await readFile(path.join(dir, name, "migration.sql"), "utf8")).replaceAll(
+    "\r\n",
+    "\n",
+  );
+  return { name, sql, checksum: checksumOf(sql) };
 }

@@ -6,12 +6,21 @@ const STOP_MS = 10_000;
 const option = process.execArgv.indexOf(import.meta.url);
 if (option > 0) process.execArgv.splice(option - 1, 2);
 
+const isWindows = process.platform === "win32";
+
+/** On Windows, `process.kill` would end the process without running its handlers. */
+function terminate() {
+  if (!isWindows) process.kill(process.pid, "SIGTERM");
+  else if (!process.emit("SIGTERM", "SIGTERM")) process.exit(1);
+}
+
 function stop() {
   setTimeout(() => process.exit(1), STOP_MS).unref();
-  process.kill(process.pid, "SIGTERM");
+  terminate();
 }
 
 if (process.connected) {
+  if (isWindows) process.on("message", (message) => message?.raise === "SIGTERM" && terminate());
   process.channel.unref(); // must not keep a program alive that has nothing left to do
   process.on("disconnect", stop);
 } else if (process.send) {

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { isCheckout } from "./engine-aliases.mjs";
 
 const COMPILED = new URL("../../../dist/apps/worker/src/cli/main.mjs", import.meta.url);
-const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"];
+const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]; // the last is Ctrl-Break on Windows
 const FLUSH_AFTER_SIGNAL_MS = 1_000;
 
 if (isCheckout) await import("./typescript.mjs");

@@ -45,6 +45,8 @@ export function checkSecretFile(name: string, file: string): Finding {
   const mode = modeOf(file);
   if (mode === undefined)
     return problem(name, `'${file}' cannot be read`, `create the file, or unset ${name}`);
+  if (path.sep !== "/")
+    return ok(name, "the file exists; permissions are not checked on this platform");
   if ((mode & 0o007) === 0) return ok(name, "the file is not world-readable");
   return warning(name, `'${file}' is world-readable`, `chmod 600 ${file}`);
 }

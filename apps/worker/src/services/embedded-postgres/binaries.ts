@@ -36,7 +36,7 @@ export function prepareBinaries(user: ServerUser | undefined, copiesDir: string)
 }
 
 /** `postgres`, with the extension that Windows wants. */
-export function programName(name: "postgres" | "initdb"): string {
+export function programName(name: "postgres" | "initdb" | "pg_ctl"): string {
   return os.platform() === "win32" ? `${name}.exe` : name;
 }
 

@@ -30,7 +30,7 @@ export async function initDataDir(
   try {
     const args = initdbArguments(aside, passwordFile, options.durable);
     const program = path.join(options.binDir, programName("initdb"));
-    await run(program, args, { ...options.user, cwd: aside });
+    await run(program, args, { ...options.user, cwd: aside, windowsHide: true });
   } catch (cause) {
     const { stderr, message } = cause as { stderr?: string; message: string };
     throw new EmbeddedPostgresError(`initdb failed: ${(stderr || message).trim()}`, { cause });

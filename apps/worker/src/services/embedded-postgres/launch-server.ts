@@ -1,14 +1,16 @@
 import type { ChildProcess } from "node:child_process";
 import { spawn } from "node:child_process";
-import { closeSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import { chownSync, closeSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { findFreePort, isPortFree, LOOPBACK } from "../processes/free-port.ts";
+import { waitUntilGone } from "../processes/running-process.ts";
 import { programName } from "./binaries.ts";
 import { EmbeddedPostgresError } from "./errors.ts";
 import { readPostmasterPid } from "./find-leftover.ts";
 import type { Home } from "./home.ts";
 import { findLastPort } from "./home.ts";
+import { runPgCtl } from "./pg-ctl.ts";
 import type { ServerUser } from "./server-user.ts";
 
 const POLL_MS = 20;
@@ -34,6 +36,7 @@ export interface LaunchOptions {
   readonly user: ServerUser | undefined;
   readonly durable: boolean;
   readonly maxConnections: number;
+  readonly usesPgCtl: boolean;
 }
 
 /**
@@ -44,11 +47,14 @@ export interface LaunchOptions {
 export async function launchServer(home: Home, options: LaunchOptions): Promise<LaunchedServer> {
   for (let attempt = 1; ; attempt++) {
     const port = await choosePort(home);
-    const child = spawnPostmaster(home, port, options);
-    const ended = whenEnded(child);
-    if (await becomesReady(home, child, ended)) {
+    const { pid, ended } = await (options.usesPgCtl ? startByPgCtl : startAsChild)(
+      home,
+      port,
+      options,
+    );
+    if (pid !== undefined) {
       writeFileSync(home.portFile, String(port));
-      return { pid: child.pid as number, port, ended };
+      return { pid, port, ended };
     }
     const problem = lastProblem(readFileSync(home.logFile, "utf8")) || (await ended);
     if (attempt === ATTEMPTS || !PASSING_PROBLEM.test(problem)) {
@@ -71,18 +77,49 @@ async function choosePort(home: Home): Promise<number> {
   return findFreePort();
 }
 
-/** Detached, so that Ctrl-C in a terminal does not stop it before those who write to it. */
-function spawnPostmaster(home: Home, port: number, options: LaunchOptions): ChildProcess {
+/** `pid` is undefined if the server did not become ready. */
+type Attempt = Pick<LaunchedServer, "ended"> & { readonly pid: number | undefined };
+
+async function startAsChild(home: Home, port: number, options: LaunchOptions): Promise<Attempt> {
+  const child = spawnPostmaster(home, port, options);
+  const ended = whenEnded(child);
+  return { pid: (await becomesReady(home, child, ended)) ? child.pid : undefined, ended };
+}
+
+async function startByPgCtl(home: Home, port: number, options: LaunchOptions): Promise<Attempt> {
+  const { binDir, user } = options;
+  writeFileSync(home.logFile, "", { mode: 0o600 }); // pg_ctl appends
+  if (user) chownSync(home.logFile, user.uid, user.gid);
+  const where = ["-D", home.dataDir, "-l", home.logFile];
+  const settings = serverArguments(port, options).join(" "); // for a shell; none needs quoting
+  const hasStarted = await runPgCtl(
+    binDir,
+    ["start", "-w", "-t", "600", ...where, "-o", settings],
+    user,
+  );
+  const pid = hasStarted ? readPostmasterPid(home.dataDir)?.pid : undefined;
+  const ended =
+    pid === undefined ? Promise.resolve("pg_ctl failed") : waitUntilGone(pid).then(() => "gone");
+  return { pid, ended };
+}
+
+function serverArguments(port: number, options: LaunchOptions): readonly string[] {
   const settings = [
     "timezone=UTC",
     "log_timezone=UTC",
+    "unix_socket_directories=",
     `max_connections=${options.maxConnections}`,
     ...(options.durable ? [] : FORGETFUL),
   ].flatMap((setting) => ["-c", setting]);
-  const where = ["-D", home.dataDir, "-p", String(port), "-h", LOOPBACK, "-k", ""];
+  return ["-p", String(port), "-h", LOOPBACK, ...settings];
+}
+
+/** Detached, so that Ctrl-C in a terminal does not stop it before those who write to it. */
+function spawnPostmaster(home: Home, port: number, options: LaunchOptions): ChildProcess {
+  const args = ["-D", home.dataDir, ...serverArguments(port, options)];
   const log = openSync(home.logFile, "w", 0o600);
   try {
-    return spawn(path.join(options.binDir, programName("postgres")), [...where, ...settings], {
+    return spawn(path.join(options.binDir, programName("postgres")), args, {
       ...options.user,
       cwd: home.dataDir,
       detached: true,

@@ -41,6 +41,16 @@ describe("startEmbeddedPostgres", () => {
     expect(await query(await ensureDatabase(second.url, "shop"), "TABLE orders")).toEqual([]);
   });
 
+  it("starts and stops through pg_ctl, as on Windows, in a folder with a space", async () => {
+    const server = await start("my pg", { usesPgCtl: true });
+    expect(await query(server.url, "SELECT 1 AS one")).toEqual([{ one: 1 }]);
+
+    await server.stop();
+    expect(isRunning(server.pid)).toBe(false);
+    const log = readFileSync(path.join(dir, "my pg/postgres.log"), "utf8");
+    expect(log).toContain("received fast shutdown request");
+  });
+
   it("adopts the server that is still running, and stops it", async () => {
     const first = await start();
     const second = await start();

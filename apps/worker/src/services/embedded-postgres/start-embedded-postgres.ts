@@ -1,13 +1,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { getuid } from "node:process";
+import process from "node:process";
 import { LOOPBACK } from "../processes/free-port.ts";
 import { sendSignal, waitUntilGone } from "../processes/running-process.ts";
 import { prepareBinaries } from "./binaries.ts";
 import { findLeftover } from "./find-leftover.ts";
 import { openHome, readOrCreatePassword, SHARED_STATE_DIR } from "./home.ts";
 import { initDataDir, SUPERUSER } from "./init-data-dir.ts";
-import { launchServer } from "./launch-server.ts";
+import { type LaunchedServer, launchServer } from "./launch-server.ts";
+import { runPgCtl } from "./pg-ctl.ts";
 import { chooseServerUser } from "./server-user.ts";
 
 const STOP_MS = 30_000; // then the server is told to stop without a last checkpoint
@@ -19,6 +20,8 @@ export interface EmbeddedPostgresOptions {
   /** Whether a commit survives a loss of power; only tests say no. */
   readonly durable?: boolean;
   readonly maxConnections?: number;
+  /** Start and stop it through pg_ctl; the default on Windows. */
+  readonly usesPgCtl?: boolean;
 }
 
 /** A Postgres server from npm, on a port of the loopback address. */
@@ -43,34 +46,45 @@ export interface EmbeddedPostgres {
 export async function startEmbeddedPostgres(
   options: EmbeddedPostgresOptions,
 ): Promise<EmbeddedPostgres> {
-  const { durable = true, maxConnections = 100 } = options;
-  const user = chooseServerUser(getuid?.(), readPasswd());
+  const {
+    durable = true,
+    maxConnections = 100,
+    usesPgCtl = process.platform === "win32",
+  } = options;
+  const user = chooseServerUser(process.getuid?.(), readPasswd());
   const home = openHome(options.home, user);
   const password = readOrCreatePassword(home);
   const urlOn = (port: number) =>
     `postgresql://${SUPERUSER}:${password}@${LOOPBACK}:${port}/postgres`;
 
+  const binDir = prepareBinaries(user, user ? SHARED_STATE_DIR : path.dirname(home.dir));
+  const signal = async (pid: number, name: "INT" | "QUIT"): Promise<void> => {
+    if (usesPgCtl) await runPgCtl(binDir, ["kill", name, String(pid)], user);
+    else sendSignal(pid, `SIG${name}`);
+  };
+  const makeHandle = (
+    { pid, port, ended }: LaunchedServer,
+    adopted: boolean,
+  ): EmbeddedPostgres => ({
+    ...{ url: urlOn(port), pid, adopted, ended },
+    stop: async () => {
+      await signal(pid, "INT"); // Postgres' "fast" shutdown
+      if (await waitUntilGone(pid, STOP_MS)) return;
+      await signal(pid, "QUIT");
+      await waitUntilGone(pid, STOP_MS);
+    },
+  });
+
   const leftover = await findLeftover(home.dataDir);
   if (leftover) {
     const ended = waitUntilGone(leftover.pid).then(() => "gone");
-    return makeHandle({ url: urlOn(leftover.port), pid: leftover.pid, adopted: true, ended });
+    return makeHandle({ ...leftover, ended }, true);
   }
-  const binDir = prepareBinaries(user, user ? SHARED_STATE_DIR : path.dirname(home.dir));
   await initDataDir(home, { binDir, user, password, durable });
-  const { pid, port, ended } = await launchServer(home, { binDir, user, durable, maxConnections });
-  return makeHandle({ url: urlOn(port), pid, adopted: false, ended });
-}
-
-function makeHandle(server: Omit<EmbeddedPostgres, "stop">): EmbeddedPostgres {
-  return {
-    ...server,
-    stop: async () => {
-      sendSignal(server.pid, "SIGINT"); // Postgres' "fast" shutdown
-      if (await waitUntilGone(server.pid, STOP_MS)) return;
-      sendSignal(server.pid, "SIGQUIT");
-      await waitUntilGone(server.pid, STOP_MS);
-    },
-  };
+  return makeHandle(
+    await launchServer(home, { binDir, user, durable, maxConnections, usesPgCtl }),
+    false,
+  );
 }
 
 function readPasswd(): string {

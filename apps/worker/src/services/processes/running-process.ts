@@ -1,6 +1,6 @@
-import { execFileSync } from "node:child_process";
+import { execFile, execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { kill } from "node:process";
+import { kill, platform } from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 
 const POLL_MS = 25; // a process that is not our child can only be asked, not awaited
@@ -28,6 +28,10 @@ function isZombie(pid: number): boolean {
 export function findCommand(pid: number): string | undefined {
   const procFile = `/proc/${pid}/cmdline`;
   try {
+    if (platform === "win32") {
+      const filter = ["/FI", `PID eq ${pid}`, "/FO", "CSV", "/NH"]; // prints the program's name only
+      return execFileSync("tasklist", filter, { encoding: "utf8", windowsHide: true });
+    }
     if (existsSync("/proc/self")) return readFileSync(procFile, "utf8").replaceAll("\0", " ");
     return execFileSync("ps", ["-o", "command=", "-p", String(pid)], { encoding: "utf8" });
   } catch {
@@ -46,6 +50,16 @@ export function sendSignal(pid: number, signal: NodeJS.Signals): void {
     kill(pid, signal);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ESRCH") throw error;
+  }
+}
+
+/** Kill a detached process and its children. Windows has no process groups. */
+export function killTree(pid: number): void {
+  if (platform !== "win32") sendSignal(-pid, "SIGKILL");
+  else {
+    execFile("taskkill", ["/PID", String(pid), "/T", "/F"], { windowsHide: true }, (error) => {
+      if (error !== null && isRunning(pid)) sendSignal(pid, "SIGKILL");
+    });
   }
 }
 

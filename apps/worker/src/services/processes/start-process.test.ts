@@ -52,6 +52,21 @@ describe("startProcess", () => {
     expect(await program.ended).toBe("signal SIGKILL: deaf");
   });
 
+  it("lets a program on Windows run its SIGTERM handler, on a message from the parent", async () => {
+    const windows =
+      "data:text/javascript,Object.defineProperty(process,'platform',{value:'win32'})";
+    const script =
+      "process.on('SIGTERM', () => process.exit(7)); setInterval(() => {}, 1e6); process.send('ready')";
+    const program = startProcess({
+      args: ["-e", script],
+      cwd: dir,
+      env: { NODE_OPTIONS: `--import=${windows}` },
+      onMessage: async () => ({ raise: "SIGTERM" }),
+    });
+
+    expect(await program.ended).toBe("exit code 7");
+  });
+
   it("leaves a program's own children alone", async () => {
     const child = "if (process.argv[2]) setTimeout(() => process.exit(7), 50)";
     await writeFile(path.join(dir, "child.js"), child);

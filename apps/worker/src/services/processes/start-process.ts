@@ -1,9 +1,9 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, existsSync, openSync, readFileSync } from "node:fs";
-import { execPath } from "node:process";
+import { execPath, platform } from "node:process";
 import { createInterface } from "node:readline";
 import { binUrl } from "../../installation.ts";
-import { sendSignal } from "./running-process.ts";
+import { killTree, sendSignal } from "./running-process.ts";
 
 const FOLLOW_PARENT = binUrl("follow-parent.mjs");
 const TELLING_LINES = 30;
@@ -57,8 +57,10 @@ export function startProcess(options: ProcessOptions): RunningProcess {
     stop: async (stopMs = options.stopMs ?? 10_000) => {
       const { pid } = child;
       if (!running || pid === undefined) return void (await ended);
-      sendSignal(pid, "SIGTERM");
-      const killer = setTimeout(() => sendSignal(-pid, "SIGKILL"), stopMs);
+      // On Windows every signal kills at once, so `follow-parent.mjs` raises this one inside the child.
+      if (platform === "win32") child.send({ raise: "SIGTERM" }, () => undefined);
+      else sendSignal(pid, "SIGTERM");
+      const killer = setTimeout(() => killTree(pid), stopMs);
       await ended;
       clearTimeout(killer);
     },

@@ -69,7 +69,7 @@ function ask(request: DrainRequest, signal: AbortSignal): Promise<readonly strin
       process.channel?.unref();
       resolve(paused);
     };
-    const onAnswer = (answer: DrainAnswer) => end(answer.paused);
+    const onAnswer = ({ paused }: Partial<DrainAnswer>) => paused && end(paused);
     const onAbort = () => end(request.drains.map(({ source }) => source));
     process.on("message", onAnswer);
     signal.addEventListener("abort", onAbort);

@@ -1,0 +1,28 @@
+// On Windows, postgres.exe refuses to run under an administrator's account, and Node cannot send it a signal.
+// pg_ctl starts it with a restricted token, and delivers signals through the server's own pipe.
+import { spawn } from "node:child_process";
+import path from "node:path";
+import { programName } from "./binaries.ts";
+import type { ServerUser } from "./server-user.ts";
+
+/**
+ * Run pg_ctl. It gets no pipes, which the server would inherit and keep open.
+ *
+ * @returns whether it succeeded; never rejects
+ */
+export function runPgCtl(
+  binDir: string,
+  args: readonly string[],
+  user?: ServerUser,
+): Promise<boolean> {
+  const child = spawn(path.join(binDir, programName("pg_ctl")), args, {
+    ...user,
+    detached: true,
+    windowsHide: true,
+    stdio: "ignore",
+  });
+  return new Promise((resolve) => {
+    child.once("error", () => resolve(false));
+    child.once("exit", (code) => resolve(code === 0));
+  });
+}
