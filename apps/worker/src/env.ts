@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import type { RetentionPolicy } from "@sagascope/core";
 import { z } from "zod";
 import { UsageError } from "./cli/errors.ts";
+import { isPostgresUrl } from "./postgres-url.ts";
 
 const DEFAULT_PORT = 4280;
 const DEFAULT_LEASE_MS = 10_000;
@@ -303,9 +304,4 @@ function withoutAbsent<Name extends string>(
 /** Whether a text is the address of a console. */
 export function isHttpUrl(text: string | undefined): boolean {
   return text === undefined || (URL.canParse(text) && /^https?:/.test(text));
-}
-
-/** True for an unset variable too. */
-export function isPostgresUrl(text: string | undefined): boolean {
-  return text === undefined || (URL.canParse(text) && /^postgres(ql)?:/.test(text));
 }

@@ -11,7 +11,10 @@ const optionalText = z
 /** `console.example.com:443` is an address too, of a scheme that is called like the host: its origin is that of every sandbox. */
 const webAddress = z.url({ protocol: /^https?$/, error: "must begin with http:// or https://" });
 
-const postgresUrl = z.string().regex(/^postgres(ql)?:\/\//, "must be a postgresql:// URL");
+/** `pg` also takes `socket:` URLs and the path of a socket's folder. */
+const postgresUrl = z
+  .string()
+  .regex(/^((postgres(ql)?|pg|socket):|\/)/i, "must be a postgresql:// URL");
 
 /** Next.js fixes the base path at build time, and the console ships prebuilt, so a path is ignored. The CLI warns about it. */
 const rootAddress = webAddress.transform((text) => {

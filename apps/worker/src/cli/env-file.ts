@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "dotenv";
-import { CONSOLE_SECRET_SETTINGS, isPostgresUrl, SECRET_SETTINGS } from "../env.ts";
+import { CONSOLE_SECRET_SETTINGS, SECRET_SETTINGS } from "../env.ts";
+import { isPostgresUrl } from "../postgres-url.ts";
 
 /**
  * The variables that `.env` in a folder adds to an environment. The environment wins, also where one sets a secret and the

@@ -1,4 +1,5 @@
 import { ConfiguredClient } from "@sagascope/core/postgres";
+import { describeDatabase } from "../../postgres-url.ts";
 import { CannotStartError } from "./errors.ts";
 
 const CONNECT_MS = 5_000;
@@ -23,7 +24,7 @@ export async function checkDatabase(databaseUrl: string): Promise<void> {
   } catch (cause) {
     if (cause instanceof CannotStartError) throw cause;
     throw new CannotStartError(
-      `database '${nameOf(databaseUrl)}' cannot be reached: ${reason(cause)}`,
+      `database '${describeDatabase(databaseUrl)}' cannot be reached: ${reason(cause)}`,
       {
         cause,
       },
@@ -31,12 +32,6 @@ export async function checkDatabase(databaseUrl: string): Promise<void> {
   } finally {
     await client?.end().catch(() => {}); // never connected
   }
-}
-
-/** Host, port and database of a URL, without credentials. */
-function nameOf(databaseUrl: string): string {
-  const url = URL.canParse(databaseUrl) ? new URL(databaseUrl) : undefined;
-  return url ? `${url.hostname}:${url.port || 5432}${url.pathname}` : "DATABASE_URL";
 }
 
 function requireVersion(version: number): void {
@@ -47,7 +42,8 @@ function requireVersion(version: number): void {
 
 /** A refused connection to several addresses is an AggregateError with an empty message. */
 function reason(error: unknown): string {
-  if (error instanceof AggregateError && error.errors.length > 0) return reason(error.errors[0]);
+  const { errors } = error as Partial<AggregateError>;
+  if (errors?.length) return reason(errors[0]);
   const { message, code } = error as NodeJS.ErrnoException;
   return message || code || "no reason given";
 }

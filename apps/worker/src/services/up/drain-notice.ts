@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { z } from "zod";
+import { describeDatabase } from "../../postgres-url.ts";
 import { plural } from "../plural.ts";
 import type { DataFolder } from "./data-folder.ts";
 import type { HouseSettings } from "./house-settings.ts";
@@ -88,9 +89,8 @@ function namesOf(drains: readonly Drain[]): string {
 
 function warningText(drains: readonly Drain[], { settings, folder }: DrainNoticeOptions): string {
   const { databaseUrl, sealKeys, variables } = settings;
-  const url = databaseUrl === undefined ? undefined : new URL(databaseUrl);
-  const database = url
-    ? `the database ${url.host}${url.pathname}`
+  const database = databaseUrl
+    ? `the database ${describeDatabase(databaseUrl)}`
     : `the embedded database in ${folder.postgresDir}`;
   const keys =
     sealKeys === undefined

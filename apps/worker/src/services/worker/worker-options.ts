@@ -1,7 +1,8 @@
 import { env as processEnv } from "node:process";
 import { jsonLogger, type Logger, type Project } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
-import { isPostgresUrl, parseEnv } from "../../env.ts";
+import { parseEnv } from "../../env.ts";
+import { isPostgresUrl } from "../../postgres-url.ts";
 import { compileProject } from "./compile-project.ts";
 import type { WorkerLaunch } from "./launch-worker.ts";
 import { readProcessFacts } from "./process-facts.ts";
