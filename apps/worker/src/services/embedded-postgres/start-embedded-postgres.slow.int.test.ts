@@ -129,8 +129,11 @@ describe("startEmbeddedPostgres", () => {
     expect(readFileSync(path.join(dir, "pg/postgres.log"), "utf8")).not.toContain(password);
   });
 
-  async function start(name = "pg", { durable = false } = {}): Promise<EmbeddedPostgres> {
-    const server = await startEmbeddedPostgres({ home: path.join(dir, name), durable });
+  async function start(
+    name = "pg",
+    { durable = false, usesPgCtl = false } = {},
+  ): Promise<EmbeddedPostgres> {
+    const server = await startEmbeddedPostgres({ home: path.join(dir, name), durable, usesPgCtl });
     started.push(server);
     return server;
   }
