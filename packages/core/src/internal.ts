@@ -67,6 +67,7 @@ export {
   type JobPace,
   type JobRequest,
 } from "./operations/jobs/job-request.ts";
+export { PAUSED_DUE_AT } from "./ports/call-limits.ts";
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";

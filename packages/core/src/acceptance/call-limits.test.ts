@@ -111,6 +111,15 @@ describe("a step's timeout", () => {
   });
 });
 
+it("does not make a waiting call of a saga that was cancelled", async () => {
+  const { deploy, requests } = billing();
+  const engine = deploy({ rate: { limit: 1, perMs: 1_000 } });
+  await start(engine, "a1", "a2");
+  await engine.client.cancel("bill", "a2");
+  await engine.advance(5_000);
+  expect([requests, await outcomes(engine)]).toEqual([["a1 at 0"], ["completed", "cancelled"]]);
+});
+
 describe("limits per key", () => {
   it("let a tenant pass another's backlog", async () => {
     const { deploy, requests } = billing(() => 1_000);

@@ -67,10 +67,9 @@ export async function withEarlierProgress(
   effect: EffectRecord,
   control: CallControl,
 ): Promise<EffectRecord> {
-  let progress: JsonValue | undefined;
-  await whenAvailable(control.signal, async () => {
-    progress = await store.findEarlierProgress?.(effect);
-  });
+  const progress = await whenAvailable(control.signal, async () =>
+    store.findEarlierProgress?.(effect),
+  );
   return progress === undefined ? effect : { ...effect, call: { ...effect.call, progress } };
 }
 

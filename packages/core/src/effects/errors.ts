@@ -62,3 +62,17 @@ export class ProgressNotSavedError extends SagascopeError {
     super(`the progress of service '${service}' was not saved: ${reason}`);
   }
 }
+
+/** A saga was cancelled while the call of its step waited for a limit. */
+export class CallNotMadeError extends SagascopeError {
+  readonly code = "CALL_NOT_MADE";
+  readonly fault = "message";
+  readonly nonRetryable = true;
+  readonly outcomeUnknown = false;
+
+  constructor(service: string) {
+    super(
+      `service '${service}' was not called, because the saga was cancelled while the call waited for a limit`,
+    );
+  }
+}

@@ -22,8 +22,14 @@ import type { CallControl } from "./call-control.ts";
 import type { CallLog } from "./call-log.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
 import { callService } from "./call-service.ts";
+import { hasOnlyWaited, isStepCancelled } from "./cancelled-while-queued.ts";
 import { createCallHost } from "./create-call-host.ts";
-import { CallKillsWorkerError, StateLeftError, WorkerStoppingError } from "./errors.ts";
+import {
+  CallKillsWorkerError,
+  CallNotMadeError,
+  StateLeftError,
+  WorkerStoppingError,
+} from "./errors.ts";
 import { versionOf } from "./find-service.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
@@ -91,10 +97,15 @@ export async function runCall(
     // The try that was counted when it was claimed is not made.
     return deps.onResult({ ...effect, attempts: effect.attempts - 1 }, { kind: "failed", error });
   }
+  const isCancelled =
+    hasOnlyWaited(effect) &&
+    (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)));
   const resumed = continuesStep(effect)
     ? await withEarlierProgress(deps.store, effect, controller)
     : effect;
-  if (continuesStep(effect) && controller.reason !== undefined) return; // ended during that read
+  if (controller.reason !== undefined) return; // ended or released during a read
+  if (isCancelled)
+    return deps.onResult(effect, { kind: "failed", error: new CallNotMadeError(effect.src) });
   const progress = new AttemptProgress(deps.store, resumed, controller);
   const outcome = await call(deps, progress, policy, controller);
   if (progress.saving !== undefined) await progress.saving;

@@ -6,7 +6,10 @@ import { sleep } from "./sleep.ts";
 const OUTAGE_WAIT_MS = 500;
 
 /** Do it again and again while the store is unavailable: the lease is kept meanwhile. Not once the worker stops. */
-export async function whenAvailable(signal: AbortSignal, task: () => Promise<void>): Promise<void> {
+export async function whenAvailable<Result>(
+  signal: AbortSignal,
+  task: () => Promise<Result>,
+): Promise<Result> {
   for (;;) {
     try {
       return await task();

@@ -11,6 +11,7 @@ import {
   lastErrorOf,
   type Moment,
   type Step,
+  waitsForLimit,
 } from "./instance.ts";
 
 /** What a person wants to know of an order, in words: where, why, what next, what is in the way. */
@@ -172,6 +173,9 @@ function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
       detail: error ?? "A dead letter is open.",
       tone: "red",
     };
+  }
+  if (waitsForLimit(call, now)) {
+    return { answer: `${call.src} waits for a limit`, detail: error ? said : "No action needed." };
   }
   if (state === "waiting") {
     return {

@@ -23,6 +23,10 @@ export function pastTimers({ instance, graph, steps, step, states }: Moment): re
     .filter((state) => state.afters.length > 0 && isActive(state.path, states))
     .flatMap((state) => {
       const scheduledAt = enteredAt(until, state.path);
+      // A step's timeout starts when its limited call does.
+      const isLimited = instance.calls.some(
+        (call) => call.isLimited && state.invokes.some(({ id }) => id === call.ref),
+      );
       return state.afters.map((label) => {
         const timer = { state: state.path, label, delay: delayName(label) };
         const recorded = instance.timers.find(
@@ -30,7 +34,7 @@ export function pastTimers({ instance, graph, steps, step, states }: Moment): re
         );
         return recorded
           ? { ...timer, scheduledAt: recorded.scheduledAt, dueAt: recorded.dueAt }
-          : { ...timer, scheduledAt, dueAt: dueAt(scheduledAt, label) };
+          : { ...timer, scheduledAt, dueAt: isLimited ? undefined : dueAt(scheduledAt, label) };
       });
     });
 }

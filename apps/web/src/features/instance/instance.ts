@@ -46,6 +46,15 @@ export function callStateOf(call: Call, now: Date): CallState {
   return call.leasedUntil !== null && call.leasedUntil > now ? "running" : "waiting";
 }
 
+/** Whether a call is due, and only its service's limits hold it back. */
+export function waitsForLimit(call: Call, now: Date): boolean {
+  return (
+    call.isLimited &&
+    callStateOf(call, now) === "waiting" &&
+    (call.errors.length === 0 || call.dueAt <= now)
+  );
+}
+
 /** Whether a call succeeded, and waits for an operator to supply the result that could not be stored. */
 export function hasUnstorableResult(call: Call): boolean {
   return call.status === "dead" && call.errors.at(-1)?.code === "UNSTORABLE_RESULT";

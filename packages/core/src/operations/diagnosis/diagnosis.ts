@@ -1,6 +1,6 @@
 /**
  * How an instance or subject stands. `blocked`: it needs an operator. `retrying`: work failed and will be retried. `running`: work
- * is in flight. `waiting`: for an external event or a timer. `unknown`: the stored data does not show why it is not moving.
+ * is in flight. `waiting`: for an external event, a timer or a service's limit. `unknown`: the stored data does not show why it is not moving.
  */
 export const DIAGNOSIS_STATUSES = [
   "blocked",

@@ -1,3 +1,4 @@
+import { awaitedLimits } from "./awaited-limits.ts";
 import type { DiagnosisStatus } from "./diagnosis.ts";
 import type {
   CallFacts,
@@ -105,6 +106,17 @@ function callCause(call: CallFacts, letters: readonly LetterFacts[]): OwnCause {
     return letter === undefined
       ? { status: "blocked", clause: `${clause} and is not being retried`, root: `call ${id}` }
       : { status: "blocked", clause, root: `letter ${letter.id}`, letterId: letter.id };
+  }
+  if (call.waiting !== undefined) {
+    const waits = `is waiting for ${awaitedLimits(call.waiting)}`;
+    const root = `call ${id}`;
+    return error === undefined
+      ? { status: "waiting", clause: `the call to ${src} ${waits}`, root }
+      : {
+          status: "retrying",
+          clause: `${src} failed (${error}), and its next attempt ${waits}`,
+          root,
+        };
   }
   return error === undefined
     ? { status: "running", clause: `the call to ${src} is in flight`, root: `call ${id}` }

@@ -1,4 +1,5 @@
 import type { Chart } from "../../charts/chart.ts";
+import type { DeclaredLimits } from "../../ports/call-limits.ts";
 
 /** Names an instance. */
 export interface Position {
@@ -36,6 +37,14 @@ export interface CallFacts {
   readonly isDead: boolean;
   readonly attempts: number;
   readonly error: string | undefined;
+  /** Set while it is due and waits for its service's limits. */
+  readonly waiting?: LimitFacts | undefined;
+}
+
+/** A service's limits, and how much of each is in use. They are unknown until a worker has claimed for the service. */
+export interface LimitFacts {
+  readonly declared: DeclaredLimits | null;
+  readonly used: Readonly<Record<keyof DeclaredLimits, number>>;
 }
 
 /** An open dead letter. */

@@ -7,6 +7,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { JsonInline } from "@/ui/json-view.tsx";
 import { Countdown, Elapsed, Time } from "@/ui/time.tsx";
 import type { TimelineEntry } from "../build-timeline.ts";
+import { waitsForLimit } from "../instance.ts";
 
 type CallOf = Extract<TimelineEntry, { kind: "call" }>;
 
@@ -23,6 +24,7 @@ const TONES = {
 export function CallEntry({ entry }: { readonly entry: CallOf }) {
   const { call, state, attempt, error } = entry;
   const [isOpen, setOpen] = useState(false);
+  const isQueued = state === "waiting" && waitsForLimit(call, new Date());
   return (
     <div className="px-3.5 py-1">
       <button
@@ -37,16 +39,22 @@ export function CallEntry({ entry }: { readonly entry: CallOf }) {
             className={cx("min-w-0 flex-1 text-ink-2", isOpen ? "wrap-anywhere" : "truncate")}
             title={error}
           >
-            <span className="mono">{call.src}</span> <CallWords entry={entry} />
+            <span className="mono">{call.src}</span> <CallWords entry={entry} isQueued={isQueued} />
           </span>
           <span className="flex-none text-12 text-ink-3">
             {state === "running" && <Elapsed since={call.startedAt ?? call.createdAt} />}
-            {state === "waiting" && <Countdown dueAt={call.dueAt} />}
+            {isQueued && <Elapsed since={call.dueAt} />}
+            {state === "waiting" && !isQueued && <Countdown dueAt={call.dueAt} />}
             {state === "failed" && `attempt ${attempt}`}
             {entry.tookMs !== undefined && formatDuration(entry.tookMs)}
           </span>
         </span>
       </button>
+      {!isOpen && call.progress && (state === "running" || state === "waiting") && (
+        <p className="truncate pl-7 text-12 text-ink-3">
+          progress <JsonInline value={call.progress.value} />
+        </p>
+      )}
       {isOpen && <CallDetail entry={entry} />}
     </div>
   );
@@ -72,6 +80,9 @@ function CallDetail({ entry: { call, at, attempt } }: { readonly entry: CallOf }
             {call.idempotencyKey}
           </span>,
         ],
+        ...(call.progress
+          ? [["last progress", whole(<JsonInline value={call.progress.value} />)] as const]
+          : []),
         ...(call.output
           ? [["result", whole(<JsonInline value={call.output.value} />)] as const]
           : []),
@@ -95,7 +106,8 @@ function CallDetail({ entry: { call, at, attempt } }: { readonly entry: CallOf }
   );
 }
 
-function CallWords({ entry: { call, state, attempt, error } }: { readonly entry: CallOf }) {
+function CallWords({ entry, isQueued }: { readonly entry: CallOf; readonly isQueued: boolean }) {
+  const { call, state, attempt, error } = entry;
   const late = call.late ? ", a late result was ignored" : "";
   if (error) return <span className={TONES[state]}>{error}</span>;
   if (state === "running") {
@@ -114,7 +126,9 @@ function CallWords({ entry: { call, state, attempt, error } }: { readonly entry:
   if (state === "waiting") {
     return (
       <>
-        waiting for attempt {attempt + 1}
+        {isQueued
+          ? `attempt ${attempt + 1} waits for a limit`
+          : `waiting for attempt ${attempt + 1}`}
         {late}
       </>
     );

@@ -58,6 +58,8 @@ export function makeCall(more: Partial<Call> = {}): Call {
     startedAt: at(10),
     finishedAt: null,
     dueAt: at(10),
+    isLimited: false,
+    progress: undefined,
     leasedUntil: at(60),
     leasedBy: "worker-1",
     errors: [],

@@ -13,6 +13,8 @@ export interface AttentionFacts {
     readonly status: string;
     readonly dueAt: Date;
     readonly leasedUntil: Date | null;
+    /** A call that waits for a limit is not late. */
+    readonly isLimited?: boolean;
   }[];
   readonly timers: readonly { readonly dueAt: Date }[];
 }
@@ -42,7 +44,9 @@ export function attentionOf(
   }
   const due = [
     ...facts.timers.map(({ dueAt }) => dueAt),
-    ...pending.filter((effect) => !isRunning(effect, now)).map(({ dueAt }) => dueAt),
+    ...pending
+      .filter((effect) => !isRunning(effect, now) && !effect.isLimited)
+      .map(({ dueAt }) => dueAt),
     ...endOf(facts),
   ];
   const earliest = Math.min(...due.map((at) => at.getTime()));

@@ -1,4 +1,4 @@
-import { isCauseOfStep } from "@sagascope/core/internal";
+import { isCauseOfStep, PAUSED_DUE_AT } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** A service call that an envelope led to, directly or through calls and timers after it. */
@@ -91,7 +91,7 @@ export async function listDeeds(
              floor(extract(epoch FROM due_at) * 1000)::float8 AS "dueAtMs"
       FROM unnest(${machines}::text[], ${subjects}::text[]) AS i (machine_id, subject)
       JOIN sagascope.timer USING (machine_id, subject)
-      WHERE cause_event_id = ANY(${ids}) ORDER BY due_at LIMIT ${ROWS_MAX}`,
+      WHERE cause_event_id = ANY(${ids}) AND due_at < ${new Date(PAUSED_DUE_AT)} ORDER BY due_at LIMIT ${ROWS_MAX}`,
   ]);
   return events.map(({ seq, id, revision, event, kind }) => {
     const steps = taken.filter((step) => step.seq === seq);

@@ -1,3 +1,4 @@
+import { PAUSED_DUE_AT } from "@sagascope/core/internal";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
@@ -59,11 +60,18 @@ export async function describeInstances(
   const [effects, timers, letters, graphs] = await Promise.all([
     prisma.effect.findMany({
       where: { ...own, status: { in: ["pending", "dead"] } },
-      select: { machineId: true, subject: true, status: true, dueAt: true, leasedUntil: true },
+      select: {
+        machineId: true,
+        subject: true,
+        status: true,
+        dueAt: true,
+        leasedUntil: true,
+        queue: true,
+      },
       take: rowsMax,
     }),
     prisma.timer.findMany({
-      where: own,
+      where: { ...own, dueAt: { lt: PAUSED_DUE_AT } },
       select: { machineId: true, subject: true, dueAt: true },
       take: rowsMax,
     }),
@@ -87,7 +95,9 @@ export async function describeInstances(
   return rows.map((row) => {
     const isOwn = (other: { machineId: string | null; subject: string }) =>
       other.machineId === row.machineId && other.subject === row.subject;
-    const ownEffects = effects.filter(isOwn);
+    const ownEffects = effects
+      .filter(isOwn)
+      .map((call) => ({ ...call, isLimited: call.queue !== "" }));
     const ownTimers = timers.filter(isOwn);
     const ownLetters = letters.filter(isOwn);
     const hasUnknownOutcome = ownLetters.some(({ reason }) => reason === "unknown_outcome");
@@ -102,7 +112,12 @@ export async function describeInstances(
       attention: graph && attentionOf(facts, graph, now),
       phaseDetail: phaseDetailOf(row, graph, hasUnknownOutcome),
       openLetters: ownLetters.reduce((sum, { _count }) => sum + _count._all, 0),
-      nextDueAt: earliest([...ownTimers, ...ownEffects.filter((call) => isWaiting(call, now))]),
+      nextDueAt: earliest([
+        ...ownTimers,
+        ...ownEffects.filter(
+          (call) => isWaiting(call, now) && (!call.isLimited || call.dueAt > now),
+        ),
+      ]),
     };
   });
 }

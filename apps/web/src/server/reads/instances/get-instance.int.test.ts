@@ -1,3 +1,4 @@
+import { PAUSED_DUE_AT } from "@sagascope/core/internal";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import {
@@ -187,6 +188,25 @@ describe("listCalls", () => {
     });
     expect(rows[1]).toMatchObject({ output: undefined, late: { at: at(900) } });
     expect(JSON.stringify(rows)).not.toMatch(/hunter2|sk_live/);
+  });
+
+  it("shows a call that waits for a limit with its masked progress, and neither as late nor with a timeout", async () => {
+    const { prisma } = database;
+    const own = { machineId: "fulfil", subject: "order-limited" };
+    await seedInstance(prisma, { ...own, chartId, states: ["charge"] });
+    const progress = { page: 3, password: "hunter2" };
+    await seedEffect(prisma, { ...own, src: "charge", queue: "q", dueAt: at(0), progress });
+    await seedTimer(prisma, {
+      ...own,
+      label: "after.5000",
+      state: "charge",
+      dueAt: new Date(PAUSED_DUE_AT),
+    });
+    expect(await getInstance(prisma, own.machineId, own.subject)).toMatchObject({
+      attention: undefined,
+      timers: [],
+      calls: [{ isLimited: true, progress: { value: { page: 3, password: "***" } } }],
+    });
   });
 });
 

@@ -1,5 +1,5 @@
 import type { JsonValue } from "@sagascope/core";
-import { deferredEventsOf, heldBecause } from "@sagascope/core/internal";
+import { deferredEventsOf, heldBecause, PAUSED_DUE_AT } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
@@ -85,7 +85,7 @@ export async function getInstance(
       readRedaction(prisma),
       listCalls(prisma, machineId, subject),
       prisma.timer.findMany({
-        where: { machineId, subject },
+        where: { machineId, subject, dueAt: { lt: PAUSED_DUE_AT } },
         select: {
           ref: true,
           label: true,

@@ -17,6 +17,10 @@ export interface CallView {
   readonly finishedAt: Date | null;
   /** When it is tried again, if it waits. */
   readonly dueAt: Date;
+  /** Each attempt waits for its service's limits. */
+  readonly isLimited: boolean;
+  /** What an attempt saved last, masked. */
+  readonly progress: Shown | undefined;
   readonly leasedUntil: Date | null;
   readonly leasedBy: string | null;
   readonly errors: readonly ShownError[];
@@ -70,6 +74,8 @@ export async function listCalls(
       startedAt: row.startedAt,
       finishedAt: row.finishedAt,
       dueAt: row.dueAt,
+      isLimited: row.queue !== "",
+      progress: row.progress === null ? undefined : shown(row.progress, redactor),
       leasedUntil: row.leasedUntil,
       leasedBy: row.leasedBy,
       errors: shownErrors(row.errors, redactor, contextOf(row.call)).map((error, at) => ({

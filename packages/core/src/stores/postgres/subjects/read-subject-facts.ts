@@ -90,6 +90,7 @@ export async function readSubjectFacts(
         isCancelling: hasAcceptedCancellation(graphOf(version.chart), snapshot) || undefined,
         calls: instance.calls.map(({ errors, call, ...rest }) => ({
           ...rest,
+          waiting: rest.waiting ?? undefined,
           error: lastError(errors, redaction.of(instance.machineId), call),
         })),
       };

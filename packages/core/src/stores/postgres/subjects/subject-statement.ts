@@ -1,3 +1,4 @@
+import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 
@@ -10,9 +11,20 @@ const WORKER_SILENCE = "15 seconds";
 
 const list = (query: string): string => `(SELECT coalesce(json_agg(r), '[]') FROM (${query}) r)`;
 
+const OF_SERVICE = "p.machine_id = e.machine_id AND p.src = e.src";
+const OF_KEY = "p.queue = e.queue";
+
+const LIMITS = `
+  SELECT json_build_object('declared', l.declared, 'used', json_build_object(
+           'concurrency', ${countInFlight(OF_SERVICE)}, 'rate', ${countInWindow(OF_SERVICE, "l.declared #>> '{rate,perMs}'")},
+           'keyConcurrency', ${countInFlight(OF_KEY)}, 'keyRate', ${countInWindow(OF_KEY, "l.declared #>> '{keyRate,perMs}'")}))
+  FROM (SELECT (SELECT declared FROM sagascope.service_limit WHERE machine_id = e.machine_id AND src = e.src)) l`;
+
 const CALLS = `
   SELECT e.id::text, e.src, e.status = 'dead' AS "isDead", e.attempts, e.errors,
-         CASE WHEN e.errors::text <> '[]' THEN e.call END AS call
+         CASE WHEN e.errors::text <> '[]' THEN e.call END AS call,
+         CASE WHEN e.queue <> '' AND e.status = 'pending' AND greatest(e.due_at, e.leased_until) <= clock_timestamp()
+           THEN (${LIMITS}) END AS waiting
   FROM sagascope.effect e
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.kind = 'invoke' AND e.status IN ('pending', 'dead')
   ORDER BY e.revision, e.ref LIMIT ${ROWS_MAX}`;

@@ -1,0 +1,29 @@
+import type { CallRate } from "../../projects/project.ts";
+import type { LimitFacts } from "./subject-facts.ts";
+
+const UNITS = [
+  ["day", 86_400_000],
+  ["hour", 3_600_000],
+  ["minute", 60_000],
+  ["second", 1_000],
+] as const;
+
+/** The limits that hold a call back, after "is waiting for". Between two claims none may be used up; then all are named. */
+export function awaitedLimits({ declared, used }: LimitFacts): string {
+  const limits = (["keyConcurrency", "keyRate", "concurrency", "rate"] as const).flatMap((name) => {
+    const limit = declared?.[name];
+    if (limit === undefined) return [];
+    const owner = name.startsWith("key") ? "its key's" : "the service's";
+    return typeof limit === "number"
+      ? { isUsedUp: used[name] >= limit, text: `${owner} concurrency limit of ${limit}` }
+      : { isUsedUp: used[name] >= limit.limit, text: `${owner} rate limit of ${rateText(limit)}` };
+  });
+  const usedUp = limits.filter(({ isUsedUp }) => isUsedUp);
+  const texts = (usedUp.length > 0 ? usedUp : limits).map(({ text }) => text).join(" and ");
+  return usedUp.length > 0 ? texts : `its turn under ${texts || "the service's limits"}`;
+}
+
+function rateText({ limit, perMs }: CallRate): string {
+  const [unit, unitMs] = UNITS.find(([, ms]) => perMs % ms === 0) ?? ["millisecond", 1];
+  return `${limit} per ${perMs === unitMs ? unit : `${perMs / unitMs} ${unit}s`}`;
+}
