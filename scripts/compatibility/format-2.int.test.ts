@@ -9,8 +9,12 @@ import {
 import { parseChart } from "../../packages/core/src/charts/parse-chart.ts";
 import { structureHashOf } from "../../packages/core/src/charts/structure-hash.ts";
 import type { Client } from "../../packages/core/src/client/client.ts";
+import { checkDeploy } from "../../packages/core/src/operations/check-deploy.ts";
+import { defineProject } from "../../packages/core/src/projects/define-project.ts";
+import { sagaBuilder } from "../../packages/core/src/sagas/saga-builder.ts";
 import { createClient } from "../../packages/core/src/stores/create-client.ts";
 import { listHistory } from "../../packages/core/src/stores/postgres/instances/list-history.ts";
+import { listVersionsInUse } from "../../packages/core/src/stores/postgres/projects/list-versions-in-use.ts";
 import { fromPgPool } from "../../packages/core/src/stores/postgres/sql.ts";
 import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
 import project from "./format-2/project.ts";
@@ -72,6 +76,21 @@ describe("a database in format 2", () => {
       "SELECT machine_id || ' ' || structure_hash AS text FROM sagascope.machine_version",
     );
     expect(built.toSorted()).toEqual(stored.map(({ text }) => text).toSorted());
+  });
+
+  it("lets an outdated version keep the code that was current at the upgrade, and no later code", async () => {
+    const inUse = await listVersionsInUse(fromPgPool(database.pool), "travel");
+    const verdictWith = (version: string) => {
+      const rental = sagaBuilder("rental", { version })
+        .step("inspect", { invoke: async () => null })
+        .waitFor("returned", { event: "RETURN" });
+      const deployed = defineProject({ name: "travel", machines: [rental.machine()] });
+      return checkDeploy(deployed, inUse).find(({ machineId }) => machineId === "rental");
+    };
+    expect(verdictWith("2")).toMatchObject({ problem: undefined, warning: expect.any(String) });
+    expect(verdictWith("2")).not.toHaveProperty("risk");
+    expect(verdictWith("3")).toMatchObject({ risk: expect.stringContaining("'previous'") });
+    expect(checkDeploy(project, inUse).filter((one) => one.problem ?? one.risk)).toEqual([]);
   });
 
   it("reports the held instance, and finishes it with the code of its own version", async () => {

@@ -1,5 +1,6 @@
 import { type AnyActorRef, type AnyStateMachine, createActor, createMachine } from "xstate";
 import type { JsonValue } from "../kernel/json.ts";
+import type { AddedField } from "./added-fields.ts";
 import { isBuiltinAction } from "./builtin-actions.ts";
 import type { Chart } from "./chart.ts";
 import { collectProblems } from "./chart-problems.ts";
@@ -31,6 +32,8 @@ export interface MachineInternals {
   readonly timers: ReadonlyMap<string, TimerDeclaration>;
   /** What a new instance starts with: a fresh copy. */
   readonly initialContext: (input: JsonValue | undefined) => Record<string, unknown>;
+  /** See {@link VersionOptions}. */
+  readonly addedFields?: readonly AddedField[] | undefined;
   /** Told of the logic that a step comes past. */
   readonly witness: WitnessStand;
   readonly redact: (value: JsonValue) => JsonValue;
@@ -47,8 +50,16 @@ export interface CompiledMachine {
   readonly internals: MachineInternals;
 }
 
+/** For a stored chart that runs on the code of another. */
+export interface VersionOptions {
+  /** The code is declared to run this chart's version. */
+  readonly isCompatible?: boolean;
+  /** Context fields that the code expects. An instance that lacks one gets its initial value with its next step. */
+  readonly addedFields?: readonly AddedField[];
+}
+
 /** What a compiled machine may be told. */
-export interface CompileOptions {
+export interface CompileOptions extends VersionOptions {
   /** Masks the context that a state tagged `publish` announces. Default: nothing is masked. */
   readonly redact?: (value: JsonValue) => JsonValue;
 }
@@ -67,7 +78,10 @@ export function compileChart(
   const parsed = parseChart(chart);
   const index = indexStates(parsed);
   const problems = collectProblems();
-  const tree = logic.xstate === undefined ? undefined : bindVersion(parsed, logic.xstate);
+  const tree =
+    logic.xstate === undefined
+      ? undefined
+      : bindVersion(parsed, logic.xstate, options.isCompatible);
   if (tree === undefined && derivedFactsOf(parsed) !== undefined) {
     problems.add("", "was derived from an XState machine, and runs only with fromXState()");
   } else if (tree === undefined) checkLogic(index, logic, problems);
@@ -87,6 +101,7 @@ export function compileChart(
       self: createActor(INERT_ACTOR, { id: parsed.id }),
       timers: tree?.timers ?? timersOf(index),
       initialContext: (input) => initialContext(parsed, logic, input),
+      addedFields: options.addedFields,
       witness,
       redact: options.redact ?? ((value) => value),
     },

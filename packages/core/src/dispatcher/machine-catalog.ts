@@ -1,12 +1,13 @@
+import { addedFieldsOf } from "../charts/added-fields.ts";
 import { InvalidChartError, problemsText } from "../charts/errors.ts";
 import { parseChart } from "../charts/parse-chart.ts";
-import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { ChartStore } from "../ports/engine-store.ts";
 import type { ChartRecord } from "../ports/records.ts";
-import { chartVersionOf } from "../projects/chart-version.ts";
 import { machineIdOf } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
+import { candidatesFor, type StoredVersion } from "./choose-code.ts";
+import { earlierChartsOf, judgeCode, missingCodeText } from "./judge-code.ts";
 import { buildMachineRuntime, type MachineCatalog, type MachineLookup } from "./machine-runtime.ts";
 
 /** A catalog that can learn versions it has not compiled yet. */
@@ -26,6 +27,7 @@ export function createMachineCatalog(
   charts: ChartStore,
   redactFor: (machineId: string) => (value: JsonValue) => JsonValue,
   onMissing?: (chartId: number, why: string) => void,
+  onRisk?: (risk: string) => void,
 ): LearningCatalog {
   const byMachine = new Map(definitions.map((definition) => [machineIdOf(definition), definition]));
   const known = new Map<number, MachineLookup>();
@@ -52,6 +54,8 @@ export function createMachineCatalog(
         const { machineId } = record;
         const lookup = compileVersion(record, byMachine.get(machineId), redactFor(machineId));
         if (lookup.kind === "missing" && !known.has(id)) onMissing?.(id, lookup.why);
+        if (lookup.kind === "found" && lookup.risk !== undefined && !known.has(id))
+          onRisk?.(lookup.risk);
         known.set(id, lookup);
       }
     },
@@ -66,18 +70,44 @@ export function compileVersion(
 ): MachineLookup {
   const name = `machine '${record.machineId}' version ${record.version}`;
   if (definition === undefined) return { kind: "missing", why: absent(name) };
-  let problem = "";
-  for (const code of codeFor(record, definition)) {
+  const missing = (why: string): MachineLookup => ({ kind: "missing", why: `${name} ${why}` });
+  let stored: StoredVersion;
+  try {
+    const { chart, chartAtUpgrade } = record;
+    stored = {
+      chart: parseChart(chart),
+      chartAtUpgrade: chartAtUpgrade ? parseChart(chartAtUpgrade) : undefined,
+    };
+  } catch (error) {
+    return missing(
+      `has a stored chart that this release of Sagascope cannot read (${problemOf(error)}): start a worker of the release that registered it`,
+    );
+  }
+  const candidates = candidatesFor(stored, definition);
+  let why = "";
+  let isRefused = false;
+  for (const candidate of candidates) {
+    const { definition: code, chart, relation } = candidate;
     try {
-      return { kind: "found", runtime: buildMachineRuntime(record, code, redact) };
+      const runtime = buildMachineRuntime(record, code, redact, {
+        isCompatible: relation === "compatible",
+        addedFields: addedFieldsOf(earlierChartsOf(stored), chart, code.logic),
+      });
+      const { hold, risk, warning } = judgeCode(stored, candidate, candidates, record.fingerprints);
+      why ||= hold ?? "";
+      isRefused ||= hold !== undefined;
+      // Doubtful code is no way around a refusal.
+      if (hold !== undefined || (isRefused && risk !== undefined)) continue;
+      return {
+        ...{ kind: "found", runtime },
+        ...(risk === undefined ? {} : { risk: `${name} ${risk}` }),
+        ...(warning === undefined ? {} : { warning: `${name} ${warning}` }),
+      };
     } catch (error) {
-      problem ||= problemOf(error);
+      why ||= missingCodeText(problemOf(error));
     }
   }
-  const why = isReadable(record)
-    ? `${name} needs logic that is missing or has changed in this deployment (${problem}): ${REMEDY}`
-    : `${name} has a stored chart that this release of Sagascope cannot read (${problem}): start a worker of the release that registered it`;
-  return { kind: "missing", why };
+  return missing(why);
 }
 
 /** Leaves out "chart is invalid": the chart was valid when it was registered. */
@@ -85,29 +115,6 @@ function problemOf(error: unknown): string {
   if (error instanceof InvalidChartError) return problemsText(error.problems);
   return error instanceof Error ? error.message : String(error);
 }
-
-function isReadable({ chart }: ChartRecord): boolean {
-  try {
-    parseChart(chart);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** The previous version with this very chart comes first, then the current code, then the other previous versions of XState machines. */
-function codeFor({ chart }: ChartRecord, definition: MachineDefinition): MachineDefinition[] {
-  const previous = (definition.previous ?? []).map((version) => ({ ...definition, ...version }));
-  const stored = canonicalJson(chart);
-  const isSame = (code: MachineDefinition) =>
-    canonicalJson(chartVersionOf(code.chart).chart) === stored;
-  const machineObjects = previous.filter(({ logic }) => logic.xstate !== undefined);
-  return [...previous.filter(isSame), definition, ...machineObjects];
-}
-
-/** What an operator can do about a version whose code is gone. */
-const REMEDY =
-  "start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'";
 
 function absent(name: string): string {
   return `${name} is not in this worker: start a worker of the project that defines it`;

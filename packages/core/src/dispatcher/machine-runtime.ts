@@ -1,4 +1,8 @@
-import { type CompiledMachine, compileChart } from "../charts/compile-chart.ts";
+import {
+  type CompiledMachine,
+  compileChart,
+  type VersionOptions,
+} from "../charts/compile-chart.ts";
 import { DEAD_LETTER_TAG } from "../charts/dead-letter-tag.ts";
 import { type ChartGraph, chartGraph } from "../charts/graph.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
@@ -27,7 +31,13 @@ export interface MachineRuntime {
 
 /** The machine to run a piece of work on, or why this worker cannot. */
 export type MachineLookup =
-  | { readonly kind: "found"; readonly runtime: MachineRuntime }
+  | {
+      readonly kind: "found";
+      readonly runtime: MachineRuntime;
+      /** See `Judgement`. */
+      readonly risk?: string;
+      readonly warning?: string;
+    }
   | { readonly kind: "missing"; readonly why: string };
 
 /**
@@ -50,8 +60,9 @@ export function buildMachineRuntime(
   record: ChartRecord,
   definition: MachineDefinition,
   redact: (value: JsonValue) => JsonValue,
+  options: VersionOptions = {},
 ): MachineRuntime {
-  const compiled = compileChart(parseChart(record.chart), definition.logic, { redact });
+  const compiled = compileChart(parseChart(record.chart), definition.logic, { ...options, redact });
   const graph = chartGraph(compiled.chart);
   return {
     machineId: record.machineId,

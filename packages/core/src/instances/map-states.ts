@@ -1,5 +1,12 @@
+import type { Chart } from "../charts/chart.ts";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
-import { type IndexedState, indexStates, type StateIndex } from "../charts/state-index.ts";
+import {
+  ancestorsOf,
+  type IndexedState,
+  indexStates,
+  type StateIndex,
+} from "../charts/state-index.ts";
+import { transitionGroupsOf } from "../charts/state-transitions.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { isJsonObject } from "../kernel/json.ts";
 
@@ -49,9 +56,27 @@ export function moveSnapshot(
       value: value as JsonValue,
       context: snapshot.context ?? {},
       children: {},
-      historyValue: keptHistory(index, snapshot.historyValue),
+      historyValue: keptHistory(machine.chart, snapshot.historyValue),
       ...(snapshot.deferred === undefined ? {} : { deferred: snapshot.deferred }),
     },
+  };
+}
+
+/** What the active states of a chart declare, by name: no code is needed for it. */
+export function declaredIn(
+  chart: Chart,
+  states: readonly string[],
+): { readonly calls: ReadonlySet<string>; readonly timers: ReadonlySet<string> } {
+  const index = indexStates(chart);
+  const leaves = [index.root, ...states.flatMap((path) => index.byPath.get(path) ?? [])];
+  const active = new Set(leaves.flatMap((leaf) => [leaf, ...ancestorsOf(leaf)]));
+  const timers = [...active]
+    .flatMap(transitionGroupsOf)
+    .filter(({ kind }) => kind === "after")
+    .map(({ xstateType }) => xstateType);
+  return {
+    calls: new Set([...active].flatMap(({ state }) => (state.invoke ?? []).map(({ id }) => id))),
+    timers: new Set(timers),
   };
 }
 
@@ -127,8 +152,10 @@ function nestedValueOf(states: readonly IndexedState[]): NestedValue {
   return root;
 }
 
-function keptHistory(index: StateIndex, history: JsonValue | undefined): JsonObject {
+/** The part of a history value whose states a chart has. */
+export function keptHistory(chart: Chart, history: JsonValue | undefined): JsonObject {
   if (!isJsonObject(history)) return {};
+  const index = indexStates(chart);
   const isKnown = (nodes: JsonValue) =>
     (nodes as readonly { readonly id: string }[]).every(({ id }) => index.byId.has(id));
   const kept = Object.entries(history).filter(

@@ -5,6 +5,7 @@ import { instanceIdOf } from "./actors/instance-id.ts";
 import { stepInSendOrder } from "./actors/sent-events.ts";
 import { stepTree } from "./actors/step-tree.ts";
 import type { TreeSnapshot } from "./actors/tree-snapshot.ts";
+import { withAddedContext } from "./added-context.ts";
 import { stepCancelling } from "./cancel-saga.ts";
 import { memoryOf } from "./configuration.ts";
 import { stepDeferring } from "./deferred-events.ts";
@@ -67,9 +68,10 @@ export function startInstance(
  */
 export function stepInstance(
   machine: CompiledMachine,
-  snapshot: JsonValue,
+  stored: JsonValue,
   event: MachineEvent,
 ): StepResult {
+  const snapshot = withAddedContext(stored, machine.internals.addedFields);
   if (machine.internals.tree !== undefined)
     return stepInSendOrder(machine, snapshot, event, stepChart);
   return stepCancelling(machine, snapshot, event, stepChart) ?? stepChart(machine, snapshot, event);

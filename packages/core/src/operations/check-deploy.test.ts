@@ -1,18 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { createMachine, fromPromise, setup, spawnChild } from "xstate";
-import { defineProject } from "../projects/define-project.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { XStateMachine } from "../projects/machine-types.ts";
-import type { MachineDefinition } from "../projects/project.ts";
+import { deploy } from "../testing/fixtures/deploy-machine.ts";
 import { operate } from "../testing/fixtures/operate-instance.ts";
-import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
+import type { MemoryEngine } from "../testing/kit/memory-engine.ts";
 import { checkDeploy } from "./check-deploy.ts";
-
-/** Each deploy is a new engine on the database of the one before. */
-function deploy(machine: MachineDefinition, before?: MemoryEngine) {
-  const project = defineProject({ name: "p", machines: [machine] });
-  return createMemoryEngine(project, before && { database: before.database, clock: before.clock });
-}
 
 function problemsOf({ project, database }: MemoryEngine) {
   const first = database.charts.rows().slice(0, 1);

@@ -10,10 +10,14 @@ export interface VersionInUse extends ChartRecord {
 }
 
 /** Whether a project's code could continue the instances of one version. */
-export interface VersionVerdict extends Omit<VersionInUse, "chart" | "structureHash" | "id"> {
+export interface VersionVerdict
+  extends Omit<VersionInUse, "chart" | "structureHash" | "id" | "fingerprints" | "chartAtUpgrade"> {
   readonly chartId: number;
-  /** Undefined if it could. */
+  /** Why they would be held; undefined if they would continue. */
   readonly problem: string | undefined;
+  /** Why they would continue on code that may not be meant for them. It fails `project check`, as a problem does. */
+  readonly risk?: string;
+  readonly warning?: string;
 }
 
 /** Judge each version exactly as a worker of this project would when one of its instances has work. */
@@ -27,7 +31,9 @@ export function checkDeploy(
       record,
       project.machines.find((one) => machineIdOf(one) === machineId),
     );
-    const problem = lookup.kind === "missing" ? lookup.why : undefined;
-    return { machineId, version, chartId, instances, examples, problem };
+    const verdict = { machineId, version, chartId, instances, examples };
+    if (lookup.kind === "missing") return { ...verdict, problem: lookup.why };
+    const { kind: _kind, runtime: _runtime, ...objections } = lookup;
+    return { ...verdict, problem: undefined, ...objections };
   });
 }

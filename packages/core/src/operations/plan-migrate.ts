@@ -1,11 +1,12 @@
+import { addedFieldsOf } from "../charts/added-fields.ts";
 import type { Chart } from "../charts/chart.ts";
-import { ancestorsOf, indexStates, type StateIndex } from "../charts/state-index.ts";
-import { transitionGroupsOf } from "../charts/state-transitions.ts";
+import { ancestorsOf, indexStates } from "../charts/state-index.ts";
 import { INLINE } from "../charts/xstate/loaded-machine.ts";
 import type { MachineLookup, MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { moveTree } from "../instances/actors/move-tree.ts";
 import { asTreeSnapshot } from "../instances/actors/tree-snapshot.ts";
-import { moveSnapshot } from "../instances/map-states.ts";
+import { withAddedContext } from "../instances/added-context.ts";
+import { declaredIn, moveSnapshot } from "../instances/map-states.ts";
 import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { ChartRecord } from "../ports/records.ts";
@@ -33,7 +34,7 @@ export interface Migration {
 }
 
 /**
- * Move a running instance to another version of its chart: its states by name or by a mapping, its context as it is. Calls
+ * Move a running instance to another version of its chart: its states by name or by a mapping, its context with the initial values of added fields. Calls
  * and timers that both versions have go on, those that only the old one has end, those that only the new one has begin.
  */
 export function planMigrate(
@@ -55,12 +56,14 @@ export function planMigrate(
     return refusedPlan(command, base);
   }
   const { runtime } = target;
-  const stored = instance.snapshot as JsonObject;
   try {
+    const { chart, logic } = runtime.compiled;
+    const added = addedFieldsOf([own.chart], chart, logic);
+    const stored = withAddedContext(instance.snapshot, added) as JsonObject;
     const moved = moveSnapshot(runtime.compiled, stored, instance.states, action.states ?? {});
     if (moved.kind === "refused")
       return refusedPlan(command, { ...base, refusals: moved.problems });
-    const actors = movedActors(situation, own.chart, runtime, moved.snapshot);
+    const actors = movedActors(situation, own.chart, runtime, stored, moved.snapshot);
     if (actors?.problems.length)
       return refusedPlan(command, { ...base, refusals: actors.problems });
     const standing = standingWorkOf(runtime.compiled, actors?.snapshot ?? moved.snapshot);
@@ -74,7 +77,11 @@ export function planMigrate(
       letters: [],
       resolution: "migrated",
     };
-    const report = { ...base, moved: moved.states, warnings: warningsOf(runtime, standing) };
+    const report = {
+      ...base,
+      moved: moved.states,
+      warnings: warningsOf(situation, runtime, standing),
+    };
     const { from, to } = namesOf(own, runtime);
     const detail = { fromVersion: from, toVersion: to };
     return planRestoration(situation, report, restoration, detail);
@@ -88,9 +95,10 @@ function movedActors(
   { instance, work }: Situation,
   chart: Chart,
   { compiled }: MachineRuntime,
+  stored: JsonObject,
   moved: JsonObject,
 ): ReturnType<typeof moveTree> | undefined {
-  const snapshot = asTreeSnapshot(instance.snapshot);
+  const snapshot = asTreeSnapshot(stored);
   const target = compiled.internals.tree;
   if (snapshot === undefined && target === undefined) return undefined;
   if (snapshot === undefined || target === undefined) {
@@ -99,7 +107,9 @@ function movedActors(
       problems: ["an instance cannot move between a JSON chart and an XState machine"],
     };
   }
-  const result = moveTree({ snapshot, chart, states: instance.states, target, moved });
+  const invokes = work.calls.filter(({ kind }) => kind === "invoke");
+  const calls = new Map(invokes.map(({ ref, call }) => [ref, call.actor?.kind]));
+  const result = moveTree({ snapshot, chart, states: instance.states, target, moved, calls });
   const inline = work.calls.filter(({ kind, src }) => kind === "action" && src.includes(INLINE));
   const pending = inline.map(({ src }) => `action '${src}' is inline and has not finished`);
   return { ...result, problems: [...result.problems, ...pending] };
@@ -126,7 +136,7 @@ function turnoverOf(
   runtime: MachineRuntime,
   standing: StandingWork,
 ): Turnover {
-  const before = declaredIn(indexStates(chart), instance.states);
+  const before = declaredIn(chart, instance.states);
   const isDeclared = (ref: string, src: string) =>
     standing.declared.some((invoke) => invoke.id === ref && invoke.src === src);
   const isSpawned = (ref: string, src: string) =>
@@ -161,20 +171,6 @@ function turnoverOf(
   };
 }
 
-/** What the active states of a chart declare, by name: no code is needed for it. */
-function declaredIn(index: StateIndex, states: readonly string[]) {
-  const leaves = states.flatMap((path) => index.byPath.get(path) ?? []);
-  const active = new Set(leaves.flatMap((leaf) => [leaf, ...ancestorsOf(leaf)]));
-  const timers = [...active]
-    .flatMap(transitionGroupsOf)
-    .filter(({ kind }) => kind === "after")
-    .map(({ xstateType }) => xstateType);
-  return {
-    calls: new Set([...active].flatMap(({ state }) => (state.invoke ?? []).map(({ id }) => id))),
-    timers: new Set(timers),
-  };
-}
-
 /** What the new snapshot waits for. */
 function childrenOf({ keeps, starts }: Turnover): JsonObject {
   const invokes = [...keeps.filter(({ kind }) => kind === "invoke"), ...starts];
@@ -182,9 +178,14 @@ function childrenOf({ keeps, starts }: Turnover): JsonObject {
   return Object.fromEntries(entries);
 }
 
-function warningsOf({ compiled }: MachineRuntime, standing: StandingWork): readonly string[] {
+function warningsOf(
+  { instance }: Situation,
+  { compiled }: MachineRuntime,
+  standing: StandingWork,
+): readonly string[] {
+  const { context = {} } = instance.snapshot as { readonly context?: JsonObject };
   const missing = Object.keys(compiled.chart.context).filter(
-    (field) => !Object.hasOwn(standing.context, field),
+    (field) => !Object.hasOwn(context, field),
   );
   const index = indexStates(compiled.chart);
   const waiting = standing.states

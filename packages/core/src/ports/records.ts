@@ -1,3 +1,4 @@
+import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
 import type { DeadLetterSource, ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { EffectCall, InstancePhase, ReplayOrigin, ShardFence } from "./step-commit.ts";
@@ -95,6 +96,10 @@ export interface ChartRecord {
   readonly version: string;
   readonly structureHash: string;
   readonly chart: JsonValue;
+  /** Of an XState machine's inline functions, from the last worker since 0.3 that registered this chart. */
+  readonly fingerprints?: Fingerprints;
+  /** For a chart that was already outdated when Sagascope was upgraded to 0.3: the one that was current, whose code ran its instances. */
+  readonly chartAtUpgrade?: JsonValue;
 }
 
 /** A letter as an operator's request needs it. */

@@ -5,7 +5,7 @@ import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonValue } from "../kernel/json.ts";
 
 /** What a chart without a `version` is called. */
-const NO_VERSION = "0.0.0";
+export const NO_VERSION = "0.0.0";
 
 /** A chart as it is registered, before the store gives it an id. */
 export interface ChartVersion {

@@ -27,6 +27,7 @@ const OPTIONS = Object.keys({
   emits: true,
   classes: true,
   previous: true,
+  compatibleWith: true,
   logger: true,
   topic: true,
   services: true,

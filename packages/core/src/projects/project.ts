@@ -119,8 +119,10 @@ export interface MachineDefinition {
   /** Chart JSON in XState v5 form or the older spellings. */
   readonly chart: unknown;
   readonly logic: MachineLogic;
-  /** Earlier versions that still have running instances. Each instance runs on the code that is listed with its chart. */
-  readonly previous?: readonly Pick<MachineDefinition, "chart" | "logic">[];
+  /** Earlier versions that still have running instances. Each instance runs on the code that is listed with its version. */
+  readonly previous?: readonly Pick<MachineDefinition, "chart" | "logic" | "compatibleWith">[];
+  /** Other versions whose instances are meant to run this code, each on its own chart. A chart without a version is `0.0.0`. */
+  readonly compatibleWith?: readonly string[];
   /** Topic that the chart publishes to; default `events`. */
   readonly topic?: string;
   /** How services are called, by `invoke.src`. */

@@ -9,7 +9,7 @@ import { tableText } from "../table-text.ts";
 /** `sagascope project check` */
 export const projectCheck: Command = {
   summary:
-    "Before a deploy, count the running instances that this code could not continue, by chart version, and name removed sources that have open dead letters.",
+    "Before a deploy, count the running instances that this code could not continue or may not be meant for, by chart version, and name removed sources that have open dead letters.",
   usage: "[--project FILE]",
   options: { project: { type: "string" } },
   help: { project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)" },
@@ -37,19 +37,29 @@ export const projectCheck: Command = {
       output.note(`sagascope: warning: dead-letter source '${name}' ${found}; ${advice}`);
     const sources = undeclared.map(({ name, open }) => ({ name, open }));
     const versions = checkDeploy(project, inUse);
-    const held = versions.filter(({ problem }) => problem !== undefined);
-    const count = held.reduce((sum, { instances }) => sum + instances, 0);
+    const countWith = (objection: "problem" | "risk") =>
+      versions.reduce((sum, one) => sum + (one[objection] === undefined ? 0 : one.instances), 0);
+    const count = countWith("problem");
+    const atRisk = countWith("risk");
     output.result(
       {
         project: project.name,
         held: count,
+        ...(atRisk > 0 && { atRisk }),
         versions,
         ...(sources.length > 0 && { undeclaredSources: sources }),
       },
       verdictsText(project.name, versions),
     );
-    for (const { problem, instances, examples } of held) {
-      output.note(`${examples.join(", ")}${instances > examples.length ? ", …" : ""}: ${problem}`);
+    for (const { problem, risk = problem, warning, instances, examples } of versions) {
+      if (warning !== undefined) output.note(`sagascope: warning: ${warning}`);
+      if (risk === undefined) continue;
+      output.note(`${examples.join(", ")}${instances > examples.length ? ", …" : ""}: ${risk}`);
+    }
+    if (count === 0 && atRisk > 0) {
+      throw new CommandFailedError(
+        `${plural(atRisk, "running instance")} would run code that may not be meant for ${atRisk === 1 ? "it" : "them"}`,
+      );
     }
     if (count === 0) return;
     throw new CommandFailedError(
@@ -61,9 +71,9 @@ export const projectCheck: Command = {
 function verdictsText(project: string, versions: readonly VersionVerdict[]): string {
   return tableText(
     ["MACHINE", "VERSION", "CHART", "INSTANCES", "AFTER THE DEPLOY"],
-    versions.map(({ machineId, version, chartId, instances, problem }) => [
+    versions.map(({ machineId, version, chartId, instances, problem, risk }) => [
       ...[machineId, version, String(chartId), String(instances)],
-      problem === undefined ? "continue" : "held",
+      problem !== undefined ? "held" : risk !== undefined ? "at risk" : "continue",
     ]),
     `project '${project}' has no running instances`,
   );

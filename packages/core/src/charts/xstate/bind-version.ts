@@ -3,37 +3,69 @@ import type { Chart } from "../chart.ts";
 import { InvalidChartError } from "../errors.ts";
 import { structureHashOf } from "../structure-hash.ts";
 import { derivedFactsOf } from "./derived-facts.ts";
+import { withCurrentNames } from "./inline-names.ts";
 import { loadMachine } from "./load-machine.ts";
-import type { LoadedMachine } from "./loaded-machine.ts";
+import { type LoadedMachine, machinesOf } from "./loaded-machine.ts";
+import { mapReferences } from "./map-references.ts";
 
 /**
  * The machine that may run a stored chart. Inline code is known only by its place, so it runs only a chart with the same version
- * and structure. A chart whose code all has names is rebuilt, and runs on the current implementations as a JSON chart does.
+ * and shape. A chart whose code all has names is rebuilt, and runs on the current implementations as a JSON chart does.
  *
+ * @param isCompatible - the code is declared to run this chart's version
  * @throws {InvalidChartError} if this code could bind an instance of that chart to a different function
  */
-export function bindVersion(chart: Chart, current: LoadedMachine): LoadedMachine {
-  const bound = bindStructure(chart, current);
+export function bindVersion(
+  chart: Chart,
+  current: LoadedMachine,
+  isCompatible = false,
+): LoadedMachine {
+  const isSameVersion = isCompatible || chart.version === current.chart.version;
+  const isSame = isSameVersion && hasSameShape(chart, current.chart, current);
+  const bound = isSame ? current : rebuild(chart, current);
   refuseMissingActors(chart, current.chart);
   refuseMovedActors(chart, current.chart);
   return bound;
 }
 
-function bindStructure(chart: Chart, current: LoadedMachine): LoadedMachine {
-  if (bindingOf(chart) === bindingOf(current.chart)) return current;
+/**
+ * Whether two charts and their child machines have the same structure, apart from guard `params` and names that a minifier has changed.
+ *
+ * @param tree - the machine of `current`; undefined for a JSON chart
+ */
+export function hasSameShape(stored: Chart, current: Chart, tree?: LoadedMachine): boolean {
+  if ((derivedFactsOf(stored) === undefined) !== (tree === undefined)) return false;
+  if (tree === undefined) return shapeOf(stored) === shapeOf(current);
+  const count = (chart: Chart) => Object.keys(derivedFactsOf(chart)?.children ?? {}).length;
+  return fits(stored, tree) && count(stored) === count(current) && !findChangedChild(stored, tree);
+}
+
+function findChangedChild(stored: Chart, tree: LoadedMachine): string | undefined {
+  const machines = machinesOf(tree);
+  return Object.entries(derivedFactsOf(stored)?.children ?? {}).find(([name, child]) => {
+    const now = machines.find((machine) => machine.name === name);
+    return now === undefined || now.chart.version !== child.version || !fits(child, now);
+  })?.[0];
+}
+
+function fits(stored: Chart, machine: LoadedMachine): boolean {
+  const shape = shapeOf(machine.chart);
+  return shapeOf(stored) === shape || shapeOf(withCurrentNames(stored, machine).chart) === shape;
+}
+
+function shapeOf(chart: Chart): string {
+  return structureHashOf(mapReferences(chart, ({ type }) => ({ type })));
+}
+
+function rebuild(chart: Chart, current: LoadedMachine): LoadedMachine {
   const facts = derivedFactsOf(chart);
   if (facts === undefined)
     throw refusal(chart, "it is a JSON chart, and this code is an XState machine");
   if (facts.hasInlineCode) throw refusal(chart, "its inline code belongs to that version only");
   const machine = createMachine(chart as never, current.original.implementations as never);
   const rebuilt = loadMachine(machine, { id: chart.id, classes: current.classes });
-  const children = derivedFactsOf(rebuilt.chart)?.children ?? {};
-  for (const [name, child] of Object.entries(facts.children)) {
-    const now = children[name];
-    if (now === undefined || bindingOf(now) !== bindingOf(child)) {
-      throw refusal(chart, `its child machine '${name}' has changed`);
-    }
-  }
+  const changed = findChangedChild(chart, rebuilt);
+  if (changed !== undefined) throw refusal(chart, `its child machine '${changed}' has changed`);
   return rebuilt;
 }
 
@@ -53,14 +85,6 @@ function refuseMovedActors(stored: Chart, current: Chart): void {
     const place = Object.keys(now).find((other) => now[other] === hash && before[other] !== hash);
     if (place !== undefined) throw refusal(stored, `its actor '${name}' has moved to '${place}'`);
   }
-}
-
-function bindingOf(chart: Chart): string {
-  const facts = derivedFactsOf(chart);
-  const children = Object.entries(facts?.children ?? {})
-    .map(([name, child]) => `${name} ${bindingOf(child)}`)
-    .sort();
-  return JSON.stringify([facts !== undefined, chart.version, structureHashOf(chart), children]);
 }
 
 function refusal({ id }: Chart, problem: string): InvalidChartError {

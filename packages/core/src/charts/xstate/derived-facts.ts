@@ -18,7 +18,7 @@ export interface DerivedFacts {
   readonly children: Readonly<Record<string, Chart>>;
   /** Only in the root machine: the name of all actor logic. The chart does not show what `spawn` starts. */
   readonly actors: readonly string[];
-  /** Only in the root machine: the source hash of each inline promise and callback, by actor name, if there are several. */
+  /** Only in the root machine: the hash (see `identitiesOf`) of each inline promise and callback, by actor name, if there are several. */
   readonly inlineSources: Readonly<Record<string, string>>;
 }
 

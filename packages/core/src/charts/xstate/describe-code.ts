@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import type { AnyActorLogic, AnyStateMachine } from "xstate";
 import type { JsonValue } from "../../kernel/json.ts";
 import { NotDurableError, storeValue } from "../../kernel/stored-value.ts";
@@ -6,7 +5,8 @@ import { builtinTypeOf, isAsyncFunction, isBuiltinAction } from "../builtin-acti
 import type { ChartAction, ChartGuard } from "../chart.ts";
 import { type ChartProblems, shown } from "../chart-problems.ts";
 import type { DerivedEmit } from "./derived-facts.ts";
-import { INLINE, type PlainAction, qualified } from "./loaded-machine.ts";
+import { identitiesOf } from "./function-identity.ts";
+import { INLINE, type InlineFunction, type PlainAction, qualified } from "./loaded-machine.ts";
 
 /** Collects what the code of one machine needs while its chart is derived. */
 export interface CodeCollector {
@@ -14,6 +14,7 @@ export interface CodeCollector {
   readonly implementations: AnyStateMachine["implementations"];
   readonly problems: ChartProblems;
   readonly actions: Map<string, PlainAction>;
+  readonly inline: Map<string, readonly InlineFunction[]>;
   /** Logic given to `spawnChild` directly, by generated name. */
   readonly inlineActors: Map<string, AnyActorLogic>;
   readonly emits: DerivedEmit[];
@@ -56,7 +57,10 @@ export function describeActions(
   actions: readonly unknown[],
   site: ActionSite,
 ): { readonly described: readonly ChartAction[]; readonly runnable: readonly unknown[] } {
-  const list = new Map(actions.filter(isPlainFunction).map((run) => [sourceHashOf(run), run]));
+  const plain = actions.filter(isPlainFunction);
+  const hashes = identitiesOf(plain);
+  const hashOf = (run: PlainAction["run"]) => hashes[plain.indexOf(run)] ?? "";
+  const list = new Map(plain.map((run) => [hashOf(run), run]));
   const described: ChartAction[] = [];
   const runnable = actions.map((action, at) => {
     const place = `${site.place}[${at}]`;
@@ -69,9 +73,9 @@ export function describeActions(
       described.push({ type: describeBuiltin(code, action as never, { ...site, place }) });
       return action;
     }
-    described.push({ type: labelOf(action) });
+    described.push({ type: collectInline(code, action, place) });
     const name = qualified(code.machineName, inlineName(place));
-    code.actions.set(name, { run: action, inline: { hash: sourceHashOf(action), list } });
+    code.actions.set(name, { run: action, inline: { hash: hashOf(action), list } });
     return Object.assign(() => undefined, { [ACTION_NAME]: name });
   });
   return { described, runnable };
@@ -86,7 +90,12 @@ export function describeGuard(code: CodeCollector, guard: unknown, place: string
   const reference = referenceOf(code, guard);
   const found: unknown = code.implementations.guards[reference.type];
   if (found === undefined) code.problems.add(place, missing("guard", reference.type));
-  else if (typeof found === "function") inlineGuardLabel(code, found, place);
+  else if (typeof found === "function") {
+    // Only checked: the functions inside a named guard are not inline code of the chart.
+    const named = { ...code, inline: new Map() };
+    inlineGuardLabel(named, found, place);
+    code.hasInlineCode = named.hasInlineCode;
+  }
   return reference;
 }
 
@@ -156,16 +165,15 @@ function collectSpawn(code: CodeCollector, { src, id }: Builtin, place: string):
 }
 
 function inlineGuardLabel(code: CodeCollector, guard: object, place: string): string {
-  const { guards, stateValue, name } = guard as {
+  const { guards, stateValue } = guard as {
     readonly guards?: readonly unknown[];
     readonly stateValue?: unknown;
-    readonly name: string;
   };
   if (isAsyncFunction(guard)) {
     code.problems.add(place, "a guard must be synchronous; move the work into fromPromise()");
   }
   if (stateValue !== undefined) return `stateIn(${JSON.stringify(stateValue).replaceAll('"', "")})`;
-  if (guards === undefined) return labelOf({ name });
+  if (guards === undefined) return collectInline(code, guard as () => unknown, place);
   const parts = guards.map((part) =>
     typeof part === "function"
       ? inlineGuardLabel(code, part, place)
@@ -193,15 +201,13 @@ function referenceOf(code: CodeCollector, reference: unknown): ChartAction {
   return described === undefined ? { type } : { type, params: described };
 }
 
-function labelOf({ name }: { readonly name: string }): string {
-  return KEY_NAMES.has(name) ? "inline" : name;
+/** @returns its label in the chart */
+function collectInline(code: CodeCollector, run: { readonly name: string }, place: string): string {
+  const label = KEY_NAMES.has(run.name) ? "inline" : run.name;
+  code.inline.set(place, [...(code.inline.get(place) ?? []), { label, run }]);
+  return label;
 }
 
 function isPlainFunction(action: unknown): action is PlainAction["run"] {
   return typeof action === "function" && !isBuiltinAction(action);
-}
-
-/** Identifies a function by its source text. */
-export function sourceHashOf(run: unknown): string {
-  return createHash("sha256").update(String(run)).digest("base64url").slice(0, 12);
 }

@@ -12,8 +12,9 @@ import { parseChart } from "../parse-chart.ts";
 import { actorKindOf, isWrapped } from "./actor-kind.ts";
 import { type Derivation, deriveState } from "./derive-states.ts";
 import { type DerivedEmit, type DerivedFacts, derivedFactsOf } from "./derived-facts.ts";
-import { type CodeCollector, sourceHashOf } from "./describe-code.ts";
+import type { CodeCollector } from "./describe-code.ts";
 import { durableIdOf } from "./durable-id.ts";
+import { identitiesOf } from "./function-identity.ts";
 import { hasDelayedAction, testedClassesOf } from "./inspect-code.ts";
 import {
   type ActorSource,
@@ -84,10 +85,14 @@ export function loadMachine(original: AnyStateMachine, options: LoadOptions): Lo
 
 /** A single inline actor cannot change places with another, so its chart stays independent of its source. */
 function inlineSourcesOf(actors: readonly ActorSource[]): Partial<DerivedFacts> {
-  const sources = actors
-    .filter(({ isInline, logic }) => isInline && typeof logic.config === "function")
-    .map(({ name, logic }) => [name, sourceHashOf(logic.config)]);
-  return sources.length > 1 ? { inlineSources: Object.fromEntries(sources) } : {};
+  const inline = actors.filter(
+    ({ isInline, logic }) => isInline && typeof logic.config === "function",
+  );
+  if (inline.length < 2) return {};
+  const hashes = identitiesOf(inline.map(({ logic }) => logic.config));
+  return {
+    inlineSources: Object.fromEntries(inline.map(({ name }, at) => [name, hashes[at] ?? ""])),
+  };
 }
 
 function loadOne(
@@ -109,6 +114,7 @@ function loadOne(
   const code: CodeCollector = {
     ...{ machineName: name, implementations: machine.implementations, problems },
     ...{ actions: namedActions(name, machine), inlineActors: new Map(), emits: [] },
+    inline: new Map(),
     // The timers of the root are named after the id, which the chart does not keep.
     hasInlineCode: original.id !== chartId && original.config.after !== undefined,
   };
@@ -134,7 +140,7 @@ function loadOne(
   Object.assign(machine.implementations.actors, Object.fromEntries(code.inlineActors));
   const actors = new Map<string, ActorSource>();
   const loaded: LoadedMachine = {
-    ...{ name, original, machine, chart, actors, actions: code.actions },
+    ...{ name, original, machine, chart, actors, actions: code.actions, inline: code.inline },
     ...{ timers: afterTimersOf(machine), errorKeys: errorKeysOf(machine), classes, warn },
   };
   const sources = [

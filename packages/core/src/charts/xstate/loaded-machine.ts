@@ -16,6 +16,8 @@ export interface LoadedMachine {
   readonly actors: ReadonlyMap<string, ActorSource>;
   /** Its side-effect actions, by their name in `logic.actions`. */
   readonly actions: ReadonlyMap<string, PlainAction>;
+  /** Its inline guards and side-effect actions, by their place in the chart. */
+  readonly inline: ReadonlyMap<string, readonly InlineFunction[]>;
   /** Its `after` timers, by XState event type. */
   readonly timers: ReadonlyMap<string, TimerDeclaration>;
   /** Event keys under which it handles the failure of a child. */
@@ -43,11 +45,17 @@ export type ActorSource = {
 /** A user's function that runs after the commit. */
 export interface PlainAction {
   readonly run: (args: object, params: unknown) => unknown;
-  /** For an inline function: a hash of its source, and the other functions of its list by theirs. */
+  /** For an inline function: its hash from `identitiesOf`, and the other functions of its list by theirs. */
   readonly inline?: {
     readonly hash: string;
     readonly list: ReadonlyMap<string, PlainAction["run"]>;
   };
+}
+
+/** A function that is written in a machine's config, and what the chart calls it. */
+export interface InlineFunction {
+  readonly label: string;
+  readonly run: unknown;
 }
 
 /** Starts the name of everything that is written inline. */

@@ -1,6 +1,7 @@
 import { createLetterCapture } from "../../dead-letters/redacting-capture.ts";
 import { type Clock, systemClock } from "../../kernel/clock.ts";
 import { newId } from "../../kernel/ids.ts";
+import type { Logger } from "../../kernel/logger.ts";
 import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
 import type { ChartStore } from "../../ports/engine-store.ts";
 import type { ChartRecord } from "../../ports/records.ts";
@@ -21,6 +22,7 @@ interface EnvironmentOptions {
   readonly charts: readonly ChartRecord[];
   readonly keys: SealKeyRing | undefined;
   readonly retention?: { readonly policy: RetentionPolicy };
+  readonly logger?: Logger;
   readonly clock?: Clock;
   readonly newId?: () => string;
   readonly onMissingVersion?: (chartId: number, why: string) => void;
@@ -47,6 +49,7 @@ export function createPlanEnvironment(
       store,
       (machineId) => (value) => capture.redact(value, machineId).value,
       options.onMissingVersion,
+      (risk) => options.logger?.warn(risk),
     ),
     markNewerRoutes: createNewerRoutes(project, store),
     capture,

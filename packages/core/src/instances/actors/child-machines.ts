@@ -30,7 +30,8 @@ function machinesBelow({ children = {} }: StoredActor, parentRef: string): reado
   });
 }
 
-function leavesOf(value: JsonValue): string[] {
+/** The paths of the innermost states of a state value. */
+export function leavesOf(value: JsonValue): string[] {
   if (!isJsonObject(value)) return [String(value)];
   return Object.entries(value).flatMap(([key, below]) => {
     const leaves = leavesOf(below);

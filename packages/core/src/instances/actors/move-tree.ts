@@ -1,10 +1,19 @@
 import type { AnyStateNode } from "xstate";
 import type { Chart } from "../../charts/chart.ts";
-import { ancestorsOf, indexStates } from "../../charts/state-index.ts";
-import type { LoadedMachine } from "../../charts/xstate/loaded-machine.ts";
-import type { JsonObject } from "../../kernel/json.ts";
-import { type StandingActor, standingActors } from "./standing-tree.ts";
-import { childRef, type TreeSnapshot } from "./tree-snapshot.ts";
+import { derivedFactsOf } from "../../charts/xstate/derived-facts.ts";
+import type { ActorSource, LoadedMachine } from "../../charts/xstate/loaded-machine.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { leafPaths, type StateNodeFacts } from "../leaf-paths.ts";
+import { declaredIn, keptHistory } from "../map-states.ts";
+import { leavesOf } from "./child-machines.ts";
+import { afterTimers } from "./standing-tree.ts";
+import {
+  childRef,
+  type StoredActor,
+  type StoredChild,
+  type StoredDelayed,
+  type TreeSnapshot,
+} from "./tree-snapshot.ts";
 
 /** An instance of an XState machine on its way to another version. */
 export interface TreeMove {
@@ -15,75 +24,163 @@ export interface TreeMove {
   readonly target: LoadedMachine;
   /** The result of `moveSnapshot`: its states and history in the target. */
   readonly moved: JsonObject;
+  /** The kinds of its open calls, by ref. */
+  readonly calls: ReadonlyMap<string, string | undefined>;
+}
+
+/** What a move has changed and found so far. */
+interface Moving extends TreeMove {
+  readonly delayed: Map<string, StoredDelayed>;
+  readonly problems: string[];
+  nextSerial: number;
+}
+
+/** One machine of the tree, with its states in the target version. */
+interface MovedMachine {
+  readonly ref: string;
+  readonly actor: StoredActor;
+  readonly loaded: LoadedMachine;
+  readonly nodes: readonly AnyStateNode[];
+  /** What its states declared in the old version. */
+  readonly before: ReturnType<typeof declaredIn>;
 }
 
 /**
  * Carry the child actors of an instance over to another version. Each needs logic of the same name and kind there. None is started
- * or stopped, because an actor's input is computed only when its state is entered.
+ * or stopped, because an actor's input is computed only when its state is entered. The `after` timers of child machines are kept,
+ * cancelled or started like those of the root.
  */
 export function moveTree(move: TreeMove): {
   readonly snapshot: JsonObject;
   readonly problems: readonly string[];
 } {
-  const { snapshot, target, moved } = move;
-  const actors = standingActors(target, snapshot);
-  const children = Object.entries(snapshot.children ?? {}).filter(([, { src }]) =>
-    target.actors.has(src),
-  );
+  const { snapshot, target, moved, chart, states } = move;
+  const { delayed = {}, ...root } = snapshot;
+  const moving: Moving = {
+    ...move,
+    ...{ delayed: new Map(Object.entries(delayed)), problems: [], nextSerial: snapshot.actors },
+  };
+  const { _nodes: nodes } = resolve(target, moved.value);
+  const before = declaredIn(chart, states);
+  const children = moveChildren(moving, { ref: "", actor: root, loaded: target, nodes, before });
   return {
     snapshot: {
-      ...snapshot,
-      value: moved.value,
-      historyValue: moved.historyValue,
-      children: Object.fromEntries(children),
+      ...root,
+      ...{ value: moved.value, historyValue: moved.historyValue, children },
+      actors: moving.nextSerial,
+      ...(moving.delayed.size === 0 ? {} : { delayed: Object.fromEntries(moving.delayed) }),
     } as unknown as JsonObject,
-    problems: [...actors.flatMap(problemOfActor), ...problemsOfInvokes(move, actors)],
+    problems: moving.problems,
   };
 }
 
-function problemOfActor({ ref, child, source }: StandingActor): readonly string[] {
+function resolve({ machine }: LoadedMachine, value: JsonValue | undefined) {
+  return machine.resolveState({ value: value as never, context: {} });
+}
+
+function moveChildren(moving: Moving, parent: MovedMachine): Record<string, StoredChild> {
+  const children = Object.entries(parent.actor.children ?? {}).flatMap(([id, child]) => {
+    const source = parent.loaded.actors.get(child.src);
+    const isActive = child.snapshot.status === "active";
+    const snapshot = isActive
+      ? moveActor(moving, childRef(parent.ref, id), child, source)
+      : child.snapshot;
+    return source === undefined ? [] : [[id, { ...child, snapshot }]];
+  });
+  moving.problems.push(...problemsOfInvokes(parent));
+  return Object.fromEntries(children);
+}
+
+function moveActor(
+  moving: Moving,
+  ref: string,
+  child: StoredChild,
+  source: ActorSource | undefined,
+): StoredActor {
+  const { snapshot: actor } = child;
+  const refuse = (problem: string): StoredActor => {
+    moving.problems.push(`actor '${ref}' ${problem}`);
+    return actor;
+  };
   if (source?.isInline) {
-    return [
-      `actor '${ref}' is inline, so it cannot be identified in another version; let it finish on its own version`,
-    ];
+    return refuse(
+      "is inline, so it cannot be identified in another version; let it finish on its own version",
+    );
   }
-  const { value } = child.snapshot;
-  if (source === undefined || (source.kind === "machine") !== (value !== undefined)) {
-    return [`actor '${ref}' is running, and that version has no such logic '${child.src}'`];
+  if (source === undefined || !isOfKind(actor, moving.calls.get(ref), source)) {
+    return refuse(`is running, and that version has no such logic '${child.src}'`);
   }
+  if (source.kind !== "machine") return actor;
+  const { loaded } = source;
+  const states = leavesOf(actor.value ?? {});
+  let resolved: ReturnType<typeof resolve>;
   try {
-    if (source.kind === "machine")
-      source.loaded.machine.resolveState({ value: value as never, context: {} });
-    return [];
+    resolved = resolve(loaded, actor.value);
   } catch (error) {
-    return [`actor '${ref}' does not fit that version: ${(error as Error).message}`];
+    return refuse(`does not fit that version: ${(error as Error).message}`);
+  }
+  const { _nodes: nodes, value, status } = resolved;
+  const leaves = leafPaths(nodes as readonly StateNodeFacts[]);
+  const lost = states.find((path) => !leaves.some((leaf) => `${leaf}.`.startsWith(`${path}.`)));
+  if (lost !== undefined) return refuse(`is in state '${lost}', which that version lacks`);
+  if (status === "done") return refuse("is in a state that is final in that version");
+  const chart = derivedFactsOf(moving.chart)?.children[child.machine ?? ""] ?? moving.chart;
+  const machine = { ref, actor, loaded, nodes, before: declaredIn(chart, states) };
+  moveTimers(moving, machine);
+  return {
+    ...actor,
+    value: value as JsonValue,
+    historyValue: keptHistory(loaded.chart, actor.historyValue),
+    children: moveChildren(moving, machine),
+  };
+}
+
+/** A snapshot does not store the kind of an actor, but only a machine has a value, and only a reducer has just a context. */
+function isOfKind(
+  actor: StoredActor,
+  callKind: string | undefined,
+  { kind }: ActorSource,
+): boolean {
+  if (actor.value !== undefined) return kind === "machine";
+  if (actor.context !== undefined) return kind === "reducer";
+  return callKind === undefined ? kind !== "machine" : kind === callKind;
+}
+
+function moveTimers(moving: Moving, { ref, actor, loaded, nodes, before }: MovedMachine): void {
+  const { serial = 0 } = actor;
+  const declared = afterTimers(loaded, actor, nodes, { type: "operator" });
+  const running = new Set<string | undefined>();
+  for (const [timerRef, { from, id, label }] of moving.delayed) {
+    if (from !== serial || !label.startsWith(`${ref}/after.`)) continue;
+    if (declared.some((timer) => timer.ref === id)) running.add(id);
+    else moving.delayed.delete(timerRef);
+  }
+  for (const { ref: id, delayMs, label } of declared) {
+    // A timer that the old version had as well and that is not running has fired.
+    if (running.has(id) || before.timers.has(id)) continue;
+    moving.delayed.set(`delayed.${moving.nextSerial++}`, {
+      ...{ from: serial, to: serial, id, event: { type: id }, delayMs },
+      label: `${ref}/${label}`,
+    });
   }
 }
 
-function problemsOfInvokes(
-  { chart, states, target, moved, snapshot }: TreeMove,
-  actors: readonly StandingActor[],
-): string[] {
-  const { byPath } = indexStates(chart);
-  const leaves = states.flatMap((path) => byPath.get(path) ?? []);
-  const before = leaves
-    .flatMap((leaf) => [leaf, ...ancestorsOf(leaf)])
-    .flatMap(({ state }) => state.invoke ?? []);
-  const resolved = target.machine.resolveState({ value: moved.value as never, context: {} });
-  const after = (resolved._nodes as readonly AnyStateNode[]).flatMap(({ invoke }) => invoke);
-  const isRunning = (id: string) => actors.some(({ ref }) => ref === childRef("", id));
-  const added = after.filter(({ id, src }) => snapshot.children?.[id]?.src !== src);
-  const removed = before.filter(
-    ({ id }) => isRunning(id) && !after.some((invoke) => invoke.id === id),
+function problemsOfInvokes({ ref, actor, nodes, before }: MovedMachine): readonly string[] {
+  const after = nodes.flatMap(({ invoke }) => invoke);
+  const added = after.filter(({ id, src }) => actor.children?.[id]?.src !== src);
+  const removed = [...before.calls].filter(
+    (id) =>
+      actor.children?.[id]?.snapshot.status === "active" &&
+      !after.some((invoke) => invoke.id === id),
   );
   return [
     ...added.map(
-      ({ id }) => `that version invokes '${id}' in this state, and a migration starts no actor`,
+      ({ id }) =>
+        `that version invokes '${childRef(ref, id)}' in this state, and a migration starts no actor`,
     ),
-    ...new Set(
-      removed.map(
-        ({ id }) => `actor '${id}' is running, and that version does not invoke it in this state`,
-      ),
+    ...removed.map(
+      (id) =>
+        `actor '${childRef(ref, id)}' is running, and that version does not invoke it in this state`,
     ),
   ];
 }

@@ -47,8 +47,22 @@ export function standingCalls(
 
 /** The timers of a snapshot, each with its whole delay. A computed delay sees `event` in place of the one that set it. */
 export function standingTimers(
-  { machine, timers, classes, warn }: LoadedMachine,
+  machine: LoadedMachine,
   snapshot: TreeSnapshot,
+  active: readonly AnyStateNode[],
+  event: object,
+): readonly PlannedTimer[] {
+  const delayed = Object.entries(snapshot.delayed ?? {});
+  return [
+    ...afterTimers(machine, snapshot, active, event),
+    ...delayed.map(([ref, one]) => timerOfDelayed(ref, one)),
+  ];
+}
+
+/** The `after` timers that the active states of one machine declare. */
+export function afterTimers(
+  { machine, timers, classes, warn }: LoadedMachine,
+  snapshot: StoredActor,
   active: readonly AnyStateNode[],
   event: object,
 ): readonly PlannedTimer[] {
@@ -60,13 +74,11 @@ export function standingTimers(
     const ms = typeof delay === "function" ? delay({ context, event } as never, undefined) : delay;
     return typeof ms === "number" ? Math.max(0, ms) : ms;
   };
-  const afters = active.flatMap((node) =>
+  return active.flatMap((node) =>
     Object.keys(node.config.after ?? {}).map((key) => {
       const type = afterType(node, delayKey(key));
       const declared = timers.get(type) ?? { label: type, state: pathOf(node) };
       return planTimer({ event: { type }, id: type, delay: delayOf(key) }, declared);
     }),
   );
-  const delayed = Object.entries(snapshot.delayed ?? {});
-  return [...afters, ...delayed.map(([ref, one]) => timerOfDelayed(ref, one))];
 }

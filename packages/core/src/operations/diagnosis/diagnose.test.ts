@@ -298,6 +298,16 @@ describe("diagnose", () => {
     });
   });
 
+  it("reports an instance with no call, timer or event as stuck, also to those that wait for it", () => {
+    const stuck = at("payment", "capturing");
+    const text = "payment is stuck in capturing: it has no call or timer";
+    expect(diagnosed([PAYING, stuck]).instances.map(({ diagnosis }) => diagnosis)).toMatchObject([
+      { status: "blocked", summary: expect.stringContaining(`${WAITS} ${text}`) },
+      { status: "blocked", summary: expect.stringContaining(text) },
+    ]);
+    expect(diagnosed([{ ...stuck, timers: ["after.5"] }]).diagnosis?.status).toBe("waiting");
+  });
+
   it("reports a dead letter of no machine, and nothing for an unknown subject", () => {
     const letter = {
       ...LETTER,

@@ -68,7 +68,7 @@ function withoutCause(facts: SubjectFacts, instance: InstanceFacts): DiagnosedCa
   const where = statesText(states);
   const at = { machineId, subject, root: `instance ${machineId}` };
   if (status === "active") {
-    const text = `${machineId} is in ${where}, and the cause is unknown: it has no call or timer, and its chart names no event that can still arrive.`;
+    const text = `${machineId} is in ${where}, and the cause is unknown: it has no call or timer, and no event that it waits for can still arrive.`;
     return { ...at, status: "unknown", text };
   }
   const unknown = facts.letters.find(

@@ -70,6 +70,11 @@ function examine(facts: SubjectFacts, visit: Visit): Examined {
     .map((cause) => fromOwn(facts, visit, cause));
   if (own.length > 0 || (isOver && wanted === undefined)) return { causes: own, producers: [] };
   if (!isPossible) return { causes: [deadEnd(facts, visit, states)], producers: [] };
+  if (instance !== undefined && isStuck(instance)) {
+    const text = `${nameOf(facts, visit)} is stuck in ${statesText(states)}: it has no call or timer, and its chart takes no event there. Rewind, migrate or terminate it.`;
+    const root = `stuck ${machineId} ${visit.subject}`;
+    return { causes: [{ ...causeOf(visit, "blocked", text), root }], producers: [] };
+  }
   const found = events.flatMap((event) => {
     const routes = routesOf(event);
     if (routes.length > 0) return routes.map((route) => examineRoute(facts, visit, route));
@@ -88,6 +93,11 @@ function examine(facts: SubjectFacts, visit: Visit): Examined {
     ],
     producers: found.flatMap(({ producers }) => producers),
   };
+}
+
+/** Call it only for an active instance without work of its own. */
+function isStuck({ chart, states, timers }: InstanceFacts): boolean {
+  return timers.length === 0 && awaitedEvents(chart, states).length === 0;
 }
 
 function examineRoute(facts: SubjectFacts, visit: Visit, route: RouteFacts): Examined {

@@ -1,8 +1,10 @@
+import { fingerprintsOf } from "../../../charts/xstate/inline-names.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
 import type { Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
 import { foreignKeySourceError } from "../../../projects/instance-key.ts";
+import type { MachineDefinition } from "../../../projects/project.ts";
 import { subscriptionsOf } from "../../../projects/subscriptions.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -21,8 +23,8 @@ import { registerSchedules } from "./schedules.ts";
 export function registerProject(db: MemoryDatabase, project: Project): readonly ChartRecord[] {
   return db.transaction(() => {
     registerShards(db, project.name);
-    const charts = project.machines.map(({ chart }, index) =>
-      registerMachine(db, project.name, index, chart),
+    const charts = project.machines.map((machine, index) =>
+      registerMachine(db, project.name, index, machine),
     );
     registerSubscriptions(db, project);
     registerFeeds(db, project);
@@ -43,7 +45,7 @@ function registerMachine(
   db: MemoryDatabase,
   project: string,
   index: number,
-  source: unknown,
+  { chart: source, logic }: MachineDefinition,
 ): ChartRecord {
   const version = chartVersionOf(source);
   const { machineId } = version;
@@ -57,7 +59,10 @@ function registerMachine(
   const known = db.charts
     .rows()
     .find((row) => row.machineId === machineId && row.contentHash === version.contentHash);
-  const chart = known ?? { ...version, project, id: db.next("chart") };
+  const chart = {
+    ...(known ?? { ...version, project, id: db.next("chart") }),
+    ...(logic.xstate === undefined ? {} : { fingerprints: fingerprintsOf(logic.xstate) }),
+  };
   db.charts.put(keyOf(chart.id), chart);
   db.machines.put(machineId, { machineId, project, chartId: chart.id });
   return chart;

@@ -3,20 +3,28 @@ import { unknownVersion } from "../../../operations/unknown-version.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
-const COLUMNS = `id, machine_id AS "machineId", version, structure_hash AS "structureHash", chart`;
+/** What {@link toChartRecord} reads of `machine_version v`. */
+export const CHART_COLUMNS = `
+  v.id, v.machine_id AS "machineId", v.version, v.structure_hash AS "structureHash", v.chart, v.fingerprints,
+  (SELECT c.chart FROM sagascope.machine_version c WHERE c.id = v.upgrade_chart_id) AS "chartAtUpgrade"`;
 
-const FIND_CHART = `SELECT ${COLUMNS} FROM sagascope.machine_version WHERE id = $1`;
+const FIND_CHART = `SELECT ${CHART_COLUMNS} FROM sagascope.machine_version v WHERE v.id = $1`;
 
 const FIND_VERSION = `
-  SELECT ${COLUMNS} FROM sagascope.machine_version WHERE machine_id = $1 AND version = $2 ORDER BY id DESC LIMIT 1`;
+  SELECT ${CHART_COLUMNS} FROM sagascope.machine_version v WHERE v.machine_id = $1 AND v.version = $2 ORDER BY v.id DESC LIMIT 1`;
 
 const LIST_VERSIONS = `
   SELECT version FROM sagascope.machine_version WHERE machine_id = $1 GROUP BY version ORDER BY max(id) DESC`;
 
+/** A row without its null columns. */
+export function toChartRecord<Row extends ChartRecord>(row: Row): Row {
+  return Object.fromEntries(Object.entries(row).filter(([, value]) => value !== null)) as Row;
+}
+
 /** A registered chart version. */
 export async function findChart(sql: Sql, chartId: number): Promise<ChartRecord | undefined> {
   const [row] = await sql.query<ChartRecord>("find chart version", FIND_CHART, [chartId]);
-  return row;
+  return row && toChartRecord(row);
 }
 
 /** The chart of a machine that was registered last under a version's name: a chart may change without a new name. */
@@ -29,7 +37,7 @@ export async function findVersion(
     machineId,
     version,
   ]);
-  return row;
+  return row && toChartRecord(row);
 }
 
 /** The names of a machine's versions, newest first. */

@@ -1,5 +1,6 @@
 import type { VersionInUse } from "../../../operations/check-deploy.ts";
 import type { Sql } from "../sql.ts";
+import { CHART_COLUMNS, toChartRecord } from "./find-chart.ts";
 
 const EXAMPLES_MAX = 5;
 
@@ -10,7 +11,7 @@ const LIST = `
     SELECT i.chart_id, i.subject FROM sagascope.effect e JOIN sagascope.instance i USING (machine_id, subject)
     WHERE e.project = $1 AND e.status = 'pending' AND i.status <> 'active'
   )
-  SELECT v.id, v.machine_id AS "machineId", v.version, v.structure_hash AS "structureHash", v.chart, u.instances, u.examples
+  SELECT ${CHART_COLUMNS}, u.instances, u.examples
   FROM (
     SELECT chart_id, count(*)::int AS instances, (array_agg(subject ORDER BY subject))[1:${EXAMPLES_MAX}] AS examples
     FROM unfinished GROUP BY chart_id) u
@@ -18,6 +19,10 @@ const LIST = `
   ORDER BY v.machine_id, v.id`;
 
 /** The chart versions of a project that instances still need code for. */
-export function listVersionsInUse(sql: Sql, project: string): Promise<readonly VersionInUse[]> {
-  return sql.query<VersionInUse>("list versions in use", LIST, [project]);
+export async function listVersionsInUse(
+  sql: Sql,
+  project: string,
+): Promise<readonly VersionInUse[]> {
+  const rows = await sql.query<VersionInUse>("list versions in use", LIST, [project]);
+  return rows.map(toChartRecord);
 }

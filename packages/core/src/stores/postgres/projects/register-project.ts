@@ -1,3 +1,4 @@
+import { fingerprintsOf } from "../../../charts/xstate/inline-names.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import { timeBudgetOf } from "../../../ports/time-budget-of.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
@@ -31,10 +32,11 @@ const LOCK_REGISTRY = "SELECT pg_advisory_xact_lock(727073, 3)";
 
 const INSERT_VERSION = `
   INSERT INTO sagascope.machine_version AS v
-    (project, machine_id, version, structure_hash, content_hash, chart, time_budget_ms)
-  VALUES ($1, $2, $3, $4, $5, $6::json, $7)
-  ON CONFLICT (machine_id, content_hash) DO UPDATE SET time_budget_ms = excluded.time_budget_ms
-    WHERE v.project = excluded.project AND v.time_budget_ms IS DISTINCT FROM excluded.time_budget_ms`;
+    (project, machine_id, version, structure_hash, content_hash, chart, time_budget_ms, fingerprints)
+  VALUES ($1, $2, $3, $4, $5, $6::json, $7, $8::json)
+  ON CONFLICT (machine_id, content_hash) DO UPDATE SET time_budget_ms = excluded.time_budget_ms, fingerprints = excluded.fingerprints
+    WHERE v.project = excluded.project
+      AND (v.time_budget_ms, v.fingerprints::text) IS DISTINCT FROM (excluded.time_budget_ms, excluded.fingerprints::text)`;
 
 const FIND_VERSION = `
   SELECT id, machine_id AS "machineId", version, structure_hash AS "structureHash", chart
@@ -112,6 +114,7 @@ async function registerMachine(
     contentHash,
     JSON.stringify(chart),
     timeBudgetOf(machine) ?? null,
+    machine.logic.xstate ? JSON.stringify(fingerprintsOf(machine.logic.xstate)) : null,
   ]);
   const [record] = await sql.query<ChartRecord>("find chart version", FIND_VERSION, [
     machineId,

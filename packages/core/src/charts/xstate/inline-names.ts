@@ -1,0 +1,180 @@
+import type { Chart } from "../chart.ts";
+import { derivedFactsOf } from "./derived-facts.ts";
+import {
+  compareFingerprints,
+  type Fingerprint,
+  type Fingerprints,
+  fingerprintOf,
+  keysFingerprintOf,
+} from "./fingerprint.ts";
+import { type LoadedMachine, machinesOf, qualified } from "./loaded-machine.ts";
+import { mapReferences } from "./map-references.ts";
+
+/** A name that a minifier may have chosen. */
+const SHORT_NAME = /^(?:bound )?[\w$]{1,3}$/;
+const SEPARATOR = /([(),] ?)/;
+const BUILTIN = /^(?:assign|raise|sendTo|enqueueActions|log|emit|cancel|spawnChild|stopChild)$/;
+
+/** An inline function that a stored chart knows under another name. */
+interface Rename {
+  readonly place: string;
+  readonly from: string;
+  readonly to: string;
+}
+
+/** What {@link fingerprintsOf} calls the function that computes a machine's context. */
+const CONTEXT = "context";
+
+/** What is stored beside a chart, to recognise its inline functions in another build. */
+export function fingerprintsOf(tree: LoadedMachine): Fingerprints {
+  const entries = machinesOf(tree).flatMap(({ name, inline, actors, original }) => [
+    ...[...inline].map(([place, functions]) => [
+      qualified(name, place),
+      functions.map(({ run }) => fingerprintOf(run)),
+    ]),
+    ...[...actors.values()]
+      .filter(({ isInline, logic }) => isInline && typeof logic.config === "function")
+      .map((actor) => [actor.name, [fingerprintOf(actor.logic.config)]]),
+    ...(typeof original.config.context === "function"
+      ? [[qualified(name, CONTEXT), [keysFingerprintOf(original.config.context)]]]
+      : []),
+  ]);
+  return Object.fromEntries(entries);
+}
+
+/** Whether a function that computes a context writes a key that it did not write before. */
+export function hasNewContextKey(tree: LoadedMachine, stored: Fingerprints): boolean {
+  const now = fingerprintsOf(tree);
+  return machinesOf(tree).some(({ name }) => {
+    const [before, after] = [stored, now].map((all) => all[qualified(name, CONTEXT)]?.[0]?.words);
+    return before !== undefined && after?.some((word) => !before.includes(word));
+  });
+}
+
+/**
+ * A stored chart with the names that this build gives to its inline functions, wherever minifying explains the difference.
+ *
+ * @param machine - the one that would run it, which is not always the root
+ */
+export function withCurrentNames(
+  stored: Chart,
+  machine: LoadedMachine,
+): { readonly chart: Chart; readonly renames: readonly Rename[] } {
+  const renames: Rename[] = [];
+  if (!derivedFactsOf(stored)?.hasInlineCode) return { chart: stored, renames };
+  const labels = labelsOf(machine.chart);
+  const { actions, guards } = machine.original.implementations;
+  const chart = mapReferences(stored, (reference, place) => {
+    const now = labels.get(place)?.split(SEPARATOR) ?? [];
+    const parts = reference.type.split(SEPARATOR).map((from, at) => {
+      const to = now[at] ?? from;
+      const found = machine.inline.get(place)?.find(({ label }) => label === to);
+      const isNamed = BUILTIN.test(from) || [actions, guards].some((all) => from in all);
+      const isCompact = to === "inline" && !/\n| => |\) \{/.test(String(found?.run));
+      const isMinified = isCompact || SHORT_NAME.test(from) || SHORT_NAME.test(to);
+      if (from === to || found === undefined || !isMinified) return from;
+      if (isNamed && found.run !== (guards[from] ?? actions[from])) return from;
+      renames.push({ place: qualified(machine.name, place), from, to });
+      return to;
+    });
+    return { ...reference, type: parts.join("") };
+  });
+  return { chart, renames };
+}
+
+/**
+ * Whether the inline functions of a stored chart are still in their places, in a build that has changed their names or text.
+ *
+ * @param stored - undefined if no worker since 0.3 has registered the chart
+ * @returns what has changed, or else the functions of which that cannot be told
+ */
+export function compareInlineCode(
+  chart: Chart,
+  tree: LoadedMachine,
+  stored: Fingerprints | undefined,
+): { readonly problem: string | undefined; readonly unverified: readonly string[] } {
+  const charts: Record<string, Chart> = { ...derivedFactsOf(chart)?.children, "": chart };
+  const machines = machinesOf(tree);
+  const renames = machines.flatMap((machine) => {
+    const own = charts[machine.name];
+    return own === undefined || isReordered(own, machine.chart)
+      ? []
+      : withCurrentNames(own, machine).renames;
+  });
+  const names = (list: readonly Rename[]) => [...new Set(list.map(({ from }) => from))];
+  if (stored === undefined) {
+    const kept = machines.flatMap((machine) => [...labelsOf(machine.chart).values()]);
+    const moved = renames.find((rename) => contradicts(rename, renames, kept));
+    return { problem: moved && replaced(moved), unverified: names(renames) };
+  }
+  const now = fingerprintsOf(tree);
+  const verdictOf = ({ place }: Rename) => compareAll(stored[place], now[place]);
+  const places = renames.map(({ place }) => place);
+  const changed = renames.find(
+    (rename) =>
+      verdictOf(rename) === "different" ||
+      originOf(rename.place, places, stored, now) !== undefined,
+  );
+  return {
+    problem: changed === undefined ? movedActor(chart, stored, now) : replaced(changed),
+    unverified: names(renames.filter((rename) => verdictOf(rename) === "unsure")),
+  };
+}
+
+/** The order of entry and exit actions is no part of a chart's structure. */
+function isReordered(stored: Chart, current: Chart): boolean {
+  const [before, after] = [stored, current].map((chart) =>
+    [...labelsOf(chart)]
+      .map(([place, label]) => `${place.replace(/\b(entry|exit)\[\d+]$/, "$1")} ${label}`)
+      .sort()
+      .join(),
+  );
+  return before === after;
+}
+
+/** A minifier gives a function one name, and leaves its old name nowhere. */
+function contradicts({ from, to }: Rename, all: readonly Rename[], labels: readonly string[]) {
+  if (from === "inline") return false;
+  const isKept = labels.some((label) => label.split(SEPARATOR).includes(from));
+  return isKept || all.some((other) => other.from === from && other.to !== to);
+}
+
+function movedActor(chart: Chart, stored: Fingerprints, now: Fingerprints): string | undefined {
+  const names = Object.keys(derivedFactsOf(chart)?.inlineSources ?? {});
+  for (const name of names) {
+    const origin = originOf(name, names, stored, now);
+    if (origin !== undefined) return `its actor '${origin}' has moved to '${name}'`;
+  }
+  return undefined;
+}
+
+/** The place that the function at `place` has left, if it is not the one that was there. */
+function originOf(
+  place: string,
+  places: readonly string[],
+  stored: Fingerprints,
+  now: Fingerprints,
+): string | undefined {
+  const isSame = (from: string, to: string) => compareAll(stored[from], now[to]) === "same";
+  if (isSame(place, place)) return undefined;
+  return places.find((other) => isSame(other, place) && !isSame(other, other));
+}
+
+function compareAll(before: readonly Fingerprint[] = [], after: readonly Fingerprint[] = []) {
+  if (before.length !== after.length) return "different";
+  const verdicts = before.map((one, at) => compareFingerprints(one, after[at] ?? one));
+  return (["different", "unsure"] as const).find((one) => verdicts.includes(one)) ?? "same";
+}
+
+function replaced({ place, from }: Rename): string {
+  return `its inline function '${from}' at ${place} has been replaced by another`;
+}
+
+function labelsOf(chart: Chart): ReadonlyMap<string, string> {
+  const labels = new Map<string, string>();
+  mapReferences(chart, (reference, place) => {
+    labels.set(place, reference.type);
+    return reference;
+  });
+  return labels;
+}

@@ -1,0 +1,337 @@
+import { describe, expect, it } from "vitest";
+import { assign, createMachine, fromPromise, setup } from "xstate";
+import { chartVersionOf } from "../projects/chart-version.ts";
+import { fromXState } from "../projects/from-xstate.ts";
+import type { MachineDefinition } from "../projects/project.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { keyOf } from "../stores/memory/table.ts";
+import { deploy, objections, sent, started } from "../testing/fixtures/deploy-machine.ts";
+import { operate } from "../testing/fixtures/operate-instance.ts";
+
+let startUp = 1_700_000_000_000; // stands for Date.now() in each new process
+
+/** Charges 5 times its factor on CLOSE. */
+function billParts(version: string | undefined, factor: number, open: object = {}) {
+  const close = { target: "closed", guard: { type: "isDue", params: { since: startUp++ } } };
+  return {
+    chart: {
+      ...{ id: "m", ...(version && { version }), context: { createdAt: startUp++ } },
+      initial: "open",
+      states: { open: { on: { CLOSE: { ...close, actions: "charge" } }, ...open }, closed: {} },
+    },
+    logic: { actions: { charge: assign({ charged: 5 * factor }) }, guards: { isDue: () => true } },
+  };
+}
+
+function billObject(...args: Parameters<typeof billParts>) {
+  const { chart, logic } = billParts(...args);
+  return createMachine(chart as never, logic as never);
+}
+
+const billMachine = (...args: Parameters<typeof billParts>) => fromXState(billObject(...args));
+
+async function charged(first: MachineDefinition, next: MachineDefinition) {
+  const engine = await started(first);
+  const found = objections(next, engine);
+  const { context } = await sent(deploy(next, engine), "CLOSE");
+  return { charged: (context as { readonly charged?: number }).charged, ...found };
+}
+
+const LONGER = { after: { 60000: "closed" } };
+
+describe.each([
+  ["an XState machine", billMachine],
+  ["a JSON chart", billParts],
+] as const)("the previous versions of %s", (_kind, bill) => {
+  it("run their instances whatever their start-up values, tags and descriptions", async () => {
+    const edited = bill("1", 1, { tags: ["late"], description: "edited" });
+    const next = { ...bill("3", 100), previous: [bill("2", 10), edited] };
+    expect(await charged(bill("1", 1), next)).toEqual({ charged: 5 });
+  });
+
+  it("run the instances of an earlier edit of their states", async () => {
+    const next = { ...bill("2", 100), previous: [bill("1", 1, LONGER)] };
+    expect(await charged(bill("1", 1), next)).toEqual({ charged: 5 });
+  });
+
+  it("are told from the current one by their charts if none has a version", async () => {
+    const next = () => ({ ...bill(undefined, 100, LONGER), previous: [bill(undefined, 1)] });
+    expect(await charged(bill(undefined, 1), next())).toEqual({ charged: 5 });
+    expect(await charged(bill(undefined, 100, LONGER), next())).toEqual({ charged: 500 });
+  });
+
+  it("fail the check if nothing tells them from the current one", async () => {
+    expect(await charged(bill("1", 1), { ...bill("1", 100), previous: [bill("1", 1)] })).toEqual({
+      charged: 500,
+      risk: expect.stringMatching(/has the same version and chart.*raise 'version'$/),
+    });
+  });
+
+  it("hold an instance that they cannot run, instead of passing it to newer code", async () => {
+    const chart = { id: "m", version: "1" };
+    const gutted = bill === billParts ? { chart, logic: {} } : fromXState(createMachine(chart));
+    expect(await charged(bill("1", 1), { ...bill("2", 100, LONGER), previous: [gutted] })).toEqual({
+      charged: undefined,
+      problem: expect.stringContaining("'charge'"),
+    });
+  });
+});
+
+describe("a raised version without previous", () => {
+  const REMEDY = `list the old definition (with version '1') under 'previous', or set compatibleWith: ["1"]`;
+
+  it("holds the instances of an XState machine with the same states, until their code is back", async () => {
+    const first = await started(billMachine("1", 1));
+    const raised = billMachine("2", 100);
+    expect(objections(raised, first)).toEqual({ problem: expect.stringContaining(REMEDY) });
+    const held = deploy(raised, first);
+    expect(await sent(held, "CLOSE")).toMatchObject({ value: "open" });
+
+    const both = deploy(fromXState(billObject("2", 100), { previous: [billObject("1", 1)] }), held);
+    await both.runUntilQuiet();
+    expect(await both.client.get("m", "s")).toMatchObject({ context: { charged: 5 } });
+  });
+
+  it("does not pass a held instance to another previous version", async () => {
+    const next = { ...billMachine("3", 100), previous: [billMachine("2", 10, LONGER)] };
+    expect(await charged(billMachine("1", 1), next)).toMatchObject({ charged: undefined });
+  });
+
+  it.each([
+    ["a JSON chart", billParts("1", 1), billParts("2", 100)],
+    ["an XState machine with other states", billMachine("1", 1), billMachine("2", 100, LONGER)],
+  ])("continues the instances of %s, and fails the check", async (_kind, first, next) => {
+    expect(await charged(first, next)).toEqual({
+      charged: 500,
+      risk: expect.stringContaining(`run the code of version 2: ${REMEDY}`),
+    });
+  });
+
+  it.each([billParts, billMachine])("is accepted with compatibleWith", async (bill) => {
+    const compatible = { ...bill("2", 100), compatibleWith: ["1"] };
+    expect(await charged(bill("1", 1), compatible)).toEqual({ charged: 500 });
+    const later = { ...bill("3", 1000), previous: [compatible] };
+    expect(await charged(bill("1", 1), later)).toEqual({ charged: 500 });
+  });
+
+  it("refuses a compatibleWith that is no list of versions", () => {
+    expect(() => deploy({ ...billParts("2", 1), compatibleWith: "1" as never })).toThrow(
+      "machines[0].compatibleWith",
+    );
+  });
+});
+
+describe("a version that was raised before Sagascope was upgraded", () => {
+  async function upgraded(first: MachineDefinition, current: MachineDefinition) {
+    const engine = await started(first);
+    const chartAtUpgrade = chartVersionOf(current.chart).chart;
+    for (const row of engine.database.charts.rows())
+      engine.database.charts.put(keyOf(row.id), { ...row, chartAtUpgrade });
+    return engine;
+  }
+
+  it("keeps running the code that it ran, and passes the check with a warning", async () => {
+    const engine = await upgraded(billMachine("1", 1), billMachine("2", 100));
+    const current = billMachine("2", 100);
+    expect(objections(current, engine)).toEqual({
+      warning: expect.stringContaining("was current before Sagascope was upgraded"),
+    });
+    expect(await sent(deploy(current, engine), "CLOSE")).toMatchObject({
+      context: { charged: 500 },
+    });
+  });
+
+  it("follows that code into previous, and is held by the next raise without it", async () => {
+    const engine = await upgraded(billMachine("1", 1), billMachine("2", 100));
+    const next = billMachine("3", 1000);
+    expect(objections(next, engine)).toHaveProperty("problem");
+    const listed = deploy({ ...next, previous: [billMachine("2", 100)] }, engine);
+    expect(await sent(listed, "CLOSE")).toMatchObject({ context: { charged: 500 } });
+  });
+
+  it("gets no context field that its code has already done without", async () => {
+    const flow = (version: string, context: object) => ({
+      chart: { id: "m", version, context, on: { GO: { actions: "note" } } },
+      logic: { actions: { note: assign({ noted: true }) } },
+    });
+    const engine = await upgraded(flow("1", {}), flow("2", { isNew: true }));
+    const next = deploy(flow("2", { isNew: true, tries: 0 }), engine);
+    expect((await sent(next, "GO")).context).toEqual({ noted: true, tries: 0 });
+  });
+});
+
+describe("a changed saga", () => {
+  function saga(version: string, steps: string, ledger: string[] = []) {
+    const builder = sagaBuilder("m", { version });
+    for (const step of steps.split(" ")) {
+      if (step === "approval") builder.waitFor(step, { event: "APPROVE" });
+      else builder.step(step, { invoke: async () => void ledger.push(`${step} ${version}`) });
+    }
+    return builder.machine();
+  }
+  const FIRST = "reserve approval charge mail";
+
+  it.each([
+    ["reserve tax approval charge mail", "step 'charge' may read the result of 'tax'"],
+    ["reserve approval mail charge", "step 'charge' may read the result of 'mail'"],
+  ])("holds old instances of which a step would lack a result: %s", async (steps, why) => {
+    const ledger: string[] = [];
+    const first = await started(saga("1", FIRST, ledger));
+    const next = saga("2", steps, ledger);
+    expect(objections(next, first)).toEqual({ problem: expect.stringContaining(why) });
+    const held = deploy(next, first);
+    await sent(held, "APPROVE");
+    await held.advance(60_000);
+    expect([ledger, await held.openLetters()]).toEqual([["reserve 1"], []]);
+
+    await deploy({ ...next, previous: [saga("1", FIRST, ledger)] }, held).client.result("m", "s");
+    expect(ledger).toEqual(["reserve 1", "charge 1", "mail 1"]);
+  });
+
+  it("fails the check for such a step under the same version, and accepts one at the end", async () => {
+    const first = await started(saga("1", FIRST));
+    expect(objections(saga("1", `tax ${FIRST}`), first)).toEqual({
+      risk: expect.stringMatching(/may read the result of 'tax'.*raise 'version'/),
+    });
+    expect(objections(saga("1", `${FIRST} survey`), first)).toEqual({});
+  });
+});
+
+describe("guard params", () => {
+  const refund = (limit: number, more: object = {}) =>
+    fromXState(
+      setup({
+        guards: { isUnder: ({ event }, params: { limit: number }) => event.amount < params.limit },
+      }).createMachine({
+        ...{ id: "m", initial: "new", ...more },
+        states: {
+          new: {
+            on: {
+              ASK: [
+                { guard: { type: "isUnder", params: { limit } }, target: "approved" },
+                { target: "review" },
+              ],
+            },
+          },
+          ...{ approved: {}, review: {} },
+        },
+      }),
+    );
+
+  it.each([{}, { entry: () => undefined }])("reach running instances: %o", async (more) => {
+    const lowered = deploy(refund(100, more), await started(refund(10_000, more)));
+    expect(await sent(lowered, "ASK", { amount: 500 })).toMatchObject({ value: "review" });
+  });
+
+  it("stay with the stored chart when the states change too", async () => {
+    const lowered = deploy(refund(100, { on: { RESET: ".new" } }), await started(refund(10_000)));
+    expect(await sent(lowered, "ASK", { amount: 500 })).toMatchObject({ value: "approved" });
+  });
+});
+
+describe("an added context field", () => {
+  const count = assign({ tries: ({ context }) => context.tries + 1 });
+  const chart = (context: unknown, version = "1") =>
+    ({ id: "m", version, context, on: { TRY: { actions: "count" } } }) as never;
+  const json = (context: object, version?: string) => ({
+    chart: chart(context, version),
+    logic: { actions: { count } },
+  });
+  const object = (context: unknown, version?: string) =>
+    createMachine(chart(context, version), { actions: { count } } as never);
+  const xstate = (context: unknown, version?: string) => fromXState(object(context, version));
+
+  it.each([json, xstate])("gets its initial value once, at any depth", async (job) => {
+    const first = await started(job({ limits: { max: 3 } }));
+    const next = deploy(job({ tries: 0, limits: { max: 9, min: 1 } }), first);
+    await sent(next, "TRY");
+    expect((await sent(next, "TRY")).context).toEqual({ tries: 2, limits: { max: 3, min: 1 } });
+  });
+
+  it.each([json, xstate])("gets it in a migration", async (job) => {
+    const next = deploy(job({ tries: 0 }, "2"), await started(job({})));
+    await operate(next, "m", "s", { kind: "migrate" });
+    expect((await sent(next, "TRY")).context).toEqual({ tries: 1 });
+  });
+
+  it("keeps its type, also in a child machine", async () => {
+    const years: unknown[] = [];
+    const parent = (context: object) => {
+      const entry = (args: { context: { since?: Date } }) =>
+        void years.push(args.context.since?.getUTCFullYear());
+      const child = createMachine({
+        ...{ id: "child", context, initial: "a" },
+        states: { a: { after: { 1000: "b" } }, b: { entry } },
+      } as never);
+      return fromXState(
+        setup({ actors: { child } }).createMachine({ id: "m", invoke: { src: "child" } }),
+      );
+    };
+    await deploy(parent({ since: new Date(0) }), await started(parent({}))).advance(1000);
+    expect(years).toEqual([1970]);
+  });
+
+  it("fails the check if a function computes the context", async () => {
+    const first = await started(xstate(() => ({ amount: 1 })));
+    expect(
+      objections(
+        xstate(() => ({ amount: 2 })),
+        first,
+      ),
+    ).toEqual({});
+    expect(
+      objections(
+        xstate(() => ({ amount: 1, tries: 0 })),
+        first,
+      ),
+    ).toEqual({
+      risk: expect.stringContaining("lack a field which its context function now sets"),
+    });
+  });
+});
+
+describe("inline functions that one wrapper made", () => {
+  const ran: string[] = [];
+  let isUp = false;
+  const call = (name: string) => void ran.push(isUp || name === "mail" ? name : JSON.parse("down"));
+  const traced = (work: () => void) => async () => work();
+  const byName = (name: string) => async () => call(name);
+  const byOptions = (options: { name: string }) => async () => call(options.name);
+  // Each call makes new functions, as a new process does.
+  const WRAPPERS: [string, () => (() => Promise<void>)[]][] = [
+    ["a function", () => [traced(() => call("bill")), traced(() => call("mail"))]],
+    ["a name", () => ["bill", "mail"].map(byName)],
+    ["options", () => ["bill", "mail"].map((name) => byOptions({ name }))],
+    ["a wrapper", () => ["bill", "mail"].map((name) => traced(byName(name)))],
+    ["a bound argument", () => ["bill", "mail"].map((name) => traced(call.bind(null, name)))],
+  ];
+  async function interrupted(machine: MachineDefinition) {
+    ran.length = 0;
+    isUp = false;
+    const first = await started(machine);
+    isUp = true;
+    return first;
+  }
+
+  it.each(WRAPPERS)("hold an instance when promises around %s are swapped", async (_of, make) => {
+    const signup = (work: ReturnType<typeof make>) =>
+      fromXState(
+        createMachine({ id: "m", invoke: work.map((one) => ({ src: fromPromise(one) })) }),
+      );
+    const first = await interrupted(signup(make()));
+    const swapped = signup(make().reverse());
+    expect(objections(swapped, first)).toEqual({ problem: expect.stringContaining("has moved") });
+    await deploy(swapped, first).advance(60_000);
+    expect(ran).toEqual(["mail"]);
+
+    await deploy(signup(make()), first).advance(120_000);
+    expect([ran, first.database.charts.rows().length]).toEqual([["mail", "bill"], 2]);
+  });
+
+  it.each(WRAPPERS)("run once each when actions around %s are swapped", async (_of, make) => {
+    const signup = (entry: unknown) => fromXState(createMachine({ id: "m", entry } as never));
+    const first = await interrupted(signup(make().reverse()));
+    await deploy(signup(make()), first).advance(60_000);
+    expect(ran).toEqual(["mail", "bill"]);
+  });
+});

@@ -1,0 +1,87 @@
+import type { Chart } from "../charts/chart.ts";
+import { parseChart } from "../charts/parse-chart.ts";
+import { hasSameShape } from "../charts/xstate/bind-version.ts";
+import { NO_VERSION } from "../projects/chart-version.ts";
+import type { MachineDefinition } from "../projects/project.ts";
+
+/** A stored chart, and what else is known of its instances. */
+export interface StoredVersion {
+  readonly chart: Chart;
+  /** See `ChartRecord.chartAtUpgrade`. */
+  readonly chartAtUpgrade: Chart | undefined;
+}
+
+/** The current definition of a machine or one under `previous`, and how it relates to a stored chart. */
+export interface Candidate {
+  readonly definition: MachineDefinition;
+  readonly chart: Chart;
+  readonly isCurrent: boolean;
+  /**
+   * `own`: it has the stored chart's version. `compatible`: it lists that version under `compatibleWith`. `upgrade`: it has the version
+   * that was current when Sagascope was upgraded.
+   */
+  readonly relation: "own" | "compatible" | "upgrade" | "other";
+  readonly isSameShape: boolean;
+  /** How many values of the two charts differ. */
+  readonly distance: number;
+}
+
+/** A chart's version, as it is registered. */
+export function versionOf({ version = NO_VERSION }: Chart): string {
+  return version;
+}
+
+/**
+ * The code that may run a stored chart, the best first. `version` decides, because the rest of a chart may hold start-up values and
+ * later edits. Only among definitions of one version does the most similar chart win.
+ */
+export function candidatesFor(stored: StoredVersion, current: MachineDefinition): Candidate[] {
+  const { previous = [], compatibleWith: _own, ...shared } = current;
+  const all = [current, ...previous.map((version) => ({ ...shared, ...version }))].map(
+    (definition) => candidateOf(stored, definition, definition === current),
+  );
+  const related = (relation: Candidate["relation"]) =>
+    all.filter((candidate) => candidate.relation === relation);
+  const distanceOf = ({ isSameShape, isCurrent, distance }: Candidate) =>
+    isCurrent && !isSameShape ? 0 : distance;
+  const own = related("own").sort(
+    (one, other) =>
+      Number(other.isSameShape) - Number(one.isSameShape) || distanceOf(one) - distanceOf(other),
+  );
+  const isListed = own.length > 0 && !own.some(({ isCurrent }) => isCurrent);
+  const others = related("other").filter(
+    ({ isCurrent, definition }) => isCurrent || definition.logic.xstate !== undefined,
+  );
+  return [...own, ...related("compatible"), ...related("upgrade"), ...(isListed ? [] : others)];
+}
+
+function candidateOf(
+  stored: StoredVersion,
+  definition: MachineDefinition,
+  isCurrent: boolean,
+): Candidate {
+  const chart = parseChart(definition.chart);
+  const [before, after] = [new Set(valuesOf(stored.chart)), new Set(valuesOf(chart))];
+  return {
+    ...{ definition, chart, isCurrent },
+    relation: relationOf(stored, versionOf(chart), definition.compatibleWith),
+    isSameShape: hasSameShape(stored.chart, chart, definition.logic.xstate),
+    distance: 2 * new Set([...before, ...after]).size - before.size - after.size,
+  };
+}
+
+function relationOf(
+  { chart, chartAtUpgrade }: StoredVersion,
+  version: string,
+  compatibleWith: readonly string[] = [],
+): Candidate["relation"] {
+  if (version === versionOf(chart)) return "own";
+  if (compatibleWith.includes(versionOf(chart))) return "compatible";
+  return chartAtUpgrade && version === versionOf(chartAtUpgrade) ? "upgrade" : "other";
+}
+
+function valuesOf(value: unknown, path = ""): string[] {
+  if (typeof value !== "object" || value === null) return [`${path}=${JSON.stringify(value)}`];
+  const parts = Object.entries(value).flatMap(([key, part]) => valuesOf(part, `${path}/${key}`));
+  return [path, ...parts];
+}

@@ -1,0 +1,109 @@
+import type { Chart } from "../charts/chart.ts";
+import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
+import { compareInlineCode, hasNewContextKey } from "../charts/xstate/inline-names.ts";
+import { findMissingResult } from "../sagas/missing-results.ts";
+import { type Candidate, type StoredVersion, versionOf } from "./choose-code.ts";
+
+/** Objections to running a stored chart on code that has all its names. Each follows "machine 'm' version 1", and says what to do. */
+export interface Judgement {
+  /** Its instances must wait for other code. */
+  readonly hold?: string | undefined;
+  /** They continue, perhaps on code that was not meant for them, so `project check` fails. */
+  readonly risk?: string | undefined;
+  readonly warning?: string | undefined;
+}
+
+/** What an operator can do about a version whose code is gone. */
+export function missingCodeText(problem: string): string {
+  return `needs logic that is missing or has changed in this deployment (${problem}): start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'`;
+}
+
+/** The charts whose code has run a stored chart's instances. What one of them has is not new to those instances. */
+export function earlierChartsOf({ chart, chartAtUpgrade }: StoredVersion): readonly Chart[] {
+  return chartAtUpgrade === undefined ? [chart] : [chart, chartAtUpgrade];
+}
+
+/**
+ * Decide whether a candidate may run a stored chart. Releases before 0.3 ran the current code whenever the names existed, and projects
+ * rely on that, so instances are held only where the change shows that the code is not meant for them.
+ */
+export function judgeCode(
+  stored: StoredVersion,
+  candidate: Candidate,
+  all: readonly Candidate[],
+  fingerprints: Fingerprints | undefined,
+): Judgement {
+  const tree = candidate.definition.logic.xstate;
+  const inline = tree && compareInlineCode(stored.chart, tree, fingerprints);
+  if (inline?.problem !== undefined) return { hold: missingCodeText(inline.problem) };
+  const judgement =
+    candidate.relation === "other"
+      ? judgeOtherVersion(stored, candidate)
+      : judgeEdit(stored, candidate, all, fingerprints);
+  if (!inline?.unverified.length) return judgement;
+  const names = inline.unverified.map((name) => `'${name}'`).join(", ");
+  return {
+    ...judgement,
+    warning: `has inline functions that this build has renamed, and that are recognised only by their places (${names}): make sure that none was swapped or replaced`,
+  };
+}
+
+function judgeOtherVersion(stored: StoredVersion, candidate: Candidate): Judgement {
+  const { chart, definition, isSameShape } = candidate;
+  const code = `the code of version ${versionOf(chart)}`;
+  const choice = choiceText(stored.chart);
+  const remedy = `${choice}, or move its instances with 'sagascope instances migrate'`;
+  const missing = missingResultText(stored, chart);
+  if (missing !== undefined) return { hold: `cannot run ${code}, ${missing}: ${remedy}` };
+  // Nothing but a changed function explains a new version of the same machine.
+  if (definition.logic.xstate !== undefined && isSameShape) {
+    const why = "which has the same states and so presumably other functions";
+    return { hold: `cannot run ${code}, ${why}: ${remedy}` };
+  }
+  return { risk: `is not listed under 'previous', so its instances run ${code}: ${choice}` };
+}
+
+function judgeEdit(
+  stored: StoredVersion,
+  candidate: Candidate,
+  all: readonly Candidate[],
+  fingerprints: Fingerprints = {},
+): Judgement {
+  const { chart, definition, relation, isCurrent, distance } = candidate;
+  if (relation === "compatible") return {};
+  const remedy = `raise 'version' and ${choiceText(stored.chart)}`;
+  const missing = missingResultText(stored, chart);
+  if (missing !== undefined) return { risk: `runs edited code, ${missing}: ${remedy}` };
+  if (relation === "upgrade") {
+    return {
+      warning: `runs the code of version ${versionOf(chart)}, which was current before Sagascope was upgraded: ${choiceText(stored.chart)}`,
+    };
+  }
+  const isTwin = (other: Candidate) =>
+    !other.isCurrent &&
+    other.relation === "own" &&
+    other.isSameShape &&
+    other.distance === distance;
+  if (isCurrent && candidate.isSameShape && all.some(isTwin)) {
+    return {
+      risk: "is listed under 'previous', but the current code has the same version and chart, so its instances run the current code: raise 'version'",
+    };
+  }
+  const tree = definition.logic.xstate;
+  return tree !== undefined && hasNewContextKey(tree, fingerprints)
+    ? { risk: `has instances that lack a field which its context function now sets: ${remedy}` }
+    : {};
+}
+
+function missingResultText(stored: StoredVersion, chart: Chart): string | undefined {
+  const missing = findMissingResult(earlierChartsOf(stored), chart);
+  return (
+    missing &&
+    `in which step '${missing.step}' may read the result of '${missing.result}', which its instances do not have by then`
+  );
+}
+
+function choiceText(chart: Chart): string {
+  const old = chart.version === undefined ? "without a version" : `with version '${chart.version}'`;
+  return `list the old definition (${old}) under 'previous', or set compatibleWith: ["${versionOf(chart)}"] if the new code is meant for its instances`;
+}
