@@ -1,5 +1,6 @@
 import type { Pool, PoolClient } from "pg";
 import { StoreUnavailableError } from "../../kernel/errors.ts";
+import { DEFAULT_TYPES } from "./connections/default-types.ts";
 import { keepPlansFresh } from "./fresh-plans.ts";
 import { translatePgError } from "./pg-errors.ts";
 import { notifierOf, type PoolNotifier } from "./pool-notifier.ts";
@@ -79,7 +80,7 @@ export function fromPg(client: Pool | PoolClient, { prepared = false }: SqlOptio
       try {
         const name = prepared && values.length > 0 ? { name: statementName(text) } : {};
         // Who stands between us and the server tells statements apart by what they are for.
-        const query = { text, values: [...values], ...name, operation };
+        const query = { text, values: [...values], types: DEFAULT_TYPES, ...name, operation };
         return (await client.query<Row>(query)).rows;
       } catch (error) {
         throw translatePgError(operation, error);

@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import pg from "pg";
 import { STEADY_CONNECTION } from "../steady-connection.ts";
 import { connectionAdvice } from "./connection-advice.ts";
+import { DEFAULT_TYPES } from "./default-types.ts";
 import { prefixTransactions } from "./prefix-transactions.ts";
 import { SERVER_IDENTITY, type ServerPin } from "./server-pin.ts";
 import { type SessionSettings, settingsSql } from "./session-settings.ts";
@@ -28,12 +29,13 @@ export function hasSharedSession(connection: pg.Connection): boolean {
 }
 
 /**
- * A `pg` client whose results depend on no server, database or role default, with or without a pooler.
+ * A `pg` client whose results depend on no default of the server, the database, the role or the driver, with or without a pooler.
  *
  * A pooler is recognised by announcing a process id that is not the server's. Its mode cannot be detected with certainty, so unless
  * the URL says `pool_mode=session`, settings are applied per transaction and no statement is prepared by name.
  */
 export class ConfiguredClient extends pg.Client {
+  declare binary: boolean;
   declare readonly processID: number;
   declare readonly connectionParameters: Record<string, unknown>;
   /** Behind a pooler, the unique application name that identifies this client in `pg_stat_activity`. */
@@ -42,7 +44,8 @@ export class ConfiguredClient extends pg.Client {
   readonly #settings: Record<string, string>;
 
   constructor(options: ClientOptions = {}) {
-    super({ ...STEADY_CONNECTION, ...options });
+    super({ ...STEADY_CONNECTION, types: DEFAULT_TYPES, ...options });
+    this.binary = false; // overrides `pg.defaults.binary`
     this.#options = options;
     this.#settings = { ...options.settings };
     for (const name of URL_SETTINGS) {
