@@ -2,15 +2,31 @@
 import "tsx";
 import Module from "node:module";
 import { fileURLToPath } from "node:url";
-import { findEngineUrl, resolve } from "./engine-aliases.mjs";
+import * as engine from "./engine-aliases.mjs";
+import * as project from "./project-sources.mjs";
 
 // Node 26 deprecates `register`. Before that, tsx may use it, and the two kinds of hook do not mix reliably.
-if (Number.parseInt(process.versions.node, 10) >= 26) Module.registerHooks({ resolve });
-else Module.register("./engine-aliases.mjs", import.meta.url);
+if (Number.parseInt(process.versions.node, 10) >= 26) {
+  Module.registerHooks({ resolve: project.resolve, load: project.load });
+  Module.registerHooks({ resolve: engine.resolve });
+} else {
+  Module.register("./project-sources.mjs", import.meta.url);
+  Module.register("./engine-aliases.mjs", import.meta.url);
+}
 
 // Node 20 has no public hook for `require`.
 const resolveFilename = Module._resolveFilename;
-Module._resolveFilename = (specifier, ...rest) => {
-  const url = findEngineUrl(specifier);
-  return url ? fileURLToPath(url) : resolveFilename.call(Module, specifier, ...rest);
+Module._resolveFilename = (specifier, parent, ...rest) => {
+  const url = engine.findEngineUrl(specifier);
+  if (url) return fileURLToPath(url);
+  const aliased = parent?.filename && project.resolveAlias(specifier, parent.filename);
+  return resolveFilename.call(Module, aliased || specifier, parent, ...rest);
 };
+// Node loads a file with an unregistered extension, such as .cts, as .js.
+for (const extension of [".js", ".ts", ".tsx"]) {
+  const loadByTsx = Module._extensions[extension];
+  Module._extensions[extension] = (module, file) => {
+    const unit = project.findUnit(file);
+    return unit ? module._compile(project.compile(unit, "cjs"), file) : loadByTsx(module, file);
+  };
+}

@@ -9,6 +9,7 @@ const folders = [
 ];
 
 register();
+registerHooks("./project-sources.mjs", import.meta.url);
 registerHooks("./engine-aliases.mjs", import.meta.url);
 // After tsx, so that it is asked before it.
 registerHooks("./own-sources.mjs", {

@@ -1,9 +1,10 @@
 import { once } from "node:events";
 import path from "node:path";
 import { watch } from "chokidar";
-import { build } from "esbuild";
+import { build, type Plugin } from "esbuild";
 
 const SOURCE_FILE = /\.([cm]?[jt]sx?|json|ya?ml)$/;
+const MODULE_FILE = /\.([cm]?[jt]sx?|json)$/;
 const TEST_FILE = /\.(test|spec)\.\w+$/;
 const GENERATED_FOLDER = /^(\..+|node_modules|dist|build|coverage)$/;
 
@@ -54,13 +55,34 @@ export async function watchProject(
   };
 }
 
-/** Files reached by relative imports and tsconfig paths; none if the project does not compile, which the worker reports. */
+/** Leaves out installed packages and the engine. The real path of a linked package is outside `node_modules`. */
+const linkedPackages: Plugin = {
+  name: "linked-packages",
+  setup(bundler) {
+    bundler.onResolve(
+      { filter: /.*/ },
+      async ({ path: name, kind, resolveDir, importer, pluginData }) => {
+        if (pluginData || kind === "entry-point") return undefined;
+        if (/^(sagascope|@sagascope\/core)(\/|$)/.test(name)) return { external: true };
+        const found = await bundler.resolve(name, { kind, resolveDir, importer, pluginData: true });
+        const isOwn =
+          !found.external &&
+          MODULE_FILE.test(found.path) &&
+          !found.path.split(path.sep).includes("node_modules");
+        return isOwn ? undefined : { external: true };
+      },
+    );
+  },
+};
+
+/** Files reached by relative imports, tsconfig paths and linked packages; none if the project does not compile, which the worker reports. */
 async function listImports(project: string, folder: string): Promise<string[]> {
   const result = await build({
     entryPoints: [project],
     absWorkingDir: folder,
     bundle: true,
-    packages: "external",
+    plugins: [linkedPackages],
+    conditions: [], // resolve as Node does, without "module"
     platform: "node",
     format: "esm",
     metafile: true,
