@@ -5,8 +5,12 @@ import { fileURLToPath } from "node:url";
 import * as engine from "./engine-aliases.mjs";
 import * as project from "./project-sources.mjs";
 
-// Node 26 deprecates `register`. Before that, tsx may use it, and the two kinds of hook do not mix reliably.
-if (Number.parseInt(process.versions.node, 10) >= 26) {
+/** By major version, the first Node in which tsx uses synchronous hooks. Ours must be of the same kind to run before its hooks. */
+const SYNCHRONOUS_SINCE = { 22: "22.22.3", 24: "24.11.1" };
+const { node } = process.versions;
+const since = SYNCHRONOUS_SINCE[Number.parseInt(node, 10)] ?? "25.1.0";
+
+if (node.localeCompare(since, "en", { numeric: true }) >= 0) {
   Module.registerHooks({ resolve: project.resolve, load: project.load });
   Module.registerHooks({ resolve: engine.resolve });
 } else {
