@@ -1,4 +1,5 @@
 import { type Logger, silentLogger } from "../kernel/logger.ts";
+import { isError } from "../kernel/realm.ts";
 import { redactErrorText } from "../kernel/redaction/redactor.ts";
 import type { BrokerHealth } from "./broker.ts";
 import { isOutage } from "./errors.ts";
@@ -116,12 +117,12 @@ export function createConnectionWatch(
 }
 
 function refusalOf(error: unknown): Omit<Refusal, "topic"> {
-  const { name, message } = error instanceof Error ? error : new Error(String(error));
+  const { name, message } = isError(error) ? error : new Error(String(error));
   return { name, problem: redactErrorText(message) };
 }
 
 function nameOf(error: unknown): string {
   const { cause } = (error ?? {}) as { readonly cause?: unknown };
-  const told = cause instanceof Error ? cause : error;
-  return told instanceof Error ? told.name : typeof told;
+  const told = isError(cause) ? cause : error;
+  return isError(told) ? told.name : typeof told;
 }

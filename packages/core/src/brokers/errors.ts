@@ -1,4 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import { isError } from "../kernel/realm.ts";
 
 /** A broker cannot be reached, or did not answer in time. Never counted against an envelope. */
 export class BrokerUnavailableError extends SagascopeError {
@@ -46,7 +47,7 @@ export class BrokerAddressMissingError extends SagascopeError {
 
 /** By its code, because an adapter may come from another copy of the package. */
 export function isAddressMissing(error: unknown): error is Error {
-  return error instanceof Error && "code" in error && error.code === "BROKER_ADDRESS_MISSING";
+  return isError(error) && "code" in error && error.code === "BROKER_ADDRESS_MISSING";
 }
 
 /** A broker rejects this particular message, for example because of its size. */
@@ -73,7 +74,7 @@ export class MessageNotStoredError extends SagascopeError {
 
   constructor(cause: unknown) {
     super(
-      `an undecodable message stays with the broker: ${cause instanceof Error ? cause.message : String(cause)}`,
+      `an undecodable message stays with the broker: ${isError(cause) ? cause.message : String(cause)}`,
       { cause },
     );
   }

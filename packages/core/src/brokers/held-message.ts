@@ -1,6 +1,7 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
+import { isError } from "../kernel/realm.ts";
 import type { OnUndecodable } from "./broker.ts";
 import type { Arrival } from "./broker-driver.ts";
 import { type ReadSettings, rawMessageOf, readArrival } from "./read-arrival.ts";
@@ -50,7 +51,7 @@ export async function tellUndecodable(
   },
 ): Promise<void> {
   const { topic, onUndecodable } = to;
-  const { name, message } = problem instanceof Error ? problem : new Error(String(problem));
+  const { name, message } = isError(problem) ? problem : new Error(String(problem));
   const told = { topic, bytes: arrival.body.byteLength, error: { name, message } };
   if (onUndecodable === undefined) throw new InvalidConfigError("onUndecodable", "is not set");
   await onUndecodable(told, rawMessageOf(arrival));

@@ -1,11 +1,11 @@
 import { isUtf8 } from "node:buffer";
 import type { HeaderValue, RawHeaders, RawMessage } from "../envelope/messages/raw-message.ts";
+import { isBytes } from "../kernel/realm.ts";
 import { MARKER_HEADER } from "./dead-letter-queue.ts";
 
 /** A value without the wrappers that carry its AMQP type. */
 export function plainValue(value: HeaderValue | undefined): HeaderValue {
-  if (typeof value !== "object" || value === null || value instanceof Uint8Array)
-    return value ?? null;
+  if (typeof value !== "object" || value === null || isBytes(value)) return value ?? null;
   if (Array.isArray(value)) return value.map(plainValue);
   const table = value as Readonly<Record<string, HeaderValue>>;
   if (table["!"] !== undefined && table["!"] !== "object" && "value" in table)
@@ -16,8 +16,7 @@ export function plainValue(value: HeaderValue | undefined): HeaderValue {
 
 /** The text of a scalar or of UTF-8 bytes. Empty text counts as absent. */
 export function textOf(value: unknown): string | undefined {
-  if (value instanceof Uint8Array)
-    return isUtf8(value) ? Buffer.from(value).toString() || undefined : undefined;
+  if (isBytes(value)) return isUtf8(value) ? Buffer.from(value).toString() || undefined : undefined;
   const isScalar = ["string", "number", "bigint", "boolean"].includes(typeof value);
   return isScalar ? String(value) || undefined : undefined;
 }

@@ -1,3 +1,4 @@
+import { isError } from "../kernel/realm.ts";
 import { BrokerDeniedError, BrokerUnavailableError } from "./errors.ts";
 
 /** A connection that is opened when it is needed, and anew after it was lost. */
@@ -39,7 +40,7 @@ export function createReconnecting<Connection>(
     } catch (error) {
       if (current === opening) current = undefined;
       // A package that is missing, or settings that cannot be used, are no outage.
-      if (error instanceof Error && "fault" in error) throw error;
+      if (isError(error) && "fault" in error) throw error;
       throw options.isDenied(error)
         ? new BrokerDeniedError(options.broker, textOf(error), { cause: error })
         : unavailable(error);
@@ -83,5 +84,5 @@ export function createReconnecting<Connection>(
 }
 
 function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  return isError(error) ? error.message : String(error);
 }

@@ -1,3 +1,4 @@
+import { isPlainPrototype } from "../kernel/realm.ts";
 import { type ChartProblems, joinPath } from "./chart-problems.ts";
 
 /** Far above any real chart; the parser and XState both recurse, so depth has to end somewhere. */
@@ -38,8 +39,7 @@ function problemOf({ value, depth }: Pending): string | undefined {
   }
   if (typeof value !== "object") return `must be JSON, got ${typeof value}`;
   if (Array.isArray(value)) return undefined;
-  const prototype = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) return "must be a plain JSON object";
+  if (!isPlainPrototype(Object.getPrototypeOf(value))) return "must be a plain JSON object";
   if (Object.hasOwn(value, "__proto__")) return "'__proto__' is not allowed as a key";
   return undefined;
 }

@@ -1,4 +1,5 @@
 import type { JsonValue } from "../kernel/json.ts";
+import { isError } from "../kernel/realm.ts";
 import { describeThrown, type Thrown } from "../kernel/thrown.ts";
 import type { CauseFacts } from "../projects/cause-rule.ts";
 import type { Cause } from "./cause.ts";
@@ -75,7 +76,7 @@ function storable(text: string, charactersMax?: number): string {
 
 /** Our own wrapper says that a step failed; the error inside says why. */
 function rootOf(error: unknown): unknown {
-  const isWrapper = error instanceof Error && "code" in error && error.code === "STEP_FAILED";
+  const isWrapper = isError(error) && "code" in error && error.code === "STEP_FAILED";
   return isWrapper && error.cause !== undefined ? rootOf(error.cause) : error;
 }
 
@@ -86,7 +87,7 @@ function causesOf(error: unknown, outermost: Thrown): readonly Thrown[] {
   try {
     for (let depth = 0; depth < CAUSES_MAX; depth += 1) {
       const { cause } = current as { readonly cause?: unknown };
-      current = cause ?? (current instanceof AggregateError ? current.errors[0] : undefined);
+      current = cause ?? (isAggregate(current) ? current.errors[0] : undefined);
       if (current === undefined || current === null) break;
       const { message } = typeof current === "string" ? { message: current } : (current as Thrown);
       if (typeof message !== "string" || chain.some((outer) => outer.message.includes(message)))
@@ -97,6 +98,13 @@ function causesOf(error: unknown, outermost: Thrown): readonly Thrown[] {
     // A getter threw. The dead letter must still be written, with the chain so far.
   }
   return chain.slice(1);
+}
+
+function isAggregate(error: unknown): error is AggregateError {
+  return (
+    error instanceof AggregateError ||
+    (isError(error) && error.name === "AggregateError" && "errors" in error)
+  );
 }
 
 function userFramesOf(stack: string | undefined): string | undefined {

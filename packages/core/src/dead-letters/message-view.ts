@@ -3,6 +3,7 @@ import { plainValue } from "../brokers/raw-headers.ts";
 import type { HeaderValue, RawHeaders, RawMessage } from "../envelope/messages/raw-message.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { parseTagged, textDepth } from "../kernel/json-text.ts";
+import { isBytes } from "../kernel/realm.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
 import { expandedBody } from "./compressed-body.ts";
 
@@ -101,7 +102,7 @@ function valueView(value: HeaderValue): JsonValue {
   if (typeof value === "bigint") return parseTagged(String(value));
   if (typeof value === "number") return Number.isFinite(value) ? value : String(value);
   if (typeof value !== "object" || value === null) return value;
-  if (value instanceof Uint8Array) return bytesView(value);
+  if (isBytes(value)) return bytesView(value);
   if (Array.isArray(value)) return value.map(valueView);
   return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, valueView(one)]));
 }

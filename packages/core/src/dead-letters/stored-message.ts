@@ -1,5 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import type { HeaderValue, RawMessage } from "../envelope/messages/raw-message.ts";
+import { isBytes } from "../kernel/realm.ts";
 
 /** Where a message was read. */
 export interface MessageOrigin {
@@ -92,7 +93,7 @@ function packValue(value: HeaderValue): StoredValue {
   if (typeof value === "number") return { number: String(value) };
   if (typeof value === "bigint") return { bigint: String(value) };
   if (typeof value !== "object" || value === null) return value;
-  if (value instanceof Uint8Array) return packBytes(value);
+  if (isBytes(value)) return packBytes(value);
   return Array.isArray(value)
     ? { array: value.map(packValue) }
     : { table: packEntries(Object.entries(value)) };

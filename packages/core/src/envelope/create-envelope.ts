@@ -2,6 +2,7 @@ import type { Clock } from "../kernel/clock.ts";
 import { systemClock } from "../kernel/clock.ts";
 import type { MintId } from "../kernel/ids.ts";
 import { newId } from "../kernel/ids.ts";
+import { isDate } from "../kernel/realm.ts";
 import { buildEnvelope, ensureEnvelope, originOf } from "./build-envelope.ts";
 import type { Envelope, ExtensionValue } from "./envelope.ts";
 import { ATTEMPT_EXTENSION, DEFAULT_SOURCE, SPECVERSION } from "./envelope.ts";
@@ -98,7 +99,7 @@ export function attemptOf(envelope: Envelope): number {
 }
 
 function timeText(time: string | Date): string {
-  if (!(time instanceof Date)) return time;
+  if (!isDate(time)) return time;
   if (Number.isNaN(time.getTime())) throw new EnvelopeCorruptError("time", "must be a valid date");
   return time.toISOString();
 }

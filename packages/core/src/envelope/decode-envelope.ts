@@ -1,6 +1,7 @@
 import { InvalidJsonError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { checkByteLimit, notJsonProblem, parseJson, utf8Bytes } from "../kernel/parse-json.ts";
+import { isBytes } from "../kernel/realm.ts";
 import type { EnvelopeChecks } from "./build-envelope.ts";
 import type { Envelope } from "./envelope.ts";
 import { DEFAULT_MAX_BYTES } from "./envelope.ts";
@@ -35,7 +36,7 @@ export function decodeJson(
   maxBytes: number = DEFAULT_MAX_BYTES,
 ): JsonValue {
   checkByteLimit("maxBytes", maxBytes);
-  if (typeof input !== "string" && !(input instanceof Uint8Array)) {
+  if (typeof input !== "string" && !isBytes(input)) {
     throw new EnvelopeCorruptError(undefined, "must be text or bytes");
   }
   const bytes = utf8Bytes(input);

@@ -1,4 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import { isError } from "../kernel/realm.ts";
 
 /**
  * The sink accepted only the start of a batch. The feed continues after the accepted events and attributes the failure to
@@ -91,5 +92,5 @@ export class UnknownTopicError extends SagascopeError {
 }
 
 function textOf(cause: unknown): string {
-  return cause instanceof Error ? `${cause.name}: ${cause.message}` : String(cause);
+  return isError(cause) ? `${cause.name}: ${cause.message}` : String(cause);
 }

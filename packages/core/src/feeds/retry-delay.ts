@@ -1,4 +1,5 @@
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
+import { isError } from "../kernel/realm.ts";
 
 /** Beyond this the doubling is far above any longest wait that makes sense. */
 const DOUBLINGS_MAX = 16;
@@ -14,6 +15,6 @@ const REQUESTED_MAX_MS = 3_600_000;
 
 /** The wait that a sink asked for through its error's `retryAfterMs`; 0 if it asked for none. */
 export function requestedDelayMs(error: unknown): number {
-  const asked = error instanceof Error && "retryAfterMs" in error ? error.retryAfterMs : 0;
+  const asked = isError(error) && "retryAfterMs" in error ? error.retryAfterMs : 0;
   return typeof asked === "number" && asked > 0 ? Math.min(asked, REQUESTED_MAX_MS) : 0;
 }

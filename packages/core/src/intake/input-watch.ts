@@ -1,6 +1,7 @@
 import { isAddressMissing } from "../brokers/errors.ts";
 import type { InputReport } from "../dead-letters/input-report.ts";
 import { storable } from "../dead-letters/message-view.ts";
+import { isError } from "../kernel/realm.ts";
 import { withinTime } from "../kernel/within-time.ts";
 
 /** A broker that takes longer to answer a probe is unreachable. */
@@ -55,7 +56,7 @@ export function watchInput(options: InputWatchOptions): InputWatch {
   let probing: Promise<void> | undefined;
 
   const fail = (part: "read" | "probe", error: unknown): void => {
-    const text = error instanceof Error ? error.message || error.name : String(error);
+    const text = isError(error) ? error.message || error.name : String(error);
     const message = storable(options.scrub(text).slice(0, ERROR_CHARACTERS_MAX));
     problems.last = { message, isMissing: isAddressMissing(error), atMs: nowMs() };
     problems[part] = problems.last;
@@ -150,5 +151,5 @@ export function watchInput(options: InputWatchOptions): InputWatch {
 }
 
 function isRefusal(error: unknown): boolean {
-  return error instanceof Error && "code" in error && error.code === "BROKER_DENIED";
+  return isError(error) && "code" in error && error.code === "BROKER_DENIED";
 }

@@ -1,5 +1,6 @@
 import { InvalidConfigError, MissingExtraError, SagascopeError } from "./errors.ts";
 import type { LogFields, Logger } from "./logger.ts";
+import { isError } from "./realm.ts";
 
 /** Socket and DNS error codes of Node and its `fetch`. */
 const NETWORK_CODE =
@@ -18,7 +19,7 @@ export function isDestinationOutage(
   { countsNetworkErrors = false }: { readonly countsNetworkErrors?: boolean } = {},
 ): boolean {
   let current = error;
-  for (let depth = 0; depth < CAUSES_MAX && current instanceof Error; depth += 1) {
+  for (let depth = 0; depth < CAUSES_MAX && isError(current); depth += 1) {
     if (current instanceof InvalidConfigError || current instanceof MissingExtraError) return true;
     if (current instanceof SagascopeError) return current.fault === "infrastructure";
     const code = "code" in current ? String(current.code) : "";

@@ -1,4 +1,5 @@
 import { MissingExtraError } from "./errors.ts";
+import { isError } from "./realm.ts";
 
 const NOT_FOUND: ReadonlySet<unknown> = new Set(["ERR_MODULE_NOT_FOUND", "MODULE_NOT_FOUND"]);
 
@@ -19,6 +20,6 @@ export async function loadExtra<T>(packageName: string, load: () => Promise<T>):
 
 /** A package that is there but lacks something itself is a broken installation, not a missing extra. */
 function isMissing(error: unknown, packageName: string): boolean {
-  if (!(error instanceof Error) || !("code" in error)) return false;
+  if (!isError(error) || !("code" in error)) return false;
   return NOT_FOUND.has(error.code) && error.message.includes(`'${packageName}'`);
 }

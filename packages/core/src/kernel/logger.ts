@@ -1,5 +1,6 @@
 import type { Clock } from "./clock.ts";
 import { systemClock } from "./clock.ts";
+import { isError } from "./realm.ts";
 import type { Redactor } from "./redaction/redactor.ts";
 import { createRedactor } from "./redaction/redactor.ts";
 
@@ -92,7 +93,7 @@ function safeFields(redactor: Redactor, fields: LogFields | undefined): object {
 
 /** An error's stack is worth its space in a log; elsewhere it is left out. */
 function withStacks(fields: LogFields): LogFields {
-  const errors = Object.entries(fields).filter(([, value]) => value instanceof Error);
+  const errors = Object.entries(fields).filter(([, value]) => isError(value));
   const stacks = errors.map(([key, error]) => [`${key}Stack`, (error as Error).stack]);
   return { ...fields, ...Object.fromEntries(stacks) };
 }

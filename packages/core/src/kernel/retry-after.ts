@@ -1,3 +1,5 @@
+import { isDate } from "./realm.ts";
+
 /** A longer delay is more likely a wrong unit or clock than a request. */
 const RETRY_AFTER_MAX_MS = 7 * 86_400_000;
 const SECONDS = /^\d+(\.\d+)?$/;
@@ -27,7 +29,7 @@ export class RetryAfterError extends Error {
     super(message, options);
     const text = String(retryAfter).trim();
     this.retryAfterMs = retryAfterMs ?? (SECONDS.test(text) ? Number(text) * 1_000 : undefined);
-    this.retryAt = retryAfter instanceof Date ? retryAfter : parseDate(text);
+    this.retryAt = isDate(retryAfter) ? retryAfter : parseDate(text);
   }
 }
 

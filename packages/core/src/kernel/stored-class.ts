@@ -1,3 +1,5 @@
+import { isError, isNativePrototype, isPlainPrototype, isPromise } from "./realm.ts";
+
 /** What JSON does not say about an error, a class instance, or an object with fields that were left out. */
 export interface StoredClass {
   /** The names of its class and that class's ancestors, without `Error` and `Object`. Empty for a plain object. */
@@ -68,6 +70,8 @@ export class KnownClasses {
   learn(prototype: object): readonly string[] {
     const names = ancestryOf(prototype).map(nameOf);
     const known = this.#prototypes.get(names.join());
+    // Another realm's TypeError is not a second class of that name.
+    if (known && isNativePrototype(prototype, nameOf(known))) return names;
     this.#prototypes.set(
       names.join(),
       known === undefined || known === prototype ? prototype : null,
@@ -124,8 +128,8 @@ export function describeClass(
 export function restoreClass(value: object, stored: StoredClass, restoring: ClassRestoring): void {
   const { names, inherited = [], omitted = [], isSummary } = stored;
   const prototype = restoring.classes.find(names);
-  const isError = value instanceof Error;
-  const label = names[0] || (isError ? "Error" : "object");
+  const isErrorValue = value instanceof Error;
+  const label = names[0] || (isErrorValue ? "Error" : "object");
   const omit = (key: string): void =>
     defineMissing(value, key, () =>
       restoring.report(
@@ -143,7 +147,7 @@ export function restoreClass(value: object, stored: StoredClass, restoring: Clas
   }
   Object.setPrototypeOf(value, standIn(value, stored, restoring));
   if (prototype) return;
-  unresolved.set(value, { ...restoring, isError });
+  unresolved.set(value, { ...restoring, isError: isErrorValue });
   installErrorHook();
 }
 
@@ -159,7 +163,7 @@ function adopt(value: object, prototype: object): void {
 export function readMember(value: object, key: string): unknown {
   try {
     const part: unknown = Reflect.get(value, key);
-    if (part instanceof Promise) part.catch(() => undefined); // not stored, and no one else awaits it
+    if (isPromise(part)) part.catch(() => undefined); // not stored, and no one else awaits it
     return part;
   } catch {
     return undefined;
@@ -167,7 +171,7 @@ export function readMember(value: object, key: string): unknown {
 }
 
 function hasPrivateState(value: object, ancestry: readonly object[]): boolean {
-  if (ancestry.length === 0 || value instanceof Error) return false;
+  if (ancestry.length === 0 || isError(value)) return false;
   const isPrivate = ({ constructor: made }: object) => /this\.#|\[native code]/.test(String(made));
   return Object.getOwnPropertySymbols(value).length > 0 || ancestry.some(isPrivate);
 }
@@ -176,18 +180,18 @@ function hasPrivateState(value: object, ancestry: readonly object[]): boolean {
 function standIn(value: object, stored: StoredClass, { classes, report }: ClassRestoring): object {
   const { names, inherited = [], isSummary } = stored;
   const known = classes.find(names);
-  const isError = value instanceof Error;
+  const isErrorValue = value instanceof Error;
   const base = Object.create(Object.getPrototypeOf(value));
   const advice = adviceFor(stored, known);
   const memberAdvice = isSummary ? "read it inside the promise and return plain data" : advice;
   const named = Object.defineProperty(() => {}, "name", { value: names[0] });
   defineHidden(base, "constructor", known?.constructor ?? named);
   for (const key of inherited) {
-    if (isError && key === "toString") continue;
+    if (isErrorValue && key === "toString") continue;
     const message = `'${key}' of a stored ${names[0]} was not restored; ${memberAdvice}`;
     defineMissing(base, key, () => report(isSummary ? "field" : "class", message));
   }
-  if (isError) return base;
+  if (isErrorValue) return base;
   defineHidden(base, INSPECT, () => ({ ...value }));
   // `instanceof` reaches this trap without saying which class it tests for, and so do `for...in` and many libraries.
   return new Proxy(base, {
@@ -242,7 +246,12 @@ function adviceFor({ names: [name] }: StoredClass, known: object | null | undefi
 }
 
 function ancestryOf(prototype: object | null): readonly object[] {
-  if (prototype === null || prototype === Object.prototype || prototype === Error.prototype)
+  if (
+    prototype === null ||
+    isPlainPrototype(prototype) ||
+    prototype === Error.prototype ||
+    isNativePrototype(prototype, "Error")
+  )
     return [];
   return [prototype, ...ancestryOf(Object.getPrototypeOf(prototype))];
 }

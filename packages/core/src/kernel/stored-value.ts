@@ -1,6 +1,7 @@
 import { fromBase64, toBase64 } from "./base64.ts";
 import { SagascopeError } from "./errors.ts";
 import { type JsonObject, type JsonValue, MAX_JSON_DEPTH } from "./json.ts";
+import { isBytes, isDate, isError, isMap, isPlainPrototype, isSet } from "./realm.ts";
 import {
   type ClassRestoring,
   describeClass,
@@ -238,13 +239,13 @@ function storeContent(value: object, walk: Walk): JsonValue | undefined {
   const stored = restoredClassOf(value);
   if (stored !== undefined) {
     const json =
-      Object.hasOwn(value, "stack") && value instanceof Error
+      Object.hasOwn(value, "stack") && isError(value)
         ? storeError(value, walk)
         : storeFields(value, walk);
     return withClass(walk, stored, json);
   }
   const prototype = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) return storeInstance(value, walk);
+  if (!isPlainPrototype(prototype)) return storeInstance(value, walk);
   if ("_nodes" in value && "machine" in value) return storeFields(snapshotData(value), walk);
   const json = storeFields(value, walk);
   const hasOmitted = walk.isLenient && Object.keys(json).length < Object.keys(value).length;
@@ -269,11 +270,11 @@ function snapshotData(snapshot: object): object {
 }
 
 function storeInstance(value: object, walk: Walk): JsonValue | undefined {
-  if (value instanceof Date) return noted(walk, "date", value.toJSON() ?? "Invalid Date");
-  if (value instanceof Uint8Array) return noted(walk, "bytes", toBase64(value));
-  if (value instanceof Error) return described(walk, value, storeError(value, walk));
-  if (value instanceof Map) return refuse(walk, "a Map", "a plain object");
-  if (value instanceof Set) return refuse(walk, "a Set", "an array");
+  if (isDate(value)) return noted(walk, "date", value.toJSON() ?? "Invalid Date");
+  if (isBytes(value)) return noted(walk, "bytes", toBase64(value));
+  if (isError(value)) return described(walk, value, storeError(value, walk));
+  if (isMap(value)) return refuse(walk, "a Map", "a plain object");
+  if (isSet(value)) return refuse(walk, "a Set", "an array");
   if (value instanceof ArrayBuffer || ArrayBuffer.isView(value)) {
     return refuse(walk, `an instance of ${value.constructor.name}`, "a Buffer or an array");
   }

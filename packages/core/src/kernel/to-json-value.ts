@@ -2,6 +2,7 @@ import { toBase64 } from "./base64.ts";
 import { InvalidJsonError, SagascopeError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
 import { MAX_JSON_DEPTH } from "./json.ts";
+import { isBytes, isError, isMap, isSet } from "./realm.ts";
 
 /**
  * Copy any value into JSON: a deeply frozen value that shares nothing with `value`.
@@ -79,12 +80,12 @@ function copyPart(value: unknown, depthLeft: number): JsonValue | undefined {
 }
 
 function copyObject(value: object, depthLeft: number): JsonValue | undefined {
-  if (value instanceof Uint8Array) return toBase64(value);
+  if (isBytes(value)) return toBase64(value);
   if ("toJSON" in value && typeof value.toJSON === "function") {
     return copyPart(value.toJSON(), depthLeft - 1);
   }
-  if (value instanceof Error) return Object.freeze({ name: value.name, message: value.message });
-  if (value instanceof Map || value instanceof Set) {
+  if (isError(value)) return Object.freeze({ name: value.name, message: value.message });
+  if (isMap(value) || isSet(value)) {
     throw new InvalidJsonError("value", "a Map or Set cannot be written as JSON");
   }
   if (Array.isArray(value)) {

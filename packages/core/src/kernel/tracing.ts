@@ -9,6 +9,7 @@ import {
   SpanStatusCode,
   trace,
 } from "@opentelemetry/api";
+import { isError } from "./realm.ts";
 
 /** W3C Trace Context, version 00: trace id, id of the parent span, flags. */
 const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
@@ -112,7 +113,7 @@ function startSpan({ name, kind, traceparent, attributes }: SpanFacts): Span {
 
 function noteFailure(span: Span, failure: unknown): void {
   if (failure === undefined) return;
-  const name = failure instanceof Error ? failure.name : "error";
+  const name = isError(failure) ? failure.name : "error";
   span.setAttribute("error.type", name);
   span.setStatus({ code: SpanStatusCode.ERROR });
 }

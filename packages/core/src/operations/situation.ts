@@ -3,6 +3,7 @@ import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts
 import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import type { StepResult } from "../instances/step-result.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { isError } from "../kernel/realm.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 import type { CommandRecord, InstanceRecord, InstanceWork } from "../ports/records.ts";
 import { type AuditEntry, type StepCommit, settleOnly } from "../ports/step-commit.ts";
@@ -172,7 +173,7 @@ export function failureOf(
   error: unknown,
   restored?: unknown,
 ): InstanceReport["error"] {
-  const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
+  const cause = isError(error) && isError(error.cause) ? error.cause : error;
   const { name, message } = describeThrown(cause);
   const known = [command.parameters, instance.snapshot, restored];
   const scrub = (text: string) =>

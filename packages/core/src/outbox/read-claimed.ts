@@ -1,6 +1,7 @@
 import { EnvelopeCorruptError } from "../envelope/errors.ts";
 import { createMessage, type Message } from "../envelope/messages/message.ts";
 import { isJsonObject } from "../kernel/json.ts";
+import { isBytes } from "../kernel/realm.ts";
 import type { ClaimedRow } from "./outbox-storage.ts";
 
 /**
@@ -10,7 +11,7 @@ import type { ClaimedRow } from "./outbox-storage.ts";
  */
 export function readClaimed(row: ClaimedRow): Message {
   const { id, topic, key, payload, deliveries: attempts, createdAt } = row;
-  if (!(payload instanceof Uint8Array)) throw new EnvelopeCorruptError("payload", "must be bytes");
+  if (!isBytes(payload)) throw new EnvelopeCorruptError("payload", "must be bytes");
   return createMessage({
     ...{ id, topic, body: payload, attempts, createdAt, correlationId: id },
     ...(key === null ? {} : { key }),

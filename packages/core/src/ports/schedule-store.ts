@@ -1,6 +1,7 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
+import { isDate } from "../kernel/realm.ts";
 import type { SchedulePlan } from "../schedules/plan-runs.ts";
 
 /** When a scheduled event is published: one of the two. The store's clock decides, also from when a delay counts. */
@@ -83,7 +84,7 @@ export function checkScheduleTime({
     const found = delayMs === undefined ? "neither" : "both";
     throw new InvalidConfigError("delayMs", `or deliverAt is required, but not both; got ${found}`);
   }
-  if (deliverAt !== undefined && !(deliverAt instanceof Date && !Number.isNaN(+deliverAt))) {
+  if (deliverAt !== undefined && !(isDate(deliverAt) && !Number.isNaN(+deliverAt))) {
     throw new InvalidConfigError("deliverAt", "must be a valid Date");
   }
   if (delayMs === undefined || (delayMs >= 0 && delayMs <= DELAY_MAX_MS)) return;

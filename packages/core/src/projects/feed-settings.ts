@@ -1,3 +1,4 @@
+import { isDate } from "../kernel/realm.ts";
 import { InvalidProjectError } from "./errors.ts";
 import type { FeedDefinition, FeedPoisonPolicy, FeedStart } from "./feed.ts";
 
@@ -112,7 +113,7 @@ function* poisonProblem(policy: FeedPoisonPolicy): Generator<Problem> {
 function* startProblem(start: FeedStart): Generator<Problem> {
   if (start === "earliest" || start === "latest") return;
   if (typeof start === "object" && "time" in start) {
-    if (start.time instanceof Date && !Number.isNaN(start.time.getTime())) return;
+    if (isDate(start.time) && !Number.isNaN(start.time.getTime())) return;
     yield ["startAt", "has an invalid date"];
   } else if (!(typeof start === "object" && POSITION.test(String(start.position)))) {
     yield ["startAt", "must be 'earliest', 'latest', a position or a time"];

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { isPromise } from "../kernel/realm.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 import { InvalidProjectError, LimitKeyError } from "./errors.ts";
 import { machineIdOf } from "./machine-names.ts";
@@ -76,9 +77,8 @@ export function limitKeyOf(
     throw new LimitKeyError(src, `threw: ${describeThrown(cause).message}`, { cause });
   }
   if (typeof key === "string" || Number.isFinite(key)) return String(key);
-  if (key instanceof Promise) key.catch(() => undefined);
-  const found =
-    key instanceof Promise ? "a promise" : key instanceof Object ? "an object" : String(key);
+  if (isPromise(key)) key.catch(() => undefined);
+  const found = isPromise(key) ? "a promise" : key instanceof Object ? "an object" : String(key);
   throw new LimitKeyError(src, `returned ${found} instead of a string or number`);
 }
 

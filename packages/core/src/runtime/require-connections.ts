@@ -2,6 +2,7 @@ import { isAddressMissing } from "../brokers/errors.ts";
 import { missingSealKey } from "../dead-letters/imported-letter.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { isError } from "../kernel/realm.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import { type ConnectionCheck, connectionChecksOf } from "../projects/connection-checks.ts";
 import type { Project } from "../projects/define-project.ts";
@@ -38,7 +39,7 @@ export async function requireConnections(
       for (const leftover of leftovers)
         logger.warn("a dead-letter source has left a queue behind", { what, ...leftover });
     } catch (error) {
-      if (mustExist && error instanceof Error && "code" in error && FATAL.includes(error.code))
+      if (mustExist && isError(error) && "code" in error && FATAL.includes(error.code))
         return [{ ...check, error }];
     }
     return [];

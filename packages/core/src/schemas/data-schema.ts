@@ -1,4 +1,5 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { isError } from "../kernel/realm.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { InvalidSchemaError } from "./errors.ts";
 
@@ -64,7 +65,7 @@ function convert(source: ConvertibleSchema): unknown {
   try {
     return source["~standard"].jsonSchema.input({ target: DIALECT });
   } catch (cause) {
-    const problem = cause instanceof Error ? cause.message : String(cause);
+    const problem = isError(cause) ? cause.message : String(cause);
     throw new InvalidSchemaError("", `cannot be expressed as JSON Schema: ${problem}`, { cause });
   }
 }
@@ -74,7 +75,7 @@ function toJson(schema: object): JsonObject {
   try {
     return toJsonValue(schema, SCHEMA_DEPTH_MAX) as JsonObject;
   } catch (cause) {
-    const problem = cause instanceof Error ? cause.message : String(cause);
+    const problem = isError(cause) ? cause.message : String(cause);
     throw new InvalidSchemaError("", `is not JSON: ${problem}`, { cause });
   }
 }

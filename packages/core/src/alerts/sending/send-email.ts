@@ -1,4 +1,5 @@
 import { loadExtra } from "../../kernel/load-extra.ts";
+import { isError } from "../../kernel/realm.ts";
 import { type AlertMessage, type EmailChannel, lineOf } from "../alert-channel.ts";
 import { addressesOf } from "./guarded-lookup.ts";
 
@@ -42,7 +43,7 @@ export async function sendEmail(
       messageId: `<${noticeId}@sagascope>`,
     });
   } catch (error) {
-    const code = error instanceof Error && "code" in error ? String(error.code) : "error";
+    const code = isError(error) && "code" in error ? String(error.code) : "error";
     throw new Error(`'${channel.host}' rejected the email: ${code}`);
   } finally {
     transport.close();

@@ -1,3 +1,4 @@
+import { isError } from "../../kernel/realm.ts";
 import {
   BrokerDeniedError,
   BrokerNotReadyError,
@@ -74,7 +75,7 @@ export function isTransient({ code }: Pick<KafkaError, "code">): boolean {
 
 /** What the client says, in words that all brokers have. */
 export function blame(error: unknown): unknown {
-  if (!(error instanceof Error) || "fault" in error) return error;
+  if (!isError(error) || "fault" in error) return error;
   const { code } = error as { readonly code?: unknown };
   const problem = error.message;
   // A time that is over has a number of its own, which means something else here.

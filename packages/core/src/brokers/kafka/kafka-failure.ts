@@ -1,4 +1,5 @@
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import { isBytes } from "../../kernel/realm.ts";
 import { type Failure, unrecordedError } from "../dead-letter-queue.ts";
 import { countOf, textOf, timeOf } from "../raw-headers.ts";
 
@@ -82,7 +83,6 @@ function connectError(headers: Headers): RecordedError {
 
 /** Spring writes numbers as big-endian bytes. */
 function int32Of(value: unknown): number | undefined {
-  const number =
-    value instanceof Uint8Array && value.length === 4 && Buffer.from(value).readInt32BE();
+  const number = isBytes(value) && value.length === 4 && Buffer.from(value).readInt32BE();
   return number !== false && number >= 0 ? number : undefined;
 }

@@ -1,4 +1,5 @@
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import { isBytes } from "../../kernel/realm.ts";
 
 /** The prefixes under which Spring Kafka, Spring Cloud Stream and Kafka Connect record a failed record's position. */
 const PREFIXES = ["kafka_original-", "kafka_dlt-original-", "x-original-", "__connect.errors."];
@@ -17,5 +18,5 @@ export function identifyKafkaRecord({ rawHeaders }: RawMessage): string | undefi
 
 function hexOf(value: unknown): string {
   const bytes = typeof value === "string" ? Buffer.from(value) : value;
-  return bytes instanceof Uint8Array ? Buffer.from(bytes).toString("hex") : "";
+  return isBytes(bytes) ? Buffer.from(bytes).toString("hex") : "";
 }

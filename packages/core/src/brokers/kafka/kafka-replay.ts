@@ -1,4 +1,5 @@
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import { isBytes } from "../../kernel/realm.ts";
 import type { Redelivery } from "../dead-letter-queue.ts";
 import { BrokerRefusedError } from "../errors.ts";
 import { withMarker } from "../raw-headers.ts";
@@ -78,5 +79,5 @@ function sizeOf({ key, value, headers }: KafkaRecord): number {
 
 function bytesOf(value: unknown): Buffer | undefined {
   if (typeof value === "string") return Buffer.from(value);
-  return value instanceof Uint8Array ? Buffer.from(value) : undefined;
+  return isBytes(value) ? Buffer.from(value) : undefined;
 }

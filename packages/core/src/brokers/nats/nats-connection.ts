@@ -2,6 +2,7 @@ import type { JetStreamClient, JetStreamManager, StreamInfo } from "@nats-io/jet
 import type { MsgHdrs, NatsConnection, NodeConnectionOptions } from "@nats-io/transport-node";
 import type { RawHeaders } from "../../envelope/messages/raw-message.ts";
 import { loadExtra } from "../../kernel/load-extra.ts";
+import { isError } from "../../kernel/realm.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { blame, isDenied, isNotFound, NAME } from "./nats-errors.ts";
@@ -123,5 +124,5 @@ async function connect(options: Settings): Promise<NatsParts> {
 }
 
 function isClosed(error: unknown): boolean {
-  return error instanceof Error && /Closed|Draining/.test(error.name);
+  return isError(error) && /Closed|Draining/.test(error.name);
 }

@@ -1,3 +1,4 @@
+import { isError } from "../../kernel/realm.ts";
 import {
   BrokerDeniedError,
   BrokerNotReadyError,
@@ -18,7 +19,7 @@ export function isDenied(error: unknown): boolean {
     "UserAuthenticationExpiredError",
     "PermissionViolationError",
   ];
-  return error instanceof Error && (names.includes(error.name) || isDenied(error.cause));
+  return isError(error) && (names.includes(error.name) || isDenied(error.cause));
 }
 
 /** JetStream API codes: no such consumer, message or stream. */
@@ -26,19 +27,17 @@ const NOT_FOUND: ReadonlySet<unknown> = new Set([10_014, 10_037, 10_059]);
 
 /** Whether the server says that a stream, consumer or message does not exist. */
 export function isNotFound(error: unknown): boolean {
-  return error instanceof Error && "code" in error && NOT_FOUND.has(error.code);
+  return isError(error) && "code" in error && NOT_FOUND.has(error.code);
 }
 
 /** Whether no stream listens on a publish's subject, which the client reports as JetStream being disabled. */
 export function isStreamMissing(error: unknown): boolean {
-  return (
-    error instanceof Error && (error.name === "JetStreamNotEnabled" || isStreamMissing(error.cause))
-  );
+  return isError(error) && (error.name === "JetStreamNotEnabled" || isStreamMissing(error.cause));
 }
 
 /** Classify a client error. Only its size is the message's fault. */
 export function blame(error: unknown): unknown {
-  if (!(error instanceof Error) || "fault" in error) return error;
+  if (!isError(error) || "fault" in error) return error;
   const { code } = error as { readonly code?: unknown };
   if (error.name === "TimeoutError") return new BrokerUnavailableError(NAME, "no answer in time");
   const options = { cause: error };

@@ -1,4 +1,5 @@
 import { SagascopeError } from "../../kernel/errors.ts";
+import { isError } from "../../kernel/realm.ts";
 import {
   BrokerDeniedError,
   BrokerNotReadyError,
@@ -23,7 +24,7 @@ export function isRefusal(error: unknown): boolean {
 
 /** What the client says, in words that all brokers have. */
 export function blame(error: unknown): unknown {
-  if (!(error instanceof Error) || "fault" in error) return error;
+  if (!isError(error) || "fault" in error) return error;
   const options = { cause: error };
   const code = codeOf(error);
   if (DENIALS.has(code)) return new BrokerDeniedError(NAME, error.message, options);

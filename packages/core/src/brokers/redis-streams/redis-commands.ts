@@ -1,3 +1,4 @@
+import { isError } from "../../kernel/realm.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import {
   BrokerDeniedError,
@@ -57,7 +58,7 @@ export function redisCommands({
 
 /** Both packages name a server's answer so. */
 function isReply(error: unknown): boolean {
-  return error instanceof Error && (error.name === "ReplyError" || isSimpleError(error));
+  return isError(error) && (error.name === "ReplyError" || isSimpleError(error));
 }
 
 function isSimpleError(error: Error): boolean {
@@ -66,7 +67,7 @@ function isSimpleError(error: Error): boolean {
 }
 
 function isDenied(error: unknown): boolean {
-  return error instanceof Error && DENIED.test(error.message);
+  return isError(error) && DENIED.test(error.message);
 }
 
 function blame(error: unknown): unknown {

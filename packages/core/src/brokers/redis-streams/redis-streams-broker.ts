@@ -1,4 +1,5 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
+import { isError } from "../../kernel/realm.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
 import type { BrokerOptions } from "../broker-options.ts";
@@ -75,7 +76,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
         ...{ send, topic, settings },
         ensure: () => topics.ensure(topic),
         onError: (error) => {
-          if (error instanceof Error && GONE.test(error.message)) topics.forget(topic);
+          if (isError(error) && GONE.test(error.message)) topics.forget(topic);
         },
       }),
     layoutOf: (topic) => ({
@@ -111,7 +112,7 @@ async function makeTopic(send: SendRedis, settings: RedisSettings, topic: string
   for (let shard = 0; shard < shards; shard += 1) {
     const make = ["XGROUP", "CREATE", `${key}:${shard}`, group, "0", "MKSTREAM"];
     await send(make).catch((error: unknown) => {
-      if (!(error instanceof Error && error.message.includes("BUSYGROUP"))) throw error;
+      if (!(isError(error) && error.message.includes("BUSYGROUP"))) throw error;
     });
   }
 }

@@ -1,3 +1,4 @@
+import { isError } from "../../kernel/realm.ts";
 import {
   BrokerDeniedError,
   BrokerNotReadyError,
@@ -15,7 +16,7 @@ export function isQueueMissing(error: unknown): boolean {
 
 /** Classify an error of the SDK. Only its size and characters are the message's fault. */
 export function blame(error: unknown): unknown {
-  if (!(error instanceof Error) || "fault" in error) return error;
+  if (!isError(error) || "fault" in error) return error;
   const { $metadata } = error as { readonly $metadata?: { readonly httpStatusCode?: number } };
   const status = $metadata?.httpStatusCode ?? 0;
   const problem = `${error.name}: ${error.message}`;

@@ -1,3 +1,4 @@
+import { isBytes } from "../../kernel/realm.ts";
 import { toJsonValue } from "../../kernel/to-json-value.ts";
 import { MAX_DATA_DEPTH } from "../envelope.ts";
 
@@ -16,7 +17,7 @@ export interface EncodedBody {
  */
 export function encodeBody(body: unknown): EncodedBody {
   if (body === undefined) return { payload: new Uint8Array(), contentType: undefined };
-  if (body instanceof Uint8Array) return { payload: Uint8Array.from(body), contentType: undefined };
+  if (isBytes(body)) return { payload: Uint8Array.from(body), contentType: undefined };
   if (typeof body === "string") {
     return { payload: Buffer.from(body, "utf8"), contentType: "text/plain; charset=utf-8" };
   }

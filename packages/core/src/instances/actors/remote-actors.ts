@@ -1,4 +1,5 @@
 import type { ServiceCall } from "../../charts/logic.ts";
+import { isError } from "../../kernel/realm.ts";
 import { type ProgressSaver, SAVE_PROGRESS } from "../../kernel/save-progress.ts";
 import type { KnownClasses } from "../../kernel/stored-class.ts";
 import { NotDurableError, storeValue } from "../../kernel/stored-value.ts";
@@ -107,7 +108,7 @@ export function sendEvent(
       type,
       payload: {},
       address,
-      problem: error instanceof Error ? error.message : String(error),
+      problem: isError(error) ? error.message : String(error),
     });
   }
 }

@@ -1,5 +1,6 @@
 import { SagascopeError } from "../errors.ts";
 import type { JsonObject } from "../json.ts";
+import { isError } from "../realm.ts";
 
 /** A value could not be walked to the end, so nobody can say that no secret is left in it. */
 export class UnredactableError extends SagascopeError {
@@ -13,5 +14,5 @@ export class UnredactableError extends SagascopeError {
 
 /** What to record in place of a value that {@link UnredactableError} was thrown for: the error's type, nothing else. */
 export function unrecordedMarker(error: unknown): JsonObject {
-  return { _unrecorded: error instanceof Error ? error.name : typeof error };
+  return { _unrecorded: isError(error) ? error.name : typeof error };
 }

@@ -1,5 +1,6 @@
 import type { JsonObject, JsonValue } from "../json.ts";
 import { taggedDigits } from "../json-text.ts";
+import { isBytes, isDate, isError, isMap, isSet } from "../realm.ts";
 import { UnredactableError } from "./errors.ts";
 import { isErrorKey } from "./known-secrets.ts";
 import { MASK } from "./mask.ts";
@@ -127,17 +128,17 @@ function redactObject(part: object, walk: Walk): JsonValue | undefined {
 function redactContents(part: object, walk: Walk): JsonValue | undefined {
   const digits = taggedDigits(part);
   if (digits !== undefined) return redactString(digits, walk) === digits ? { ...part } : MASK;
-  if (part instanceof Date) return Number.isNaN(part.getTime()) ? null : part.toISOString();
-  if (part instanceof Uint8Array) {
+  if (isDate(part)) return Number.isNaN(part.getTime()) ? null : part.toISOString();
+  if (isBytes(part)) {
     notePath(walk);
     return `[${part.byteLength} bytes]`;
   }
-  if (part instanceof Error) {
+  if (isError(part)) {
     const rules = { ...walk.rules, maskText: walk.rules.maskMessage };
     return redactProperties(errorProperties(part), { ...walk, rules, isInError: true });
   }
-  if (part instanceof Map) return redactProperties(mapEntries(part), walk);
-  if (part instanceof Set) return redactItems([...part], walk);
+  if (isMap(part)) return redactProperties(mapEntries(part), walk);
+  if (isSet(part)) return redactItems([...part], walk);
   const toJson = read(part, "toJSON");
   if (typeof toJson === "function") return redactPart(resultOf(part, toJson), walk);
   return Array.isArray(part)

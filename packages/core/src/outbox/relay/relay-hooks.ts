@@ -1,5 +1,6 @@
 import type { Message } from "../../envelope/messages/message.ts";
 import type { Logger } from "../../kernel/logger.ts";
+import { isPromise } from "../../kernel/realm.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 import type { LeasePhase } from "../work/lease-watch.ts";
 import type { Outcome } from "../work/outcome.ts";
@@ -49,7 +50,7 @@ export function createTeller(hooks: RelayHooks, logger: Logger) {
     const complain = (error: unknown) => logger.warn("a hook failed", { hook: name, error });
     try {
       const answer = hook?.(...facts);
-      if (answer instanceof Promise) answer.catch(complain);
+      if (isPromise(answer)) answer.catch(complain);
     } catch (error) {
       complain(error);
     }

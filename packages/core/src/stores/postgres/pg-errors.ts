@@ -1,4 +1,5 @@
 import { SagascopeError, StoreClosedError, StoreUnavailableError } from "../../kernel/errors.ts";
+import { isError } from "../../kernel/realm.ts";
 
 /** SQLSTATE prefixes of errors that the data in a statement causes. Retrying the same data cannot help. */
 const DATA_SQLSTATES = [
@@ -22,11 +23,11 @@ const UNREACHABLE = /^(08|57P|E(?!RR_)[A-Z_]+$|Connection terminated)/;
  */
 export function translatePgError(operation: string, error: unknown): unknown {
   if (error instanceof SagascopeError || isCausedByData(error)) return error;
-  if (error instanceof Error && error.message.startsWith("Cannot use a pool after")) {
+  if (isError(error) && error.message.startsWith("Cannot use a pool after")) {
     return new StoreClosedError(operation, { cause: error, reason: "the pool is closed" });
   }
   const code = driverCodeOf(error);
-  const hasReason = error instanceof Error && !UNREACHABLE.test(code ?? error.message);
+  const hasReason = isError(error) && !UNREACHABLE.test(code ?? error.message);
   return new StoreUnavailableError(operation, {
     cause: error,
     reason: hasReason ? error.message : undefined,

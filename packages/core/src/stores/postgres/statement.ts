@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { isBytes } from "../../kernel/realm.ts";
 
 /** A value of a statement, and columns of values for `unnest`. */
 export type StatementValue = string | number | boolean | Uint8Array | null | readonly Element[];
@@ -32,7 +33,7 @@ export function statementName(text: string): string {
 /** A value as Postgres reads it in text form. */
 export function toWireText(value: StatementValue): string | null {
   if (value === null || typeof value === "string") return value;
-  if (value instanceof Uint8Array) return `\\x${Buffer.from(value).toString("hex")}`;
+  if (isBytes(value)) return `\\x${Buffer.from(value).toString("hex")}`;
   return typeof value === "object" ? toArrayLiteral(value) : String(value);
 }
 

@@ -11,6 +11,7 @@ import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import { DEFAULT_MAX_BYTES, type Envelope } from "../../envelope/envelope.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import { InvalidConfigError, SagascopeError } from "../../kernel/errors.ts";
+import { isError } from "../../kernel/realm.ts";
 
 const DRAIN_LIMIT = 100_000;
 
@@ -153,7 +154,7 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
     nack: (delivery, how = {}) =>
       ours.has(delivery) ? settle(delivery, how) : broker.nack(delivery, how),
     failNextPublish(error = new BrokerUnavailableError("fake", "simulated failure"), times = 1) {
-      if (!(error instanceof Error)) throw new InvalidConfigError("error", "must be an Error");
+      if (!isError(error)) throw new InvalidConfigError("error", "must be an Error");
       requireCount("times", times);
       failures.push(...Array.from({ length: times }, () => error));
     },

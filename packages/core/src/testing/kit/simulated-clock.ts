@@ -1,3 +1,4 @@
+import { isDate } from "../../kernel/realm.ts";
 import type { Sleepers } from "../../runtime/run-once.ts";
 import { type ManualClock, manualClock } from "./manual-clock.ts";
 
@@ -18,7 +19,7 @@ export interface SimulatedClock extends ManualClock, Sleepers {
  * each, so that they do not wait for each other's services.
  */
 export function simulatedClock(start?: Date | ManualClock): SimulatedClock {
-  const clock = start === undefined || start instanceof Date ? manualClock(start) : start;
+  const clock = start === undefined || isDate(start) ? manualClock(start) : start;
   const listeners = new Set<() => void>();
   let sleeping = 0;
   return {

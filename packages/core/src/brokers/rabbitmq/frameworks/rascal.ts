@@ -1,5 +1,6 @@
 import type { HeaderValue, RawMessage } from "../../../envelope/messages/raw-message.ts";
 import { valueAt } from "../../../kernel/json-pointer.ts";
+import { isBytes } from "../../../kernel/realm.ts";
 import type { Failure } from "../../dead-letter-queue.ts";
 import { countOf, textOf } from "../../raw-headers.ts";
 import { headerValue, type Routing, shortString } from "../rabbitmq-deaths.ts";
@@ -27,7 +28,7 @@ export function rascalFailure(message: RawMessage): (Routing & Failure) | undefi
  */
 export function withoutRascalFailure(header: HeaderValue): HeaderValue {
   const isTable = typeof header === "object" && header !== null && !Array.isArray(header);
-  if (!isTable || header instanceof Uint8Array) return header;
+  if (!isTable || isBytes(header)) return header;
   return Object.fromEntries(
     Object.entries(header).filter(([name]) => name !== "recovery" && name !== "error"),
   );

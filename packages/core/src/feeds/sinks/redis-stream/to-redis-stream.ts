@@ -5,6 +5,7 @@ import {
   type RedisConnection,
 } from "../../../brokers/redis-streams/redis-connection.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
+import { isError } from "../../../kernel/realm.ts";
 import { withinTime } from "../../../kernel/within-time.ts";
 import type { FeedReceipt, FeedRecord, FeedSink, FeedSinkContext } from "../../../projects/feed.ts";
 import { cloudEventEncoding } from "../../encoding/cloud-event-encoding.ts";
@@ -121,7 +122,7 @@ function duplicatesOf(answer: AppendAnswer, key: string): number {
 }
 
 function blameRedis(error: unknown): never {
-  if (!(error instanceof Error) || "fault" in error) throw error;
+  if (!isError(error) || "fault" in error) throw error;
   throw new RedisUnavailableError(error.message, { cause: error });
 }
 

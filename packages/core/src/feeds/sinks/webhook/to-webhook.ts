@@ -1,5 +1,6 @@
 import { type Clock, systemClock } from "../../../kernel/clock.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
+import { isError } from "../../../kernel/realm.ts";
 import type { FeedReceipt, FeedRecord, FeedSink } from "../../../projects/feed.ts";
 import { cloudEventEncoding } from "../../encoding/cloud-event-encoding.ts";
 import {
@@ -141,7 +142,7 @@ function parseRetryAfter(value: string, now: Date): number | undefined {
 
 /** `fetch failed` says nothing; its cause does. */
 function reasonOf(error: unknown): string {
-  const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
+  const cause = isError(error) && isError(error.cause) ? error.cause : error;
   return cause instanceof Error ? cause.message : String(cause);
 }
 

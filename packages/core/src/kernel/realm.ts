@@ -1,0 +1,60 @@
+// Type tests that also hold for values of another realm. Jest runs tests in a vm context, so whatever Node itself creates
+// (`structuredClone`, `Response.json()`, a socket's error) fails `instanceof` there. `node:util` is not available on edge runtimes.
+
+/** Whether this is the prototype of object literals in any realm, or null. */
+export function isPlainPrototype(prototype: object | null): boolean {
+  return (
+    prototype === Object.prototype || prototype === null || isNativePrototype(prototype, "Object")
+  );
+}
+
+/** Whether this is the prototype of the built-in class of that name in any realm. */
+export function isNativePrototype(prototype: object, name: string): boolean {
+  const owner: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
+  return (
+    typeof owner === "function" &&
+    owner.name === name &&
+    owner.prototype === prototype &&
+    /\{\s*\[native code]\s*}$/.test(Function.prototype.toString.call(owner))
+  );
+}
+
+/** `instanceof Error` in any realm. */
+export function isError(value: unknown): value is Error {
+  return value instanceof Error || hasTag(value, "Error") || hasTag(value, "DOMException");
+}
+
+/** `instanceof Date` in any realm. */
+export function isDate(value: unknown): value is Date {
+  return value instanceof Date || hasTag(value, "Date");
+}
+
+/** `instanceof Uint8Array` in any realm. */
+export function isBytes(value: unknown): value is Uint8Array {
+  return value instanceof Uint8Array || (ArrayBuffer.isView(value) && hasTag(value, "Uint8Array"));
+}
+
+/** `instanceof Map` in any realm. */
+export function isMap(value: unknown): value is Map<unknown, unknown> {
+  return value instanceof Map || hasTag(value, "Map");
+}
+
+/** `instanceof Set` in any realm. */
+export function isSet(value: unknown): value is Set<unknown> {
+  return value instanceof Set || hasTag(value, "Set");
+}
+
+/** `instanceof Promise` in any realm. */
+export function isPromise(value: unknown): value is Promise<unknown> {
+  return value instanceof Promise || hasTag(value, "Promise");
+}
+
+/** For values of other realms only: one of ours has been judged by `instanceof`, whatever tag it claims. */
+function hasTag(value: unknown, tag: string): boolean {
+  if (typeof value !== "object" || value === null || value instanceof Object) return false;
+  try {
+    return Object.prototype.toString.call(value) === `[object ${tag}]`;
+  } catch {
+    return false; // a getter threw
+  }
+}
