@@ -2,6 +2,7 @@
 export const REPLAY_OUTCOMES = {
   processed: { dry: "would be processed", real: "processed" },
   retrying: { dry: "would call a service again", real: "service called" },
+  requested: { dry: "would request a compensation", real: "compensation requested" },
   duplicate: { dry: "would change nothing", real: "changed nothing" },
   ignored: { dry: "would be ignored", real: "ignored" },
   dead_lettered: { dry: "would fail again", real: "failed again" },

@@ -93,7 +93,7 @@ function getReport(command: CommandView | undefined, timeoutMs: number): Command
 }
 
 /** What came out as an operator wants it. */
-const CONTENT: ReadonlySet<string> = new Set(["processed", "duplicate"]);
+const CONTENT: ReadonlySet<string> = new Set(["processed", "duplicate", "requested"]);
 
 /** @throws {UsageError | CommandFailedError} unless it came out as an operator wants it */
 export function throwUnlessDone(kind: string, report: CommandReport): void {

@@ -14,6 +14,7 @@ export function reportText(kind: string, report: ReplayReport): string {
 
 /** For an imported message, `processed` means only that its broker confirmed it. */
 function outcomeText({ outcome, delivery, dryRun }: ReplayReport): string {
+  if (outcome === "requested") return "publishes the step's compensating command";
   if (outcome !== "processed" || delivery === undefined) return outcome;
   return `${dryRun ? "would be " : ""}${delivery.kind === "replay" ? "sent" : "put back"}`;
 }

@@ -76,7 +76,15 @@ export function componentsObject(
 }
 
 function messageObject(message: Message, bindings: Bindings): JsonObject {
-  const { type, summary, declared } = message;
+  const { type, summary, declared, attributes = {} } = message;
+  const required = [
+    ...(declared?.required === undefined ? [] : ["data"]),
+    ...Object.keys(attributes),
+  ];
+  const extensions = Object.entries(attributes).map(([name, description]) => [
+    name,
+    { type: "string", description },
+  ]);
   const data =
     declared === undefined ? message.data : reference(`components/schemas/${schemaKey(type)}`);
   return {
@@ -89,8 +97,12 @@ function messageObject(message: Message, bindings: Bindings): JsonObject {
         reference("components/schemas/CloudEvent"),
         {
           type: "object",
-          ...(declared?.required === undefined ? {} : { required: ["data"] }),
-          properties: { type: { type: "string", const: type }, data },
+          ...(required.length === 0 ? {} : { required }),
+          properties: {
+            type: { type: "string", const: type },
+            data,
+            ...Object.fromEntries(extensions),
+          },
         },
       ],
     },

@@ -1,6 +1,7 @@
 import type { Chart } from "../charts/chart.ts";
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { publicationsOf } from "../charts/publications.ts";
+import { requestsOf } from "../charts/saga-requests.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import type { AsyncapiOptions, InboundRoute } from "./asyncapi-options.ts";
 import { type DeclaredSchemas, declaredSchemas } from "./declared-schemas.ts";
@@ -11,6 +12,7 @@ import {
   messagesByKey,
   publicationMessage,
   routedMessage,
+  withRequest,
 } from "./message.ts";
 import { assignMessageKeys, sanitiseKey } from "./message-keys.ts";
 
@@ -29,7 +31,7 @@ export interface Direction {
 export function machineDirections(chart: Chart, options: AsyncapiOptions): Direction[] {
   const schemas = declaredSchemas(chart, options.schemas);
   const publications = firstOfEachType(publicationsOf(chart)).map((spec) =>
-    publicationMessage(spec, schemas),
+    withRequest(publicationMessage(spec, schemas), spec.type, requestsOf(chart)),
   );
   const outbound: Direction = {
     channel: "outbound",
@@ -65,7 +67,9 @@ function routedInbound(
     .filter((event) => !taken.some((route) => route.event === event))
     .map((event) => commandMessage(chart, event, schemas))
     .map((message) => ({ ...message, name: message.type }));
-  const routed = taken.map((route) => routedMessage(route, schemas));
+  const routed = taken.map((route) =>
+    withRequest(routedMessage(route, schemas), route.event, requestsOf(chart)),
+  );
   const byKey = messagesByKey("consume", firstOfEachType([...routed, ...lone]));
   const only = (types: readonly string[]) =>
     new Map([...byKey].filter(([, { type }]) => types.includes(type)));

@@ -1,5 +1,6 @@
 import type { Chart } from "../charts/chart.ts";
 import type { PublicationSpec } from "../charts/publications.ts";
+import { type ChartRequest, replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { InboundRoute } from "./asyncapi-options.ts";
 import { type DeclaredSchemas, schemaFor } from "./declared-schemas.ts";
@@ -15,10 +16,49 @@ export interface Message {
   readonly data: JsonObject;
   /** Of the data, where somebody declared it. */
   readonly declared?: JsonObject;
+  /** Of a request's command or reply: the attributes that it must have, with their descriptions. */
+  readonly attributes?: Readonly<Record<string, string>>;
 }
 
-/** A command by its default type. */
+/** A message as the command of a request or a reply to one; unchanged if it is neither. */
+export function withRequest(
+  message: Message,
+  name: string,
+  requests: readonly ChartRequest[],
+): Message {
+  const sent = requests.find(({ command }) => command === name);
+  if (sent !== undefined) {
+    const { service, step, success, failure, isCompensation } = sent;
+    const replies = [success ?? [], failure ?? []]
+      .flat()
+      .map((type) => `'${type}'`)
+      .join(" or ");
+    const purpose = `${isCompensation ? "compensates" : "performs"} step '${step}'`;
+    return {
+      ...message,
+      summary: `Command to ${service}, which ${purpose}${replies === "" ? "" : ` and replies ${replies}`}.`,
+      attributes: {
+        requestid: "Identifies the request. Apply it once, however often it arrives.",
+        ...(isCompensation ? { compensates: "The requestid of the command to undo." } : {}),
+      },
+    };
+  }
+  const answered = requests.find(({ success, failure }) => name === success || name === failure);
+  if (answered === undefined) return message;
+  return {
+    ...message,
+    summary: `Reply from ${answered.service}: '${answered.command}' ${name === answered.success ? "succeeded" : "failed"}.`,
+    attributes: {
+      requestid: "The requestid of the command, whose subject the reply also repeats.",
+    },
+  };
+}
+
+/** An event by the type of its default route. */
 export function commandMessage(chart: Chart, event: string, schemas: DeclaredSchemas): Message {
+  const requests = requestsOf(chart);
+  if (replyTypesOf(requests).includes(event))
+    return withRequest(routedMessage({ type: event, event }, schemas), event, requests);
   const type = `xsm.${chart.id}.${event}`;
   return {
     name: event,
@@ -30,7 +70,10 @@ export function commandMessage(chart: Chart, event: string, schemas: DeclaredSch
 }
 
 /** What a route brings, by its own type. */
-export function routedMessage({ type, event }: InboundRoute, schemas: DeclaredSchemas): Message {
+export function routedMessage(
+  { type, event }: Pick<InboundRoute, "type" | "event">,
+  schemas: DeclaredSchemas,
+): Message {
   return {
     name: type,
     type,

@@ -44,6 +44,8 @@ export interface GraphState {
 export interface GraphPublication {
   readonly type: string;
   readonly fields: readonly string[] | null;
+  /** The context field that is the whole data. */
+  readonly dataFrom?: string;
 }
 
 /** A transition as a drawing shows it. */
@@ -150,7 +152,8 @@ function publicationOf(
   if (declared.kind === "derived") {
     return { type: transitionEventType(chart.id, statePath), fields: null };
   }
-  return { type: declared.type, fields: declared.fields ?? null };
+  const { type, fields = null, dataFrom } = declared;
+  return { type, fields, ...(dataFrom === undefined ? {} : { dataFrom }) };
 }
 
 /** Type of the envelope that says a machine has entered a state: `xsm.<machine>.transition.<state>`. */

@@ -11,7 +11,12 @@ export type PublishDeclaration =
   /** `true`: the type follows from the target of the transition. */
   | { readonly kind: "derived" }
   /** `fields` undefined announces the type alone, without data. */
-  | { readonly kind: "typed"; readonly type: string; readonly fields?: readonly string[] };
+  | {
+      readonly kind: "typed";
+      readonly type: string;
+      readonly fields?: readonly string[];
+      readonly dataFrom?: string;
+    };
 
 const SHAPE = 'must be true, an event type or {"type": …, "data": [fields]}';
 
@@ -21,6 +26,8 @@ export function readPublish(publish: JsonValue | undefined): PublishDeclaration 
   if (typeof publish === "string") return { kind: "typed", type: publish };
   if (!isRecord(publish)) return { kind: "derived" };
   const type = String(publish.type);
+  if (typeof publish.dataFrom === "string")
+    return { kind: "typed", type, dataFrom: publish.dataFrom };
   if (publish.data === undefined || publish.data === null) return { kind: "typed", type };
   return { kind: "typed", type, fields: publish.data as readonly string[] };
 }
@@ -48,12 +55,16 @@ function checkPublishObject(
   else if (publish.type === "") {
     problems.add(joinPath(path, "type"), "must not be an empty event type");
   }
-  const { data } = publish;
+  const { data, dataFrom } = publish;
   const isFieldList = Array.isArray(data) && data.every((field) => typeof field === "string");
   if (data !== undefined && data !== null && !isFieldList) {
     problems.add(joinPath(path, "data"), "must be a list of context field names");
   }
+  if (dataFrom !== undefined && (typeof dataFrom !== "string" || isFieldList)) {
+    problems.add(joinPath(path, "dataFrom"), "must be a context field name, without data");
+  }
   for (const key of Object.keys(publish)) {
-    if (key !== "type" && key !== "data") problems.add(joinPath(path, key), "unknown key");
+    if (!["type", "data", "dataFrom"].includes(key))
+      problems.add(joinPath(path, key), "unknown key");
   }
 }

@@ -1,6 +1,7 @@
 import type { Chart } from "../charts/chart.ts";
 import { type ChartGraph, chartGraph } from "../charts/graph.ts";
 import { publicationsOf } from "../charts/publications.ts";
+import { replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import { defaultEventName } from "../envelope/event-names.ts";
 import { findCycles } from "./find-cycles.ts";
 import { handles, type Response, responseTo } from "./responses.ts";
@@ -39,6 +40,8 @@ export interface ChoreographyLink {
   readonly type: string;
   /** What the receiving chart calls it. */
   readonly event: string;
+  /** Of a saga's request step: a `command` leads to the service that it names, and a `reply` comes from it. */
+  readonly request?: "command" | "reply";
 }
 
 /** Something that leads back to itself. */
@@ -96,8 +99,15 @@ export function choreographyOf(project: {
     })),
   );
   const isSaid = (route: ChoreographyRoute) => said.some((what) => takes(route, what));
+  const requested = project.machines.flatMap((machine) => requestLinks(machine, routes));
+  const others = routes.filter(
+    (route) =>
+      !requested.some(
+        (link) => link.request === "reply" && link.to === route.machine && takes(route, link),
+      ),
+  );
   const observed = (project.observers ?? []).flatMap((observer) =>
-    routes
+    others
       .filter((route) => mayPublish(observer, route, isSaid(route)))
       .map((route) => ({ observer, route })),
   );
@@ -107,14 +117,33 @@ export function choreographyOf(project: {
         routes.filter((route) => takes(route, what)).map((route) => linkOf(what.machine, route)),
       ),
       ...observed.map(({ observer, route }) => linkOf(observer.name, route)),
+      ...requested,
     ],
     cycles: cyclesOf(routes.map((route) => hopOf(route, machines, graphs))),
     unheard: said.filter((what) => !routes.some((route) => takes(route, what))),
-    unsaid: routes.filter(
+    unsaid: others.filter(
       (route) => !isSaid(route) && !observed.some((observation) => observation.route === route),
     ),
     unhandled: routes.filter((route) => !handles(graphOf(graphs, route), eventOf(route))),
   };
+}
+
+/** The commands of a saga's requests, and the replies that a route brings; each link once. */
+function requestLinks(
+  { chart, topic }: ChoreographyMachine,
+  routes: readonly ChoreographyRoute[],
+): readonly ChoreographyLink[] {
+  const links = requestsOf(chart).flatMap((request): ChoreographyLink[] => {
+    const { service, command } = request;
+    const replies = routes.filter(
+      (route) => route.machine === chart.id && replyTypesOf([request]).includes(eventOf(route)),
+    );
+    return [
+      { from: chart.id, to: service, topic, type: command, event: command, request: "command" },
+      ...replies.map((route) => ({ ...linkOf(service, route), request: "reply" as const })),
+    ];
+  });
+  return [...new Map(links.map((link) => [JSON.stringify(link), link])).values()];
 }
 
 function takes(

@@ -69,9 +69,16 @@ export function announce(
   ];
 }
 
-function transitionPublication({ type, fields }: GraphPublication, context: object): Publication {
-  if (fields === null) return { type, source: "transition" };
+function transitionPublication(
+  { type, fields, dataFrom }: GraphPublication,
+  context: object,
+): Publication {
   const own = context as Record<string, unknown>;
+  if (dataFrom !== undefined) {
+    const data = toJsonValue(Object.hasOwn(own, dataFrom) ? own[dataFrom] : null);
+    return { type, data, dataFrom, source: "transition" };
+  }
+  if (fields === null) return { type, source: "transition" };
   const data = fields.map((field) => [field, Object.hasOwn(own, field) ? own[field] : null]);
   return { type, data: toJsonValue(Object.fromEntries(data)), source: "transition" };
 }

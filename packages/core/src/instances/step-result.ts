@@ -38,6 +38,8 @@ export interface PlannedTimer {
 export interface Publication {
   readonly type: string;
   readonly data?: JsonValue;
+  /** The context field that is its whole data, if the chart names one. */
+  readonly dataFrom?: string;
   readonly source: "transition" | "state";
 }
 

@@ -1,3 +1,4 @@
+import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
 import { takesEvent } from "../dispatcher/machine-runtime.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
@@ -30,24 +31,31 @@ function cancelFindings(situation: Situation): readonly Finding[] {
     const state = instance.phase === "compensating" ? "compensating" : "being cancelled";
     return [finding("Saga", "refusal", `the saga is already ${state}`)];
   }
-  return sagaFindings(saga, situation);
+  return sagaFindings(saga, requestsOf(runtime.compiled.chart), situation);
 }
 
 /** What the saga will do after this step, which the step itself does not show. */
-function sagaFindings(saga: SagaOutline, { instance, work }: Situation): readonly Finding[] {
+function sagaFindings(
+  saga: SagaOutline,
+  requests: readonly ChartRequest[],
+  { instance, work }: Situation,
+): readonly Finding[] {
   const { results } = (instance.snapshot as { readonly context: { readonly results: JsonObject } })
     .context;
   const open = work.calls.filter(({ kind }) => kind === "invoke");
   const isDone = (step: string) => Object.hasOwn(results, step);
-  const isRunning = (step: string) => open.some(({ ref }) => ref === step);
+  const awaited = requests.filter(({ waiting }) => instance.states.includes(waiting));
+  const isRunning = (step: string) =>
+    open.some(({ ref }) => ref === step) || awaited.some((one) => one.step === step);
   const isRetrying = (step: string) =>
     instance.states.includes(saga.steps.get(step)?.retryState ?? "");
   const undone = saga.compensations.flatMap(({ step, isOnFailure }) => {
     if (isDone(step) || (isOnFailure && (isRunning(step) || isRetrying(step)))) return `'${step}'`;
     return isRunning(step) ? `'${step}' (if it succeeds)` : [];
   });
-  const kept = [...saga.steps.values()].filter(
-    ({ name, compensation }) => compensation === undefined && (isDone(name) || isRunning(name)),
+  const kept = [...saga.steps.keys(), ...requests.map(({ step }) => step)].filter(
+    (name) =>
+      !saga.compensations.some(({ step }) => step === name) && (isDone(name) || isRunning(name)),
   );
   return [
     ...open.map(({ ref, status }) =>
@@ -59,12 +67,19 @@ function sagaFindings(saga: SagaOutline, { instance, work }: Situation): readonl
           )
         : finding("Running call", "fine", `compensation starts once '${ref}' has settled`),
     ),
+    ...awaited.map(({ command, service }) =>
+      finding(
+        "Open request",
+        "fine",
+        `compensation starts once ${service} has replied to '${command}', or it has timed out`,
+      ),
+    ),
     finding(
       "Compensation",
       "fine",
       undone.length === 0 ? "no step needs compensation" : `compensates ${undone.join(", then ")}`,
     ),
-    ...kept.map(({ name }) =>
+    ...kept.map((name) =>
       finding(
         "Not compensated",
         "warning",

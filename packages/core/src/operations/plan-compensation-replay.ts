@@ -76,7 +76,8 @@ async function loadUndoing(
   return `step '${step}' has no compensation in version ${runtime.version}`;
 }
 
-function obstacles(
+/** What keeps a compensation from being replayed. */
+export function obstacles(
   { dryRun, reason = "" }: CommandRecord,
   letter: LetterRecord,
   isRunning: boolean,

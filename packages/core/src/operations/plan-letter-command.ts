@@ -1,6 +1,7 @@
 import { dedupOf } from "../dispatcher/batches/dedup.ts";
 import type { Dedup } from "../dispatcher/batches/delivery-work.ts";
 import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
+import { requestOfLetter } from "../dispatcher/planning/request-letter.ts";
 import { abandonedCallOf } from "../dispatcher/planning/unknown-outcome-letter.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
@@ -18,6 +19,7 @@ import { planEffectReplay } from "./plan-effect-replay.ts";
 import { planHandoverReplay } from "./plan-handover-replay.ts";
 import { auditEntry, planEnvelopeReplay, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import { planReplayOnce } from "./plan-replay-once.ts";
+import { planRequestReplay } from "./plan-request-replay.ts";
 import { emptyReport } from "./replay-report.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
@@ -93,6 +95,9 @@ async function planReplay(
     if (command.parameters.edit !== undefined) {
       return refuse(deps, command, letter, "a service call has no envelope of its own to edit");
     }
+    const request = requestOfLetter(letter);
+    if (request !== undefined)
+      return planRequestReplay(deps, command, letter, request, openOriginal(letter, deps.keys));
     const abandoned = abandonedCallOf(letter);
     if (abandoned !== undefined) return planCompensationReplay(deps, command, letter, abandoned);
     const effect =

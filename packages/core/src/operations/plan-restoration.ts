@@ -50,8 +50,8 @@ export interface Restoration {
 }
 
 /**
- * Put an instance into a snapshot as a new revision: history is never rewritten. Nothing is announced and no action runs,
- * since no state is entered.
+ * Put an instance into a snapshot as a new revision: history is never rewritten. No action runs, since no state is entered,
+ * and nothing is published but the command of a request that is awaited again.
  */
 export function planRestoration(
   situation: Situation,
@@ -80,6 +80,10 @@ export function planRestoration(
       src,
       ref,
       idempotencyKey,
+    })),
+    publications: commit.events.map(({ envelope: { type, data } }) => ({
+      type,
+      data: show((data ?? null) as JsonValue),
     })),
     timers: turnover.sets.map(({ label, delayMs }) => ({ label, delayMs })),
     contextChanges: diffContext(

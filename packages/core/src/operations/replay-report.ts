@@ -10,6 +10,8 @@ export type ReplayOutcome =
   | "ignored"
   /** A service call is being tried again; the outcome follows when it ends. */
   | "retrying"
+  /** The compensating command of a request step is published; its reply, if it has one, resolves the dead letter. */
+  | "requested"
   | "dead_lettered"
   /** The call was ended before its service answered: its state was left, or an operator ended it. */
   | "cancelled"

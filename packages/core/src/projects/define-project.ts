@@ -17,6 +17,7 @@ import type {
   TopicDefinition,
 } from "./project.ts";
 import { type ProjectOptions, withDefaults } from "./project-defaults.ts";
+import { requireCommandDelivery } from "./request-delivery.ts";
 import { requireConsumerNames } from "./require-consumer-names.ts";
 import { requireIntakes } from "./require-intakes.ts";
 import { requireMachineCode } from "./require-machine-code.ts";
@@ -73,6 +74,7 @@ export function defineProject(options: ProjectOptions): Project {
     new Set(topics.map(({ name }) => name)),
     new Set(machineIds),
   );
+  requireCommandDelivery(definition);
   requireDocumentSettings(definition);
   const schemas = declaredDataSchemas(definition);
   requireRouteSchemas(definition, schemas);

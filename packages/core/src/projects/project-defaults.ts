@@ -1,5 +1,6 @@
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { parseChart } from "../charts/parse-chart.ts";
+import { replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { outboundTopicOf } from "./machine-names.ts";
@@ -35,12 +36,18 @@ export function withDefaults(options: ProjectOptions): ProjectDefinition {
   return { ...options, machines, routes, topics: lacksInbound ? [...topics, inbound] : topics };
 }
 
-/** One type for each event, `xsm.<machine>.<EVENT>`. Only the start creates an instance, as in XState. */
+/** One type for each event, `xsm.<machine>.<EVENT>`; a reply keeps its own type. Only the start creates an instance, as in XState. */
 function defaultRoutes({ chart: source, logic }: MachineDefinition, topic: string): Route[] {
   const chart = parseChart(source);
   const { startEvent = START_EVENT } = logic;
+  const replies = replyTypesOf(requestsOf(chart));
   return [...new Set([startEvent, ...consumedEventsOf(chart)])].map((event) => ({
-    ...{ topic, type: `xsm.${chart.id}.${event}`, machine: chart.id, event },
+    ...{
+      topic,
+      type: replies.includes(event) ? event : `xsm.${chart.id}.${event}`,
+      machine: chart.id,
+      event,
+    },
     starts: event === startEvent,
   }));
 }

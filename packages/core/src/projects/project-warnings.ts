@@ -1,11 +1,13 @@
 import { machineIdOf } from "./machine-names.ts";
 import type { MachineDefinition, ProjectDefinition } from "./project.ts";
+import { requestWarningsOf } from "./request-delivery.ts";
 
 /** Likely mistakes that do not stop a project from loading, one sentence each. */
-export function projectWarningsOf({ machines }: ProjectDefinition): readonly string[] {
-  return machines.flatMap((machine) => [
+export function projectWarningsOf(project: ProjectDefinition): readonly string[] {
+  return project.machines.flatMap((machine) => [
     ...(machine.logic.warnings ?? []),
     ...unusedPoliciesOf(machine),
+    ...requestWarningsOf(project, machine),
   ]);
 }
 

@@ -63,7 +63,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const relays = new Map((project.relays ?? []).map((relay) => [relay.name, relay]));
   warnOfCircles(project, logger);
   for (const problem of projectWarningsOf(project)) {
-    logger.warn("a machine has an option that is ignored", { problem });
+    logger.warn("a machine may be misconfigured", { problem });
   }
   const prepareCharts = (ids: readonly number[]) => env.machines.prepare(ids);
   const { lanes, commands, charts } = stores;

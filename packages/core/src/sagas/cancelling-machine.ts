@@ -2,6 +2,7 @@ import { assign } from "xstate";
 import type { Chart, ChartState, ChartTransition } from "../charts/chart.ts";
 import { type CompiledMachine, compileChart } from "../charts/compile-chart.ts";
 import type { LogicArgs } from "../charts/logic.ts";
+import { requestsOf } from "../charts/saga-requests.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import type { SagaOutline } from "./saga-outline.ts";
 
@@ -52,6 +53,13 @@ function cancellingChart(chart: Chart, saga: SagaOutline): Chart {
     { target: [`#${chart.id}.failed`] },
   ];
   const steps = [...saga.steps.values()];
+  const requests = requestsOf(chart).filter(({ isCompensation }) => !isCompensation);
+  /** A guard does not see the result that its own transition records. */
+  const undoAfter = (step: string, succeeded: ChartTransition | undefined) => {
+    const isCompensable = saga.compensations.some((one) => one.step === step);
+    const targets = isCompensable ? [{ target: undo(step) }] : undoLatest;
+    return targets.map((target) => ({ ...succeeded, ...target }));
+  };
 
   const redirect = (state: ChartState, path: string): ChartState => {
     if (path === "failed" || path === "compensating") {
@@ -62,14 +70,20 @@ function cancellingChart(chart: Chart, saga: SagaOutline): Chart {
       return { ...state, always: choices.slice(-1) };
     }
     if (path === "idle") return { ...state, always: undoLatest };
-    if (!/^steps\.[^.]+$/.test(path)) return state;
+    // Like a call, a command is waited for: its compensation could otherwise overtake it.
+    const { step, success } = requests.find(({ waiting }) => waiting === path) ?? {};
+    if (step !== undefined && success !== undefined)
+      return {
+        ...state,
+        on: { ...state.on, [success]: undoAfter(step, state.on?.[success]?.[0]) },
+      };
+    if (!/^steps\.[^.]+$/.test(path) || requests.some((one) => path === `steps.${one.step}`))
+      return state;
     if (state.type === "parallel")
       return { ...state, onDone: [{ target: state.onDone?.[0]?.target }] };
     const [invoke] = state.invoke ?? [];
     if (invoke === undefined) return { ...state, always: undoLatest };
-    const isCompensable = saga.steps.get(invoke.id)?.compensation !== undefined;
-    const targets = isCompensable ? [{ target: undo(invoke.id) }] : undoLatest;
-    const onDone = targets.map((target) => ({ ...invoke.onDone?.[0], ...target }));
+    const onDone = undoAfter(invoke.id, invoke.onDone?.[0]);
     return { ...state, invoke: [{ ...invoke, onDone }] };
   };
 

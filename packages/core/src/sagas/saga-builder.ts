@@ -3,9 +3,17 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { pauseLogic } from "./pause-policy.ts";
+import { type RequestDeclaration, requestStage } from "./request-stage.ts";
+import type { RequestOptions } from "./request-types.ts";
 import { buildSagaChart } from "./saga-chart.ts";
 import { sagaLogic } from "./saga-logic.ts";
-import { checkStageNames, compensationsOf, type SagaStage, waitStage } from "./saga-stage.ts";
+import {
+  checkReplyTypes,
+  checkStageNames,
+  compensationsOf,
+  type SagaStage,
+  waitStage,
+} from "./saga-stage.ts";
 import {
   checkEventName,
   checkIdentifier,
@@ -103,6 +111,16 @@ export interface SagaBuilder<
       Conditional<Input, Results, Holds>,
   ): SagaBuilder<Input, Event, WithResult<Results, Name, DataOf<Event, Type>, NoInfer<Holds>>>;
   /**
+   * Add a step that another service performs: publish a command, and wait for its reply.
+   *
+   * @throws {InvalidSagaError} as `step` does
+   */
+  request<Name extends string, Success extends Event["type"], Holds extends boolean = never>(
+    name: Name,
+    options: RequestOptions<Input, Results, Name, Success, DataOf<Event, NoInfer<Success>>> &
+      Conditional<Input, Results, Holds>,
+  ): SagaBuilder<Input, Event, WithResult<Results, Name, DataOf<Event, Success>, NoInfer<Holds>>>;
+  /**
    * Add a step that sleeps on a durable timer. A cancellation ends it at once.
    *
    * @throws {InvalidSagaError} as `step` does
@@ -191,6 +209,7 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
       if (when !== undefined) all.set(step, when);
     }
     checkStageNames(stage, stages, all);
+    checkReplyTypes([...stages, stage], startEvent);
     const compensations = compensationsOf([...stages, stage]);
     for (const own of compensationsOf([stage])) checkSharedCompensation(own, compensations);
     stages.push(stage);
@@ -219,6 +238,8 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
       warnings.push(...unknownOptionsOf(name, "wait", stepName, options));
       return push(waitStage(stepName, { ...options, ...named }), services, { [stepName]: options });
     },
+    request: (stepName: string, options: RequestDeclaration & When) =>
+      push(requestStage(stepName, options), {}, { [stepName]: options }),
     sleep: (stepName: string, options: SleepDeclaration & When = {}) =>
       push(sleepStage(stepName, options), {}, { [stepName]: options }),
     onFailure(...actions: readonly string[]) {

@@ -1,5 +1,6 @@
 import type { JsonObject } from "../kernel/json.ts";
 import { type Conditions, choice, choiceState, pastSkipped } from "./conditions.ts";
+import { requestState, undoRequestState } from "./request-chart.ts";
 import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
 import { attemptField, retryingState, retryPrefix, type SagaStep } from "./saga-step.ts";
 import { sleepState } from "./sleep-stage.ts";
@@ -112,6 +113,8 @@ function stageStates(saga: SagaDeclaration, stage: SagaStage, at: number): JsonO
   if (stage.kind === "wait") return { [stage.name]: waitState(saga, stage, { succeeded, failed }) };
   if (stage.kind === "sleep")
     return { [stage.name]: sleepState(saga.name, stage, { succeeded, failed }) };
+  if (stage.kind === "request")
+    return { [stage.name]: requestState(saga.name, stage, { succeeded, failed }) };
   if (stage.kind === "parallel")
     return { [stage.name]: parallelState(saga, stage, { succeeded, failed }) };
   const [step] = stage.steps;
@@ -260,13 +263,23 @@ function compensationState(
     ({ kind, steps }) => kind === "parallel" && steps.some((one) => one === step),
   );
   const guard = { type: "sagaAnyFailed", params: { steps: [step.name] } };
-  const [pass, ...more] = [
+  const passes = [
     ...(saga.conditions.has(step.name) ? [pastSkipped(step.name, target)] : []),
     ...(mayHaveFailed && !step.compensateOnFailure ? [{ guard, target }] : []),
   ];
+  const failed = `#${saga.name}.compensationFailed`;
+  const meta = step.compensateOnFailure ? { compensateOnFailure: true } : undefined;
+  if (step.request !== undefined) {
+    const state = undoRequestState(saga.name, step.name, step.request, passes, {
+      succeeded: target,
+      failed,
+    });
+    return { ...state, meta: { ...(state.meta as JsonObject), ...meta } };
+  }
+  const [pass, ...more] = passes;
   return {
-    ...(pass === undefined ? {} : { always: more.length === 0 ? pass : [pass, ...more] }),
-    ...(step.compensateOnFailure ? { meta: { compensateOnFailure: true } } : {}),
+    ...(pass === undefined ? {} : { always: more.length === 0 ? pass : passes }),
+    ...(meta === undefined ? {} : { meta }),
     invoke: {
       id: `compensate_${step.name}`,
       src: step.compensate,
@@ -276,7 +289,7 @@ function compensationState(
         meta: announce(saga, step, "compensated"),
       },
       onError: {
-        target: `#${saga.name}.compensationFailed`,
+        target: failed,
         actions: [{ type: "sagaFail", params: { step: step.name, reason: "compensation" } }],
       },
     },

@@ -2,6 +2,7 @@ import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { vouchPure } from "../charts/pure-logic.ts";
 import { type Conditions, conditionLogic, wasSkipped } from "./conditions.ts";
+import { requestLogic } from "./request-chart.ts";
 import { retryLogic } from "./retry-logic.ts";
 import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
 import { attemptField, retryPrefix, type SagaStep } from "./saga-step.ts";
@@ -39,6 +40,7 @@ export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions):
     ...retries,
     conditionLogic(conditions),
     ...stages.flatMap((stage) => (stage.kind === "sleep" ? sleepLogic(stage) : [])),
+    ...stages.flatMap((stage) => (stage.kind === "request" ? requestLogic(stage) : [])),
   ];
   const compensations = compensationsOf(stages);
   const undoing = Object.fromEntries(
@@ -59,7 +61,7 @@ export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions):
         sagaFail: assign(vouchPure(fail)),
         sagaCompensated: assign(vouchPure(recordCompensation)),
       },
-      has("wait") ? { sagaReceive: assign(vouchPure(recordEvent)) } : {},
+      has("wait") || has("request") ? { sagaReceive: assign(vouchPure(recordEvent)) } : {},
       has("parallel")
         ? {
             sagaFailBranch: assign(vouchPure(recordBranchFailure)),

@@ -1,5 +1,6 @@
 import type { ChartInvoke } from "../charts/chart.ts";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
+import { requestsOf } from "../charts/saga-requests.ts";
 import { findTarget, type IndexedState, indexStates } from "../charts/state-index.ts";
 
 /** A saga step that calls a service. */
@@ -14,7 +15,7 @@ export interface OutlineStep {
   readonly compensation?: OutlineCompensation;
 }
 
-/** The compensation of a step or wait. */
+/** The compensation of a step, wait or request. */
 export interface OutlineCompensation {
   readonly step: string;
   /** The id of its call. */
@@ -48,14 +49,31 @@ function readOutline({ chart, logic, internals }: CompiledMachine): SagaOutline 
     return findTarget(index, from, target);
   };
 
+  /** A request's compensation has no call; its `src` is the type of its command. */
+  const undoOf = (state: IndexedState) => {
+    const step = state.keys.at(-1) ?? "";
+    const [invoke] = state.state.invoke ?? [];
+    if (invoke !== undefined)
+      return { step, ref: invoke.id, src: invoke.src, next: targetOf(state, "onDone") };
+    const request = requestsOf(chart).find((one) => one.isCompensation && one.step === step);
+    const last = state.children.find(({ keys }) => keys.at(-1) !== "sending");
+    if (request === undefined || last === undefined) return undefined;
+    const [success] = last.state.on?.[request.success ?? ""] ?? last.state.always ?? [];
+    const next = findTarget(index, last, success?.target?.[0] ?? "");
+    return { step, ref: `compensate_${step}`, src: request.command, next };
+  };
+
   const compensations: OutlineCompensation[] = [];
   const { initial } = index.byPath.get("compensating")?.state ?? {};
-  let at = index.byPath.get(`compensating.${initial}`);
-  for (; at?.state.invoke?.[0] !== undefined; at = targetOf(at, "onDone")) {
-    const { id: ref, src } = at.state.invoke[0];
-    if (compensations.some((known) => known.ref === ref)) break;
-    const isOnFailure = at.state.meta?.compensateOnFailure === true;
-    compensations.push({ step: at.keys.at(-1) ?? "", ref, src, isOnFailure });
+  for (let at = index.byPath.get(`compensating.${initial}`); at !== undefined; ) {
+    const undo = undoOf(at);
+    if (undo === undefined || compensations.some(({ ref }) => ref === undo.ref)) break;
+    const { next, ...compensation } = undo;
+    compensations.push({
+      ...compensation,
+      isOnFailure: at.state.meta?.compensateOnFailure === true,
+    });
+    at = next;
   }
 
   const steps = index.all.flatMap((state): OutlineStep[] => {

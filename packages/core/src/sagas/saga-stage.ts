@@ -1,5 +1,7 @@
+import { replyTypesOf } from "../charts/saga-requests.ts";
 import { type Conditions, choiceState } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
+import { type Request, type RequestStage, requestsOfStage } from "./request-stage.ts";
 import {
   type Compensation,
   type CompensationOptions,
@@ -25,6 +27,7 @@ export interface SagaWaitOptions<Event extends string = string, Rejection extend
 /** One stage in the sequence of a saga. */
 export type SagaStage =
   | SleepStage
+  | RequestStage
   | { readonly kind: "step"; readonly name: string; readonly steps: readonly [SagaStep] }
   | { readonly kind: "parallel"; readonly name: string; readonly steps: readonly SagaStep[] }
   | ({
@@ -48,14 +51,17 @@ export function waitStage(
   return { kind: "wait", name, steps: [], event, rejectEvent, timeoutMs, compensation };
 }
 
-/** A step or wait that can be compensated. */
-export type Compensable = Compensation & { readonly compensate: string };
+/** A step, wait or request that can be compensated. For a request, `compensate` is the type of its command. */
+export type Compensable = Compensation & {
+  readonly compensate: string;
+  readonly request?: Request;
+};
 
 /** The compensations of these stages, in the order of their steps. */
 export function compensationsOf(stages: readonly SagaStage[]): Compensable[] {
   return stages
     .flatMap((stage): readonly Compensation[] =>
-      stage.kind === "wait" ? [stage.compensation] : stage.steps,
+      "compensation" in stage ? [stage.compensation] : stage.steps,
     )
     .filter((step): step is Compensable => step.compensate !== undefined);
 }
@@ -80,4 +86,21 @@ export function checkStageNames(
 function namesOf({ kind, name, steps }: SagaStage): readonly string[] {
   if (kind !== "step") return [name, ...steps.map((step) => step.name)];
   return [name, ...steps.filter(({ retry }) => retry !== undefined).map(retryingState)];
+}
+
+/** @throws {InvalidSagaError} if a reply, which counts only with the id of its request, also starts the saga or ends a wait */
+export function checkReplyTypes(
+  stages: readonly SagaStage[],
+  startEvent: string | undefined,
+): void {
+  const others = [
+    startEvent,
+    ...stages.flatMap((one) => (one.kind === "wait" ? [one.event, one.rejectEvent] : [])),
+  ];
+  const requests = stages.flatMap((one) => (one.kind === "request" ? requestsOfStage(one) : []));
+  const shared = replyTypesOf(requests).find((type) => others.includes(type));
+  if (shared === undefined) return;
+  throw new InvalidSagaError(
+    `'${shared}' is the reply to a request, so it cannot also start the saga or end a waitFor`,
+  );
 }

@@ -86,6 +86,7 @@ const OUTCOMES: Readonly<Record<string, { readonly label: string; readonly tone:
   processed: { label: REPLAY_OUTCOMES.processed.dry, tone: "green" },
   sent: { label: "would be sent", tone: "teal" },
   retrying: { label: REPLAY_OUTCOMES.retrying.dry, tone: "teal" },
+  requested: { label: REPLAY_OUTCOMES.requested.dry, tone: "teal" },
   duplicate: { label: REPLAY_OUTCOMES.duplicate.dry, tone: "faint" },
   ignored: { label: `${REPLAY_OUTCOMES.ignored.dry}, and stay open`, tone: "amber" },
   dead_lettered: { label: REPLAY_OUTCOMES.dead_lettered.dry, tone: "red" },

@@ -142,6 +142,7 @@ function whatWords({ kind, dryRun, force, times }: Folded): string {
 const DRY_ENDS: Readonly<Record<string, string>> = {
   processed: "would be processed",
   retrying: "would be retried",
+  requested: "would request the compensation",
   duplicate: "would change nothing",
   ignored: "would be ignored",
   dead_lettered: "would fail again",
@@ -150,6 +151,7 @@ const DRY_ENDS: Readonly<Record<string, string>> = {
 const REAL_ENDS: Readonly<Record<string, string>> = {
   processed: "processed",
   retrying: "retrying",
+  requested: "compensation requested",
   duplicate: "changed nothing",
   ignored: "ignored",
   dead_lettered: "failed again",

@@ -38,6 +38,13 @@ export function verdictOf(report: Report): Verdict {
         tone: "teal",
         glyph: "call",
       };
+    case "requested":
+      return {
+        title: say("Would request the compensation", "Compensation requested"),
+        detail: `${report.publications[0]?.type} ${say("would be", "was")} published to undo the step. If it has a success reply, the dead letter stays open until that arrives.`,
+        tone: "teal",
+        glyph: "call",
+      };
     case "duplicate":
       return {
         title: say("Would change nothing", "Changed nothing"),

@@ -219,7 +219,12 @@ export function itemLook(
   if (sentAt) return { label: "would be sent", tone: "teal" };
   if (kind === "compensate" && outcome === "processed")
     return { ...look, label: dryRun ? "would be cancelled" : "cancellation accepted" };
-  if (kind === "replay" && reason === "unknown_outcome" && state === "succeeded")
+  if (
+    kind === "replay" &&
+    reason === "unknown_outcome" &&
+    state === "succeeded" &&
+    outcome !== "requested"
+  )
     return { ...look, label: dryRun ? "would run the compensation" : "compensated" };
   if (isOfInstances({ kind }) && outcome === "processed")
     return { ...look, label: dryRun ? "would be applied" : "applied" };

@@ -23,6 +23,7 @@ import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
 import { type CallFacts, lineageOf, trackCalls } from "./saga-calls.ts";
+import { type OutgoingEvent, trackRequests, unansweredRequestLetters } from "./saga-requests.ts";
 import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
 import { unusedEventLetters } from "./unused-events.ts";
 
@@ -58,7 +59,11 @@ export function buildStepCommit(
 ): StepCommit {
   const revision = (instance?.revision ?? 0) + 1;
   const facts = { revision, unconfirmed, repeatedRefs };
-  const { snapshot, abandoned } = trackCalls(runtime, instance, step, facts);
+  const { snapshot: tracked, abandoned } = trackCalls(runtime, instance, step, facts);
+  const { snapshot, outgoing } = trackRequests(env, runtime, step, tracked, {
+    revision,
+    event: cause.event,
+  });
   const written = instanceWrite(runtime, instance, step, snapshot, cause);
   const { phase, states, correlationId } = written;
   const position = { subject, revision, states, snapshot, correlationId };
@@ -83,7 +88,7 @@ export function buildStepCommit(
       snapshot,
     },
     previousSnapshot: instance?.snapshot,
-    events: eventsOf(env, runtime, subject, revision, step, cause),
+    events: eventsOf(env, runtime, subject, revision, outgoing, cause),
     effects: step.effects.map((effect) =>
       withQueue(runtime, subject, effectWrite(runtime, position, step, effect, cause)),
     ),
@@ -101,6 +106,7 @@ export function buildStepCommit(
       ...abandoned.map((call) =>
         unknownOutcomeLetter(env, runtime, position, call, cause.causeEventId),
       ),
+      ...unansweredRequestLetters(env, runtime, position, step, cause.causeEventId),
       ...leftoverLetters(env, runtime, position, step),
       ...stateLetters(env, runtime, position, step, cause),
     ],
@@ -168,16 +174,17 @@ function effectWrite(
   };
 }
 
-function eventsOf(
+/** The envelopes of what an instance publishes. */
+export function eventsOf(
   env: PlanEnvironment,
   runtime: MachineRuntime,
   subject: string,
   revision: number,
-  step: StepResult,
-  cause: StepCause,
+  outgoing: readonly OutgoingEvent[],
+  cause: Pick<StepCause, "causeEventId" | "causeDepth" | "correlationId" | "traceparent">,
 ): readonly EventWrite[] {
   const topic = outboundTopicOf(runtime.definition);
-  return step.publications.map((publication) => ({
+  return outgoing.map((publication) => ({
     topic,
     revision,
     envelope: createEnvelope({
@@ -192,6 +199,7 @@ function eventsOf(
       machineid: runtime.machineId,
       machineversion: runtime.version,
       extensions: {
+        ...publication.attributes,
         [DEPTH_EXTENSION]: cause.causeDepth + 1,
         ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
       },

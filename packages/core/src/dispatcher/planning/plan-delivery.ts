@@ -34,6 +34,7 @@ import { buildStepCommit } from "./build-step-commit.ts";
 import { causationDepthOf } from "./causation-depth.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import { planUnawaitedReply } from "./plan-reply.ts";
 import { refuseEvent, refuseStart } from "./refuse-event.ts";
 import { takeStep } from "./take-step.ts";
 import { toMachineEvent } from "./to-machine-event.ts";
@@ -44,7 +45,7 @@ type Understood = Handling & { readonly runtime: MachineRuntime; readonly envelo
 /**
  * Decide what becomes of one envelope: pure, so that a dry run is this function without its commit.
  *
- * Order of the checks: shape, route, known duplicate, finished instance, data, tries used up by workers that died, then the
+ * Order of the checks: shape, route, known duplicate, unawaited reply, finished instance, data, tries used up by workers that died, then the
  * step itself.
  */
 export function planDelivery(
@@ -112,6 +113,8 @@ function planUnderstood(handling: Understood): Plan {
     const error = new Error(`id '${envelope.id}' was already processed with different content`);
     return refusedPlan(handling, { reason: "idempotency_mismatch", error });
   }
+  const unawaited = planUnawaitedReply(handling, mapped.event);
+  if (unawaited !== undefined) return unawaited;
   const refusal = refuseStart(env, work, envelope, runtime) ?? refuseEvent(env, work, envelope);
   if (refusal !== undefined) return refusedPlan(handling, refusal);
   if (delivery.attempts >= attemptsMaxOf(handling)) return spentPlan(handling);

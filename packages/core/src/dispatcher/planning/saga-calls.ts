@@ -12,6 +12,8 @@ type StepCall = {
   readonly revision: number;
   /** The error of an attempt that may have taken effect. Only a success with the same key settles that. */
   readonly unconfirmed?: string;
+  /** Of a request step: the id that its reply must carry. */
+  readonly requestId?: string;
 };
 
 /** By step name. Stored in the snapshot as `stepCalls`; calls that a release before 0.3 made are missing. */
@@ -40,11 +42,13 @@ export function stepCallsOf(snapshot: JsonValue | undefined): StepCalls | undefi
   return (snapshot as { readonly stepCalls?: StepCalls } | undefined)?.stepCalls;
 }
 
-/** A snapshot whose unfinished steps get new idempotency keys. */
+/** A snapshot whose unfinished steps get new idempotency keys. Requests keep their ids, which their compensations name. */
 export function withoutOpenCalls(snapshot: JsonValue): JsonValue {
   const calls = stepCallsOf(snapshot);
   if (calls === undefined) return snapshot;
-  const finished = Object.entries(calls).filter(([name]) => hasResult(snapshot, name));
+  const finished = Object.entries(calls).filter(
+    ([name, { requestId }]) => requestId !== undefined || hasResult(snapshot, name),
+  );
   return { ...(snapshot as JsonObject), stepCalls: Object.fromEntries(finished) };
 }
 

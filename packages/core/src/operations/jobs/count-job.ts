@@ -6,13 +6,15 @@ export interface EndedLetter {
   readonly outcome: string;
 }
 
-/** Whether a letter came through: processed, or known to have been. A rehearsal cannot know what a service will answer. */
+/** Whether a replay succeeded: its work was processed, now or before, or its command was published. A dry run cannot know what a service will answer. */
 export function isSuccess(
   { dryRun }: Pick<ReplayJobRecord, "dryRun">,
   { status, outcome }: EndedLetter,
 ): boolean {
   if (status !== "done") return false;
-  return outcome === "processed" || outcome === "duplicate" || (dryRun && outcome === "retrying");
+  return (
+    ["processed", "duplicate", "requested"].includes(outcome) || (dryRun && outcome === "retrying")
+  );
 }
 
 /** A job after some of its letters have ended. @param held - letters that are left alone because of them */

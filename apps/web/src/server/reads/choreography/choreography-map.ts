@@ -103,14 +103,15 @@ export function nodeId(kind: MapNodeKind, name: string): string {
 type BareLink = Pick<MapLink, "from" | "to" | "topic" | "type" | "event">;
 
 /** Put declared charts and routes together with what was seen. Pure. */
-export function buildChoreographyMap(facts: ChoreographyFacts): ChoreographyMap {
+export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap {
   const declared = choreographyOf({
-    machines: facts.machines,
-    routes: facts.routes,
-    observers: facts.observers.map(({ name, topic, types }) =>
+    machines: stored.machines,
+    routes: stored.routes,
+    observers: stored.observers.map(({ name, topic, types }) =>
       types.length === 0 ? { name, topic } : { name, topic, types },
     ),
   });
+  const facts = { ...stored, seen: withRepliers(stored.seen, declared) };
   const links = [
     ...declaredLinks(facts, declared),
     ...linksToTakers(facts),
@@ -139,13 +140,24 @@ const machine = (name: string) => nodeId("machine", name);
 
 function declaredLinks(facts: ChoreographyFacts, declared: Choreography): readonly BareLink[] {
   const services = new Set(facts.observers.map(({ name }) => name));
-  return declared.links.map(({ from, to, topic, type, event }) => ({
-    from: services.has(from) ? nodeId("service", from) : machine(from),
-    to: machine(to),
+  return declared.links.map(({ from, to, topic, type, event, request }) => ({
+    from: request === "reply" || services.has(from) ? nodeId("service", from) : machine(from),
+    to: request === "command" ? nodeId("service", to) : machine(to),
     topic,
     type,
-    event,
+    event: request === "command" ? null : event,
   }));
+}
+
+/** A reply counts for the service that its request names, whatever its `source`. */
+function withRepliers(
+  seen: readonly SeenEnvelopes[],
+  { links }: Choreography,
+): readonly SeenEnvelopes[] {
+  return seen.map((envelopes) => {
+    const reply = links.find((link) => link.request === "reply" && isSame(link, envelopes));
+    return reply === undefined ? envelopes : { ...envelopes, from: nodeId("service", reply.from) };
+  });
 }
 
 function linksToTakers({ machines, takers }: ChoreographyFacts): readonly BareLink[] {
@@ -208,14 +220,15 @@ function complete(facts: ChoreographyFacts, declared: Choreography, link: BareLi
 }
 
 function seenFrom({ seen }: ChoreographyFacts, from: string, said: Said) {
-  const row = seen.find((one) => one.from === from && isSame(one, said));
-  return { count: row?.count ?? 0, lastAt: row?.lastAt ?? null };
+  const rows = seen.filter((one) => one.from === from && isSame(one, said));
+  const latest = Math.max(...rows.map(({ lastAt }) => lastAt.getTime()));
+  const count = rows.reduce((sum, row) => sum + row.count, 0);
+  return { count, lastAt: rows.length === 0 ? null : new Date(latest) };
 }
 
 function nodesOf(facts: ChoreographyFacts, links: readonly MapLink[]): readonly MapNode[] {
-  const senders = links
-    .map(({ from }) => from)
-    .filter((id) => id.startsWith(nodeId("outside", "")));
+  const endsOf = (kind: MapNodeKind) =>
+    links.flatMap(({ from, to }) => [from, to]).filter((id) => id.startsWith(nodeId(kind, "")));
   return [
     ...facts.machines.map(({ machineId, version, active }) => ({
       id: machine(machineId),
@@ -227,10 +240,10 @@ function nodesOf(facts: ChoreographyFacts, links: readonly MapLink[]): readonly 
       openLetters: lettersOf(facts, machineId),
     })),
     ...unique(
-      facts.observers.map(({ name }) => nodeId("service", name)),
+      [...facts.observers.map(({ name }) => nodeId("service", name)), ...endsOf("service")],
       facts,
     ),
-    ...unique(senders, facts),
+    ...unique(endsOf("outside"), facts),
     ...unique(
       facts.takers.map(({ kind, name }) => nodeId(kind, name)),
       facts,

@@ -1,0 +1,330 @@
+import { describe, expect, expectTypeOf, it } from "vitest";
+import { createEnvelope } from "../envelope/create-envelope.ts";
+import type { Envelope } from "../envelope/envelope.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import { defineProject } from "../projects/define-project.ts";
+import { projectWarningsOf } from "../projects/project-warnings.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { sagaBench } from "../testing/fixtures/saga-bench.ts";
+import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
+
+const TIMEOUT_MS = 60_000;
+type Input = { readonly cents: number; readonly ships?: boolean };
+type Charged = { type: "charged"; chargeId: string };
+
+const CHARGE = {
+  service: "payments",
+  command: "charge",
+  success: "charged",
+  failure: "declined",
+  timeoutMs: TIMEOUT_MS,
+} as const;
+const REFUND = { command: "refund", success: "refunded", failure: "notRefunded" };
+
+function saga(options: object = {}, name = "order") {
+  return sagaBuilder<Input, Charged>(name)
+    .request("charge", {
+      ...CHARGE,
+      data: ({ context }) => ({ cents: context.input.cents }),
+      compensate: {
+        ...REFUND,
+        data: ({ context }) => ({ chargeId: context.results.charge?.chargeId }),
+      },
+      ...options,
+    })
+    .step("ship", {
+      invoke: async ({ context }) =>
+        context.input.ships ?? Promise.reject(new Error("out of stock")),
+    });
+}
+
+/** Starts `o-1`, and plays the payment service by hand. */
+async function start(
+  machine = saga().machine(),
+  input: Input = { cents: 500 },
+  others: readonly (typeof machine)[] = [],
+) {
+  const commands: Envelope[] = [];
+  const publish = async ({ envelope }: { envelope: string }) =>
+    void commands.push(readEnvelope(envelope));
+  const relays = [{ name: "payments", topic: "events", types: ["charge", "refund"], publish }];
+  const bench = sagaBench(() => machine, undefined, { machines: others, relays });
+  await bench.client.start("order", "o-1", input);
+  await bench.advance(0);
+  return {
+    bench,
+    commands,
+    /** @param at - the command to answer; default the last */
+    async reply(type: string, data: JsonObject = {}, at = -1, changes: object = {}) {
+      const { subject, extensions } = commands.at(at) as Envelope;
+      const requestid = String(extensions.requestid);
+      await bench.publish(
+        "shop.commands",
+        createEnvelope({
+          type,
+          source: "payments",
+          subject,
+          data,
+          extensions: { requestid },
+          ...changes,
+        }),
+      );
+      await bench.advance(0);
+    },
+    state: async () => (await bench.findInstance("order", "o-1"))?.states.join(),
+    error: async () => (await bench.findInstance("order", "o-1"))?.context.error,
+  };
+}
+
+const CH_1 = { chargeId: "ch_1" };
+
+describe("a request step", () => {
+  it("publishes its command, and takes the reply's data as its result", async () => {
+    const { bench, commands, reply } = await start(undefined, { cents: 500, ships: true });
+    expect(commands).toMatchObject([{ type: "charge", subject: "o-1", data: { cents: 500 } }]);
+    await reply("charged", CH_1);
+    expect(await bench.client.result("order", "o-1")).toEqual({ charge: CH_1, ship: true });
+    await assertReplayConsistent(bench, "order", "o-1");
+    const machine = saga().machine();
+    type Output = NonNullable<(typeof machine)["~types"]>["output"];
+    expectTypeOf<Output["charge"]>().toEqualTypeOf<{ readonly chargeId: string }>();
+  });
+
+  it("fails on the failure reply, without compensation", async () => {
+    const { bench, commands, reply, state, error } = await start();
+    await reply("declined", { code: "NO_FUNDS", message: "insufficient funds" });
+    await reply("declined");
+    expect([await state(), commands.length, await bench.reported()]).toEqual(["failed", 1, []]);
+    expect(await error()).toMatchObject({
+      reason: "rejected",
+      code: "NO_FUNDS",
+      message: "payments replied 'declined' to 'charge': insufficient funds",
+    });
+  });
+
+  it("is compensated by a command that names it, once that is confirmed", async () => {
+    const { bench, commands, reply, state } = await start();
+    await reply("charged", CH_1);
+    expect(commands[1]).toMatchObject({
+      type: "refund",
+      data: CH_1,
+      extensions: { compensates: commands[0]?.extensions.requestid },
+    });
+    expect(await state()).toBe("compensating.charge.waiting");
+    await reply("refunded");
+    await reply("refunded");
+    await reply("charged", CH_1, 0);
+    expect([await state(), await bench.reported()]).toEqual(["failed", []]);
+  });
+
+  it("counts a compensation without a reply as done once it is published", async () => {
+    const { commands, reply, state } = await start(
+      saga({ compensate: { command: "refund" } }).machine(),
+    );
+    await reply("charged", CH_1);
+    expect([await state(), commands[1]?.data]).toEqual(["failed", {}]);
+  });
+
+  it.each(["is refused", "times out"])(
+    "sends a compensation that %s again on resume, with its id",
+    async (how) => {
+      const { bench, commands, reply, state } = await start();
+      await reply("charged", CH_1);
+      await (how === "is refused" ? reply("notRefunded") : bench.advance(TIMEOUT_MS));
+      expect(await state()).toBe("compensationFailed");
+      expect(await bench.act({ kind: "resume" }, { dryRun: true })).toMatchObject({
+        publications: [{ type: "refund", data: CH_1 }],
+      });
+      await bench.act({ kind: "resume" });
+      expect(commands[2]).toMatchObject({
+        type: "refund",
+        data: CH_1,
+        extensions: { requestid: commands[1]?.extensions.requestid },
+      });
+      await reply("refunded");
+      expect([await state(), await bench.reported()]).toEqual(["failed", []]);
+    },
+  );
+
+  it("is neither sent nor compensated when it is skipped", async () => {
+    const { commands, state } = await start(saga({ when: () => false }).machine());
+    expect([await state(), commands]).toEqual(["failed", []]);
+  });
+});
+
+describe("a reply", () => {
+  it("is not taken for that of the next request with the same types", async () => {
+    const twice = sagaBuilder("order").request("deposit", CHARGE).request("rest", CHARGE).machine();
+    const { bench, reply, state } = await start(twice as never);
+    await reply("charged", CH_1);
+    await reply("charged", CH_1, 0);
+    expect([await state(), await bench.reported()]).toEqual(["steps.rest.waiting", []]);
+    await reply("declined", {}, 0);
+    await reply("charged", { chargeId: "ch_2" }, 0);
+    expect(await state()).toBe("steps.rest.waiting");
+    const conflict = expect.stringMatching(/^idempotency_mismatch: .* applied twice, or reversed/);
+    expect(await bench.reported()).toEqual([conflict, conflict]);
+  });
+
+  it.each([
+    ["charged", { extensions: {} }, "must repeat the attribute 'requestid'"],
+    ["charged", { subject: "o-2" }, "must repeat the subject"],
+    [
+      "charged",
+      { extensions: { requestid: "order:charge:other" } },
+      "a request of another instance",
+    ],
+    ["refunded", {}, "does not answer the command"],
+  ])("%s with %o is a dead letter", async (type, changes, problem) => {
+    const { bench, reply, state } = await start();
+    await reply(type, CH_1, 0, changes);
+    expect(await bench.reported()).toEqual([expect.stringContaining(problem)]);
+    expect(await state()).toBe("steps.charge.waiting");
+  });
+
+  it("is ignored by another saga that uses the same service", async () => {
+    const { bench, reply, state } = await start(undefined, undefined, [
+      saga({}, "renewal").machine(),
+    ]);
+    await reply("declined");
+    expect([await state(), await bench.reported()]).toEqual(["failed", []]);
+  });
+
+  it("does not count for the request that a rewind has sent in its place", async () => {
+    const { bench, commands, reply, state } = await start();
+    await reply("declined");
+    await bench.act({ kind: "rewind", revision: 1 });
+    expect(commands[1]?.extensions.requestid).not.toBe(commands[0]?.extensions.requestid);
+    await reply("declined", {}, 0);
+    expect(await state()).toBe("steps.charge.waiting");
+  });
+});
+
+describe("a request that times out", () => {
+  it("is a dead letter, whose replay sends the compensation and whose reply resolves it", async () => {
+    const { bench, commands, reply } = await start();
+    await bench.advance(TIMEOUT_MS);
+    const open = [expect.stringMatching(/^unknown_outcome: .*payments did not reply to 'charge'/)];
+    expect(await bench.reported()).toEqual(open);
+    expect(await bench.replay({ dryRun: true })).toMatchObject({
+      outcome: "requested",
+      publications: [{ type: "refund" }],
+    });
+    expect(commands).toHaveLength(1);
+
+    await bench.replay();
+    expect(commands[1]?.extensions.compensates).toBe(commands[0]?.extensions.requestid);
+    expect(await bench.reported()).toEqual(open);
+    await reply("notRefunded");
+    expect(await bench.reported()).toEqual([
+      expect.stringContaining("payments replied 'notRefunded'"),
+    ]);
+    await bench.replay();
+    await reply("refunded");
+    expect(await bench.reported()).toEqual([]);
+  });
+
+  it("gives the result of a late success to the compensation", async () => {
+    const { bench, commands, reply, state } = await start();
+    await bench.advance(TIMEOUT_MS);
+    await reply("charged", CH_1);
+    expect(await bench.reported()).toEqual([
+      expect.stringContaining("succeeded after the saga had given up"),
+    ]);
+    await bench.replay();
+    expect(commands[1]).toMatchObject({ type: "refund", data: CH_1 });
+    await reply("refunded");
+    expect([await state(), await bench.reported()]).toEqual(["failed", []]);
+  });
+
+  it("is compensated at once with compensateOnFailure, and again under a new id after a late success", async () => {
+    const { bench, commands, reply } = await start(saga({ compensateOnFailure: true }).machine());
+    await bench.advance(TIMEOUT_MS);
+    await reply("refunded");
+    expect(await bench.reported()).toEqual([]);
+    await reply("charged", CH_1, 0);
+    await bench.replay();
+    await reply("refunded", {}, 1);
+    expect(await bench.reported()).toHaveLength(1);
+    expect(commands[2]?.extensions.requestid).not.toBe(commands[1]?.extensions.requestid);
+  });
+
+  it("reports a late success that nothing can undo", async () => {
+    const { bench, reply } = await start(saga({ compensate: null }).machine());
+    await bench.advance(TIMEOUT_MS);
+    await reply("charged", CH_1);
+    expect(await bench.reported()).toEqual([expect.stringContaining("which has no compensation")]);
+  });
+});
+
+describe("a cancellation during a request", () => {
+  async function cancelled() {
+    const started = await start(undefined, { cents: 500, ships: true });
+    expect(await started.bench.act({ kind: "compensate" })).toMatchObject({
+      checks: expect.arrayContaining([
+        expect.objectContaining({ detail: "compensates 'charge' (if it succeeds)" }),
+      ]),
+    });
+    return started;
+  }
+
+  it("waits for the reply, and compensates a success", async () => {
+    const { bench, commands, reply } = await cancelled();
+    expect(commands).toHaveLength(1);
+    await reply("charged", CH_1);
+    await reply("refunded");
+    expect(await bench.findInstance("order", "o-1")).toMatchObject({
+      status: "cancelled",
+      context: { compensated: ["charge"], results: { charge: CH_1 } },
+    });
+    expect(await bench.inspect.effects()).toEqual([]);
+  });
+
+  it("ends in a dead letter if no reply comes", async () => {
+    const { bench } = await cancelled();
+    await bench.advance(TIMEOUT_MS);
+    expect(await bench.reported()).toEqual([expect.stringMatching(/^unknown_outcome/)]);
+  });
+});
+
+describe("declaring a request", () => {
+  it.each([
+    [{ timeoutMs: undefined }, "needs success, the type of its reply, and timeoutMs"],
+    [{ failure: "charged" }, "needs different types"],
+    [{ retry: 3 }, "unknown option 'retry'"],
+    [{ compensate: async () => null }, "must be a command"],
+    [
+      { compensate: { command: "refund", failure: "notRefunded" } },
+      "needs success to wait for a reply",
+    ],
+  ])("refuses %o", (options, message) => {
+    expect(() => saga(options)).toThrow(message);
+  });
+
+  it("refuses a wait for one of its replies", () => {
+    expect(() => saga().waitFor("again", { event: "charged" })).toThrow(
+      "is the reply to a request",
+    );
+  });
+
+  it("warns of commands that nothing delivers, and of replies without a route", () => {
+    const project = defineProject({
+      name: "shop",
+      machines: [saga({ compensate: null }).machine()],
+      routes: [],
+    });
+    expect(projectWarningsOf(project)).toEqual([
+      "no relay, feed or route on topic 'events' delivers the command 'charge' of step 'charge' of saga 'order', so it would time out",
+      "no route delivers the reply 'charged' to saga 'order'",
+      "no route delivers the reply 'declined' to saga 'order'",
+    ]);
+  });
+
+  it("refuses a compensation that has no reply and that nothing delivers", () => {
+    const machines = [saga({ compensate: { command: "refund" } }).machine()];
+    expect(() => defineProject({ name: "shop", machines })).toThrow(
+      "delivers the command 'refund'",
+    );
+  });
+});

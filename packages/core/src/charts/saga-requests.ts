@@ -1,0 +1,56 @@
+import { isJsonObject } from "../kernel/json.ts";
+import type { Chart } from "./chart.ts";
+import { indexStates } from "./state-index.ts";
+
+/** A command that a saga sends to another service, and the event types that answer it. */
+export interface RequestTypes {
+  readonly service: string;
+  readonly command: string;
+  /** Absent for a compensation that waits for no reply. */
+  readonly success?: string;
+  readonly failure?: string;
+}
+
+/** A request step of a saga, or its compensation. */
+export interface ChartRequest extends RequestTypes {
+  readonly step: string;
+  readonly isCompensation: boolean;
+  /** Path of the state that waits for the reply. */
+  readonly waiting: string;
+  /** The context field that holds the command's data, and the name of the action that sets it. */
+  readonly dataField: string;
+}
+
+const known = new WeakMap<Chart, readonly ChartRequest[]>();
+
+/** The requests that `sagaBuilder` declared in `meta.sagaRequest`. They are read from the chart, so that the console knows them too. */
+export function requestsOf(chart: Chart): readonly ChartRequest[] {
+  const requests = known.get(chart) ?? readRequests(chart);
+  known.set(chart, requests);
+  return requests;
+}
+
+/** The event types that answer these requests, each once. */
+export function replyTypesOf(requests: readonly RequestTypes[]): string[] {
+  const types = requests.flatMap(({ success, failure }) => [success ?? [], failure ?? []].flat());
+  return [...new Set(types)];
+}
+
+/** See {@link ChartRequest.dataField}. */
+export function commandField(step: string, isCompensation: boolean): string {
+  return `${isCompensation ? "compensation" : "command"}_${step}`;
+}
+
+function readRequests(chart: Chart): readonly ChartRequest[] {
+  return indexStates(chart).all.flatMap(({ state, path, keys: [group, step] }) => {
+    const types = state.meta?.sagaRequest;
+    if (!isJsonObject(types) || step === undefined) return [];
+    const isCompensation = group === "compensating";
+    const place = { step, isCompensation, waiting: `${path}.waiting` };
+    return {
+      ...(types as unknown as RequestTypes),
+      ...place,
+      dataField: commandField(step, isCompensation),
+    };
+  });
+}

@@ -1,0 +1,154 @@
+import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
+import { wireOf } from "../../dead-letters/build-letter.ts";
+import type { DeadLetterReason, ErrorRecord } from "../../dead-letters/letter.ts";
+import type { Envelope } from "../../envelope/envelope.ts";
+import type { MachineEvent } from "../../instances/machine-events.ts";
+import { canonicalJson } from "../../kernel/canonical-json.ts";
+import type { JsonObject } from "../../kernel/json.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { laneOfDelivery } from "../batches/delivery-work.ts";
+import { type Handling, refusedPlan } from "../failures/give-up-delivery.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import { positionOf } from "./instance-letter.ts";
+import type { Plan } from "./plan.ts";
+import { parseRequestId, REQUEST_ID, type RequestId } from "./request-id.ts";
+import { type RequestLetterKey, requestLetter, resolveRequestLetter } from "./request-letter.ts";
+import { stepCallsOf } from "./saga-calls.ts";
+
+type Understood = Handling & { readonly runtime: MachineRuntime; readonly envelope: Envelope };
+
+/** A reply to a request of this instance. */
+interface Reply {
+  readonly handling: Understood;
+  readonly instance: InstanceRecord;
+  readonly request: ChartRequest;
+  readonly id: RequestId;
+  readonly event: MachineEvent;
+}
+
+/**
+ * Decide on a reply that no request is waiting for: a duplicate, a late one, or one of another request.
+ *
+ * @returns undefined if the chart is to take the event, because it is the awaited reply or no reply at all
+ */
+export function planUnawaitedReply(handling: Understood, event: MachineEvent): Plan | undefined {
+  const {
+    runtime,
+    envelope,
+    work: { instance },
+  } = handling;
+  const answered = requestsOf(runtime.compiled.chart).filter(
+    ({ success, failure }) => event.type === success || event.type === failure,
+  );
+  if (answered.length === 0) return undefined;
+  const id = parseRequestId(envelope.extensions[REQUEST_ID]);
+  if (id === undefined)
+    return refuse(handling, "corrupt", `must repeat the attribute '${REQUEST_ID}' of its command`);
+  if (id.machineId !== runtime.machineId) return settled(handling, "ignored");
+  if (instance === undefined)
+    return refuse(
+      handling,
+      "no_instance",
+      "has no instance; it must repeat the subject of its command",
+    );
+  const request = answered.find(
+    ({ step, isCompensation }) => step === id.step && isCompensation === (id.undo !== undefined),
+  );
+  if (request === undefined)
+    return refuse(
+      handling,
+      "corrupt",
+      `does not answer the command that its '${REQUEST_ID}' names`,
+    );
+  const reply = { handling, instance, request, id, event };
+  if (id.undo !== undefined && id.undo !== "undo")
+    return planReplayedUndo(reply, { ...id, undo: id.undo });
+  if (stepCallsOf(instance.snapshot)?.[id.step]?.requestId !== id.ofStep)
+    return refuse(
+      handling,
+      "unused_event",
+      "answers a request of another instance, or one that a rewind replaced",
+    );
+  if (instance.status === "active" && instance.states.includes(request.waiting)) return undefined;
+  // A compensation that is no longer awaited has succeeded, or its failure is a dead letter whose resume asks again.
+  return request.isCompensation ? settled(handling, "ignored") : planAfterStep(reply);
+}
+
+/** The step has ended: with a result, which the reply must match, or without one, which makes a success a late one. */
+function planAfterStep(reply: Reply): Plan {
+  const { handling, instance, request, id, event } = reply;
+  const { step, command, success } = request;
+  const { results } = (instance.snapshot as { readonly context: { readonly results: JsonObject } })
+    .context;
+  if (Object.hasOwn(results, step)) {
+    const isSame =
+      event.type === success &&
+      canonicalJson(event.payload ?? null) === canonicalJson(results[step] ?? null);
+    if (isSame) return settled(handling, "duplicate");
+    return refuse(
+      handling,
+      "idempotency_mismatch",
+      `differs from the reply that completed step '${step}'; check whether '${command}' was applied twice, or reversed`,
+    );
+  }
+  if (event.type !== success) return settled(handling, "ignored");
+  if (
+    !requestsOf(handling.runtime.compiled.chart).some(
+      (one) => one.step === step && one.isCompensation,
+    )
+  )
+    return refuse(
+      handling,
+      "unused_event",
+      `came after the saga had given up on step '${step}', which has no compensation`,
+    );
+  const message = `step '${step}' succeeded after the saga had given up on it, and has not been compensated since`;
+  // A dead letter keeps its first envelope, so the one that holds this result replaces the one of the timeout.
+  const replaced = resolveRequestLetter({ ...id, undo: "undo-unconfirmed" }, "superseded");
+  return reported(reply, { ...id, undo: "undo-late" }, { name: "LateSuccess", message }, [
+    replaced,
+  ]);
+}
+
+/** The reply to a compensation that an operator's replay sent resolves that dead letter, or is one more occurrence of it. */
+function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
+  const { handling, request, event } = reply;
+  if (event.type === request.success)
+    return settled(handling, "processed", [resolveRequestLetter(key, "compensated")]);
+  const message = `step '${request.step}' is not compensated: ${request.service} replied '${event.type}' to '${request.command}'`;
+  return reported(reply, key, { name: "Rejected", message }, []);
+}
+
+function reported(
+  { handling, instance, request }: Reply,
+  key: RequestLetterKey,
+  error: Pick<ErrorRecord, "name" | "message">,
+  more: readonly Settlement[],
+): Plan {
+  const { env, runtime, envelope, work, settlements } = handling;
+  const text = work.delivery.envelope;
+  const letter = requestLetter(env, runtime, key, {
+    ...{ ...positionOf(instance), eventType: request.command, envelopeId: envelope.id, error },
+    ...(request.isCompensation
+      ? {}
+      : { envelope: { decoded: envelope, wire: wireOf(text), text } }),
+  });
+  const commit = settleOnly(instance, [...settlements.done, ...more], { deadLetters: [letter] });
+  return { outcome: "dead_lettered", reason: "unknown_outcome", error, commit };
+}
+
+function refuse(handling: Understood, reason: DeadLetterReason, problem: string): Plan {
+  return refusedPlan(handling, {
+    reason,
+    error: new Error(`reply '${handling.envelope.type}' ${problem}`),
+  });
+}
+
+function settled(
+  { work, settlements }: Handling,
+  outcome: Plan["outcome"],
+  more: readonly Settlement[] = [],
+): Plan {
+  return { outcome, commit: settleOnly(laneOfDelivery(work), [...settlements.done, ...more]) };
+}

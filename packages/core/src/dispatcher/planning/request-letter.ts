@@ -1,0 +1,65 @@
+import type { LetterFacts } from "../../dead-letters/build-letter.ts";
+import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
+import type { LetterRecord } from "../../ports/records.ts";
+import type { Settlement } from "../../ports/step-commit.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+import {
+  parseRequestId,
+  REQUEST_ID,
+  type RequestId,
+  type Undo,
+  undoAttributes,
+} from "./request-id.ts";
+
+/** Names the dead letter of a request by the compensation that its replay sends. */
+export interface RequestLetterKey {
+  readonly ofStep: string;
+  readonly undo: Exclude<Undo, "undo">;
+}
+
+/** That id takes the place of a call's id, so that a reply can resolve the dead letter without reading it. */
+const WORK_KEY = "effect:";
+
+/** The dead letter of a command that may have taken effect, or has, although its saga has no result of it. */
+export function requestLetter(
+  env: PlanEnvironment,
+  runtime: MachineRuntime,
+  key: RequestLetterKey,
+  {
+    error,
+    ...facts
+  }: LetterPosition &
+    Pick<LetterFacts, "eventType" | "envelopeId" | "envelope"> & {
+      readonly error: Pick<ErrorRecord, "name" | "message">;
+    },
+): NewDeadLetter {
+  return instanceLetter(env, runtime, {
+    ...facts,
+    workKey: WORK_KEY + idOf(key),
+    source: "effect",
+    reason: "unknown_outcome",
+    attempts: 1,
+    errors: [{ ...error, at: env.clock.now().toISOString(), attempt: 1, source: facts.eventType }],
+  });
+}
+
+/** Resolves a {@link requestLetter}, if it is open. */
+export function resolveRequestLetter(key: RequestLetterKey, resolution: string): Settlement {
+  return { kind: "letters-of-effect-resolved", effectId: idOf(key), resolution };
+}
+
+/** The compensation that the replay of a {@link requestLetter} sends; undefined for any other dead letter. */
+export function requestOfLetter({
+  workKey,
+}: Pick<LetterRecord, "workKey">): (RequestId & RequestLetterKey) | undefined {
+  const id = workKey.startsWith(WORK_KEY)
+    ? parseRequestId(workKey.slice(WORK_KEY.length))
+    : undefined;
+  return id?.undo === undefined || id.undo === "undo" ? undefined : { ...id, undo: id.undo };
+}
+
+function idOf({ ofStep, undo }: RequestLetterKey): string {
+  return undoAttributes(ofStep, undo)[REQUEST_ID];
+}

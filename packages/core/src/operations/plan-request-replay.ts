@@ -1,0 +1,144 @@
+import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
+import type { Assign, Assigner } from "../charts/witness.ts";
+import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
+import { eventsOf } from "../dispatcher/planning/build-step-commit.ts";
+import { type RequestId, undoAttributes } from "../dispatcher/planning/request-id.ts";
+import type { RequestLetterKey } from "../dispatcher/planning/request-letter.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
+import { atEngineTime } from "../kernel/engine-time.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
+import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
+import { type Settlement, settleOnly } from "../ports/step-commit.ts";
+import type { ReplayOriginal } from "./check-replay.ts";
+import { type Finding, finding, sumUp } from "./findings.ts";
+import type { OperationDependencies } from "./operation-dependencies.ts";
+import { obstacles } from "./plan-compensation-replay.ts";
+import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
+import { emptyReport, type ReplayReport } from "./replay-report.ts";
+
+/** A compensating command, ready to publish. */
+interface Undoing {
+  readonly runtime: MachineRuntime;
+  readonly instance: InstanceRecord;
+  readonly request: ChartRequest;
+  readonly data: JsonValue;
+  readonly hasResult: boolean;
+}
+
+/**
+ * Replay the dead letter of a request with an unknown outcome: publish its compensating command. The dead letter stays open until
+ * the success reply arrives, unless the compensation has no reply.
+ *
+ * @param original - the late success reply, if the dead letter holds one
+ * @throws {StoreUnavailableError} if the store cannot be reached
+ */
+export async function planRequestReplay(
+  deps: OperationDependencies,
+  command: CommandRecord,
+  letter: LetterRecord,
+  id: RequestId & RequestLetterKey,
+  original: ReplayOriginal,
+): Promise<ReplayPlan> {
+  const { env } = deps;
+  const key = { machineId: letter.consumer, subject: letter.subject };
+  const undoing = await loadUndoing(deps, key, id.step, original);
+  const findings = [
+    ...obstacles(command, letter, false),
+    typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : describe(undoing),
+  ];
+  const base = {
+    ...emptyReport(letter, command.dryRun, env.clock.now()),
+    ...key,
+    ...sumUp(findings, command.force),
+  };
+  if (base.refusals.length > 0 || typeof undoing === "string")
+    return { report: base, commit: refusedCommit(command, letter, base) };
+
+  const { runtime, instance, request, data } = undoing;
+  const report: ReplayReport = {
+    ...base,
+    outcome: "requested",
+    machineVersion: runtime.version,
+    publications: [{ type: request.command, data: env.capture.redact(data, key.machineId).value }],
+  };
+  if (command.dryRun) return { report, commit: undefined };
+  const attributes = undoAttributes(id.ofStep, id.undo);
+  const outgoing = { type: request.command, data, source: "transition", attributes } as const;
+  const cause = {
+    causeEventId: letter.envelopeId ?? command.id,
+    causeDepth: 0,
+    correlationId: instance.correlationId,
+  };
+  const settlements: readonly Settlement[] = [
+    { kind: "command-finished", commandId: command.id, status: "done", result: report },
+    ...(request.success === undefined
+      ? [{ kind: "letter-resolved" as const, letterId: letter.id, resolution: "compensated" }]
+      : []),
+  ];
+  const events = eventsOf(env, runtime, key.subject, instance.revision, [outgoing], cause);
+  const audit = [auditEntry(command, letter, report.outcome, attributes)];
+  return { report, commit: settleOnly(key, settlements, { events, audit }) };
+}
+
+/** @returns the command, or why there is none */
+async function loadUndoing(
+  { env, lanes, prepareCharts }: OperationDependencies,
+  key: Pick<InstanceRecord, "machineId" | "subject">,
+  step: string,
+  original: ReplayOriginal,
+): Promise<Undoing | string> {
+  const instance = (await lanes.load([key], [])).instance(key);
+  if (instance === undefined) return "the instance no longer exists";
+  await prepareCharts([instance.chartId]);
+  const lookup = env.machines.version(key.machineId, instance.chartId);
+  if (lookup.kind === "missing") return lookup.why;
+  const { runtime } = lookup;
+  const request = requestsOf(runtime.compiled.chart).find(
+    (one) => one.step === step && one.isCompensation,
+  );
+  if (request === undefined)
+    return `step '${step}' has no compensation in version ${runtime.version}`;
+  // A masked reply is not a result: its masks would be sent to the service.
+  const hasResult = original.kind === "original";
+  const context = cloneJson((instance.snapshot as { readonly context: JsonObject }).context);
+  // After a rewind, the context may hold the result of another request of this step.
+  const { [step]: _other, ...results } = context.results as Record<string, JsonValue>;
+  if (hasResult) results[step] = (readEnvelope(original.text).data ?? {}) as JsonValue;
+  try {
+    const data = atEngineTime(env.clock, () => dataOf(runtime, request, { ...context, results }));
+    return { runtime, instance, request, data, hasResult };
+  } catch (error) {
+    const why = env.capture.scrub(String(error), key.machineId, [context, results]);
+    return `the data of '${request.command}' could not be computed${hasResult ? "" : ` without context.results.${step}`} (${why})`;
+  }
+}
+
+/** Runs the action that sets the command's data in the saga itself. */
+function dataOf(
+  { compiled }: MachineRuntime,
+  { dataField }: ChartRequest,
+  context: JsonObject,
+): JsonValue {
+  const action = compiled.logic.actions?.[dataField] as Assign;
+  const change = (action.assignment as Assigner)({ context }, undefined) as JsonObject;
+  return toJsonValue(change[dataField]);
+}
+
+function describe({ request: { step, command, service, success }, hasResult }: Undoing): Finding {
+  const end =
+    success === undefined
+      ? "it has no reply, so publishing it resolves the dead letter"
+      : `the reply '${success}' resolves the dead letter`;
+  return hasResult
+    ? finding(
+        "Compensation",
+        "fine",
+        `'${command}' is sent to ${service} with the late result; ${end}`,
+      )
+    : finding(
+        "Compensation",
+        "warning",
+        `'${command}' is sent to ${service} without context.results.${step}; ${end}`,
+      );
+}

@@ -1,0 +1,61 @@
+import { parseChart } from "../charts/parse-chart.ts";
+import { type ChartRequest, replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
+import { defaultEventName } from "../envelope/event-names.ts";
+import { InvalidProjectError } from "./errors.ts";
+import { machineIdOf, outboundTopicOf } from "./machine-names.ts";
+import type { MachineDefinition, ProjectDefinition } from "./project.ts";
+
+/** The commands that nothing delivers and the replies that no route brings. They are not errors, because another project may consume the topic. */
+export function requestWarningsOf(
+  project: ProjectDefinition,
+  machine: MachineDefinition,
+): readonly string[] {
+  const id = machineIdOf(machine);
+  const requests = requestsOfMachine(machine);
+  const routed = project.routes
+    .filter((route) => route.machine === id)
+    .map(({ event, type }) => event ?? defaultEventName(type));
+  return [
+    ...requests
+      .filter((request) => !isDelivered(project, machine, request))
+      .map((request) => `${undelivered(machine, request)}, so it would time out`),
+    ...replyTypesOf(requests)
+      .filter((type) => !routed.includes(type))
+      .map((type) => `no route delivers the reply '${type}' to saga '${id}'`),
+  ];
+}
+
+/** @throws {InvalidProjectError} if nothing delivers a compensation without a reply: its saga would report it as compensated */
+export function requireCommandDelivery(project: ProjectDefinition): void {
+  for (const [index, machine] of project.machines.entries()) {
+    const lost = requestsOfMachine(machine).find(
+      (request) => request.success === undefined && !isDelivered(project, machine, request),
+    );
+    if (lost === undefined) continue;
+    throw new InvalidProjectError(
+      `machines[${index}]`,
+      `${undelivered(machine, lost)}; add one, or give the compensation a success reply`,
+    );
+  }
+}
+
+/** Only the charts of `sagaBuilder` are parsed here: the problems of others are reported when they are compiled. */
+function requestsOfMachine({ chart, logic }: MachineDefinition): readonly ChartRequest[] {
+  return logic?.actions?.sagaFailRequest === undefined ? [] : requestsOf(parseChart(chart));
+}
+
+/** A direct sink does not count, because it may miss events. */
+function isDelivered(
+  { relays = [], feeds = [], routes }: ProjectDefinition,
+  machine: MachineDefinition,
+  { command }: ChartRequest,
+): boolean {
+  const outbound = outboundTopicOf(machine);
+  return [...relays, ...feeds, ...routes.map(({ topic, type }) => ({ topic, types: [type] }))].some(
+    ({ topic, types }) => topic === outbound && (types?.includes(command) ?? true),
+  );
+}
+
+function undelivered(machine: MachineDefinition, { command, step }: ChartRequest): string {
+  return `no relay, feed or route on topic '${outboundTopicOf(machine)}' delivers the command '${command}' of step '${step}' of saga '${machineIdOf(machine)}'`;
+}

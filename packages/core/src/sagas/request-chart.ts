@@ -1,0 +1,131 @@
+import { assign } from "xstate";
+import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import { type Request, type RequestStage, requestsOfStage } from "./request-stage.ts";
+
+/** Where a request leads. */
+interface Targets {
+  readonly succeeded: string;
+  readonly failed: string;
+}
+
+/** The state of a request step. The planner gives its command an id, and lets only the reply with that id reach the chart. */
+export function requestState(
+  saga: string,
+  { name: step, request }: RequestStage,
+  { succeeded, failed }: Targets,
+): JsonObject {
+  const announce = (what: string) => ({ publish: { type: `${saga}.${step}.${what}` } });
+  const success = {
+    target: succeeded,
+    actions: [{ type: "sagaReceive", params: { step } }],
+    meta: announce("completed"),
+  };
+  const fail = (reason: string) => ({
+    target: failed,
+    actions: [failAction(step, request, reason)],
+    meta: announce("failed"),
+  });
+  return sendingState(request, [], {
+    waiting: waitingState(request, success, fail("rejected"), fail("timeout")),
+  });
+}
+
+/**
+ * The state that compensates a request step.
+ *
+ * @param passes - transitions past it, for a step that has nothing to undo
+ */
+export function undoRequestState(
+  saga: string,
+  step: string,
+  request: Request,
+  passes: readonly JsonObject[],
+  { succeeded, failed }: Targets,
+): JsonObject {
+  const success = {
+    target: succeeded,
+    actions: [{ type: "sagaCompensated", params: { step } }],
+    meta: { publish: { type: `${saga}.${step}.compensated` } },
+  };
+  if (request.success === undefined)
+    return sendingState(request, passes, { sent: { always: success } });
+  const fail = { target: failed, actions: [failAction(step, request, "compensation")] };
+  return sendingState(request, passes, { waiting: waitingState(request, success, fail, fail) });
+}
+
+/** @param next - the one state that follows the command */
+function sendingState(
+  request: Request,
+  passes: readonly JsonObject[],
+  next: JsonObject,
+): JsonObject {
+  const { service, command, success, failure, dataField } = request;
+  const [target = ""] = Object.keys(next);
+  const send = {
+    target,
+    actions: [dataField],
+    meta: { publish: { type: command, dataFrom: dataField } },
+  };
+  const replies = {
+    ...(success === undefined ? {} : { success }),
+    ...(failure === undefined ? {} : { failure }),
+  };
+  return {
+    meta: { sagaRequest: { service, command, ...replies } },
+    initial: "sending",
+    states: { sending: { always: [...passes, send] }, ...next },
+  };
+}
+
+function waitingState(
+  { success = "", failure, timeoutMs }: Request,
+  succeed: JsonObject,
+  reject: JsonObject,
+  timeOut: JsonObject,
+): JsonObject {
+  return {
+    on: { [success]: succeed, ...(failure === undefined ? {} : { [failure]: reject }) },
+    after: { [String(timeoutMs)]: timeOut },
+  };
+}
+
+function failAction(step: string, { service, command }: Request, reason: string): JsonObject {
+  return { type: "sagaFailRequest", params: { step, reason, service, command } };
+}
+
+/** The logic behind the names that only requests use. */
+export function requestLogic(stage: RequestStage): MachineLogic {
+  const setters = requestsOfStage(stage).map(({ dataField, data }) => [
+    dataField,
+    assign(({ context }: LogicArgs) => ({
+      [dataField]: commandData(stage.name, data?.({ context })),
+    })),
+  ]);
+  return { actions: { ...Object.fromEntries(setters), sagaFailRequest: assign(recordFailure) } };
+}
+
+/** A promise would be stored, and sent, as `{}`. */
+function commandData(step: string, data: unknown = {}): unknown {
+  if (data instanceof Promise) throw new TypeError(`data of step '${step}' must be synchronous`);
+  return data;
+}
+
+function recordFailure(
+  { event }: LogicArgs,
+  { step, reason, service, command }: Readonly<Record<string, string>>,
+): object {
+  if (event.type.startsWith("xstate.")) {
+    const message = `${service} did not reply to '${command}' in time`;
+    return { error: { step, reason, type: "TimeoutError", message } };
+  }
+  const { message, code } = event.payload ?? {};
+  const detail = typeof message === "string" ? `: ${message}` : "";
+  return {
+    error: {
+      ...{ step, reason, type: "Rejected" },
+      message: `${service} replied '${event.type}' to '${command}'${detail}`,
+      ...(typeof code === "string" || typeof code === "number" ? { code: String(code) } : {}),
+    },
+  };
+}

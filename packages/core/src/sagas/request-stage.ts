@@ -1,0 +1,113 @@
+import { commandField, type RequestTypes } from "../charts/saga-requests.ts";
+import { checkFromContext, type FromContext } from "./conditions.ts";
+import { InvalidSagaError } from "./errors.ts";
+import {
+  type Compensation,
+  checkEventName,
+  checkText,
+  checkTimeout,
+  declareCompensation,
+} from "./saga-step.ts";
+import { refuseUnknownOptions } from "./unknown-options.ts";
+
+/** One command, and how long its reply may take. */
+export interface Request extends RequestTypes {
+  readonly dataField: string;
+  readonly data: FromContext | undefined;
+  readonly timeoutMs: number;
+}
+
+/** A step that another service performs. */
+export interface RequestStage {
+  readonly kind: "request";
+  readonly name: string;
+  readonly steps: readonly [];
+  readonly request: Request & { readonly success: string };
+  readonly compensation: Compensation & { readonly request: Request | undefined };
+}
+
+interface CommandDeclaration extends Omit<RequestTypes, "service"> {
+  readonly data?: FromContext;
+  readonly timeoutMs?: number;
+}
+
+/** The options of `request`, without their types. */
+export interface RequestDeclaration extends CommandDeclaration {
+  readonly service: string;
+  readonly compensate?: CommandDeclaration | null;
+  readonly compensateOnFailure?: boolean;
+}
+
+const COMMAND_OPTIONS = ["command", "data", "success", "failure", "timeoutMs"];
+const STEP_OPTIONS = ["service", ...COMMAND_OPTIONS, "compensate", "compensateOnFailure", "when"];
+
+/** @throws {InvalidSagaError} if an option is missing, unknown or invalid */
+export function requestStage(name: string, options: RequestDeclaration): RequestStage {
+  refuseUnknownOptions(`step '${name}'`, options, STEP_OPTIONS);
+  const { service, success, timeoutMs, compensate, compensateOnFailure } = options;
+  checkText(`service of step '${name}'`, service);
+  if (success === undefined || timeoutMs === undefined)
+    throw new InvalidSagaError(
+      `step '${name}' needs success, the type of its reply, and timeoutMs`,
+    );
+  const request = declareRequest(name, false, { ...options, timeoutMs });
+  const undo =
+    compensate === undefined || compensate === null
+      ? undefined
+      : declareUndo(name, compensate, request);
+  const compensation = declareCompensation(name, {
+    compensate: undo?.command,
+    compensateOnFailure,
+  });
+  return {
+    ...{ kind: "request", name, steps: [], request: { ...request, success } },
+    compensation: { ...compensation, request: undo },
+  };
+}
+
+function declareUndo(name: string, options: CommandDeclaration, step: Request): Request {
+  if (typeof options !== "object")
+    throw new InvalidSagaError(
+      `compensate of step '${name}' must be a command, such as { command: "payment.refund" }`,
+    );
+  refuseUnknownOptions(`compensate of step '${name}'`, options, COMMAND_OPTIONS);
+  const { success, failure, timeoutMs } = options;
+  if (success === undefined && (failure ?? timeoutMs) !== undefined)
+    throw new InvalidSagaError(`compensate of step '${name}' needs success to wait for a reply`);
+  return declareRequest(name, true, {
+    ...options,
+    service: step.service,
+    timeoutMs: timeoutMs ?? step.timeoutMs,
+  });
+}
+
+function declareRequest(
+  name: string,
+  isCompensation: boolean,
+  options: CommandDeclaration & Pick<Request, "service" | "timeoutMs">,
+): Request {
+  const { service, command, success, failure, data, timeoutMs } = options;
+  const replies = Object.entries({ success, failure }).filter(([, type]) => type !== undefined);
+  const types = [["command", command], ...replies];
+  for (const [option, type] of types) checkEventName(`${option} of step '${name}'`, type);
+  if (new Set(types.map(([, type]) => type)).size < types.length)
+    throw new InvalidSagaError(
+      `step '${name}' needs different types for command, success and failure`,
+    );
+  checkFromContext(name, "data", data);
+  checkTimeout(timeoutMs);
+  return {
+    service,
+    command,
+    success,
+    failure,
+    data,
+    timeoutMs,
+    dataField: commandField(name, isCompensation),
+  };
+}
+
+/** The command of a stage, and that of its compensation. */
+export function requestsOfStage({ request, compensation }: RequestStage): readonly Request[] {
+  return compensation.request === undefined ? [request] : [request, compensation.request];
+}

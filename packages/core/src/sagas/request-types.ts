@@ -1,0 +1,37 @@
+import type { OfContext } from "./saga-types.ts";
+
+/** A command to another service. */
+interface CommandOptions<Input, Results> {
+  /** The type of the event that is published on the machine's topic. */
+  readonly command: string;
+  /** The command's data; default `{}`. */
+  readonly data?: OfContext<Input, Results, object>;
+  /** The type of the reply which says that the command had no effect. */
+  readonly failure?: string;
+}
+
+/** The command that undoes a request. Its attribute `compensates` holds the `requestid` to undo. */
+interface CompensatingCommand<Input, Results> extends CommandOptions<Input, Results> {
+  /** The type of the reply that confirms it. Without one, the step counts as compensated once the command is published. */
+  readonly success?: string;
+  /** Default: that of the step. */
+  readonly timeoutMs?: number;
+}
+
+/** A step that another service performs. Its reply must repeat the `subject` and `requestid` of the command. */
+export interface RequestOptions<Input, Results, Name extends string, Success extends string, Result>
+  extends CommandOptions<Input, Results> {
+  /** The service's name, for the choreography, AsyncAPI and diagnoses. */
+  readonly service: string;
+  /** The type of the reply that completes the step; its data is the result. */
+  readonly success: Success;
+  /** Without a reply by then, the step fails with an unknown outcome. */
+  readonly timeoutMs: number;
+  /** The step's own result is absent if its reply never came. */
+  readonly compensate?: CompensatingCommand<
+    Input,
+    Results & { readonly [Key in Name]?: Result }
+  > | null;
+  /** Compensate this step too when it fails or times out, instead of creating a dead letter for an unknown outcome. */
+  readonly compensateOnFailure?: boolean;
+}
