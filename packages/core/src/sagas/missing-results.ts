@@ -29,7 +29,7 @@ function resultsBeforeSteps({ states, context }: Chart): ReadonlyMap<string, rea
   const before = new Map<string, readonly string[]>();
   if (!("results" in context && "compensated" in context)) return before;
   const results: string[] = [];
-  for (const stage of Object.values(states?.steps?.states ?? {})) {
+  for (const [name, stage] of Object.entries(states?.steps?.states ?? {})) {
     const inner = statesIn(stage);
     const calls = inner.flatMap(({ invoke = [] }) => invoke.map(({ id }) => id));
     const waits = inner
@@ -37,7 +37,8 @@ function resultsBeforeSteps({ states, context }: Chart): ReadonlyMap<string, rea
       .flatMap(({ actions = [] }) => actions.filter(({ type }) => type === "sagaReceive"))
       .map(({ params }) => String((params as JsonObject | undefined)?.step));
     const compensated = waits.filter((step) => states?.compensating?.states?.[step] !== undefined);
-    for (const step of [...calls, ...compensated]) before.set(step, [...results]);
+    const computedSleep = stage.entry === undefined ? [] : [name];
+    for (const step of [...calls, ...compensated, ...computedSleep]) before.set(step, [...results]);
     results.push(...calls, ...waits);
   }
   return before;

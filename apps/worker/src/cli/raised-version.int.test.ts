@@ -1,0 +1,53 @@
+import { fileURLToPath } from "node:url";
+import { createClient } from "@sagascope/core";
+import { listVersionsInUse } from "@sagascope/core/internal";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
+import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
+import { expect, it, onTestFinished } from "vitest";
+import raised, { projectAt } from "./testing/raised-project.ts";
+import { runHere } from "./testing/run-here.ts";
+
+const FILE = fileURLToPath(new URL("testing/raised-project.ts", import.meta.url));
+
+it("a raised version fails the check, a migration restarts a child's timer, and a dead end is stuck", async () => {
+  const database = await createTestDatabase();
+  const sql = fromPgPool(database.pool);
+  const first = projectAt("1", 86_400_000);
+  let engine = await startTestEngine(database, first);
+  const client = createClient({ databaseUrl: database.url });
+  onTestFinished(async () => {
+    await Promise.all([engine.stop(), client.close()]);
+    await database.drop();
+  });
+  const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
+  await client.start("note", "n-1");
+  await client.start("order", "o-1");
+  const inUse = () => listVersionsInUse(sql, "raised");
+  await eventually("both instances", async () => (await inUse()).length === 2);
+
+  // A chart that a release stored gets its fingerprints when it is registered again.
+  await database.pool.query("UPDATE sagascope.machine_version SET fingerprints = NULL");
+  await registerProject(sql, first);
+  expect((await inUse()).map(({ fingerprints = {} }) => Object.keys(fingerprints))).toEqual([
+    [],
+    ["reminder/on.SIGN[0].guard"],
+  ]);
+
+  const check = () => cli("project", "check", "--project", FILE);
+  expect(await check()).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/note +1 +\d+ +1 +at risk\norder +1 +\d+ +1 +held/),
+  });
+
+  await engine.stop();
+  engine = await startTestEngine(database, raised);
+  await cli("instances", "migrate", "order/o-1", "--no-dry-run", "--yes", "--reason", "version 2");
+  await eventually("the timer", async () => (await client.get("order", "o-1"))?.value === "closed");
+  expect((await cli("diagnose", "o-1")).stdout).toContain("blocked: order is stuck in closed");
+  expect(await check()).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(
+      /n-1: machine 'note' version 1 is not listed under 'previous'.*\n.*1 running instance would run code/,
+    ),
+  });
+});
