@@ -10,6 +10,22 @@ it.each(PAGES)("links and anchors resolve: %s", (page) => {
   expect(brokenLinks(page, read(page))).toEqual([]);
 });
 
+it("a page in the npm package links only to files in the package", () => {
+  const shipped = ["README.md", "LICENSE", ...JSON.parse(read("package.json")).files].map(
+    (pattern) => new RegExp(`^${pattern.replaceAll(".", "\\.").replaceAll("*", "[^/]*")}(/|$)`),
+  );
+  const isShipped = (file) => shipped.some((pattern) => pattern.test(file));
+  const pages = PAGES.filter(isShipped);
+  const dead = pages.flatMap((page) =>
+    linksIn(read(page))
+      .map((link) => decodeURI(link).split("#")[0])
+      .filter((file) => file !== "" && !isShipped(path.posix.join(page, "..", file)))
+      .map((file) => `${page}: ${file}`),
+  );
+  expect(pages).toContain("docs/tutorial.md");
+  expect(dead).toEqual([]);
+});
+
 it("docs/README.md lists every page under docs/", () => {
   const listed = ["README.md", ...linksIn(read("docs/README.md"))].map((link) => `docs/${link}`);
   expect(PAGES).toContain("docs/tutorial.md");
