@@ -22,6 +22,7 @@ const SLICES = [
   "intake",
   "dispatcher",
   "effects",
+  "verify",
   "operations",
   "alerts",
   "runtime",

@@ -40,7 +40,7 @@ export async function followTutorial(
 
   await test.step("install and init", () => folder.run(next()));
   folder.write(".installed", "");
-  expect(await folder.run(next())).toContain("pass 2");
+  expect(await folder.run(next())).toContain("pass 3");
   const dev = folder.start(next());
   const page = await signUp(browser, dev);
   const [frame, instance, letter, asyncapi] = [

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createMemoryEngine } from "sagascope/testing";
+import { assertVerified, createMemoryEngine } from "sagascope/testing";
 import project from "../sagascope.config.js";
 import { booking } from "./booking.js";
 
@@ -18,4 +18,9 @@ test("releases the room when the card is declined", async () => {
   await client.start(booking, "booking-1", { room: "12", amount: 5000, currency: "EUR" });
   await assert.rejects(client.result(booking, "booking-1"), /card declined/);
   assert.deepEqual((await client.get(booking, "booking-1"))?.context.compensated, ["reserve"]);
+});
+
+// Tries every failure, timeout and cancellation. `npx sagascope verify` lists all findings.
+test("no failure path has a silent defect", () => {
+  assertVerified(project);
 });

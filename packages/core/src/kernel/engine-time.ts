@@ -2,7 +2,7 @@ import type { Clock } from "./clock.ts";
 
 /** Shared through the global object, because a project and its worker may each load a copy of this module. */
 const STEP_TIME = Symbol.for("sagascope.stepTime");
-const shared = globalThis as { [STEP_TIME]?: { ms: number | undefined } };
+const shared = globalThis as { [STEP_TIME]?: { ms: number | undefined; reads?: number } };
 shared[STEP_TIME] ??= { ms: undefined };
 const current = shared[STEP_TIME];
 
@@ -12,7 +12,13 @@ const current = shared[STEP_TIME];
  * Outside a step, as in a service, it is `Date.now()`.
  */
 export function engineNow(): number {
+  current.reads = engineTimeReads() + 1;
   return current.ms ?? Date.now();
+}
+
+/** How often `engineNow()` was called. `verify` uses it to see which guards depend on the time. */
+export function engineTimeReads(): number {
+  return current.reads ?? 0;
 }
 
 /** Run synchronous code with `engineNow()` fixed at this time. An enclosing call takes precedence, so that a step has one time. */

@@ -3,6 +3,7 @@ import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { ChartStore, CommandStore, LaneStore } from "../ports/engine-store.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
+import type { Project } from "../projects/define-project.ts";
 import type { Route } from "../projects/project.ts";
 import type { FarSides } from "./far-side.ts";
 
@@ -13,6 +14,8 @@ export interface OperationDependencies {
   readonly commands: CommandStore;
   readonly charts: ChartStore;
   readonly routes: readonly Route[];
+  /** For the command that verifies a machine. */
+  readonly project?: Project;
   /** For letters of relays and feeds. */
   readonly farSides: FarSides;
   /** For imported dead letters. */

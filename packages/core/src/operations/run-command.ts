@@ -1,6 +1,7 @@
 import { CommitConflictError } from "../ports/errors.ts";
 import type { CommandRecord, EffectRecord } from "../ports/records.ts";
 import { type StepCommit, settleOnly } from "../ports/step-commit.ts";
+import { answerVerify, VERIFY_COMMAND } from "./answer-verify.ts";
 import { instanceTarget } from "./command-request.ts";
 import { INSTANCE_ACTIONS } from "./instance-action.ts";
 import { type CommandReport, emptyInstanceReport } from "./instance-report.ts";
@@ -37,6 +38,7 @@ export async function runCommand(
   deps: OperationDependencies,
   command: CommandRecord,
 ): Promise<CommandOutcome> {
+  if (command.kind === VERIFY_COMMAND) return answerVerify(deps, command).then(() => NOTHING);
   for (let tries = 0; tries < CONFLICT_TRIES_MAX; tries += 1) {
     const plan = await planCommand(deps, command);
     if (plan.isUnderWay) return NOTHING;

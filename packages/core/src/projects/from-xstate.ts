@@ -39,6 +39,7 @@ const OPTIONS = Object.keys({
   includeSnapshot: true,
   searchable: true,
   document: true,
+  verify: true,
 } satisfies Record<keyof XStateOptions, true>);
 
 /**

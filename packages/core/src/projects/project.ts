@@ -10,6 +10,7 @@ import type { FeedDefinition } from "./feed.ts";
 import type { IntakeDefinition } from "./intake.ts";
 import type { RelayPublish } from "./relay-publish.ts";
 import type { ScheduleDefinition } from "./schedule.ts";
+import type { VerifySettings } from "./verify-settings.ts";
 
 /** What one `sagascope.config.ts` declares: the unit of deployment. */
 export interface ProjectDefinition {
@@ -145,6 +146,8 @@ export interface MachineDefinition {
    */
   readonly searchable?: readonly string[];
   readonly document?: MachineDocumentSettings;
+  /** What `sagascope verify` cannot read from the chart, such as which call undoes which. */
+  readonly verify?: VerifySettings;
 }
 
 /** Timeout, retry and concurrency settings of one service. A call whose error the chart handles is attempted once by default. */

@@ -1,5 +1,6 @@
 import type { LaneName, Work } from "../dispatcher/batches/work.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { VERIFY_COMMAND } from "../operations/answer-verify.ts";
 import type { OperationDependencies } from "../operations/operation-dependencies.ts";
 import { runCommand } from "../operations/run-command.ts";
 import type { CommandStore } from "../ports/engine-store.ts";
@@ -67,7 +68,9 @@ async function performAll(
 ): Promise<void> {
   const ofJobs: Promise<void>[] = [];
   for (const command of commands) {
-    if (command.parameters.jobId !== undefined) ofJobs.push(perform(deps, command));
+    // It may take seconds, and an operator's command must not wait for it.
+    if (command.kind === VERIFY_COMMAND) void perform(deps, command);
+    else if (command.parameters.jobId !== undefined) ofJobs.push(perform(deps, command));
     else {
       await Promise.all(ofJobs.splice(0));
       await perform(deps, command);

@@ -76,6 +76,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
     prepareCharts,
     operations: {
       ...{ env, lanes, commands, charts, farSides, keys, prepareCharts },
+      project,
       routes: project.routes,
       findSource: sources.find,
     },

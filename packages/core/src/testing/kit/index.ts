@@ -25,6 +25,7 @@ export {
   type MemoryOutboxOptions,
   type MemoryOutboxRow,
 } from "../../stores/memory/outbox/memory-outbox.ts";
+export { type AssertVerifiedOptions, assertVerified } from "./assert-verified.ts";
 export { type ManualClock, manualClock } from "./manual-clock.ts";
 export {
   createMemoryEngine,

@@ -1,0 +1,92 @@
+import { type AnyStateMachine, assign } from "xstate";
+import { isBuiltinAction } from "../charts/builtin-actions.ts";
+import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
+import { loadMachine } from "../charts/xstate/load-machine.ts";
+import { type LoadedMachine, machinesOf } from "../charts/xstate/loaded-machine.ts";
+import { nodesOf } from "../charts/xstate/mark-machine.ts";
+import { pauseLogic } from "../sagas/pause-policy.ts";
+import { abstractCode, type CodeAbstraction, mapValues } from "./abstract-code.ts";
+import type { GuardChoices } from "./guard-choices.ts";
+import { observe } from "./unknown-data.ts";
+
+/** A machine's logic for the search: its guards, assigners and delays accept unknown data. The original is not changed. */
+export function abstractLogic(
+  logic: MachineLogic,
+  choices: GuardChoices,
+  isSaga: boolean,
+): MachineLogic {
+  if (logic.xstate !== undefined) return { ...logic, xstate: abstractTree(logic.xstate, choices) };
+  const named = namedCode(logic, abstractCode(choices, true));
+  const actions = { ...named.actions, ...(isSaga ? wakeTimeActions(logic, choices) : {}) };
+  return { ...logic, ...named, actions, ...pausePolicy(logic, choices) } as MachineLogic;
+}
+
+/** A user's own policy may test anything about an error, so it is taken both ways. */
+function pausePolicy({ pauseOn }: MachineLogic, choices: GuardChoices): MachineLogic {
+  if (pauseOn === undefined || pauseOn === pauseLogic("programming-error").pauseOn) return {};
+  return { pauseOn: () => choices.decide("pauseOn", "pauseOn", { fields: [], lasts: false }) };
+}
+
+/** A `sleep` whose end comes from unknown data either gets a date, or fails its step. */
+function wakeTimeActions({ actions = {} }: MachineLogic, choices: GuardChoices) {
+  const entries = Object.entries(actions).flatMap(([name, action]) => {
+    const [, step] = /^(.+)SetWakeTime$/.exec(name) ?? [];
+    if (step === undefined || !isBuiltinAction(action)) return [];
+    const change = (args: LogicArgs): object => {
+      const { result, hasReadData } = observe(action.assignment as () => unknown, args, undefined);
+      if (!hasReadData) return result as object;
+      if (choices.decide(name, `${step} has a valid date`, { fields: [], lasts: false }))
+        return { wakeAt: { ...args.context.wakeAt, [step]: "2001-01-01T00:00:00.000Z" } };
+      return { error: { step, reason: "error", type: "InvalidDate", message: "no valid date" } };
+    };
+    return [[name, assign(change)] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+function namedCode(
+  { guards, actions, delays }: Partial<Record<"guards" | "actions" | "delays", object>>,
+  code: CodeAbstraction,
+) {
+  return {
+    guards: mapValues({ ...guards }, code.guard),
+    actions: mapValues({ ...actions }, code.action),
+    delays: mapValues({ ...delays }, code.delay),
+  };
+}
+
+/** Loading makes a private copy of each machine of the tree, whose code can then be replaced in place. */
+function abstractTree({ original, chart, classes }: LoadedMachine, choices: GuardChoices) {
+  const tree = loadMachine(original, { id: chart.id, classes });
+  for (const { machine } of machinesOf(tree)) {
+    // A child machine may run several times, each with its own context.
+    replaceCode(machine, abstractCode(choices, machine === tree.machine));
+  }
+  return tree;
+}
+
+function replaceCode(machine: AnyStateMachine, code: CodeAbstraction): void {
+  Object.assign(machine.implementations, namedCode(machine.implementations, code));
+  Object.assign(machine.config, { context: code.context(machine.config.context) });
+  for (const node of nodesOf(machine.root)) {
+    Object.assign(node, {
+      entry: node.entry.map(code.action),
+      exit: node.exit.map(code.action),
+      output: code.value(node.output),
+    });
+    for (const invoke of node.invoke) Object.assign(invoke, { input: code.value(invoke.input) });
+    if (node.type === "compound")
+      Object.assign(node.initial, { actions: node.initial.actions.map(code.action) });
+    const groups = [...node.transitions, ["always", node.always ?? []] as const];
+    for (const [event, transitions] of groups) {
+      for (const [at, transition] of transitions.entries()) {
+        const name = `${node.key}: guard ${at + 1} of ${event.replace(/^xstate\./, "")}`;
+        const { guard, actions } = transition;
+        Object.assign(transition, {
+          guard: code.guard(guard, name),
+          actions: actions.map(code.action),
+        });
+      }
+    }
+  }
+}

@@ -1,0 +1,99 @@
+import { chartGraph } from "../charts/graph.ts";
+import { machinesOf } from "../charts/xstate/loaded-machine.ts";
+import { type MachineRuntime, takesEvent } from "../dispatcher/machine-runtime.ts";
+import { InvalidProjectError } from "../projects/errors.ts";
+import type { VerifySettings } from "../projects/verify-settings.ts";
+import type { SagaOutline } from "../sagas/saga-outline.ts";
+
+/** A call as the engine names it. */
+interface CallNames {
+  readonly ref: string;
+  readonly src: string;
+}
+
+/** Which calls have effects, and which undo them. */
+export interface Declarations {
+  readonly settings: VerifySettings;
+  /** The name under which the ledger keeps a call; undefined if its effect is not tracked. */
+  nameOf(call: CallNames): string | undefined;
+  /** By compensation: the names of the calls that it undoes. */
+  readonly undoes: ReadonlyMap<string, readonly string[]>;
+  /** The names of the calls that have a compensation. */
+  readonly compensable: ReadonlySet<string>;
+  readonly tracksEffects: boolean;
+}
+
+const SETTINGS = Object.keys({
+  undoes: true,
+  once: true,
+  successStates: true,
+  refusalStates: true,
+  externalEvents: true,
+  accept: true,
+} satisfies Record<keyof VerifySettings, true>);
+
+/** @throws {InvalidProjectError} if a setting is unknown, or names a call, state or event that the machine does not have */
+export function declarationsOf(
+  runtime: MachineRuntime,
+  saga: SagaOutline | undefined,
+): Declarations {
+  const settings = runtime.definition.verify ?? {};
+  checkSettings(runtime, settings);
+  const undoes = new Map<string, readonly string[]>([
+    ...Object.entries(settings.undoes ?? {}).map(
+      ([undo, calls]) => [undo, [calls].flat()] as const,
+    ),
+    ...(saga?.compensations ?? []).map(({ ref, step }) => [ref, [step]] as const),
+  ]);
+  const compensable = new Set([...undoes.values()].flat());
+  const names = new Set([
+    ...[...undoes.keys(), ...compensable],
+    ...[...(settings.once ?? []), ...(saga?.steps.keys() ?? [])],
+  ]);
+  return {
+    ...{ settings, undoes, compensable },
+    nameOf: ({ ref, src }) => [ref, src].find((name) => names.has(name)),
+    tracksEffects: names.size > 0,
+  };
+}
+
+function checkSettings(runtime: MachineRuntime, settings: VerifySettings): void {
+  const refuse = (setting: string, problem: string): never => {
+    throw new InvalidProjectError(`verify.${setting} of machine '${runtime.machineId}'`, problem);
+  };
+  const require = (setting: string, given: unknown, kind: string, known: readonly string[]) => {
+    if (given !== undefined && !Array.isArray(given)) refuse(setting, "must be an array");
+    for (const name of (given ?? []) as readonly string[]) {
+      if (known.includes(name) || (kind === "event" && takesEvent(runtime, `${name}`))) continue;
+      refuse(setting, `names the unknown ${kind} '${name}'; known: ${known.join(", ") || "none"}`);
+    }
+  };
+  for (const key of Object.keys(settings)) {
+    if (!SETTINGS.includes(key)) refuse(key, `is not a setting; use ${SETTINGS.join(", ")}`);
+  }
+  const { states } = runtime.graph;
+  const paths = states.map(({ path }) => path).slice(1);
+  const finals = states.filter(({ kind }) => kind === "final").map(({ path }) => path);
+  const calls = callNamesOf(runtime);
+  require("undoes", Object.entries(settings.undoes ?? {}).flat(2), "call", calls);
+  require("once", settings.once, "call", calls);
+  require("successStates", settings.successStates, "final state", finals);
+  require("refusalStates", settings.refusalStates, "state", paths);
+  require("externalEvents", settings.externalEvents, "event", runtime.eventKeys);
+  for (const [id, reason] of Object.entries(settings.accept ?? {})) {
+    if (Array.isArray(settings.accept) || typeof reason !== "string" || reason.trim() === "")
+      refuse("accept", `must map each finding's id to a reason, and '${id}' has none`);
+  }
+}
+
+function callNamesOf({ compiled, graph }: MachineRuntime): readonly string[] {
+  const { logic } = compiled;
+  const children = logic.xstate === undefined ? [] : machinesOf(logic.xstate).slice(1);
+  const childCalls = children.flatMap(({ name, chart }) =>
+    chartGraph(chart).states.flatMap(({ invokes }) => invokes.map(({ src }) => `${name}/${src}`)),
+  );
+  const ids = graph.states.flatMap(({ invokes }) => invokes.map(({ id }) => id));
+  return [
+    ...new Set([...Object.keys({ ...logic.services, ...logic.actions }), ...ids, ...childCalls]),
+  ];
+}

@@ -1,0 +1,137 @@
+import { policyOf } from "../effects/run-call.ts";
+import { isCancelling } from "../instances/cancel-saga.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import { type Defect, quoted } from "./findings.ts";
+import type { Entry } from "./ledger.ts";
+import type { Model } from "./model.ts";
+import { type Edge, hasEnded, type Node, pathTo, statesOf } from "./search.ts";
+
+/** Effects that stay in place after a failure or are applied twice, and compensations that get one attempt. */
+export function findEffectDefects(model: Model, nodes: readonly Node[]): readonly Defect[] {
+  return [
+    ...nodes.filter(hasEnded).flatMap((node) => leftInPlace(model, node)),
+    ...nodes.flatMap((node) => appliedTwice(model, node)),
+    ...[...model.declared.undoes.keys()].flatMap((name) => withoutRetry(model, nodes, name)),
+  ];
+}
+
+/** Whether an instance has ended in a state in which its effects are meant to remain. */
+export function isSuccess({ declared }: Model, node: Node): boolean {
+  const { successStates } = declared.settings;
+  if (successStates === undefined) return node.world.instance?.phase === "completed";
+  return statesOf(node).some((state) => successStates.includes(state));
+}
+
+function leftInPlace(model: Model, node: Node): readonly Defect[] {
+  const { saga, declared, runtime } = model;
+  if (isSuccess(model, node)) return [];
+  const { ledger, instance, isReported, calls } = node.world;
+  const end = `the ${saga ? "saga" : "instance"} ends in ${quoted(statesOf(node))}`;
+  const isCancelled = isCancelling(runtime.compiled, instance?.snapshot ?? {});
+  return ledger.flatMap((entry): Defect[] => {
+    const { name, status, isConfirmed } = entry;
+    if (status !== "applied") return [];
+    const base = { kind: "effect_left" as const, name, path: () => pathTo(node) };
+    if (declared.compensable.has(name)) {
+      const hasDeadUndo = calls.some((call) =>
+        declared.undoes.get(declared.nameOf(call) ?? "")?.includes(name),
+      );
+      const severity = entry.isReported || isReported || hasDeadUndo ? "dead_letter" : "silent";
+      const message = `'${name}' stays in place although ${end}`;
+      return [{ ...base, severity, message, fix: leftFix(model, entry, severity === "silent") }];
+    }
+    if (saga === undefined || isReported) return [];
+    // The last step of a saga often cannot be undone. That is a defect only if a later failure is certain to leave its effect.
+    const severity = isConfirmed && !isCancelled ? "silent" : "warning";
+    const message = `'${name}' has no compensation, and stays in place although ${end}`;
+    const fix = `give the step a 'compensate'; if it has no effect to undo, accept the finding`;
+    return [{ ...base, severity, message, fix }];
+  });
+}
+
+function leftFix({ saga }: Model, { isConfirmed, isReported }: Entry, isSilent: boolean): string {
+  if (saga !== undefined && isReported)
+    return "replay the dead letter to compensate, or set 'compensateOnFailure'";
+  if (!isSilent) return "resume the instance, or replay the dead letter, once the cause is fixed";
+  return isConfirmed
+    ? "run its compensation on this path"
+    : "a call that times out or is interrupted may take effect: compensate it, or end in a state tagged 'dead-letter'";
+}
+
+function appliedTwice({ saga, declared }: Model, node: Node): readonly Defect[] {
+  const { ledger } = node.world;
+  // A saga reports the first attempt when the second one starts, and may still compensate the second.
+  if (saga !== undefined && !hasEnded(node)) return [];
+  return ledger.flatMap(({ name, status }, at): Defect[] => {
+    const copies = ledger
+      .slice(0, at + 1)
+      .filter((one) => one.name === name && one.status === "applied");
+    const isTwice = status === "repeated" || (status === "applied" && copies.length > 1);
+    if (!isTwice) return [];
+    const isReported = status === "applied" && copies.slice(0, -1).every((one) => one.isReported);
+    const what = declared.undoes.has(name) ? `compensation '${name}'` : `'${name}'`;
+    return [
+      {
+        ...{ kind: "effect_twice", name, path: () => pathTo(node) },
+        severity: isReported ? "dead_letter" : "silent",
+        message: `${what} takes effect twice, with different idempotency keys`,
+        fix: saga
+          ? "remove 'keyPerAttempt', so that the attempts share one key"
+          : "entering a state again makes a new key: retry with 'attemptsMax' in the machine's 'services' instead",
+      },
+    ];
+  });
+}
+
+function withoutRetry(model: Model, nodes: readonly Node[], name: string): readonly Defect[] {
+  const { declared, env, runtime, saga } = model;
+  const undone = declared.undoes.get(name) ?? [];
+  const isUndo = (call: Edge["call"]) => call !== undefined && declared.nameOf(call) === name;
+  const failures = nodes
+    .filter(({ world }) =>
+      world.ledger.some((one) => one.status === "applied" && undone.includes(one.name)),
+    )
+    .flatMap(({ edges = [] }) => edges)
+    .filter(
+      ({ call, stimulus }) =>
+        isUndo(call) && stimulus.kind === "call" && stimulus.result === "failure",
+    );
+  const [first] = failures;
+  if (first?.call === undefined) return [];
+  const effect = { ...first.call, machineId: runtime.machineId, chartId: runtime.chartId };
+  if (policyOf(env, effect as EffectRecord).attemptsMax > 1) return [];
+  const after = reachableFrom(failures.map(({ to }) => to));
+  const isRetried = [...after.keys()].some(
+    ({ world, edges }) =>
+      edges === undefined || world.calls.some((call) => isUndo(call) && !call.isDead),
+  );
+  if (isRetried) return [];
+  const following = reachableFrom([first.to]);
+  const isReported = ({ world }: Node) =>
+    world.isReported || world.calls.some(({ isDead }) => isDead);
+  const ends = [...following.keys()].filter((node) => hasEnded(node) || isReported(node));
+  const end = ends.find((node) => !isReported(node)) ?? ends[0] ?? first.to;
+  const tail: Edge[] = [];
+  for (let edge = following.get(end); edge; edge = following.get(edge.from)) tail.unshift(edge);
+  return [
+    {
+      kind: "compensation_without_retry",
+      name,
+      severity: isReported(end) ? "dead_letter" : "silent",
+      message: `compensation '${name}' is attempted only once`,
+      fix: saga
+        ? "give the step a 'compensateRetry'"
+        : `set 'attemptsMax' for '${first.call.src}' in the machine's 'services'`,
+      path: () => [...pathTo(first.from), first, ...tail],
+    },
+  ];
+}
+
+/** Each node that these lead to, with the last edge of a shortest path to it. */
+function reachableFrom(starts: readonly Node[]): ReadonlyMap<Node, Edge | undefined> {
+  const reached = new Map<Node, Edge | undefined>(starts.map((node) => [node, undefined]));
+  for (const { edges = [] } of reached.keys()) {
+    for (const edge of edges) if (!reached.has(edge.to)) reached.set(edge.to, edge);
+  }
+  return reached;
+}

@@ -1,0 +1,227 @@
+import { deferredEventsOf } from "../instances/deferred-events.ts";
+import type { Project } from "../projects/define-project.ts";
+import { type Causality, causalityOf, type Exchanged } from "./causality.ts";
+import { type EventSource, sourceOf } from "./event-sources.ts";
+import { type Defect, quoted } from "./findings.ts";
+import { type Alphabet, accepts } from "./list-moves.ts";
+import type { Model } from "./model.ts";
+import type { Pausable } from "./pausable.ts";
+import { type Edge, isWaiting, type Node, statesOf } from "./search.ts";
+
+/** A node, reached on a path that the other machines allow, with what is being tracked along that path. */
+interface Visit<Phase> {
+  readonly node: Node;
+  readonly exchanged: Exchanged;
+  readonly phase: Phase;
+  readonly via?: { readonly edge: Edge; readonly from: Visit<Phase> };
+}
+
+interface Scope {
+  readonly model: Model;
+  readonly root: Node;
+  readonly causality: Causality;
+  readonly sources: ReadonlyMap<string, EventSource>;
+}
+
+/** Waits that nothing answers, and events that arrive too early or too late. */
+export function* findEventDefects(
+  project: Project,
+  model: Model,
+  root: Node,
+  { events }: Alphabet,
+): Pausable<readonly Defect[]> {
+  const { definition } = model.runtime;
+  const awaited = events.filter((event) => event !== definition.logic.startEvent);
+  if (awaited.length === 0) return [];
+  const sources = new Map(awaited.map((event) => [event, sourceOf(project, definition, event)]));
+  const scope = { model, root, sources, causality: causalityOf(project, definition) };
+  const defects = [...(yield* unansweredWaits(scope))];
+  for (const event of awaited) defects.push(...(yield* lostEvent(scope, event)));
+  return defects;
+}
+
+/** Breadth first over the searched states. `next` gives the phase after an edge, or undefined not to follow it. */
+function* walk<Phase extends string>(
+  { root, causality }: Scope,
+  phase: Phase,
+  next: (visit: Visit<Phase>, edge: Edge) => Phase | undefined,
+): Pausable<readonly Visit<Phase>[]> {
+  const visits: Visit<Phase>[] = [{ node: root, exchanged: [], phase }];
+  const seen = new Map<Node, Set<string>>();
+  for (const from of visits) {
+    for (const edge of from.node.edges ?? []) {
+      const event = eventOf(edge);
+      if (event !== undefined && !causality.canArrive(event, from.exchanged)) continue;
+      const phase = next(from, edge);
+      if (phase === undefined) continue;
+      const exchanged = causality.after(from.exchanged, event, edge.published);
+      const keys = seen.get(edge.to) ?? new Set();
+      const key = `${phase} ${exchanged}`;
+      if (keys.has(key)) continue;
+      seen.set(edge.to, keys.add(key));
+      visits.push({ node: edge.to, exchanged, phase, via: { edge, from } });
+    }
+    yield;
+  }
+  return visits;
+}
+
+function eventOf({ stimulus }: Edge): string | undefined {
+  return stimulus.kind === "event" ? stimulus.name : undefined;
+}
+
+function pathOf<Phase>(visit: Visit<Phase>): readonly Edge[] {
+  const path: Edge[] = [];
+  for (let { via } = visit; via !== undefined; via = via.from.via) path.push(via.edge);
+  return path.reverse();
+}
+
+function* unansweredWaits(scope: Scope): Pausable<readonly Defect[]> {
+  const { model, sources, causality } = scope;
+  const waits = new Map<string, Visit<"">[]>();
+  for (const visit of yield* walk(scope, "", () => "")) {
+    if (!isWaiting(visit.node)) continue;
+    const state = statesOf(visit.node).join("+");
+    waits
+      .set(state, waits.get(state) ?? [])
+      .get(state)
+      ?.push(visit);
+  }
+  return [...waits].flatMap(([state, visits]): Defect[] => {
+    const [first] = visits;
+    if (first === undefined) return [];
+    const { node } = first;
+    const awaited = [...sources.keys()].filter((event) => accepts(model, statesOf(node), event));
+    // An event that can arrive early is reported as lost instead.
+    const canCome = (event: string) =>
+      ["outside", "machines"].includes(sources.get(event) ?? "") &&
+      visits.some(({ exchanged }) =>
+        causality.canArrive(
+          event,
+          exchanged.filter((mark) => !isMarkOf(scope, event, mark)),
+        ),
+      );
+    const missing = awaited.filter((event) => !canCome(event));
+    const isForever = missing.length === awaited.length && node.world.timers.length === 0;
+    const needed = missing.filter((event) => isForever || continuesSaga(model, node, event));
+    // An event that one path rules out may serve another.
+    const reported =
+      needed.length > 0 ? needed : missing.filter((one) => sources.get(one) !== "machines");
+    if (reported.length === 0) return [];
+    const isDefault = reported.some((event) => sources.get(event) === "default");
+    const why = reported.every((event) => sources.get(event) === "machines")
+      ? "no machine can publish at that point"
+      : "no machine, observer or intake of the project sends";
+    return [
+      {
+        ...{ kind: "unanswered_wait", name: state, path: () => pathOf(first) },
+        severity: needed.length > 0 && !isDefault ? "silent" : "warning",
+        message: `${quoted(statesOf(node))} waits for ${quoted(reported)}, which ${why}`,
+        fix: "route it from its producer; if a client or another system sends it, list it in the machine's 'verify.externalEvents'",
+      },
+    ];
+  });
+}
+
+function isMarkOf({ causality }: Scope, event: string, mark: string): boolean {
+  return causality.after([], event, []).includes(mark);
+}
+
+function continuesSaga({ saga }: Model, { edges = [] }: Node, event: string): boolean {
+  const continues = ({ world }: Node) =>
+    ["running", "completed"].includes(world.instance?.phase ?? "");
+  return saga !== undefined && edges.some((edge) => eventOf(edge) === event && continues(edge.to));
+}
+
+/**
+ * The course of an event's first arrival. Before it: `expected`, or after its wait has ended, `overdue` if the wait was for this
+ * event alone and `unwanted` otherwise. After it: `deferred`; `missed` if it was ignored, and the instance has only gone on by itself
+ * since; `overtaken` if there were failures or other events too.
+ */
+type Course = "expected" | "overdue" | "unwanted" | "deferred" | "missed" | "overtaken";
+
+function* lostEvent(scope: Scope, event: string): Pausable<readonly Defect[]> {
+  const { model, sources } = scope;
+  const isPeers = sources.get(event) === "machines";
+  const takes = (node: Node, name = event) => accepts(model, statesOf(node), name);
+  const isKept = ({ world }: Node) =>
+    deferredEventsOf(world.instance?.snapshot ?? null).some(({ type }) => type === event);
+  const defects: Defect[] = [];
+  const report = (
+    visit: Visit<Course>,
+    edge: Edge,
+    facts: Pick<Defect, "severity" | "message" | "fix">,
+  ) => {
+    defects.push({
+      kind: "lost_event",
+      name: event,
+      ...facts,
+      path: () => [...pathOf(visit), edge],
+    });
+    return undefined;
+  };
+  const deadLetter = (visit: Visit<Course>, edge: Edge, message: string) =>
+    report(visit, edge, {
+      ...{ severity: "dead_letter", message },
+      fix: "undo what the event stands for, and resolve the dead letter",
+    });
+
+  const arrive = (visit: Visit<Course>, edge: Edge): Course | undefined => {
+    const { phase, node } = visit;
+    const isLate = phase !== "expected";
+    if (edge.letters.some(({ reason }) => reason === "instance_done"))
+      return isLate
+        ? deadLetter(visit, edge, `'${event}' can arrive after the instance has ended`)
+        : undefined;
+    if (isKept(edge.to)) return "deferred";
+    if (takes(node) || edge.transitions.length > 0 || takes(edge.to)) return undefined;
+    if (!isLate) return "missed";
+    return report(visit, edge, {
+      severity: phase === "overdue" && !isPeers ? "silent" : "warning",
+      message: `'${event}' is ignored in ${quoted(statesOf(node))} if it arrives after its wait has ended`,
+      fix: "handle it there, or list it in 'meta.defer', so that it becomes a dead letter if it stays unused",
+    });
+  };
+
+  const proceed = (visit: Visit<Course>, edge: Edge): Course | undefined => {
+    const { phase, node } = visit;
+    const { stimulus, timer, to } = edge;
+    if (phase === "deferred") {
+      const isUnused = edge.letters.some(
+        (one) => one.reason === "unused_event" && one.eventType === event,
+      );
+      if (isUnused) return deadLetter(visit, edge, `'${event}' is deferred and never used`);
+      return isKept(to) ? phase : undefined;
+    }
+    if (phase !== "missed" && phase !== "overtaken") {
+      if (takes(to)) return "expected";
+      if (timer === undefined || !takes(node)) return phase;
+      const own = model.runtime.graph.transitions.filter(
+        (one) => one.kind === "event" && one.from === timer.state,
+      );
+      if (!own.some((one) => one.event === event)) return phase;
+      return own.every((one) => one.event === event) ? "overdue" : "unwanted";
+    }
+    const isByItself =
+      stimulus.kind === "call"
+        ? stimulus.result === "success"
+        : timer !== undefined &&
+          edge.interrupted.length === 0 &&
+          ![...sources.keys()].some((name) => takes(node, name));
+    const next = isByItself ? phase : "overtaken";
+    if (!isWaiting(to) || !takes(to)) return next;
+    return report(visit, edge, {
+      severity: next === "missed" || isPeers ? "silent" : "warning",
+      message: `'${event}' is ignored if it arrives early, and ${quoted(statesOf(to))} then waits for it`,
+      fix: "list it in the chart's 'meta.defer', so that it is kept until the instance can use it",
+    });
+  };
+
+  yield* walk<Course>(scope, "expected", (visit, edge) => {
+    if (eventOf(edge) !== event) return proceed(visit, edge);
+    return ["expected", "overdue", "unwanted"].includes(visit.phase)
+      ? arrive(visit, edge)
+      : undefined;
+  });
+  return defects;
+}

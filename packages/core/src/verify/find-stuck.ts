@@ -1,0 +1,110 @@
+import { isCallback } from "../instances/actors/actor-call.ts";
+import { type Defect, quoted } from "./findings.ts";
+import type { Model } from "./model.ts";
+import { type Edge, type Node, pathTo, statesOf } from "./search.ts";
+
+/** States from which no path reaches a final state, and calls and steps at which an instance waits for an operator. */
+export function findStuckStates(model: Model, nodes: readonly Node[]): readonly Defect[] {
+  const edges = nodes.flatMap((node) => node.edges ?? []);
+  return [...deadEnds(model, nodes, edges), ...edges.flatMap((edge) => halted(model, edge))];
+}
+
+function deadEnds(model: Model, nodes: readonly Node[], all: readonly Edge[]): readonly Defect[] {
+  // An instance that only a cancellation can end is stuck.
+  const edges = all.filter(({ stimulus, from, to }) => stimulus.kind !== "cancel" && from !== to);
+  const incoming = new Map<Node, Node[]>(nodes.map((node) => [node, []]));
+  for (const { from, to } of edges) incoming.get(to)?.push(from);
+  const leadingTo = (targets: readonly Node[]): Set<Node> => {
+    const found = new Set(targets);
+    for (const node of found) for (const from of incoming.get(node) ?? []) found.add(from);
+    return found;
+  };
+  const isOpen = ({ world, edges }: Node) =>
+    edges === undefined ||
+    world.instance?.status !== "active" ||
+    edges.some(({ thrown }) => thrown);
+  const finishing = leadingTo(nodes.filter((node) => node.world.instance && isOpen(node)));
+  const stuck = nodes.filter(
+    (node) =>
+      node.world.instance !== undefined &&
+      !finishing.has(node) &&
+      !node.world.calls.some(({ isDead }) => isDead),
+  );
+  const moving = new Set(all.filter(isProgress).map(({ from }) => from));
+  const stopped = stuck.filter((node) => !moving.has(node) && !hasCallback(node));
+  const defects = stopped.map((node) => defectOf(node, "has no way out"));
+  // A machine without a final state is meant to run forever.
+  if (!model.runtime.graph.states.some(({ kind }) => kind === "final")) return defects;
+  const explained = leadingTo(stopped);
+  for (const node of stuck) {
+    if (explained.has(node)) continue;
+    const cycle = cycleAfter(node, leadingTo);
+    for (const before of leadingTo([cycle])) explained.add(before);
+    defects.push(defectOf(cycle, "is in a cycle that never reaches a final state"));
+  }
+  return defects;
+}
+
+function isProgress({ stimulus, transitions, from, to }: Edge): boolean {
+  return stimulus.kind !== "cancel" && (from !== to || transitions.length > 0);
+}
+
+function hasCallback({ world }: Node): boolean {
+  return world.calls.some(({ call }) => isCallback(call));
+}
+
+/** A node that this one leads to, and that every node after it leads back to. */
+function cycleAfter(start: Node, leadingTo: (targets: readonly Node[]) => Set<Node>): Node {
+  const before = leadingTo([start]);
+  const after = new Set([start]);
+  for (const node of after) {
+    if (!before.has(node)) return cycleAfter(node, leadingTo);
+    for (const edge of node.edges ?? []) {
+      const isHalted = edge.to.world.calls.some(({ isDead }) => isDead);
+      if (isProgress(edge) && !isHalted) after.add(edge.to);
+    }
+  }
+  return start;
+}
+
+function defectOf(node: Node, problem: string): Defect {
+  return {
+    kind: "cannot_finish",
+    name: statesOf(node).join("+"),
+    severity: node.world.isReported ? "dead_letter" : "silent",
+    message: `an instance in ${quoted(statesOf(node))} ${problem}`,
+    fix: "add a transition or a timeout that leads to a final state, or make the state final",
+    path: () => pathTo(node),
+  };
+}
+
+function halted({ choices }: Model, edge: Edge): readonly Defect[] {
+  const { stimulus, call, thrown, from, to, letters } = edge;
+  const base = {
+    ...{ kind: "cannot_finish" as const, name: stimulus.name, severity: "dead_letter" as const },
+    path: () => [...pathTo(from), edge],
+  };
+  if (thrown !== undefined) {
+    const message = `the step for '${stimulus.name}' throws ${thrown}`;
+    choices.bounds.add(`${message}, so the paths after it were not explored`);
+    return [{ ...base, message, fix: "fix the guard, action or delay that throws" }];
+  }
+  const isDead = to.world.calls.some((one) => one.isDead && one.ref === call?.ref);
+  if (!isDead || call?.kind !== "invoke") return [];
+  const waits = `the instance waits in ${quoted(statesOf(to))} for an operator`;
+  return letters.some(({ reason }) => reason === "paused")
+    ? [
+        {
+          ...base,
+          message: `if '${call.ref}' pauses the saga, ${waits}`,
+          fix: "deploy the fix, then replay the dead letter",
+        },
+      ]
+    : [
+        {
+          ...base,
+          message: `if '${call.ref}' fails, ${waits}`,
+          fix: "replay the dead letter, or handle the failure with 'onError'",
+        },
+      ];
+}

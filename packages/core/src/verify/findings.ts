@@ -1,0 +1,99 @@
+import {
+  type Finding,
+  type FindingKind,
+  type PathStep,
+  SEVERITIES,
+  type Severity,
+} from "./report.ts";
+import { type Edge, statesOf } from "./search.ts";
+
+/** A finding before its path is written out. */
+export interface Defect {
+  readonly kind: FindingKind;
+  /** The call, state or event that it is about. */
+  readonly name: string;
+  readonly severity: Severity;
+  readonly message: string;
+  readonly fix: string;
+  readonly path: () => readonly Edge[];
+}
+
+/**
+ * One finding for each id and severity, most severe first. A warning adds nothing to a silent finding with its id.
+ *
+ * @param defects - of those with one id and severity, the one with the shortest path comes first
+ */
+export function findingsOf(
+  defects: readonly Defect[],
+  accept: Readonly<Record<string, string>>,
+): readonly Finding[] {
+  const findings = new Map<string, Finding>();
+  for (const severity of SEVERITIES) {
+    for (const { kind, name, message, fix, path } of defects.filter(
+      (one) => one.severity === severity,
+    )) {
+      const id = `${kind}:${name}`;
+      const key = `${id} ${severity === "dead_letter"}`;
+      if (findings.has(key)) continue;
+      const accepted = accept[id] === undefined ? {} : { accepted: accept[id] };
+      findings.set(key, {
+        id,
+        kind,
+        severity,
+        message,
+        fix,
+        ...accepted,
+        path: path().map(stepOf),
+      });
+    }
+  }
+  return [...findings.values()];
+}
+
+/** Names in quotes, for a message. */
+export function quoted(names: readonly string[]): string {
+  return names.map((name) => `'${name}'`).join(", ");
+}
+
+const RESULTS = {
+  success: "succeeds",
+  failure: "fails",
+  final_failure: "fails with a non-retryable error",
+  timeout: "times out but takes effect",
+  bug: "takes effect, then throws a TypeError",
+};
+
+function stepOf(edge: Edge): PathStep {
+  const { stimulus, guards, interrupted } = edge;
+  const deadLetters = edge.letters.map(({ reason }) => reason);
+  const parts = [
+    stimulusText(edge),
+    ...guards.map(({ name, passes }) => `guard '${name}' is ${passes}`),
+    ...interrupted.map(
+      ({ call, tookEffect }) =>
+        `'${call}' is interrupted ${tookEffect ? "but takes effect" : "without effect"}`,
+    ),
+    ...deadLetters.map((reason) => `dead letter (${reason})`),
+  ];
+  return {
+    ...{ ...stimulus, text: parts.join("; "), states: statesOf(edge.to) },
+    ...{ transitions: edge.transitions.map(({ id }) => id), guards, interrupted, deadLetters },
+  };
+}
+
+function stimulusText({ stimulus, timer, transitions, letters }: Edge): string {
+  switch (stimulus.kind) {
+    case "start":
+      return "the instance starts";
+    case "cancel":
+      return "a cancellation arrives";
+    case "event": {
+      const isUnused = transitions.length === 0 && letters.length === 0;
+      return `event '${stimulus.name}' arrives${isUnused ? " and causes no transition" : ""}`;
+    }
+    case "timer":
+      return `timer '${stimulus.name}'${timer?.state ? ` of '${timer.state}'` : ""} fires`;
+    case "call":
+      return `'${stimulus.name}' ${RESULTS[stimulus.result]}`;
+  }
+}

@@ -1,0 +1,77 @@
+import type { PathStep } from "./report.ts";
+
+/** The way that a guard went, which holds until one of the context fields that it read is assigned. */
+interface Assumption {
+  readonly passes: boolean;
+  readonly fields: readonly string[];
+  /** It also holds in later steps. */
+  readonly lasts: boolean;
+}
+
+/** By guard and parameters. */
+export type Assumptions = ReadonlyMap<string, Assumption>;
+
+/** One way through a step. */
+export interface Branch<Result> {
+  readonly result: Result;
+  readonly guards: PathStep["guards"];
+  readonly assumptions: Assumptions;
+}
+
+/** The guards of one step are combined in at most this many ways. */
+const BRANCHES_MAX = 1_024;
+
+/** Decides the guards that depend on unknown data, and collects what the search learns from running user code. */
+export class GuardChoices {
+  /** Why the search is not complete. */
+  readonly bounds = new Set<string>();
+  /** Events that the machine and its children send to each other. */
+  readonly internalEvents = new Set<string>();
+  readonly #passesMax: number;
+  #script: boolean[] = [];
+  #taken: PathStep["guards"][number][] = [];
+  #assumptions = new Map<string, Assumption>();
+
+  /** @param passesMax - how many lasting assumptions of a path may pass; further guards fail */
+  constructor(passesMax = Number.POSITIVE_INFINITY) {
+    this.#passesMax = passesMax;
+  }
+
+  /** Run a step once for each combination of the guards that it asks. */
+  branches<Result>(assumptions: Assumptions, step: () => Result): readonly Branch<Result>[] {
+    const branches: Branch<Result>[] = [];
+    this.#script = [];
+    while (branches.length < BRANCHES_MAX) {
+      this.#taken = [];
+      this.#assumptions = new Map(assumptions);
+      const result = step();
+      const lasting = [...this.#assumptions].filter(([, { lasts }]) => lasts);
+      branches.push({ result, guards: this.#taken, assumptions: new Map(lasting) });
+      const answers = this.#taken.map(({ passes }) => passes);
+      const last = answers.lastIndexOf(true);
+      if (last === -1) return branches;
+      this.#script = [...answers.slice(0, last), false];
+    }
+    this.bounds.add(`one step has more than ${BRANCHES_MAX} combinations of guards`);
+    return branches;
+  }
+
+  /** Whether a guard passes in the current branch. */
+  decide(key: string, name: string, facts: Omit<Assumption, "passes">): boolean {
+    const known = this.#assumptions.get(key);
+    if (known !== undefined) return known.passes;
+    const passed = [...this.#assumptions.values()].filter((one) => one.lasts && one.passes);
+    const mayPass = !facts.lasts || passed.length < this.#passesMax;
+    const passes = this.#script[this.#taken.length] ?? mayPass;
+    this.#taken.push({ name, passes });
+    this.#assumptions.set(key, { passes, ...facts });
+    return passes;
+  }
+
+  /** Drop the assumptions that depend on these context fields. */
+  assigned(fields: readonly string[]): void {
+    for (const [key, assumption] of this.#assumptions) {
+      if (assumption.fields.some((field) => fields.includes(field))) this.#assumptions.delete(key);
+    }
+  }
+}

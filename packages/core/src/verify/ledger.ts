@@ -1,0 +1,82 @@
+import type { NewDeadLetter } from "../dead-letters/letter.ts";
+import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
+import { abandonedCallOf } from "../dispatcher/planning/unknown-outcome-letter.ts";
+import type { Declarations } from "./declarations.ts";
+
+/** An effect in the outside world. A service applies each idempotency key once. */
+export interface Entry {
+  readonly name: string;
+  readonly key: string;
+  /** `repeated`: a compensation that found its effect undone already. */
+  readonly status: "applied" | "undone" | "repeated";
+  /** The machine received its result. */
+  readonly isConfirmed: boolean;
+  /** A dead letter names it. */
+  readonly isReported: boolean;
+}
+
+/** The effects of one instance, oldest first. */
+export type Ledger = readonly Entry[];
+
+/** A call that takes effect. */
+export interface AppliedCall {
+  readonly name: string;
+  readonly key: string;
+  /** Of a saga's compensation: the key to undo. */
+  readonly stepKey?: string | undefined;
+  readonly isConfirmed: boolean;
+}
+
+/** Two entries of a kind show that something happened twice. More would only keep a loop from ending. */
+const COPIES_MAX = 2;
+
+/** The ledger after a call has taken effect. */
+export function applyCall({ undoes }: Declarations, ledger: Ledger, call: AppliedCall): Ledger {
+  const { name, key, isConfirmed } = call;
+  const known = ledger.find((entry) => entry.key === key);
+  if (known !== undefined) return isConfirmed ? update(ledger, known, { isConfirmed }) : ledger;
+  const entry = { name, key, isConfirmed, isReported: false };
+  const undone = undoes.get(name);
+  if (undone !== undefined) return undo(ledger, undone, entry, call.stepKey);
+  const rest = ledger.filter((other) => other.name !== name || other.status === "applied");
+  return append(rest, { ...entry, status: "applied" });
+}
+
+/** Compensating a call that never took effect does nothing. */
+function undo(
+  ledger: Ledger,
+  names: readonly string[],
+  entry: Omit<Entry, "status">,
+  stepKey: string | undefined,
+): Ledger {
+  const meant = ledger.filter(({ name, key }) => names.includes(name) && (stepKey ?? key) === key);
+  const latest = names.flatMap(
+    (name) => meant.findLast((one) => one.name === name && one.status === "applied") ?? [],
+  );
+  if (latest.length === 0)
+    return meant.length === 0 ? ledger : append(ledger, { ...entry, status: "repeated" });
+  return latest.reduce((all, one) => update(all, one, { status: "undone" }), ledger);
+}
+
+/** Mark the effects that `unknown_outcome` dead letters name. */
+export function reportCalls(ledger: Ledger, letters: readonly NewDeadLetter[]): Ledger {
+  const keys = letters.flatMap((letter) => {
+    const call = abandonedCallOf(letter);
+    return call ? idempotencyKeyOf(letter.consumer, letter.subject, call.step, call.revision) : [];
+  });
+  if (keys.length === 0) return ledger;
+  return ledger.map((entry) => (keys.includes(entry.key) ? { ...entry, isReported: true } : entry));
+}
+
+function append(ledger: Ledger, entry: Entry): Ledger {
+  const copies = ledger.filter(
+    ({ name, status }) => name === entry.name && status === entry.status,
+  );
+  if (copies.length < COPIES_MAX) return [...ledger, entry];
+  const dropped = copies.find(({ isReported }) => isReported) ?? copies.at(-1);
+  return [...ledger.filter((other) => other !== dropped), entry];
+}
+
+function update(ledger: Ledger, entry: Entry, change: Partial<Entry>): Ledger {
+  return ledger.map((other) => (other === entry ? { ...entry, ...change } : other));
+}

@@ -1,0 +1,108 @@
+import { isDeferred } from "../charts/deferrals.ts";
+import { matchesEvent } from "../charts/matches-event.ts";
+import { takesEvent } from "../dispatcher/machine-runtime.ts";
+import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
+import { isCallback } from "../instances/actors/actor-call.ts";
+import { deferredEventsOf } from "../instances/deferred-events.ts";
+import type { Model } from "./model.ts";
+import type { CallResult } from "./report.ts";
+import type { Move } from "./take-move.ts";
+import type { OpenCall, World } from "./world.ts";
+
+/** What can arrive from outside the instance. */
+export interface Alphabet {
+  readonly events: readonly string[];
+  /** Those of them whose routes may create the instance. */
+  readonly starting: readonly string[];
+}
+
+/**
+ * What can happen next, successes first.
+ *
+ * @param isReduced - leave out moves that lead to no other finding and no shorter path
+ */
+export function listMoves(
+  model: Model,
+  world: World,
+  alphabet: Alphabet,
+  isReduced: boolean,
+): readonly Move[] {
+  const { runtime } = model;
+  const { instance } = world;
+  const eventMove = (name: string): Move => ({ stimulus: { kind: "event", name } });
+  if (instance === undefined) {
+    const name = runtime.compiled.logic.startEvent ?? START_EVENT;
+    const routed = alphabet.starting.filter((event) => event !== name);
+    return [...routed.map(eventMove), { stimulus: { kind: "start", name } }];
+  }
+  const calls = world.calls.filter(({ isDead }) => !isDead);
+  const branches = isReduced ? parallelStepsOf(model, world) : [];
+  if (branches.length > 1) return branches.slice(0, 2).map((call) => callMove(call, "success"));
+
+  const deferred = deferredEventsOf(instance.snapshot).map(({ type }) => type);
+  const wouldBeKept = (event: string) =>
+    instance.status === "active" &&
+    isDeferred(runtime.compiled.internals.deferrals, instance.states, event) &&
+    !accepts(model, instance.states, event);
+  // Using a deferred event equals its arrival at that moment, so one at a time is enough to find those that are never used.
+  const isRedundant = (event: string) =>
+    (isReduced ? deferred.length > 0 : deferred.includes(event)) && wouldBeKept(event);
+  const canCancel = instance.status === "active" && takesEvent(runtime, CANCEL_EVENT);
+  return [
+    ...calls.flatMap((call) => resultsOf(model, call).map((result) => callMove(call, result))),
+    ...alphabet.events.filter((event) => !isRedundant(event)).map(eventMove),
+    ...world.timers
+      .filter(({ after }) => after.length === 0)
+      .map(
+        (timer): Move => ({
+          stimulus: { kind: "timer", name: timer.label, ref: timer.ref },
+          timer,
+        }),
+      ),
+    ...(canCancel && !isRedundant(CANCEL_EVENT)
+      ? [{ stimulus: { kind: "cancel" as const, name: CANCEL_EVENT } }]
+      : []),
+  ];
+}
+
+/**
+ * The running steps of a saga's `parallel` stage, while all are in their first attempt.
+ *
+ * These steps share no data and do not interrupt each other, so their order does not matter. What becomes of one step's effect depends
+ * only on its own attempts, on whether any step failed, and on cancellation. It is therefore enough that each step in turn is the last
+ * one running, and meets every failure, timer and event then. Letting either of the first two succeed reaches each such state, and
+ * visits a quadratic number of states instead of an exponential one.
+ */
+function parallelStepsOf({ saga, runtime }: Model, { calls }: World): readonly OpenCall[] {
+  const stages = runtime.graph.states.filter(({ kind }) => kind === "parallel");
+  const isInStage = (state = "") => stages.some(({ path }) => state.startsWith(`${path}.`));
+  return calls.filter(({ ref, isDead }) => !isDead && isInStage(saga?.steps.get(ref)?.state));
+}
+
+function resultsOf({ saga, runtime }: Model, call: OpenCall): readonly CallResult[] {
+  if (isCallback(call.call)) return ["failure"];
+  const step = saga?.steps.get(call.ref);
+  return [
+    ...(["success", "failure", "timeout"] as const),
+    ...(step?.retryState === undefined ? [] : (["final_failure"] as const)),
+    ...(step === undefined || runtime.compiled.logic.pauseOn === undefined
+      ? []
+      : (["bug"] as const)),
+  ];
+}
+
+function callMove(call: OpenCall, result: CallResult): Move {
+  return { stimulus: { kind: "call", name: call.ref, result }, call };
+}
+
+/** Whether an active state has a transition on an event, whatever its guard says. */
+export function accepts({ runtime }: Model, states: readonly string[], event: string): boolean {
+  return runtime.graph.transitions.some(
+    (one) => one.kind === "event" && matchesEvent(event, one.event) && isActive(one.from, states),
+  );
+}
+
+/** Whether a state is one of these leaves, or contains one. */
+export function isActive(path: string, states: readonly string[]): boolean {
+  return path === "" || states.some((state) => state === path || state.startsWith(`${path}.`));
+}

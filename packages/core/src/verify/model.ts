@@ -1,0 +1,69 @@
+import { compileChart } from "../charts/compile-chart.ts";
+import { parseChart } from "../charts/parse-chart.ts";
+import type { LetterCapture } from "../dead-letters/capture.ts";
+import { buildMachineRuntime, type MachineRuntime } from "../dispatcher/machine-runtime.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
+import { chartVersionOf } from "../projects/chart-version.ts";
+import type { MachineDefinition } from "../projects/project.ts";
+import { type SagaOutline, sagaOutlineOf } from "../sagas/saga-outline.ts";
+import { abstractLogic } from "./abstract-machine.ts";
+import { type Declarations, declarationsOf } from "./declarations.ts";
+import { GuardChoices } from "./guard-choices.ts";
+
+/** A machine, prepared for the search. */
+export interface Model {
+  readonly runtime: MachineRuntime;
+  readonly env: PlanEnvironment;
+  readonly choices: GuardChoices;
+  /** Undefined unless `sagaBuilder` wrote the chart. */
+  readonly saga: SagaOutline | undefined;
+  readonly declared: Declarations;
+}
+
+/** The search has no real data, so there is nothing to mask or seal. */
+const NO_CAPTURE: LetterCapture = {
+  redact: (value) => ({ value, paths: [] }),
+  scrub: (text) => text,
+  omitsSnapshot: () => true,
+  cause: () => ({ fingerprint: "", title: "" }),
+  seal: () => undefined,
+};
+
+/**
+ * Each finding of a saga involves at most two steps, one with an effect and one that fails, and skipping the others only shortens its
+ * path. So it is enough to try the paths on which at most two `when` conditions hold.
+ */
+const CONDITIONS_MAX = 2;
+
+const NOW = new Date("2000-01-01T00:00:00Z");
+
+/**
+ * @throws {InvalidChartError} if the chart does not fit its logic
+ * @throws {InvalidProjectError} if the machine's `verify` settings name something that it does not have
+ */
+export function modelOf(project: string, definition: MachineDefinition, isReduced: boolean): Model {
+  const original = compileChart(parseChart(definition.chart), definition.logic);
+  const saga = sagaOutlineOf(original);
+  const choices = new GuardChoices(saga !== undefined && isReduced ? CONDITIONS_MAX : undefined);
+  const logic = abstractLogic(definition.logic, choices, saga !== undefined);
+  const runtime = buildMachineRuntime(
+    { id: 1, ...chartVersionOf(definition.chart) },
+    // A step is pure, so one that throws would throw in every attempt.
+    { ...definition, logic, attemptsMax: 1 },
+    () => null,
+  );
+  const found = () => ({ kind: "found" as const, runtime });
+  const env: PlanEnvironment = {
+    project,
+    machines: { current: found, version: found },
+    capture: NO_CAPTURE,
+    clock: { now: () => NOW },
+    newId: () => "id",
+    dataCheck: () => undefined,
+    declaredCheck: () => undefined,
+    causationDepthMax: Number.POSITIVE_INFINITY,
+    relayAttemptsMax: () => 1,
+    retryDelayMs: () => 0,
+  };
+  return { runtime, env, choices, saga, declared: declarationsOf(runtime, saga) };
+}

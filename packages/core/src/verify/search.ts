@@ -1,0 +1,83 @@
+import { type Alphabet, listMoves } from "./list-moves.ts";
+import type { Model } from "./model.ts";
+import type { Pausable } from "./pausable.ts";
+import { type Outcome, takeMove } from "./take-move.ts";
+import { EMPTY_WORLD, keyOf, type World } from "./world.ts";
+
+/** A state of the search. */
+export interface Node {
+  readonly world: World;
+  /** The last edge of a shortest path to it; undefined for the root. */
+  readonly via: Edge | undefined;
+  /** Undefined if the search stopped before it got here. */
+  edges?: readonly Edge[];
+}
+
+export interface Edge extends Outcome {
+  readonly from: Node;
+  readonly to: Node;
+}
+
+export interface SearchOptions {
+  readonly statesMax: number;
+  readonly timeMaxMs?: number | undefined;
+  readonly isReduced: boolean;
+}
+
+/** Visit every state that an instance can reach, breadth first. The result is in that order, and starts with the root. */
+export function* search(
+  model: Model,
+  alphabet: Alphabet,
+  { statesMax, timeMaxMs = Number.POSITIVE_INFINITY, isReduced }: SearchOptions,
+): Pausable<readonly Node[]> {
+  const nodes = new Map<string, Node>([["", { world: EMPTY_WORLD, via: undefined }]]);
+  const untilMs = performance.now() + timeMaxMs;
+  for (const from of nodes.values()) {
+    if (performance.now() > untilMs) {
+      model.choices.bounds.add(`it stopped at the time limit of ${timeMaxMs / 1_000} s`);
+      break;
+    }
+    if (nodes.size >= statesMax) {
+      model.choices.bounds.add(
+        `it stopped at the limit of ${statesMax.toLocaleString("en-US")} states`,
+      );
+      break;
+    }
+    const edges: Edge[] = [];
+    for (const move of listMoves(model, from.world, alphabet, isReduced)) {
+      for (const [outcome, world] of takeMove(model, from.world, move)) {
+        const key = keyOf(model, world);
+        const known = nodes.get(key);
+        const edge = { ...outcome, from, to: known ?? from };
+        if (known === undefined) edge.to = { world, via: edge };
+        nodes.set(key, edge.to);
+        edges.push(edge);
+      }
+      yield;
+    }
+    from.edges = edges;
+  }
+  return [...nodes.values()];
+}
+
+/** A shortest path from the root. */
+export function pathTo(node: Node): readonly Edge[] {
+  const path: Edge[] = [];
+  for (let edge = node.via; edge !== undefined; edge = edge.from.via) path.push(edge);
+  return path.reverse();
+}
+
+/** The active states of a node's instance. */
+export function statesOf({ world }: Node): readonly string[] {
+  return world.instance?.states ?? [];
+}
+
+/** Whether the instance has ended, and none of its side effects is still running. */
+export function hasEnded({ world: { instance, calls } }: Node): boolean {
+  return instance !== undefined && instance.status !== "active" && calls.every((one) => one.isDead);
+}
+
+/** Whether only an event or a timer can move the instance. */
+export function isWaiting({ world: { instance, calls } }: Node): boolean {
+  return instance?.status === "active" && calls.length === 0;
+}

@@ -1,0 +1,78 @@
+import { describe, expect, it } from "vitest";
+import type { Project } from "../projects/define-project.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { reproducePath } from "../testing/fixtures/reproduce-path.ts";
+import { FAULTY, never, projectOf, twice, undoable } from "../testing/fixtures/seeded-sagas.ts";
+import type { Finding } from "./report.ts";
+import { verifyProject } from "./verify-project.ts";
+
+/** Follow a finding's path on the real engine, and judge it by the fake services' ledger and the dead letters. */
+async function expectReproduced(project: Project, { id, kind, severity, path }: Finding) {
+  const { engine, steps, applied, attempts } = await reproducePath(project, "m", path);
+  const name = id.slice(kind.length + 1).replace("paying/", "pay/");
+  const instance = await engine.findInstance("m", "s");
+  const letters = steps.flatMap(({ deadLetters }) => deadLetters);
+
+  expect(steps, id).toEqual(path.map(({ states, deadLetters }) => ({ states, deadLetters })));
+  if (severity === "dead_letter") expect(letters, id).not.toEqual([]);
+  if (severity === "silent") expect(letters, id).toEqual([]);
+  if (kind === "effect_twice") expect(applied[name], id).toBe(2);
+  if (kind === "compensation_without_retry") expect(attempts[name], id).toBe(1);
+  if (kind === "cannot_finish" || kind === "unanswered_wait")
+    expect(instance?.status, id).toBe("active");
+  if (kind === "effect_left") {
+    const undone = applied[`compensate_${name}`] ?? applied.refund ?? 0;
+    expect(applied[name], id).toBeGreaterThan(undone);
+    expect(instance?.phase, id).not.toMatch(/running|compensating/);
+  }
+  if (kind === "lost_event") {
+    const history = await engine.inspect.history({ machineId: "m", subject: "s" });
+    const used = history.flatMap(({ transitions }) => transitions.map(({ event }) => event));
+    expect(history, id).not.toEqual([]);
+    expect(used, id).not.toContain(name);
+  }
+}
+
+describe("verify", () => {
+  it.each(Object.entries(FAULTY))(
+    "finds %s, on a path that the engine follows",
+    async (_title, [project, id, steps]) => {
+      const [{ findings = [], bounds } = {}] = verifyProject(project);
+
+      expect(bounds).toEqual([]);
+      const found = findings.find((one) => one.id === id && one.severity === "silent");
+      expect(
+        found?.path.map(({ text }) => text),
+        JSON.stringify(findings.map(({ id }) => id)),
+      ).toHaveLength(steps);
+      for (const finding of findings) await expectReproduced(project, finding);
+    },
+  );
+
+  it("reports the dead letters of a correct saga, and nothing else", async () => {
+    const saga = sagaBuilder("m", { pauseOn: "programming-error" })
+      .step("reserve", { ...undoable, timeoutMs: 5_000, retry: twice, keyPerAttempt: true })
+      .waitFor("approval", { event: "APPROVE", timeoutMs: 60_000 })
+      .parallel("book", {
+        flight: { invoke: never, compensate: never },
+        hotel: { ...undoable, timeoutMs: 1_000, retry: twice, compensateOnFailure: true },
+      })
+      .machine();
+    const project = projectOf(saga, { externalEvents: ["APPROVE"] });
+
+    const [{ findings = [] } = {}] = verifyProject(project);
+
+    expect(findings.map(({ id, severity }) => `${severity} ${id}`).sort()).toEqual([
+      "dead_letter cannot_finish:flight",
+      "dead_letter cannot_finish:hotel",
+      "dead_letter cannot_finish:reserve",
+      "dead_letter compensation_without_retry:compensate_flight",
+      "dead_letter effect_left:flight",
+      "dead_letter effect_left:hotel",
+      "dead_letter effect_left:reserve",
+      "dead_letter effect_twice:reserve",
+      "dead_letter lost_event:APPROVE",
+    ]);
+    for (const finding of findings) await expectReproduced(project, finding);
+  });
+});

@@ -1,0 +1,193 @@
+import type { TakenTransition } from "../charts/markers.ts";
+import type { NewDeadLetter } from "../dead-letters/letter.ts";
+import type { PreparedWork } from "../dispatcher/batches/prepared-work.ts";
+import type { EffectOutcome } from "../dispatcher/batches/work.ts";
+import type { Plan } from "../dispatcher/planning/plan.ts";
+import { planWork } from "../dispatcher/planning/plan-work.ts";
+import { createEnvelope } from "../envelope/create-envelope.ts";
+import { START_EVENT } from "../envelope/event-names.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
+import type { StepCommit } from "../ports/step-commit.ts";
+import { directTopicOf } from "../projects/direct-topic.ts";
+import { UNKNOWN_DELAY_MS } from "./abstract-code.ts";
+import type { Branch } from "./guard-choices.ts";
+import { applyCall, type Ledger, reportCalls } from "./ledger.ts";
+import type { Model } from "./model.ts";
+import type { CallResult, PathStep, Stimulus } from "./report.ts";
+import { UNKNOWN, unknownValue } from "./unknown-data.ts";
+import type { OpenCall, OpenTimer, World } from "./world.ts";
+
+/** A stimulus, and the call or timer that it ends. */
+export interface Move {
+  readonly stimulus: Stimulus;
+  readonly call?: OpenCall;
+  readonly timer?: OpenTimer;
+}
+
+/** What the planner made of a move. */
+export interface Outcome extends Move, Pick<PathStep, "guards" | "interrupted"> {
+  readonly transitions: readonly TakenTransition[];
+  readonly letters: readonly Pick<NewDeadLetter, "reason" | "eventType">[];
+  /** The types of the events that it published. */
+  readonly published: readonly string[];
+  /** Why the step could not be taken, if the machine's code threw. */
+  readonly thrown: string | undefined;
+}
+
+const SUBJECT = "subject";
+
+const ERRORS: Readonly<Record<Exclude<CallResult, "success">, Error>> = {
+  failure: errorOf(Error, { outcomeUnknown: false }),
+  final_failure: errorOf(Error, { outcomeUnknown: false, nonRetryable: true }),
+  timeout: errorOf(Error, { outcomeUnknown: true }),
+  bug: errorOf(TypeError, { outcomeUnknown: true }),
+};
+
+function errorOf(Class: ErrorConstructor, facts: object): Error {
+  return Object.assign(new Class(UNKNOWN), facts, { stack: undefined });
+}
+
+/** Plan a move with the production planner, and apply its commit. There is one result for each way that unknown facts can go. */
+export function takeMove(model: Model, world: World, move: Move): readonly [Outcome, World][] {
+  const work = workOf(model, move);
+  const loaded = { instance: () => world.instance, receipt: () => undefined };
+  return model.choices
+    .branches(world.assumptions, () => planWork(model.env, work, loaded))
+    .flatMap((branch) => applyPlan(model, world, move, branch));
+}
+
+function workOf({ runtime }: Model, { stimulus, call, timer }: Move): PreparedWork {
+  const lane = { machineId: runtime.machineId, subject: SUBJECT };
+  if (timer !== undefined)
+    return { work: { kind: "timer", timer: { ...timer, ...lane, deliveries: 1, attempts: 0 } } };
+  if (call !== undefined && stimulus.kind === "call") {
+    const tries = { attempts: 1, deaths: 0, errors: [] };
+    const effect: EffectRecord = { ...call, ...lane, ...tries, id: "call", token: "1", chartId: 1 };
+    const outcome: EffectOutcome =
+      stimulus.result === "success"
+        ? { kind: "answered", output: unknownValue() }
+        : { kind: "failed", error: ERRORS[stimulus.result] };
+    return { work: { kind: "effect-result", effect, outcome } };
+  }
+  const { name: event } = stimulus;
+  const { tree, initialContext } = runtime.compiled.internals;
+  const hasData =
+    event !== START_EVENT || tree !== undefined || "input" in initialContext(undefined);
+  const data = hasData ? unknownValue() : undefined;
+  const envelope = createEnvelope({ id: "event", type: event, subject: SUBJECT, data });
+  // Only a route can start an instance with an event of the chart.
+  const topic = stimulus.kind === "event" ? "routed" : directTopicOf(lane.machineId);
+  const delivery = {
+    ...{ id: "delivery", fence: { shard: 0, token: "1" }, kind: "queue" as const },
+    ...{ sink: lane.machineId, subject: SUBJECT, topic, event, envelope: "{}" },
+    ...{ deliveries: 1, attempts: 0, errors: [], dueInMs: 0 },
+  };
+  return { work: { kind: "delivery", delivery }, decoded: { kind: "decoded", envelope } };
+}
+
+function applyPlan(
+  model: Model,
+  world: World,
+  move: Move,
+  { result: plan, guards, assumptions }: Branch<Plan>,
+): readonly [Outcome, World][] {
+  const { commit, step, error } = plan;
+  if (commit === undefined) return [];
+  const { declared, runtime } = model;
+  const written = commit.instance;
+  const instance = written
+    ? { ...written, machineId: runtime.machineId, subject: SUBJECT }
+    : world.instance;
+  const isOver = instance !== undefined && instance.status !== "active";
+  const isStopped = ({ kind, ref }: OpenCall) =>
+    kind === "invoke" && (isOver || commit.cancelledEffects.includes(ref));
+  const isDead = commit.settlements.some(({ kind }) => kind === "effect-dead");
+  const others = world.calls.filter((call) => call !== move.call);
+  // Side-effect actions change nothing in the instance, so only those with a declared effect are followed.
+  const started = commit.effects.filter((one) => one.kind === "invoke" || declared.nameOf(one));
+  const calls = [
+    ...others.filter((call) => !isStopped(call)),
+    ...(isDead && move.call ? [{ ...move.call, isDead: true as const }] : []),
+    ...started.filter(({ kind }) => kind === "action" || !isOver),
+  ];
+  const stopped = others.filter((call) => isStopped(call) && !call.isDead && declared.nameOf(call));
+  const isUndo = (call: OpenCall) => declared.undoes.has(declared.nameOf(call) ?? "");
+  const ledger = ledgerAfter(model, world, move, plan, instance);
+  const hasThrown = plan.reason === "max_attempts" && error?.message !== UNKNOWN;
+
+  // The worst case for an interrupted call is that it took effect. For a compensation, either case can be the worst.
+  return (stopped.some(isUndo) ? [true, false] : [true]).map((undoTookEffect) => {
+    const applied = stopped.filter((call) => undoTookEffect || !isUndo(call));
+    const all = applied.reduce((sum, call) => withCall(model, sum, call, false), ledger);
+    const outcome: Outcome = {
+      ...move,
+      guards,
+      interrupted: stopped.map((call) => ({ call: call.ref, tookEffect: applied.includes(call) })),
+      transitions: step?.transitions ?? [],
+      letters: commit.deadLetters.map(({ reason, eventType }) => ({ reason, eventType })),
+      published: commit.events.map(({ envelope }) => envelope.type),
+      thrown: hasThrown ? `${error?.name}: ${error?.message}` : undefined,
+    };
+    const next: World = {
+      ...{ instance, calls, assumptions },
+      timers: isOver ? [] : timersAfter(world.timers, move.timer, commit),
+      ledger: reportCalls(all, commit.deadLetters),
+      isReported: world.isReported || commit.deadLetters.some(({ source }) => source === "state"),
+    };
+    return [outcome, next];
+  });
+}
+
+function ledgerAfter(
+  model: Model,
+  { ledger }: World,
+  { stimulus, call }: Move,
+  { step }: Plan,
+  instance: InstanceRecord | undefined,
+): Ledger {
+  const { declared, saga } = model;
+  let next = ledger;
+  if (call !== undefined && stimulus.kind === "call" && !stimulus.result.endsWith("failure")) {
+    const isSuccess = stimulus.result === "success";
+    const isRefusal = declared.settings.refusalStates?.some((path) => step?.entered.includes(path));
+    if (!(isSuccess && isRefusal)) next = withCall(model, next, call, isSuccess);
+  }
+  // The event that a saga waited for, such as a payment, is an effect if the wait has a compensation.
+  const context = (instance?.snapshot as JsonObject | undefined)?.context as JsonObject | undefined;
+  for (const { step: name } of saga?.compensations ?? []) {
+    if (saga?.steps.has(name) || !Object.hasOwn(Object(context?.results), name)) continue;
+    next = applyCall(declared, next, { name, key: name, isConfirmed: true });
+  }
+  return next;
+}
+
+function withCall(
+  { declared }: Model,
+  ledger: Ledger,
+  call: OpenCall,
+  isConfirmed: boolean,
+): Ledger {
+  const name = declared.nameOf(call);
+  if (name === undefined) return ledger;
+  const keys = { key: call.idempotencyKey, stepKey: call.call.stepIdempotencyKey };
+  return applyCall(declared, ledger, { name, ...keys, isConfirmed });
+}
+
+/** A timer cannot overtake one that was set no later and has a shorter delay. */
+function timersAfter(
+  before: readonly OpenTimer[],
+  fired: OpenTimer | undefined,
+  { timers, cancelledTimers }: StepCommit,
+): readonly OpenTimer[] {
+  const gone = new Set([fired?.ref, ...cancelledTimers, ...timers.map(({ ref }) => ref)]);
+  const kept = before
+    .filter(({ ref }) => !gone.has(ref))
+    .map((timer) => ({ ...timer, after: timer.after.filter((ref) => !gone.has(ref)) }));
+  const known = [...kept, ...timers].filter(({ delayMs }) => delayMs !== UNKNOWN_DELAY_MS);
+  const added = timers.map((timer) => {
+    const earlier = known.includes(timer) ? known.filter((one) => one.delayMs < timer.delayMs) : [];
+    return { ...timer, after: earlier.map(({ ref }) => ref) };
+  });
+  return [...kept, ...added];
+}

@@ -1,0 +1,167 @@
+import { engineTimeReads } from "../kernel/engine-time.ts";
+import type { JsonObject } from "../kernel/json.ts";
+
+/** Marks data that the search cannot know. An object with this key may have any other field; a text that contains it is unknown. */
+export const UNKNOWN = "sagascope$unknown";
+
+/** Ends a loop that follows unknown data forever. */
+const READS_MAX = 10_000;
+
+/** Stands for an input, an event's data or a call's result. It is JSON, so the engine stores it like any value. */
+export function unknownValue(): JsonObject {
+  return { [UNKNOWN]: true };
+}
+
+/** What happened when user code ran on partly unknown arguments. */
+export interface Observation {
+  /** Its result, with {@link unknownValue} for the unknown parts that it copied. Undefined if it threw on unknown data. */
+  readonly result: unknown;
+  readonly hasThrown: boolean;
+  /** `copied`: every unknown value that it read is in its result. `used`: it may have computed with one, or read the time. */
+  readonly unknown: "none" | "copied" | "used";
+  /** The top-level context fields that it read. */
+  readonly fields: readonly string[];
+  /** The context fields that it copied with `...context`. */
+  readonly spread: readonly string[];
+  readonly hasReadEvent: boolean;
+  readonly hasReadData: boolean;
+  readonly hasReadTime: boolean;
+}
+
+interface Watch {
+  /** Unknown values that were read, and not only on the way to one of their fields. */
+  readonly leaves: Set<object>;
+  reads: number;
+}
+
+/** The value behind each stand-in; undefined for an unknown one. */
+const originals = new WeakMap<object, object | undefined>();
+
+/**
+ * Run a guard, assigner or delay, and watch what it reads.
+ *
+ * @param allowsSpread - `{ ...context }` is a copy, and does not count as reading the fields
+ * @throws what the code throws without having read unknown data
+ */
+export function observe(
+  code: (args: object, params?: unknown) => unknown,
+  args: object,
+  params: unknown,
+  allowsSpread = false,
+): Observation {
+  const watch: Watch = { leaves: new Set(), reads: 0 };
+  const facts = { fields: [] as string[], spread: [] as string[], hasReadEvent: false };
+  const seen: Record<string, unknown> = { ...args };
+  const onField = (key: string) => facts.fields.push(key);
+  const onEvent = () => Object.assign(facts, { hasReadEvent: true });
+  if (isData(seen.context))
+    seen.context = viewOf(seen.context, watch, onField, allowsSpread ? facts.spread : undefined);
+  if (isData(seen.event)) seen.event = viewOf(seen.event, watch, onEvent);
+  const { input } = seen;
+  if ("input" in seen) Object.defineProperty(seen, "input", { get: () => read(input, watch) });
+  const timeReads = engineTimeReads();
+  try {
+    const result = settle(code(seen, read(params, watch)), watch.leaves);
+    const hasReadTime = engineTimeReads() !== timeReads;
+    const isUsed = watch.leaves.size > 0 || hasReadTime;
+    const hasReadData = watch.reads > 0;
+    const unknown = isUsed ? "used" : hasReadData ? "copied" : "none";
+    return { ...facts, result, unknown, hasReadData, hasReadTime, hasThrown: false };
+  } catch (error) {
+    const hasReadTime = engineTimeReads() !== timeReads;
+    const hasReadData = watch.reads > 0;
+    if (!hasReadData && !hasReadTime) throw error;
+    const failure = { result: undefined, unknown: "used" as const, hasThrown: true };
+    return { ...facts, ...failure, hasReadData, hasReadTime };
+  }
+}
+
+/** Replace the stand-ins in a value, and remove them from `leaves`. Parts without one keep their identity. */
+export function settle(value: unknown, leaves?: Set<object>): unknown {
+  if (Object(value) !== value) return value;
+  if (originals.has(value as object)) {
+    leaves?.delete(value as object);
+    const original = originals.get(value as object);
+    return original === undefined ? unknownValue() : settle(original, leaves);
+  }
+  if (!isData(value)) return value;
+  const entries = Object.entries(value).map(([key, part]) => [key, settle(part, leaves)] as const);
+  if (entries.every(([key, part]) => Object.is(part, value[key]))) return value;
+  return Array.isArray(value) ? entries.map(([, part]) => part) : Object.fromEntries(entries);
+}
+
+/** Whether a value is a plain object or array, as opposed to an actor reference or a class instance. */
+export function isData(value: unknown): value is Record<string, unknown> {
+  if (typeof value !== "object" || value === null) return false;
+  return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
+}
+
+/** An error is unknown as a whole, because its name and code were made up with its message. */
+export function isUnknown(value: unknown): boolean {
+  if (typeof value === "string") return value.includes(UNKNOWN);
+  if (typeof value !== "object" || value === null) return false;
+  return UNKNOWN in value || ("message" in value && value.message === UNKNOWN);
+}
+
+function read(value: unknown, watch: Watch): unknown {
+  if (isUnknown(value)) return anything(watch);
+  return isData(value) ? viewOf(value, watch) : value;
+}
+
+function viewOf(
+  data: Record<string, unknown>,
+  watch: Watch,
+  onRead?: (key: string) => unknown,
+  spread?: string[],
+): object {
+  // A proxy may not return other values than those of a frozen target.
+  const copy = () => (Array.isArray(data) ? [...data] : { ...data });
+  const target: object = Object.isFrozen(data) ? copy() : data;
+  const spreading = new Set<string>();
+  const isHidden = (key: string) => UNKNOWN in target && !(key in target);
+  const view = new Proxy(target, {
+    get(_target, key) {
+      const value: unknown = Reflect.get(target, key);
+      if (typeof key === "symbol" || spreading.delete(key)) return value;
+      onRead?.(key);
+      return isHidden(key) ? anything(watch) : read(value, watch);
+    },
+    has(_target, key) {
+      if (typeof key === "string") onRead?.(key);
+      if (typeof key === "string" && isHidden(key)) anything(watch);
+      return key in target;
+    },
+    ownKeys() {
+      spread?.push(...Object.keys(target));
+      for (const key of spread ?? []) spreading.add(key);
+      return Reflect.ownKeys(target);
+    },
+  });
+  originals.set(view, target);
+  return view;
+}
+
+/** A stand-in that permits every operation, so that the code runs to its end and shows which fields it writes. */
+function anything(watch: Watch): object {
+  watch.reads += 1;
+  if (watch.reads > READS_MAX) throw new RangeError("endless loop over unknown data");
+  const part = (): object => {
+    watch.leaves.delete(self);
+    return anything(watch);
+  };
+  const self: object = new Proxy(() => undefined, {
+    get(_target, key) {
+      if (key === UNKNOWN) return true;
+      if (key === Symbol.toPrimitive) return (hint: string) => (hint === "string" ? UNKNOWN : 1);
+      if (key === Symbol.iterator) return () => [anything(watch)].values();
+      return typeof key === "symbol" ? undefined : key === "toJSON" ? unknownValue : part();
+    },
+    apply: part,
+    has: () => true,
+    ownKeys: () => [UNKNOWN],
+    getOwnPropertyDescriptor: () => ({ value: true, enumerable: true, configurable: true }),
+  });
+  originals.set(self, undefined);
+  watch.leaves.add(self);
+  return self;
+}

@@ -1,0 +1,123 @@
+import { isCallback } from "../instances/actors/actor-call.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
+import { machineIdOf, type Project } from "../projects/define-project.ts";
+import type { MachineDefinition } from "../projects/project.ts";
+import { alphabetOf } from "./event-sources.ts";
+import { findEffectDefects, isSuccess } from "./find-effects.ts";
+import { findEventDefects } from "./find-events.ts";
+import { findStuckStates } from "./find-stuck.ts";
+import { findingsOf, quoted } from "./findings.ts";
+import { type Model, modelOf } from "./model.ts";
+import { finish, type Pausable } from "./pausable.ts";
+import type { Finding, MachineVerification } from "./report.ts";
+import { hasEnded, type Node, type SearchOptions, search, statesOf } from "./search.ts";
+
+/** The states of one machine after which a search stops. */
+const DEFAULT_STATES_MAX = 20_000;
+
+export interface VerifyOptions {
+  /** The ids of the machines to verify; default all. */
+  readonly machines?: readonly string[];
+  /** Stop the search of a machine after this many states, and report it as bounded; default 20,000. */
+  readonly statesMax?: number;
+}
+
+/**
+ * Explore every failure path of a project's machines with the production planner. It needs no store, and runs guards, assigners and
+ * delays, but no service or side-effect action.
+ *
+ * @throws {InvalidConfigError} if an option is invalid
+ * @throws {InvalidChartError} if a chart does not fit its logic
+ * @throws {InvalidProjectError} if a machine's `verify` settings name something that it does not have
+ */
+export function verifyProject(
+  project: Project,
+  options: VerifyOptions = {},
+): readonly MachineVerification[] {
+  return finish(verifyMachines(project, options));
+}
+
+/** {@link verifyProject} as pausable work. */
+export function* verifyMachines(
+  project: Project,
+  options: VerifyOptions & Pick<SearchOptions, "timeMaxMs">,
+): Pausable<readonly MachineVerification[]> {
+  const { machines, statesMax = DEFAULT_STATES_MAX, timeMaxMs } = options;
+  if (!Number.isSafeInteger(statesMax) || statesMax < 1)
+    throw new InvalidConfigError("statesMax", `must be a positive integer, got ${statesMax}`);
+  const chosen = machines?.map((id) => getMachine(project, id)) ?? project.machines;
+  const results: MachineVerification[] = [];
+  for (const machine of chosen)
+    results.push(yield* verifyMachine(project, machine, { statesMax, timeMaxMs, isReduced: true }));
+  return results;
+}
+
+/** @throws {InvalidConfigError} if the project has no such machine */
+function getMachine({ machines }: Project, id: string): MachineDefinition {
+  const found = machines.find((machine) => machineIdOf(machine) === id);
+  if (found !== undefined) return found;
+  const known = quoted(machines.map(machineIdOf)) || "none";
+  throw new InvalidConfigError("machine", `'${id}' is not in the project; its machines: ${known}`);
+}
+
+/** {@link verifyMachines} for one machine. */
+export function* verifyMachine(
+  project: Project,
+  definition: MachineDefinition,
+  options: SearchOptions,
+): Pausable<MachineVerification> {
+  const model = modelOf(project.name, definition, options.isReduced);
+  const { runtime, choices, declared } = model;
+  for (;;) {
+    choices.bounds.clear();
+    const alphabet = alphabetOf(project, runtime, choices.internalEvents);
+    const nodes = yield* search(model, alphabet, options);
+    // An event whose type is computed turns out to be internal only when a step sends it.
+    const { events } = alphabetOf(project, runtime, choices.internalEvents);
+    if (events.length < alphabet.events.length) continue;
+    const ofEffects = findEffectDefects(model, nodes);
+    yield;
+    const ofStates = findStuckStates(model, nodes);
+    const ofEvents = yield* findEventDefects(project, model, nodes[0] as Node, alphabet);
+    const findings = findingsOf(
+      [...ofEffects, ...ofStates, ...ofEvents],
+      declared.settings.accept ?? {},
+    );
+    return {
+      machine: runtime.machineId,
+      version: runtime.version,
+      structureHash: runtime.compiled.structureHash,
+      states: nodes.length,
+      bounds: [...choices.bounds, ...callbackBounds(nodes)],
+      notes: notesOf(model, nodes, findings),
+      findings,
+    };
+  }
+}
+
+function callbackBounds(nodes: readonly Node[]): readonly string[] {
+  const ofChildren = nodes
+    .flatMap(({ world }) => world.calls)
+    .filter(({ call }) => isCallback(call) && call.actor?.parent !== 0);
+  return [...new Set(ofChildren.map(({ src }) => src))].map(
+    (src) => `the events that callback '${src}' sends to its child machine were not tried`,
+  );
+}
+
+function notesOf(model: Model, nodes: readonly Node[], findings: readonly Finding[]): string[] {
+  const { saga, declared } = model;
+  const notes = Object.keys(declared.settings.accept ?? {})
+    .filter((id) => !findings.some((finding) => finding.id === id))
+    .map((id) => `'verify.accept' lists '${id}', which was not found`);
+  if (!declared.tracksEffects && nodes.some(({ world }) => world.calls.length > 0))
+    notes.push("effects were not checked: declare which call undoes which in 'verify.undoes'");
+  const successes = nodes.filter((node) => hasEnded(node) && isSuccess(model, node));
+  const states = [...new Set(successes.flatMap(statesOf))];
+  const isAssumed = saga === undefined && declared.settings.successStates === undefined;
+  if (isAssumed && declared.compensable.size > 0 && states.length > 1) {
+    notes.push(
+      `effects may remain in ${quoted(states)}: if one of them is a failure, set 'verify.successStates'`,
+    );
+  }
+  return notes;
+}

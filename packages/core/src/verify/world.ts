@@ -1,0 +1,97 @@
+import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
+import { stepCallsOf } from "../dispatcher/planning/saga-calls.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import type { InstanceRecord } from "../ports/records.ts";
+import type { EffectWrite, TimerWrite } from "../ports/step-commit.ts";
+import type { Assumptions } from "./guard-choices.ts";
+import type { Entry, Ledger } from "./ledger.ts";
+import type { Model } from "./model.ts";
+
+/** A call that has not ended. A dead one waits for an operator. */
+export type OpenCall = EffectWrite & { readonly isDead?: true };
+
+/** A pending timer, with the refs of those that are certainly due before it. */
+export type OpenTimer = TimerWrite & { readonly after: readonly string[] };
+
+/** One instance, what the stores hold for it, and the effects that it has had. */
+export interface World {
+  readonly instance: InstanceRecord | undefined;
+  readonly calls: readonly OpenCall[];
+  readonly timers: readonly OpenTimer[];
+  readonly ledger: Ledger;
+  readonly assumptions: Assumptions;
+  /** A dead letter reports the instance as a whole. */
+  readonly isReported: boolean;
+}
+
+export const EMPTY_WORLD: World = {
+  instance: undefined,
+  calls: [],
+  timers: [],
+  ledger: [],
+  assumptions: new Map(),
+  isReported: false,
+};
+
+/** Fields of a saga's context that describe a failure. Its chart never reads them to decide. */
+const DESCRIPTIVE = /^(error|failures|attempt_.*_delay_ms)$/;
+
+/** Equal for worlds with the same future. It leaves out revisions and serial numbers, which only name things. */
+export function keyOf(model: Model, world: World): string {
+  const { instance, calls, timers, ledger, assumptions, isReported } = world;
+  if (instance === undefined) return "";
+  const { machineId, subject, snapshot } = instance;
+  const stepCalls = stepCallsOf(snapshot) ?? {};
+  const isCurrent = ({ name, key }: Entry) =>
+    key === idempotencyKeyOf(machineId, subject, name, stepCalls[name]?.revision ?? 0) ||
+    calls.some(({ idempotencyKey }) => idempotencyKey === key);
+  const entries = ledger
+    .toSorted((one, other) => (one.name < other.name ? -1 : one.name > other.name ? 1 : 0))
+    .map(
+      (one) => `${one.name} ${one.status} ${+one.isConfirmed}${+one.isReported}${+isCurrent(one)}`,
+    );
+  const labelOf = (ref: string) => timers.find((timer) => timer.ref === ref)?.label;
+  return [
+    instance.phase,
+    textOf(model.saga === undefined ? chartState(snapshot) : sagaState(snapshot as JsonObject)),
+    calls.map(({ ref, isDead }) => (isDead ? `${ref} dead` : ref)).sort(),
+    timers.map(({ state, label, after }) => `${state} ${label} ${after.map(labelOf)}`).sort(),
+    entries,
+    [...assumptions].map(([key, { passes }]) => `${key} ${passes}`).sort(),
+    isReported,
+  ].join("\n");
+}
+
+function sagaState(snapshot: JsonObject): JsonValue {
+  const fields = Object.entries(snapshot.context as JsonObject)
+    .filter(([key]) => !DESCRIPTIVE.test(key))
+    .map(([key, value]) => [key, key === "cancellation" ? true : value]);
+  const doubts = Object.entries(stepCallsOf(snapshot) ?? {})
+    .filter(([, { unconfirmed }]) => unconfirmed !== undefined)
+    .map(([name]) => name);
+  return { ...snapshot, context: Object.fromEntries(fields), stepCalls: doubts.sort() };
+}
+
+function chartState(actor: JsonValue | undefined): JsonValue {
+  if (!isJsonObject(actor)) return null;
+  const { actors: _next, serial: _serial, revive: _revive, delayed, children, ...rest } = actor;
+  const valuesOf = (record: JsonValue | undefined) =>
+    Object.entries((record ?? {}) as Readonly<Record<string, JsonObject>>);
+  return {
+    ...rest,
+    children: Object.fromEntries(
+      valuesOf(children).map(([id, one]) => [id, chartState(one.snapshot)]),
+    ),
+    delayed: valuesOf(delayed)
+      .map(([, { event }]) => textOf(event))
+      .sort(),
+  };
+}
+
+/** Independent of the order of keys, and several times faster than `canonicalJson`. */
+function textOf(value: JsonValue | undefined): string {
+  if (typeof value !== "object" || value === null) return String(JSON.stringify(value));
+  if (Array.isArray(value)) return `[${value.map(textOf)}]`;
+  const fields = Object.entries(value).map(([key, part]) => `${key}:${textOf(part)}`);
+  return `{${fields.sort()}}`;
+}
