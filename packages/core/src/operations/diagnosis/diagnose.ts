@@ -7,7 +7,7 @@ import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.t
 
 /** One machine's position for a subject. */
 export interface DiagnosedInstance
-  extends Omit<InstanceFacts, "chart" | "calls" | "timers" | "consumed"> {
+  extends Omit<InstanceFacts, "chart" | "calls" | "timers" | "timerDueAt" | "consumed"> {
   readonly diagnosis: Diagnosis;
 }
 
@@ -28,7 +28,14 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   const instances = facts.instances
     .filter((instance) => instance.subject === subject)
     .map((instance) => {
-      const { chart: _chart, calls: _calls, timers: _timers, consumed: _ids, ...shown } = instance;
+      const {
+        chart: _chart,
+        calls: _calls,
+        timers: _timers,
+        timerDueAt: _due,
+        consumed: _ids,
+        ...shown
+      } = instance;
       return { ...shown, diagnosis: diagnoseInstance(facts, instance) };
     });
   const causes = instances.flatMap(({ diagnosis }) => diagnosis.causes);

@@ -9,6 +9,7 @@ import {
 import { isTerminated } from "./cancellation.ts";
 import { type DiagnosedCause, type DiagnosisStatus, statesText } from "./diagnosis.ts";
 import { type OwnCause, ownCauses } from "./own-causes.ts";
+import { awaitedRequest, sagaWaitCause } from "./saga-waits.ts";
 import type { InstanceFacts, Position, RouteFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** A cause with the number of machines that its chain passes. */
@@ -70,6 +71,8 @@ function examine(facts: SubjectFacts, visit: Visit): Examined {
     .map((cause) => fromOwn(facts, visit, cause));
   if (own.length > 0 || (isOver && wanted === undefined)) return { causes: own, producers: [] };
   if (!isPossible) return { causes: [deadEnd(facts, visit, states)], producers: [] };
+  const wait = instance && sagaWaitCause(facts, instance);
+  if (wait !== undefined) return { causes: [fromOwn(facts, visit, wait)], producers: [] };
   if (instance !== undefined && isStuck(instance)) {
     const text = `${nameOf(facts, visit)} is stuck in ${statesText(states)}: it has no call or timer, and its chart takes no event there. Rewind, migrate or terminate it.`;
     const root = `stuck ${machineId} ${visit.subject}`;
@@ -171,9 +174,9 @@ function fromOwn(facts: SubjectFacts, visit: Visit, own: OwnCause): FollowedCaus
 
 function cancellationNote({ instance }: Visit): string {
   if (!instance?.isCancelling) return "";
-  return instance.phase === "compensating"
-    ? " It is compensating because it was cancelled."
-    : " Its cancellation was requested: compensation starts once its calls have settled.";
+  if (instance.phase === "compensating") return " It is compensating because it was cancelled.";
+  const settled = awaitedRequest(instance) ? "the request has" : "its calls have";
+  return ` Its cancellation was requested: compensation starts once ${settled} settled.`;
 }
 
 function deadEnd(facts: SubjectFacts, visit: Visit, states: readonly string[]): FollowedCause {

@@ -22,6 +22,8 @@ export interface InstanceFacts extends Position {
   readonly calls: readonly CallFacts[];
   /** Labels of its running timers: `after.5000`. */
   readonly timers: readonly string[];
+  /** When the first of them is due. */
+  readonly timerDueAt?: Date | undefined;
   /** The events that caused a transition, as `<seq> <id>` or else by id; undefined if part of its history has expired. */
   readonly consumed: readonly string[] | undefined;
   /** Why the worker that owns it has no code for its version. */
@@ -115,6 +117,17 @@ export interface SubjectFacts {
     readonly name: string;
     readonly topic: string;
     readonly types: readonly string[];
+  }[];
+  /** The types that relays, feeds and routes take from each topic; null stands for all. Read only while a request is open. */
+  readonly outlets?: readonly {
+    readonly topic: string;
+    readonly types: readonly string[] | null;
+  }[];
+  /** The events of those requests' subjects that a relay has not delivered yet. */
+  readonly relaying?: readonly {
+    readonly subject: string;
+    readonly relay: string;
+    readonly type: string | null;
   }[];
   /** The reader's role is limited to some machines, so a producer may be hidden. */
   readonly isPartial: boolean;

@@ -1,5 +1,7 @@
 import { diagnose, type SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
+import { awaitedRequest } from "../../../operations/diagnosis/saga-waits.ts";
 import type { Sql } from "../sql.ts";
+import { readCommandFacts } from "./read-command-facts.ts";
 import { readSubjectFacts } from "./read-subject-facts.ts";
 
 /**
@@ -12,5 +14,9 @@ export async function diagnoseSubject(
   subject: string,
   { isPartial = false }: { readonly isPartial?: boolean } = {},
 ): Promise<SubjectDiagnosis> {
-  return diagnose({ ...(await readSubjectFacts(sql, subject)), isPartial });
+  const facts = await readSubjectFacts(sql, subject);
+  const requesting = new Set(facts.instances.filter(awaitedRequest).map((one) => one.subject));
+  const commands =
+    isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
+  return diagnose({ ...facts, ...commands, isPartial });
 }

@@ -85,6 +85,7 @@ export async function readSubjectFacts(
         ...version,
         startedAt: new Date(instance.startedAt),
         updatedAt: new Date(instance.updatedAt),
+        timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,
         consumed: instance.consumed ?? undefined,
         heldBecause: instance.heldBecause ?? undefined,
         isCancelling: hasAcceptedCancellation(graphOf(version.chart), snapshot) || undefined,

@@ -42,6 +42,7 @@ const INSTANCES = `
             AND s.snapshot::text LIKE '%"cancellation"%') AS snapshot,
          ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
+         (SELECT min(t.due_at) FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject) AS "timerDueAt",
          CASE WHEN i.status = 'active' AND i.revision <= ${EVENTS_MAX} AND EXISTS (SELECT ${STEPS} AND h.revision = 1)
            THEN ARRAY(SELECT coalesce(h.cause_seq || ' ', '') || h.cause_id ${STEPS}
                       AND h.cause_kind = 'event' AND h.transitions::text <> '[]') END AS consumed

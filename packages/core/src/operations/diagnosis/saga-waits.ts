@@ -1,0 +1,76 @@
+import { type ChartRequest, replyTypesOf, requestsOf } from "../../charts/saga-requests.ts";
+import { graphOf } from "./awaited-events.ts";
+import { letterCause, type OwnCause } from "./own-causes.ts";
+import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
+
+/** The request whose reply an instance waits for. */
+export function awaitedRequest({ chart, states, status }: InstanceFacts): ChartRequest | undefined {
+  return status === "active"
+    ? requestsOf(chart).find(({ waiting }) => states.includes(waiting))
+    : undefined;
+}
+
+/** The reply or the end of a sleep that a saga without work of its own waits for; undefined for any other instance. */
+export function sagaWaitCause(facts: SubjectFacts, instance: InstanceFacts): OwnCause | undefined {
+  const request = awaitedRequest(instance);
+  if (request !== undefined) return requestCause(facts, instance, request);
+  const { chart, states, machineId, subject, timerDueAt } = instance;
+  const isSleeping = graphOf(chart).transitions.some(
+    ({ kind, from, publishes }) =>
+      kind === "after" &&
+      states.includes(from) &&
+      publishes?.type === `${chart.id}.${from.slice("steps.".length)}.completed`,
+  );
+  if (!isSleeping || timerDueAt === undefined) return undefined;
+  return {
+    status: "waiting",
+    clause: `it sleeps until ${timerDueAt.toISOString()}`,
+    root: `sleep ${machineId} ${subject}`,
+  };
+}
+
+function requestCause(
+  facts: SubjectFacts,
+  instance: InstanceFacts,
+  request: ChartRequest,
+): OwnCause {
+  const { machineId, subject, timerDueAt } = instance;
+  const { command, service } = request;
+  const waits = `it waits for a reply to ${command} from ${service}`;
+  const root = `request ${machineId} ${subject}`;
+  const blocked = (why: string): OwnCause => ({
+    status: "blocked",
+    clause: `${waits}, but ${why}`,
+    root,
+  });
+
+  const letter = facts.letters.findLast(
+    (one) =>
+      one.subject === subject &&
+      one.eventType === command &&
+      ["relay", "feed"].includes(one.source) &&
+      one.lastSeenAt >= instance.startedAt,
+  );
+  if (letter !== undefined)
+    return {
+      ...letterCause(letter),
+      clause: `${waits}, but ${letter.consumer} could not deliver the command (${letter.error})`,
+    };
+  const topic = facts.machines.find((one) => one.machineId === machineId)?.topic;
+  const isDelivered = facts.outlets?.some(
+    (one) => one.topic === topic && (one.types?.includes(command) ?? true),
+  );
+  if (isDelivered === false && topic !== undefined)
+    return blocked(`no relay, feed or route on topic ${topic} delivers the command`);
+  const unrouted = replyTypesOf([request]).find(
+    (type) => !facts.routes.some((one) => one.machineId === machineId && one.event === type),
+  );
+  if (unrouted !== undefined) return blocked(`no route delivers ${unrouted} to it`);
+
+  const relay = facts.relaying?.find(
+    (one) => one.subject === subject && one.type === command,
+  )?.relay;
+  const pending = relay === undefined ? "" : `; relay ${relay} has not delivered the command yet`;
+  const deadline = timerDueAt === undefined ? "" : `, until ${timerDueAt.toISOString()}`;
+  return { status: "waiting", clause: `${waits}${deadline}${pending}`, root };
+}

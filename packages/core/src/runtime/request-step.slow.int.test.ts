@@ -1,0 +1,158 @@
+import { connect } from "amqplib";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
+import { defineProject } from "../projects/define-project.ts";
+import { toBroker } from "../projects/intake.ts";
+import type { ProjectOptions } from "../projects/project-defaults.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { requestCommand } from "../stores/postgres/operations/request-command.ts";
+import { fromPgPool } from "../stores/postgres/sql.ts";
+import { diagnoseSubject } from "../stores/postgres/subjects/diagnose-subject.ts";
+import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../testing/fixtures/test-servers.ts";
+
+const HOUR_MS = 3_600_000;
+const noRabbit = await isServerMissing(TEST_RABBITMQ_URL);
+
+let database: TestDatabase;
+beforeAll(async () => {
+  database = await createTestDatabase();
+});
+afterAll(() => database.drop());
+
+/** A project whose saga charges, and then sleeps until its renewal. It publishes on a topic of its own. */
+async function startBilling(name: string, parts: Omit<ProjectOptions, "name"> = {}) {
+  const saga = sagaBuilder(name, { startEvent: "START" })
+    .request("charge", {
+      ...{ service: "payments", command: "charge", success: "charged", timeoutMs: HOUR_MS },
+      data: () => ({ cents: 500 }),
+      compensate: { command: "refund", success: "refunded" },
+    })
+    .sleep("renewal", { until: () => "2099-01-01" })
+    .machine();
+  const engine = await startTestEngine(
+    database,
+    defineProject({ name: `${name}-app`, machines: [{ ...saga, topic: name }], ...parts }),
+  );
+  onTestFinished(() => engine.stop());
+  return (subject: string) =>
+    publish(database.pool, `${name}-app.commands`, `xsm.${name}.START`, subject);
+}
+
+function diagnosed(subject: string, text: string): Promise<unknown> {
+  return eventually(`the diagnosis '${text}'`, async () => {
+    const { diagnosis } = await diagnoseSubject(fromPgPool(database.pool), subject);
+    return diagnosis?.summary.includes(text) === true;
+  });
+}
+
+/** A payment service that uses only a RabbitMQ client, as one in any language would. It replies twice, and never to `silent`. */
+async function startPayments() {
+  const connection = await connect(TEST_RABBITMQ_URL);
+  const channel = await connection.createChannel();
+  const [commands, replies] = [uniqueName(), uniqueName()];
+  for (const queue of [commands, replies]) await channel.assertQueue(queue);
+  const ledger = new Map<string, number>();
+  const { consumerTag } = await channel.consume(
+    commands,
+    (message) => {
+      const { type, subject, requestid, compensates, data } = JSON.parse(String(message?.content));
+      if (type === "charge") ledger.set(requestid, data.cents);
+      else ledger.delete(compensates);
+      if (type === "charge" && subject === "silent") return;
+      for (const id of [uniqueName(), uniqueName()]) {
+        const reply = {
+          specversion: "1.0",
+          id,
+          source: "payments",
+          subject,
+          requestid,
+          type: type === "charge" ? "charged" : "refunded",
+        };
+        channel.sendToQueue(replies, Buffer.from(JSON.stringify(reply)));
+      }
+    },
+    { noAck: true },
+  );
+  onTestFinished(async () => {
+    await channel.cancel(consumerTag);
+    for (const queue of [commands, replies]) await channel.deleteQueue(queue);
+    await connection.close();
+  });
+  return { commands, replies, ledger };
+}
+
+it.skipIf(noRabbit)("charges and refunds through RabbitMQ, also when a reply is lost", async () => {
+  const { commands, replies, ledger } = await startPayments();
+  const broker = rabbitMqBroker({ url: TEST_RABBITMQ_URL });
+  onTestFinished(() => broker.close());
+  const start = await startBilling("billing", {
+    relays: [
+      {
+        name: "payments",
+        topic: "billing",
+        types: ["charge", "refund"],
+        publish: toBroker(broker, { queue: commands }),
+      },
+    ],
+    intakes: [{ broker, from: { queue: replies }, topic: "billing-app.commands" }],
+  });
+  const sql = fromPgPool(database.pool);
+  const operator = { project: "billing-app", actor: "ann", reason: "asked for", dryRun: false };
+  const openLetters = async () =>
+    (await database.pool.query("SELECT id FROM sagascope.dead_letter WHERE resolved_at IS NULL"))
+      .rows;
+
+  await start("paid");
+  await diagnosed("paid", "it sleeps until 2099-01-01T00:00:0");
+  expect([...ledger.values()]).toEqual([500]);
+  await requestCommand(sql, {
+    ...operator,
+    kind: "instance",
+    target: { machineId: "billing", subject: "paid" },
+    action: { kind: "compensate" },
+  });
+  await diagnosed("paid", "was cancelled with compensation");
+  expect([ledger.size, await openLetters()]).toEqual([0, []]);
+
+  await start("silent");
+  await eventually("the charge", async () => ledger.size === 1);
+  await diagnosed("silent", "it waits for a reply to charge from payments, until ");
+  await database.pool.query("UPDATE sagascope.timer SET due_at = now()");
+  await diagnosed("silent", "may have taken effect");
+  const [{ id: letterId }] = await openLetters();
+  await requestCommand(sql, { ...operator, kind: "replay", target: { letterId } });
+  await eventually(
+    "the dead letter to be resolved",
+    async () => (await openLetters()).length === 0,
+  );
+  expect(ledger.size).toBe(0);
+});
+
+it("names a command that nothing delivers as the root cause", async () => {
+  await (await startBilling("lonely"))("l-1");
+  await diagnosed(
+    "l-1",
+    "lonely is blocked in steps.charge.waiting: it waits for a reply to charge from payments, but no relay, feed or route on topic lonely delivers the command.",
+  );
+});
+
+it("names the relay that could not deliver a command", async () => {
+  const refuse = () => Promise.reject(new Error("no such queue"));
+  const relays = [
+    { name: "out", topic: "refused", types: ["charge"], attemptsMax: 1, publish: refuse },
+  ];
+  await (await startBilling("refused", { relays }))("r-1");
+  await diagnosed("r-1", "but out could not deliver the command (no such queue)");
+});
+
+it("counts a feed as delivering a command", async () => {
+  const feeds = [{ name: "hook", topic: "fed", types: ["charge"], sink: async () => undefined }];
+  await (await startBilling("fed", { feeds }))("f-1");
+  await diagnosed(
+    "f-1",
+    "fed is in steps.charge.waiting: it waits for a reply to charge from payments, until ",
+  );
+});
