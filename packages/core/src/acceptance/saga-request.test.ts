@@ -1,4 +1,6 @@
 import { describe, expect, expectTypeOf, it } from "vitest";
+import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
+import { parseChart } from "../charts/parse-chart.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
@@ -300,6 +302,33 @@ describe("declaring a request", () => {
     ],
   ])("refuses %o", (options, message) => {
     expect(() => saga(options)).toThrow(message);
+  });
+
+  it("documents its commands and replies in AsyncAPI, with their attributes", () => {
+    const { components } = asyncapiDocument(parseChart(saga().build())) as {
+      components?: { messages: object };
+    };
+    const message = (name: string, summary: string, required: readonly string[]) =>
+      expect.objectContaining({
+        name,
+        summary,
+        payload: { allOf: [expect.anything(), expect.objectContaining({ required })] },
+      });
+    expect(Object.values(components?.messages ?? {})).toEqual(
+      expect.arrayContaining([
+        message(
+          "charge",
+          "Command to payments, which performs step 'charge' and replies 'charged' or 'declined'.",
+          ["requestid"],
+        ),
+        message(
+          "refund",
+          "Command to payments, which compensates step 'charge' and replies 'refunded' or 'notRefunded'.",
+          ["requestid", "compensates"],
+        ),
+        message("declined", "Reply from payments: 'charge' failed.", ["requestid"]),
+      ]),
+    );
   });
 
   it("refuses a wait for one of its replies", () => {

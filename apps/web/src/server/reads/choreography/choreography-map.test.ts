@@ -1,3 +1,4 @@
+import { sagaBuilder } from "@sagascope/core";
 import { parseChart } from "@sagascope/core/charts";
 import { describe, expect, it } from "vitest";
 import { buildChoreographyMap, type ChoreographyFacts } from "./choreography-map.ts";
@@ -130,6 +131,29 @@ describe("the choreography map", () => {
     ]);
     expect(linkOf("machine:order", "mail.sent", circle)?.isEndless).toBe(true);
     expect(linkOf("machine:order", "shop.close", circle)?.isUnhandled).toBe(true);
+  });
+
+  it("draws a saga's command to the service that it names, and that service's replies", () => {
+    const request = {
+      service: "payments",
+      command: "charge",
+      success: "charged",
+      timeoutMs: 1_000,
+    };
+    const drawn = map({
+      machines: [machine(parseChart(sagaBuilder("order").request("pay", request).build()))],
+      routes: [{ topic: "commands", type: "charged", machine: "order" }],
+      seen: [
+        seen("outside:/pay-1", "charged", 2, "commands"),
+        seen("outside:/pay-2", "charged", 3, "commands"),
+      ],
+    });
+    expect(drawn.nodes.map(({ id }) => id)).toEqual(["machine:order", "service:payments"]);
+    expect(drawn.links).toMatchObject([
+      { from: "machine:order", to: "service:payments", type: "charge" },
+      { from: "service:payments", to: "machine:order", type: "charged", count: 5 },
+    ]);
+    expect(drawn.unheard.map(({ type }) => type)).toContain("charge");
   });
 
   it("counts a machine's letters of every type on its place", () => {
