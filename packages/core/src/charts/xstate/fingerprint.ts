@@ -32,7 +32,7 @@ export function fingerprintOf(run: unknown): Fingerprint {
   const comparisons = code.match(/(?<![=<>])[<>]=?(?![<>])/g) ?? [];
   const words = [...strings, ...properties, ...keysIn(code), ...numbers, ...comparisons];
   const operators = code.replaceAll("!!", "").match(/!|&&|\|\||\b(?:true|false)\b/g) ?? [];
-  const body = code.replace(/^[^(]*\(/, "");
+  const body = code.replace(/^[^(=]*\(/, "");
   return {
     words: hashed(words),
     ...(BRANCH.test(code) ? {} : { logic: hashed(operators).join("") }),
@@ -42,7 +42,7 @@ export function fingerprintOf(run: unknown): Fingerprint {
 
 /** A fingerprint of only the keys of the objects that a function writes. */
 export function keysFingerprintOf(run: unknown): Fingerprint {
-  const body = splitSource(run).code.replace(/^[^(]*\([^)]*\)/, "");
+  const body = splitSource(run).code.replace(/^[^(=]*\([^)]*\)/, "");
   return { words: hashed(keysIn(body)) };
 }
 

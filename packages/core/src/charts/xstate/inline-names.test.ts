@@ -65,6 +65,20 @@ describe("minifying", () => {
     expect(await sent(next, "SIGN", { signed: true })).toMatchObject({ value: "signed" });
   });
 
+  it("continues instances of a build that had inlined a function, unless it was another", async () => {
+    const inlined = (field: string) =>
+      SOURCE.replace("PAY: { guard: isPaid", `PAY: { guard: ({ event }) => event.${field} >= 100`);
+    expect(objections(build(false), await started(build(true, inlined("amount"))))).toEqual({});
+    expect(objections(build(false), await started(build(true, inlined("tip"))))).toHaveProperty(
+      "problem",
+    );
+  });
+
+  it("finds no new field in an unchanged context function", async () => {
+    const source = `({ createMachine }) => createMachine({ id: "m", context: (args) => ({ order: args.input }) })`;
+    expect(objections(build(false, source), await started(build(true, source)))).toEqual({});
+  });
+
   it("can compare them once the plain build has run on this release", async () => {
     expect(objections(build(true), deploy(build(false), await storedByRelease()))).toEqual({});
   });

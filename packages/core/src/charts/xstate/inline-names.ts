@@ -71,7 +71,9 @@ export function withCurrentNames(
       const found = machine.inline.get(place)?.find(({ label }) => label === to);
       const isNamed = BUILTIN.test(from) || [actions, guards].some((all) => from in all);
       const isCompact = to === "inline" && !/\n| => |\) \{/.test(String(found?.run));
-      const isMinified = isCompact || SHORT_NAME.test(from) || SHORT_NAME.test(to);
+      // Minifiers inline a function that is used once, which leaves it without a name.
+      const isMinified =
+        isCompact || from === "inline" || SHORT_NAME.test(from) || SHORT_NAME.test(to);
       if (from === to || found === undefined || !isMinified) return from;
       if (isNamed && found.run !== (guards[from] ?? actions[from])) return from;
       renames.push({ place: qualified(machine.name, place), from, to });
@@ -134,7 +136,7 @@ function isReordered(stored: Chart, current: Chart): boolean {
 
 /** A minifier gives a function one name, and leaves its old name nowhere. */
 function contradicts({ from, to }: Rename, all: readonly Rename[], labels: readonly string[]) {
-  if (from === "inline") return false;
+  if (from === "inline") return !SHORT_NAME.test(to);
   const isKept = labels.some((label) => label.split(SEPARATOR).includes(from));
   return isKept || all.some((other) => other.from === from && other.to !== to);
 }
