@@ -112,6 +112,7 @@ export type {
   InstanceState,
   ResultOptions,
   SendOptions,
+  StartResult,
   WriteOptions,
 } from "./client/client.ts";
 export {

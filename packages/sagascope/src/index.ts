@@ -39,6 +39,7 @@ export {
   SagascopeError,
   type Service,
   type ServiceCall,
+  type StartResult,
   sagaBuilder,
   saveProgress,
 } from "@sagascope/core";

@@ -6,13 +6,17 @@ import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { Sql } from "../sql.ts";
 import { joinTransaction } from "../transactions/transaction.ts";
 
-/** One statement, so it cannot miss a start that a worker turns into an instance meanwhile. */
+/**
+ * One statement, so it cannot miss a start that a worker turns into an instance meanwhile. Without `OFFSET 0`, the estimated cost of
+ * reading events is high enough for the server to compile the statement at each call.
+ */
 function isKnown(machineId: string, subject: string): string {
   return `coalesce(
     (SELECT true FROM sagascope.instance WHERE machine_id = ${machineId} AND subject = ${subject} LIMIT 1),
-    (SELECT true FROM sagascope.delivery d
-     WHERE hashtext(d.subject) = hashtext(${subject}) AND d.subject = ${subject} AND d.sink = ${machineId} AND d.kind = 'queue'
-       AND (SELECT e.type FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at) = '${START_EVENT}'
+    (SELECT true FROM (
+       SELECT event_seq, event_at FROM sagascope.delivery
+       WHERE hashtext(subject) = hashtext(${subject}) AND subject = ${subject} AND sink = ${machineId} AND kind = 'queue' OFFSET 0) d
+     WHERE (SELECT e.type FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at) = '${START_EVENT}'
      LIMIT 1),
     false)::text`;
 }

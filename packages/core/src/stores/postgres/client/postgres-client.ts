@@ -23,7 +23,7 @@ export function createPostgresClient({
   databaseUrl,
   directDatabaseUrl,
 }: DatabaseClientOptions): Client {
-  const pool = openPool(databaseUrl, { name: APPLICATION, max: 6 });
+  const pool = openPool(databaseUrl, { name: APPLICATION, max: 6, settings: { jit: "off" } });
   const client = clientOn(fromPgPrepared(pool), instanceChanges(directDatabaseUrl ?? databaseUrl));
   let closing: Promise<void> | undefined;
   return { ...client, close: () => (closing ??= client.close().then(() => pool.end())) };

@@ -1,4 +1,4 @@
-import pg from "pg";
+import { DEFAULT_TYPES } from "../connections/default-types.ts";
 import { translatePgError } from "../pg-errors.ts";
 import type { Sql } from "../sql.ts";
 import { type StatementValue, toWireText } from "../statement.ts";
@@ -25,7 +25,7 @@ export function fromPostgresJs(sql: PostgresJs): Sql {
     const rows = await sql.unsafe(text, values).raw();
     const columns = rows.columns.map(({ name, type }) => ({
       name: originalName(name, text),
-      parse: pg.types.getTypeParser(type),
+      parse: DEFAULT_TYPES.getTypeParser(type),
     }));
     return Array.from(rows, (row) =>
       Object.fromEntries(
