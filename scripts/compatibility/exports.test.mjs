@@ -18,6 +18,8 @@ const ADDED = EXPORTS.filter(
 /** The API reference covers all that these export. */
 const MAIN_ENTRY_POINTS = [
   "sagascope",
+  "sagascope/client",
+  "sagascope/client/postgres",
   "sagascope/brokers",
   "sagascope/outbox",
   "sagascope/worker",
