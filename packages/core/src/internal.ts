@@ -67,6 +67,19 @@ export {
   type JobPace,
   type JobRequest,
 } from "./operations/jobs/job-request.ts";
+export {
+  type DifferenceGroup,
+  type HistoryReport,
+  NOT_COMPARED,
+  NOT_EVALUATED,
+} from "./operations/preview/history-report.ts";
+export { type Preview, preparePreview } from "./operations/preview/prepare-preview.ts";
+export { previewHistory } from "./operations/preview/preview-history.ts";
+export {
+  type LettersReport,
+  previewLetters,
+  UNPREDICTABLE,
+} from "./operations/preview/preview-letters.ts";
 export { PAUSED_DUE_AT } from "./ports/call-limits.ts";
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
@@ -209,6 +222,8 @@ export { sqlStateOf } from "./stores/postgres/pg-errors.ts";
 export { readPipeTrend, type SampledBucket } from "./stores/postgres/pipes/read-pipe-trend.ts";
 export { recordPipes } from "./stores/postgres/pipes/record-pipes.ts";
 export { type PipeKind, type PipeSample, samplesOf } from "./stores/postgres/pipes/samples-of.ts";
+export { postgresPreviewSource } from "./stores/postgres/preview/postgres-preview-source.ts";
+export { findSavedPreview, savePreview } from "./stores/postgres/preview/saved-previews.ts";
 export { requireVersion } from "./stores/postgres/projects/find-chart.ts";
 export { findTopicRouting } from "./stores/postgres/projects/find-topic-routing.ts";
 export { listLetterSources } from "./stores/postgres/projects/letter-sources.ts";
@@ -237,6 +252,7 @@ export {
 } from "./stores/postgres/replay-jobs/list-jobs.ts";
 export { setJobPace } from "./stores/postgres/replay-jobs/set-job-pace.ts";
 export { startReplayJob } from "./stores/postgres/replay-jobs/start-job.ts";
+export { countWouldSucceed } from "./stores/postgres/replay-jobs/would-succeed.ts";
 export { listPartitions, type PartitionView } from "./stores/postgres/retention/list-partitions.ts";
 export { listRetention, noteRetention } from "./stores/postgres/retention/policy-notes.ts";
 export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";

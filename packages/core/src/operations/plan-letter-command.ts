@@ -50,7 +50,7 @@ function refuseUnknown(
 }
 
 function refuse(
-  { env }: OperationDependencies,
+  { env }: ReplayDependencies,
   command: CommandRecord,
   letter: Parameters<typeof refusedCommit>[1],
   why: string,
@@ -114,6 +114,22 @@ async function planReplay(
       ? planHandoverReplay(deps, command, letter)
       : refuse(deps, command, letter, why);
   }
+  return planStoredReplay(deps, command, letter);
+}
+
+type ReplayDependencies = Pick<
+  OperationDependencies,
+  "env" | "keys" | "routes" | "prepareCharts"
+> & {
+  readonly lanes: Pick<OperationDependencies["lanes"], "load">;
+};
+
+/** Plan the replay of the envelope that a dead letter stores. Nothing is written. */
+export async function planStoredReplay(
+  deps: ReplayDependencies,
+  command: CommandRecord,
+  letter: LetterRecord,
+): Promise<ReplayPlan> {
   const kept = openOriginal(letter, deps.keys);
   const target = targetOf(letter, deps);
   const edited =
@@ -146,7 +162,7 @@ async function planReplay(
 
 /** A replay runs in the lane of its dead letter, so it cannot move to another instance. */
 function selectsOtherInstance(
-  { routes }: OperationDependencies,
+  { routes }: ReplayDependencies,
   letter: LetterRecord,
   target: ReplayTarget,
   original: ReplayOriginal,
@@ -187,7 +203,7 @@ function redactedForm(letter: LetterRecord, why: string): ReplayOriginal {
 }
 
 /** Back to the machine that gave it up; a type no route took goes where a route takes it by now. */
-function targetOf(letter: LetterRecord, deps: OperationDependencies): ReplayTarget {
+function targetOf(letter: LetterRecord, deps: ReplayDependencies): ReplayTarget {
   const routes = deps.routes.filter(
     ({ topic, type }) => topic === letter.topic && type === letter.eventType,
   );

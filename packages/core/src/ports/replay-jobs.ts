@@ -16,6 +16,8 @@ export interface LetterFilter {
   readonly ids?: readonly string[];
   /** Excluded, even if they match everything else. */
   readonly exceptIds?: readonly string[];
+  /** The id of a bulk dry run: only the dead letters that it predicts to succeed. */
+  readonly succeededIn?: string;
 }
 
 /**

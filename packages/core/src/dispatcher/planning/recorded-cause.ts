@@ -1,9 +1,8 @@
 // How the engine presented the cause of a recorded step to the chart, for code that runs the step again.
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
-import { asTreeSnapshot, DELAYED_EVENT } from "../../instances/actors/tree-snapshot.ts";
+import { DELAYED_EVENT } from "../../instances/actors/tree-snapshot.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
-import type { JsonValue } from "../../kernel/json.ts";
 import { toMachineEvent } from "./to-machine-event.ts";
 
 const DELAYED_RAISE = "raise.";
@@ -17,12 +16,6 @@ export function isCallFailure(event: string): boolean {
 export function timerEventOf({ internals }: CompiledMachine, ref: string, label: string): string {
   if (internals.timers.has(ref)) return ref;
   return internals.tree === undefined ? label.slice(DELAYED_RAISE.length) : DELAYED_EVENT + ref;
-}
-
-/** Ids of the envelopes whose events a step handled early, together with a call's result. */
-export function handledEarlyBy(before: JsonValue | undefined, after: JsonValue): readonly string[] {
-  const known = asTreeSnapshot(before ?? null)?.handledEarly ?? [];
-  return asTreeSnapshot(after)?.handledEarly?.filter((id) => !known.includes(id)) ?? [];
 }
 
 /** The chart's event for an envelope that was accepted before. */

@@ -3,7 +3,7 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { joinSteps } from "../join-steps.ts";
 import type { EngineEvent, MachineEvent } from "../machine-events.ts";
 import type { StepResult } from "../step-result.ts";
-import type { StoredActor, TreeSnapshot } from "./tree-snapshot.ts";
+import { asTreeSnapshot, type StoredActor, type TreeSnapshot } from "./tree-snapshot.ts";
 
 type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent) => StepResult;
 type Progress = Pick<TreeSnapshot, "lastSent" | "handledEarly">;
@@ -46,6 +46,12 @@ export function stepInSendOrder(
     lastSent,
     handledEarly: [...handledEarly, ...pending.map(({ origin }) => origin.id)],
   });
+}
+
+/** Ids of the envelopes whose events a step handled early, together with a call's result. */
+export function handledEarlyBy(before: JsonValue | undefined, after: JsonValue): readonly string[] {
+  const known = asTreeSnapshot(before ?? null)?.handledEarly ?? [];
+  return asTreeSnapshot(after)?.handledEarly?.filter((id) => !known.includes(id)) ?? [];
 }
 
 function withProgress(

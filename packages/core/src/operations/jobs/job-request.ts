@@ -78,12 +78,19 @@ export function requirePace({ parallel, ratePerSecond }: JobPace): void {
  *
  * @throws {ReplayRefusedError} if the selection was frozen for something that is no job
  */
-export function jobKindOf(purpose: SelectionPurpose | JobKind, meant?: JobKind): JobKind {
+export function jobKindOf(
+  purpose: SelectionPurpose | JobKind | "preview",
+  meant?: JobKind,
+): JobKind {
   const isMeant = meant === undefined || meant === purpose;
   if (isBulkAction(purpose)) {
     if (isMeant) return purpose;
     throw refused(`the selection is of instances, and was frozen for the action '${purpose}'`);
   }
+  if (purpose === "preview")
+    throw refused(
+      "the selection is a saved preview, without an action: use it as a filter of 'instances select'",
+    );
   if (isMeant && (purpose === "replay" || purpose === "resolve")) return purpose;
   throw refused(
     `the selection was frozen to ${purpose} its dead letters: preview it again for a job`,

@@ -2,12 +2,12 @@ import { type CompiledMachine, compileChart } from "../../charts/compile-chart.t
 import { parseChart } from "../../charts/parse-chart.ts";
 import {
   acceptedEventOf,
-  handledEarlyBy,
   isCallFailure,
   timerEventOf,
 } from "../../dispatcher/planning/recorded-cause.ts";
 import { takeStep } from "../../dispatcher/planning/take-step.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
+import { handledEarlyBy } from "../../instances/actors/sent-events.ts";
 import { type ContextChange, diffContext } from "../../instances/context-diff.ts";
 import {
   type EngineEvent,

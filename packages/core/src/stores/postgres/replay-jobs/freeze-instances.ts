@@ -50,7 +50,7 @@ const FIND = `
   SELECT id, project, machine_id AS "machineId", purpose, action, letters AS instances, cut_off_at AS "cutOffAt", hash,
          ARRAY(SELECT subject FROM sagascope.letter_selection_item
                WHERE selection_no = s.no AND ordinal <= ${SAMPLE_MAX} ORDER BY ordinal) AS sample
-  FROM sagascope.letter_selection s WHERE id = $1 AND machine_id IS NOT NULL`;
+  FROM sagascope.letter_selection s WHERE id = $1 AND machine_id IS NOT NULL AND purpose <> 'preview'`;
 
 /**
  * Freeze instances and an action for a job. Only the selection is written. The job skips an instance that has taken a step since.
@@ -103,7 +103,7 @@ export async function freezeInstances(
   return selection;
 }
 
-/** A frozen selection of instances; undefined also for one of dead letters. */
+/** A frozen selection of instances; undefined also for one of dead letters, and for a saved preview, which has no action. */
 export async function findInstanceSelection(
   sql: Sql,
   id: string,

@@ -7,6 +7,7 @@ import type {
 } from "../../../ports/replay-jobs.ts";
 import type { SqlPool } from "../sql.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
+import { wouldSucceedIn } from "./would-succeed.ts";
 
 /**
  * One statement, so one view of the letters: count, hash and ids are of the same set. `captured_at` is compared as well, since
@@ -25,6 +26,7 @@ const FREEZE = `
       AND ($8::text IS NULL OR position(lower($8) IN lower(subject)) > 0)
       AND ($9::timestamptz IS NULL OR captured_at >= $9) AND ($10::timestamptz IS NULL OR captured_at < $10)
       AND ($11::text[] IS NULL OR id = ANY ($11)) AND ($14::text[] IS NULL OR id <> ALL ($14))
+      AND ($15::text IS NULL OR id IN (${wouldSucceedIn("$15")}))
   ), ranked AS MATERIALIZED (
     SELECT id, reason, row_number() OVER (ORDER BY captured_at, id)::int AS ordinal,
            dense_rank() OVER (ORDER BY subject, alone)::int AS lane,
@@ -80,6 +82,7 @@ export async function freezeSelection(
     actor,
     purpose,
     filter.exceptIds ?? null,
+    filter.succeededIn ?? null,
   ];
   const [row] = await sql.transaction("freeze selection", async (tx) => {
     await tx.query("allow a long statement", LONG_STATEMENT);

@@ -19,6 +19,8 @@ export interface InstanceTargetFilter {
   readonly field?: string;
   readonly value?: string;
   readonly subjects?: readonly string[];
+  /** The id under which `project check --save` stored a group of instances. */
+  readonly preview?: string;
 }
 
 /** One more than a selection holds, so that freezing can refuse it. */
@@ -32,16 +34,29 @@ const LIST_TARGETS = `
     AND ($8::text IS NULL OR i.subject IN (
       SELECT v.subject FROM sagascope.searchable_field f JOIN sagascope.instance_field v ON v.field_id = f.id
       WHERE f.machine_id = $1 AND NOT f.retired AND ($7::text IS NULL OR f.field = $7) AND v.key = $8 AND v.whole))
+    AND ($9::text IS NULL OR i.subject IN (
+      SELECT m.subject FROM sagascope.letter_selection s JOIN sagascope.letter_selection_item m ON m.selection_no = s.no
+      WHERE s.id = $9 AND s.machine_id = $1))
   ORDER BY i.started_at, i.subject LIMIT ${SELECTED_INSTANCES_MAX + 1}`;
 
 /** The instances that match a filter and that an action can apply to, oldest first. */
 export function listInstanceTargets(
   sql: Sql,
-  { machine, version, state, phase, subjects, field, value }: InstanceTargetFilter,
+  { machine, version, state, phase, subjects, field, value, preview }: InstanceTargetFilter,
   action: Pick<BulkAction, "kind">,
 ): Promise<readonly InstanceTarget[]> {
   const key = value === undefined ? undefined : fieldKeyOf(value);
-  const values = [machine, version, appliesToFailed(action), state, phase, subjects, field, key];
+  const values = [
+    machine,
+    version,
+    appliesToFailed(action),
+    state,
+    phase,
+    subjects,
+    field,
+    key,
+    preview,
+  ];
   return sql.query<InstanceTarget>(
     "list instances to select",
     LIST_TARGETS,

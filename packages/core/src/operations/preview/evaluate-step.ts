@@ -1,0 +1,238 @@
+import { isCallFailure } from "../../dispatcher/planning/recorded-cause.ts";
+import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
+import { serviceFailed } from "../../instances/machine-events.ts";
+import { stepInstance } from "../../instances/step.ts";
+import type { StepResult } from "../../instances/step-result.ts";
+import { atEngineTime } from "../../kernel/engine-time.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../../kernel/json.ts";
+import type { Redactor } from "../../kernel/redaction/redactor.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import { DIFFERENCE_KINDS, type Difference, describeDifference } from "./describe-difference.ts";
+import type { NotEvaluated } from "./history-report.ts";
+import type { RecordedStep } from "./preview-source.ts";
+import { errorFrom, readsUnrecorded } from "./recorded-error.ts";
+import { type NewVersion, type Repeated, repeatStep } from "./repeat-step.ts";
+import { type AfterTimers, differingDelays, outlineOf } from "./step-outline.ts";
+
+/** A timer is due a moment before or after the commit that `atMs` records. */
+const FIRED_TOLERANCE_MS = 1_000;
+
+/** A machine's new version, and what comparing its steps needs. */
+export interface Comparison extends NewVersion {
+  readonly redactor: Redactor;
+  readonly states: ReadonlySet<string>;
+  readonly afters: AfterTimers;
+  /** By the id of a stored version. */
+  readonly recorded: ReadonlyMap<number, RecordedVersion>;
+  /** Its topic stores events under another key than the subject, so a step's events cannot be found. */
+  readonly hasKeyedTopic: boolean;
+}
+
+export interface RecordedVersion {
+  readonly afters: AfterTimers;
+  /** The initial values of the context fields that only the new version declares. */
+  readonly addedFields: JsonObject;
+}
+
+/** What the new version did in an instance's earlier steps, and the recorded predecessor cannot know. */
+export interface Carried {
+  addedFields: JsonObject;
+  /** By timer ref. */
+  readonly timers: Map<string, { readonly setAtMs: number; readonly delayMs: number }>;
+}
+
+export type Evaluation =
+  | { readonly skipped: NotEvaluated }
+  | { readonly difference: Difference | undefined; readonly step: StepResult | undefined };
+
+/** Run one recorded step on the new version, from its recorded predecessor, and compare the results. Updates `carried`. */
+export function evaluateStep(
+  comparison: Comparison,
+  recorded: RecordedStep,
+  carried: Carried,
+): Evaluation {
+  const skipped = obstacleOf(comparison, recorded);
+  if (skipped !== undefined) return { skipped };
+  const early = earlyTimerOf(recorded, carried);
+  if (early !== undefined) return { difference: early, step: undefined };
+  const instance = predecessorOf(comparison, recorded, carried);
+  const evaluation =
+    recorded.effect !== undefined && isCallFailure(recorded.event)
+      ? evaluateFailure(comparison, recorded, instance)
+      : compare(comparison, recorded, repeatStep(comparison, recorded, instance));
+  if ("step" in evaluation && evaluation.step !== undefined)
+    carry(carried, recorded, evaluation.step);
+  return evaluation;
+}
+
+function obstacleOf(
+  { runtime, states, recorded }: Comparison,
+  step: RecordedStep,
+): NotEvaluated | undefined {
+  const { causeKind, before } = step;
+  if (causeKind === "command") return "operator_action";
+  if (!recorded.has(step.chartId)) return "chart_unreadable";
+  const cause = causeKind === "event" ? step.envelope : step.effect;
+  if ((causeKind !== "timer" && cause === undefined) || step.sent === undefined)
+    return "cause_missing";
+  const isTree = asTreeSnapshot(step.snapshot) !== undefined;
+  if (isTree !== (runtime.compiled.internals.tree !== undefined)) return "other_machine_type";
+  return before?.states.some((state) => !states.has(state)) ? "state_removed" : undefined;
+}
+
+/** A computed delay is not recorded, but a timer that fired shows that it was no longer than the time until then. */
+function earlyTimerOf(step: RecordedStep, { timers }: Carried): Difference | undefined {
+  const timer = step.causeKind === "timer" ? timers.get(step.causeId) : undefined;
+  if (timer === undefined) return undefined;
+  timers.delete(step.causeId);
+  const elapsedMs = Math.round(step.atMs - timer.setAtMs);
+  if (timer.delayMs <= elapsedMs + FIRED_TOLERANCE_MS) return undefined;
+  return {
+    kind: "timers",
+    title: `would wait longer for the timer '${step.event}'`,
+    changes: [{ path: "waitedMs", kind: "changed", before: elapsedMs, after: timer.delayMs }],
+  };
+}
+
+function predecessorOf(
+  { runtime, recorded }: Comparison,
+  { before, subject, revision }: RecordedStep,
+  carried: Carried,
+): InstanceRecord | undefined {
+  if (before === undefined) return undefined;
+  const added = { ...recorded.get(before.chartId)?.addedFields, ...carried.addedFields };
+  const context = contextOf(before.snapshot);
+  const missing = fieldsMissingIn(context, added);
+  const snapshot =
+    Object.keys(missing).length === 0
+      ? before.snapshot
+      : { ...(before.snapshot as JsonObject), context: { ...context, ...missing } };
+  return {
+    machineId: runtime.machineId,
+    subject,
+    chartId: runtime.chartId,
+    revision: revision - 1,
+    status: "active",
+    phase: before.phase,
+    states: before.states,
+    snapshot,
+    correlationId: subject,
+  };
+}
+
+function carry(carried: Carried, recorded: RecordedStep, step: StepResult): void {
+  carried.addedFields = fieldsMissingIn(contextOf(recorded.snapshot), contextOf(step.snapshot));
+  for (const ref of step.stoppedTimers) carried.timers.delete(ref);
+  for (const { ref, delayMs } of step.timers)
+    carried.timers.set(ref, { setAtMs: recorded.atMs, delayMs });
+}
+
+function contextOf(snapshot: JsonValue): JsonObject {
+  const { context } = snapshot as JsonObject;
+  return isJsonObject(context) ? context : {};
+}
+
+/** The fields of `other` that `context` lacks. */
+export function fieldsMissingIn(context: JsonObject, other: JsonObject): JsonObject {
+  return Object.fromEntries(Object.entries(other).filter(([key]) => !Object.hasOwn(context, key)));
+}
+
+/** Only the name, message and code of an error are recorded. A difference that the rest could explain is not reported. */
+function evaluateFailure(
+  comparison: Comparison,
+  recorded: RecordedStep,
+  instance: InstanceRecord | undefined,
+): Evaluation {
+  const { effect } = recorded;
+  const record = effect?.errors.at(-1);
+  if (effect === undefined || record === undefined || instance === undefined)
+    return { skipped: "cause_missing" };
+  const attempt = (fields: object) => {
+    const plan = repeatStep(
+      comparison,
+      recorded,
+      instance,
+      Object.assign(errorFrom(record), fields),
+    );
+    return { plan, ...compare(comparison, recorded, plan) };
+  };
+  const isFinal = record.name === "NonRetryableError";
+  const first = attempt(isFinal ? { nonRetryable: true } : {});
+  if (first.difference === undefined) return first;
+  const second = isFinal ? first : attempt({ nonRetryable: true });
+  const closest = distanceOf(second.difference) < distanceOf(first.difference) ? second : first;
+  if (closest.difference === undefined) return closest;
+  const { compiled } = comparison.runtime;
+  const isPaused = "reason" in closest.plan && closest.plan.reason === "paused";
+  const use = (thrown: unknown): unknown => {
+    if (isPaused) return compiled.logic.pauseOn?.(thrown);
+    const event = { ...serviceFailed(effect.ref, record), thrown };
+    return atEngineTime(recorded.timeMs, () => stepInstance(compiled, instance.snapshot, event));
+  };
+  const seesThrown = isPaused || effect.call.actor !== undefined;
+  return seesThrown && readsUnrecorded(record, use) ? { skipped: "error_not_recorded" } : closest;
+}
+
+function distanceOf(difference: Difference | undefined): number {
+  if (difference === undefined) return 0;
+  const significance = DIFFERENCE_KINDS.length - DIFFERENCE_KINDS.indexOf(difference.kind);
+  return significance * 100 + difference.changes.length;
+}
+
+function compare(
+  comparison: Comparison,
+  recorded: RecordedStep,
+  plan: Repeated,
+): Exclude<Evaluation, { readonly skipped: NotEvaluated }> {
+  const { redactor } = comparison;
+  const { step, commit } = plan.outcome === "processed" ? plan : {};
+  if (step === undefined || commit?.history === undefined) {
+    return { difference: failureOf(plan, recorded, redactor), step: undefined };
+  }
+  const { history } = commit;
+  const published = comparison.hasKeyedTopic ? undefined : recorded.published;
+  // A state's publication is the context, so its data would only repeat a difference in that.
+  const isMirror = (at: number): boolean =>
+    step.publications[at]?.source === "state" &&
+    JSON.stringify(contextOf(recorded.snapshot)) !== JSON.stringify(step.context);
+  const eventsOf = (events: NonNullable<typeof published>) =>
+    events.map(({ type, data = null }, at) => (isMirror(at) ? { type } : { type, data }));
+  const afters = comparison.recorded.get(recorded.chartId)?.afters ?? [];
+  const was = outlineOf(recorded, afters, recorded.calls, published && eventsOf(published));
+  const now = outlineOf(
+    history,
+    comparison.afters,
+    commit.effects,
+    published && eventsOf(step.publications),
+  );
+  const delays = differingDelays(recorded, step);
+  const difference = describeDifference(
+    delays === undefined ? was : { ...was, delaysMs: delays[0] },
+    delays === undefined ? now : { ...now, delaysMs: delays[1] },
+    [recorded.snapshot, history.snapshot],
+    redactor,
+  );
+  return { difference, step };
+}
+
+function failureOf(plan: Repeated, recorded: RecordedStep, redactor: Redactor): Difference {
+  const failure = (title: string): Difference => ({
+    kind: "failure",
+    title: redactor.redactText(title),
+    changes: [],
+  });
+  if (plan.outcome === "unreachable") return failure(plan.why);
+  if (plan.error === undefined) return failure("would ignore the event");
+  const { name, message } = plan.error;
+  const known = [
+    recorded.snapshot,
+    recorded.before,
+    recorded.effect,
+    recorded.envelope && JSON.parse(recorded.envelope.text),
+  ];
+  const why = plan.reason === "max_attempts" ? name : plan.reason;
+  return {
+    ...failure(`would stop with a dead letter (${why})`),
+    error: redactor.redactErrorText(`${name}: ${message}`, known),
+  };
+}

@@ -1,0 +1,37 @@
+import type { LearningCatalog } from "../../dispatcher/machine-catalog.ts";
+import { createPlanEnvironment } from "../../dispatcher/planning/create-plan-environment.ts";
+import type { PlanEnvironment } from "../../dispatcher/planning/plan-environment.ts";
+import { redactInTurn } from "../../kernel/redaction/redact-in-turn.ts";
+import type { Redactor } from "../../kernel/redaction/redactor.ts";
+import { chartVersionOf } from "../../projects/chart-version.ts";
+import type { Project } from "../../projects/define-project.ts";
+import { createDisplayRedaction, redactionRulesOf } from "../../projects/redaction-rules.ts";
+import type { PreviewSource, StoredVersion } from "./preview-source.ts";
+
+/** A project that is not deployed, compiled as its workers would compile it, and the database to try it on. */
+export interface Preview {
+  readonly project: Project;
+  readonly source: PreviewSource;
+  readonly env: PlanEnvironment & { readonly machines: LearningCatalog };
+  readonly versions: readonly StoredVersion[];
+  /** Later steps and dead letters are left out, so that a preview of a busy database ends. */
+  readonly startedAt: Date;
+  /** Masks what any rule masks, whether the project declares it or the database stores it. */
+  readonly redactor: Redactor;
+}
+
+/** @throws {InvalidChartError} if a chart does not fit its logic */
+export async function preparePreview(project: Project, source: PreviewSource): Promise<Preview> {
+  const startedAt = await source.now();
+  const versions = await source.listVersions();
+  const charts = project.machines.map(({ chart }, index) => {
+    const version = chartVersionOf(chart);
+    const stored = versions.find(({ contentHash }) => contentHash === version.contentHash);
+    // A version that is not registered yet gets an id that no stored one has.
+    return { ...version, id: stored?.id ?? -1 - index };
+  });
+  const env = createPlanEnvironment({ project, charts, keys: undefined }, source.charts);
+  const declared = createDisplayRedaction(redactionRulesOf(project));
+  const redactor = redactInTurn(declared.shared, (await source.readRedaction()).shared);
+  return { project, source, env, versions, startedAt, redactor };
+}

@@ -1,0 +1,96 @@
+import type { JsonValue } from "../../kernel/json.ts";
+import type { ChartStore, LaneStore } from "../../ports/engine-store.ts";
+import type { ChartRecord, EffectRecord, LetterRecord } from "../../ports/records.ts";
+import type { HistoryWrite, InstancePhase } from "../../ports/step-commit.ts";
+import type { DisplayRedaction } from "../../projects/redaction-rules.ts";
+
+/** An instance right after a recorded step. */
+export interface RecordedState {
+  readonly chartId: number;
+  readonly states: readonly string[];
+  readonly phase: InstancePhase;
+  readonly snapshot: JsonValue;
+}
+
+/** A stored envelope, as it was sent. */
+export interface RecordedEnvelope {
+  readonly topic: string;
+  readonly text: string;
+}
+
+/** A history row with everything that is still stored about its cause and its results. */
+export interface RecordedStep
+  extends RecordedState,
+    Pick<HistoryWrite, "revision" | "causeKind" | "causeId" | "event" | "entered"> {
+  readonly subject: string;
+  /** When it was committed. */
+  readonly atMs: number;
+  /** What `engineNow()` returned; `atMs` if an earlier release wrote the step. */
+  readonly timeMs: number;
+  /** Its instance is still running. */
+  readonly isRunning: boolean;
+  /** Undefined for the first step. */
+  readonly before: RecordedState | undefined;
+  /** The envelope or call that caused it, unless that has expired. */
+  readonly envelope: RecordedEnvelope | undefined;
+  readonly effect: (EffectRecord & { readonly output: JsonValue }) | undefined;
+  /** Envelopes whose events it handled together with a call's result; undefined if one has expired. */
+  readonly sent: readonly RecordedEnvelope[] | undefined;
+  readonly calls: readonly EffectRecord[];
+  /** Undefined if they may have expired. */
+  readonly published: readonly { readonly type: string; readonly data?: JsonValue }[] | undefined;
+  /** The timers that it set and that are still pending. Other timers leave no row. */
+  readonly timers: readonly {
+    readonly ref: string;
+    readonly label: string;
+    readonly delayMs: number;
+  }[];
+}
+
+/** Consecutive steps of one machine, by subject and revision. */
+export interface StepPage {
+  readonly steps: readonly RecordedStep[];
+  /** Counts of the rows that were read and are not in `steps`. */
+  readonly unreadable: {
+    readonly instance_expired: number;
+    readonly history_expired: number;
+    readonly history_corrupt: number;
+  };
+}
+
+/** A stored chart version of the project. */
+export interface StoredVersion extends ChartRecord {
+  readonly contentHash: string;
+  /** New instances start on it now. */
+  readonly isDeployed: boolean;
+}
+
+/** An open dead letter and its cause. */
+export interface OpenLetter extends LetterRecord {
+  readonly fingerprint: string;
+  readonly causeTitle: string;
+}
+
+/** Open dead letters of one cause and source. */
+export interface LetterCount extends Pick<OpenLetter, "fingerprint" | "causeTitle" | "source"> {
+  readonly letters: number;
+}
+
+/** Open dead letters in the order of a bulk replay within each subject, and what planning their replay reads. */
+export interface LetterPage extends Pick<LaneStore, "load"> {
+  readonly letters: readonly OpenLetter[];
+}
+
+/** What a preview reads. Nothing in it writes, and each page is a short transaction of its own. */
+export interface PreviewSource {
+  readonly charts: ChartStore;
+  /** The database's time. */
+  now(): Promise<Date>;
+  listVersions(): Promise<readonly StoredVersion[]>;
+  readRedaction(): Promise<DisplayRedaction>;
+  readSteps(machineId: string, from: Date, before: Date): AsyncIterable<StepPage>;
+  /** The open dead letters of envelopes. */
+  readLetters(before: Date, visit: (page: LetterPage) => Promise<void>): Promise<void>;
+  /** All other open dead letters. */
+  countOtherLetters(before: Date): Promise<readonly LetterCount[]>;
+}

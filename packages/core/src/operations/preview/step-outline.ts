@@ -1,0 +1,97 @@
+import type { ChartGraph } from "../../charts/graph.ts";
+import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
+import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
+import { deferredEventsOf } from "../../instances/deferred-events.ts";
+import type { MachineEvent } from "../../instances/machine-events.ts";
+import type { StepResult } from "../../instances/step-result.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { EffectWrite, HistoryWrite } from "../../ports/step-commit.ts";
+import type { RecordedStep } from "./preview-source.ts";
+
+/** A pending timer's delay is the difference between two readings of the database's clock. */
+const PENDING_TOLERANCE_MS = 100;
+
+/** The results of a step in one shape, whether it was recorded or planned. Leaves out the engine's own bookkeeping. */
+export interface StepOutline {
+  readonly states: readonly string[];
+  readonly calls: Readonly<Record<string, { readonly service: string }>>;
+  /** By state: the labels of the `after` timers that the step set. */
+  readonly timers: Readonly<Record<string, readonly string[]>>;
+  /** By label: the delays of pending timers, where the two steps disagree. */
+  readonly delaysMs?: Readonly<Record<string, number>>;
+  readonly events?: readonly { readonly type: string; readonly data?: JsonValue }[];
+  readonly phase: string;
+  readonly context?: JsonValue;
+  readonly output?: JsonValue;
+  readonly deferred: readonly MachineEvent[];
+  /** Only of XState machines: child actors, and delayed events with their delays. */
+  readonly children?: JsonValue;
+  readonly delayed?: JsonValue;
+}
+
+/** The labels of each state's `after` timers, for the states that have any. */
+export type AfterTimers = readonly (readonly [state: string, labels: readonly string[]])[];
+
+export function afterTimersOf({ states }: ChartGraph): AfterTimers {
+  return states
+    .filter(({ afters }) => afters.length > 0)
+    .map(({ path, afters }) => [path, afters.toSorted()]);
+}
+
+/** A timer leaves no row once it has fired or was cancelled, so the timers of a step are read from its chart. */
+export function outlineOf(
+  step: Pick<HistoryWrite, "revision" | "entered" | "states" | "phase" | "snapshot">,
+  afters: AfterTimers,
+  calls: readonly Pick<EffectWrite, "ref" | "src" | "call">[],
+  events: StepOutline["events"],
+): StepOutline {
+  const { states, phase, snapshot } = step;
+  const { status, context, output, children, delayed } = snapshot as JsonObject;
+  const isSet = (state: string): boolean =>
+    state === ""
+      ? step.revision === 1
+      : step.entered.includes(state) &&
+        states.some((leaf) => leaf === state || leaf.startsWith(`${state}.`));
+  return {
+    states,
+    calls: Object.fromEntries(
+      calls.map(({ ref, src, call }) => [
+        ref,
+        { service: src, input: call.input, params: call.params },
+      ]),
+    ),
+    timers: Object.fromEntries(status === "active" ? afters.filter(([state]) => isSet(state)) : []),
+    events,
+    phase,
+    context,
+    output,
+    deferred: deferredEventsOf(snapshot).map(({ type, payload }) => ({ type, payload })),
+    children: asTreeSnapshot(snapshot) === undefined ? undefined : children,
+    delayed,
+  };
+}
+
+/** The recorded and the planned delays of the step's pending timers; undefined if they agree. */
+export function differingDelays(
+  recorded: RecordedStep,
+  { timers }: StepResult,
+): readonly [Record<string, number>, Record<string, number>] | undefined {
+  const differing = recorded.timers.flatMap(({ ref, label, delayMs }) => {
+    const planned = timers.find((timer) => timer.ref === ref)?.delayMs;
+    const isSame = planned !== undefined && Math.abs(planned - delayMs) <= PENDING_TOLERANCE_MS;
+    return isSame ? [] : [{ label, delayMs, planned }];
+  });
+  if (differing.length === 0) return undefined;
+  return [
+    Object.fromEntries(differing.map(({ label, delayMs }) => [label, delayMs])),
+    Object.fromEntries(
+      differing.flatMap(({ label, planned }) => (planned === undefined ? [] : [[label, planned]])),
+    ),
+  ];
+}
+
+/** An outline as plain JSON, with the errors that either snapshot keeps masked if `snapshots` are given. */
+export function outlineJson(outline: StepOutline, ...snapshots: readonly JsonValue[]): JsonValue {
+  const json: JsonValue = JSON.parse(JSON.stringify(outline));
+  return snapshots.reduce((left, snapshot) => maskKeptErrors(left, snapshot), json);
+}

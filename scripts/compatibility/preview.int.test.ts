@@ -1,0 +1,31 @@
+import { expect, it, onTestFinished } from "vitest";
+import { preparePreview } from "../../packages/core/src/operations/preview/prepare-preview.ts";
+import { previewHistory } from "../../packages/core/src/operations/preview/preview-history.ts";
+import { postgresPreviewSource } from "../../packages/core/src/stores/postgres/preview/postgres-preview-source.ts";
+import { fromPgPool } from "../../packages/core/src/stores/postgres/sql.ts";
+import { migrate } from "../../prisma/src/migrate.ts";
+import first from "./format-1/project.ts";
+import second from "./format-2/project.ts";
+import { restoreDatabase } from "./released-database.ts";
+
+it.each([
+  ["format-1", first],
+  ["format-2", second],
+])(
+  "a preview reproduces the history in %s with that release's project",
+  async (format, project) => {
+    const database = await restoreDatabase(format);
+    onTestFinished(() => database.drop());
+    await migrate(database.url);
+    const source = postgresPreviewSource(fromPgPool(database.pool), project.name);
+    const { report } = await previewHistory(await preparePreview(project, source), {
+      periodMs: Number.MAX_SAFE_INTEGER,
+    });
+    const { rows } = await database.pool.query(
+      "SELECT FROM sagascope.history WHERE cause_kind <> 'command'",
+    );
+    expect(report.groups).toEqual([]);
+    expect(rows.length).toBeGreaterThan(0);
+    expect(report.steps.reproduced, JSON.stringify(report)).toBe(rows.length);
+  },
+);
