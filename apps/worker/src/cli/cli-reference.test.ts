@@ -14,6 +14,7 @@ Run commands as \`npx sagascope <command>\`. Each takes \`--help\`, and \`--json
 See also the [environment variables](settings.md).
 
 The exit code is 0 on success, 1 if the operation failed, and 2 if it was invalid or refused.
+[\`project check --history\`](deploy-preview.md) exits with 3 if it finds a difference.
 `;
 
 it(`the CLI reference matches the commands' help (update: ${UPDATE})`, async () => {

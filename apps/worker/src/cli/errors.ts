@@ -17,3 +17,9 @@ export class CommandFailedError extends SagascopeError {
   readonly code = "COMMAND_FAILED";
   readonly fault = "message";
 }
+
+/** `project check --history` found steps that the new code would take differently. Exit code 3. */
+export class HistoryDiffersError extends SagascopeError {
+  readonly code = "HISTORY_DIFFERS";
+  readonly fault = "caller";
+}

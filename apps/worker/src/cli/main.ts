@@ -6,7 +6,7 @@ import { parseEnv } from "../env.ts";
 import type { Command, Output } from "./command.ts";
 import { COMMANDS } from "./commands.ts";
 import { readEnvFile } from "./env-file.ts";
-import { UsageError } from "./errors.ts";
+import { HistoryDiffersError, UsageError } from "./errors.ts";
 import { findCommand } from "./find-command.ts";
 import { commandText, overviewText } from "./help.ts";
 
@@ -25,13 +25,13 @@ export interface Host {
   readonly warn: (line: string) => void;
 }
 
-const EXIT = { done: 0, failed: 1, usage: 2 } as const;
+const EXIT = { done: 0, failed: 1, usage: 2, differs: 3 } as const;
 
 const COMMON_OPTIONS = { json: { type: "boolean" }, help: { type: "boolean" } } as const;
 
 /**
- * Run one command and return the exit code: 0 done, 1 failed, 2 wrongly called. An error is one line on stderr; under
- * `--json` it is `{"error": {"code", "message"}}`.
+ * Run one command and return the exit code: 0 done, 1 failed, 2 wrongly called, 3 history differs. An error is one line on
+ * stderr; under `--json` it is `{"error": {"code", "message"}}`.
  */
 export async function main(
   host: Host,
@@ -44,6 +44,7 @@ export async function main(
   } catch (error) {
     host.warn(json ? errorJson(error) : `sagascope: ${errorText(error)}`);
     if (host.variables.SAGASCOPE_DEBUG && error instanceof Error) host.warn(`${error.stack}`);
+    if (error instanceof HistoryDiffersError) return EXIT.differs;
     return error instanceof UsageError ? EXIT.usage : EXIT.failed;
   }
 }

@@ -15,6 +15,7 @@ const FILTER_HELP = {
   phase: PHASES.join(", "),
   field: "whose searchable field has this value",
   subjects: "only these, comma-separated",
+  preview: "only those that project check --save stored under this id",
 };
 
 const ACTIONS = ["send", "resume", "compensate", "terminate", "cancel", "migrate"] as const;
@@ -46,7 +47,7 @@ export const instancesSelect: Command = {
   summary:
     "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start. cancel is the same as terminate: it does not compensate.",
   usage:
-    "send|resume|compensate|terminate|cancel|migrate --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
+    "send|resume|compensate|terminate|cancel|migrate --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
   options: {
     ...DOOR_OPTIONS,
     ...Object.fromEntries(Object.keys(HELP).map((name) => [name, { type: "string" as const }])),
@@ -99,6 +100,7 @@ function filterOf({ options }: Invocation): InstanceTargetFilter {
     field,
     value,
     subjects: textOf(options, "subjects")?.split(","),
+    preview: textOf(options, "preview"),
   };
 }
 

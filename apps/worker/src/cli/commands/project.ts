@@ -3,19 +3,24 @@ import { plural } from "../../services/plural.ts";
 import { locateProject } from "../../services/up/locate-project.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
-import { CommandFailedError } from "../errors.ts";
+import { CommandFailedError, HistoryDiffersError } from "../errors.ts";
+import { PREVIEW_HELP, PREVIEW_OPTIONS, previewRequestOf } from "../preview-options.ts";
 import { tableText } from "../table-text.ts";
 
 /** `sagascope project check` */
 export const projectCheck: Command = {
   summary:
     "Before a deploy, count the running instances that this code could not continue or may not be meant for, by chart version, and name removed sources that have open dead letters.",
-  usage: "[--project FILE]",
-  options: { project: { type: "string" } },
-  help: { project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)" },
+  usage: "[--project FILE] [--history AGE [--save]] [--dead-letters]",
+  options: { project: { type: "string" }, ...PREVIEW_OPTIONS },
+  help: {
+    project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)",
+    ...PREVIEW_HELP,
+  },
   run: async (invocation) => {
     const { options, positionals, env, cwd, output } = invocation;
     argumentsOf(positionals, []);
+    const request = previewRequestOf(options);
     const file = locateProject({ named: textOf(options, "project") ?? env.project, cwd });
     const {
       checkDeploy,
@@ -26,11 +31,13 @@ export const projectCheck: Command = {
     } = await import("@sagascope/core/internal");
     const { checkProject } = await import("../../services/worker/check-project.ts");
     const { withDatabase } = await import("../open-database.ts");
+    const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
-    const { inUse, imports } = await withDatabase(invocation, async (sql) => ({
+    const { inUse, imports, preview } = await withDatabase(invocation, async (sql) => ({
       inUse: await listVersionsInUse(sql, project.name),
       imports: await listOpenImports(sql, project.name),
+      preview: request && (await previewDeploy(invocation, sql, project, request)),
     }));
     const undeclared = undeclaredSourcesOf(project, imports);
     for (const { name, found, advice } of undeclared)
@@ -48,8 +55,9 @@ export const projectCheck: Command = {
         ...(atRisk > 0 && { atRisk }),
         versions,
         ...(sources.length > 0 && { undeclaredSources: sources }),
+        ...preview?.json,
       },
-      verdictsText(project.name, versions),
+      [verdictsText(project.name, versions), ...(preview ? [preview.text] : [])].join("\n\n"),
     );
     for (const { problem, risk = problem, warning, instances, examples } of versions) {
       if (warning !== undefined) output.note(`sagascope: warning: ${warning}`);
@@ -61,6 +69,11 @@ export const projectCheck: Command = {
         `${plural(atRisk, "running instance")} would run code that may not be meant for ${atRisk === 1 ? "it" : "them"}`,
       );
     }
+    const affected = preview?.json.history?.affected ?? 0;
+    if (count === 0 && affected > 0)
+      throw new HistoryDiffersError(
+        `${plural(affected, "instance")} would behave differently with this code`,
+      );
     if (count === 0) return;
     throw new CommandFailedError(
       `this code could not continue ${plural(count, "running instance")}`,

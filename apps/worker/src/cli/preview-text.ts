@@ -1,0 +1,134 @@
+import type { ContextChange } from "@sagascope/core";
+import {
+  type DifferenceGroup,
+  type HistoryReport,
+  type LettersReport,
+  NOT_COMPARED,
+  NOT_EVALUATED,
+  UNPREDICTABLE,
+} from "@sagascope/core/internal";
+import { plural } from "../services/plural.ts";
+import { tableText, timeText } from "./table-text.ts";
+
+const CAUSES_SHOWN = 20;
+
+const HISTORY_SCOPE = [
+  "Every step ran on the new current version, whichever version recorded it; 'previous' was not used.",
+  "A renamed state counts as a difference.",
+  "Code inside services and side-effect actions was not run: calls were given their recorded results.",
+];
+
+/** Where `--save` stored a group. */
+export interface Saved {
+  readonly id: string;
+  readonly instances: number;
+  /** Of the console's list; a path if the console's address is not known. */
+  readonly url: string;
+}
+
+export interface ShownHistory extends HistoryReport {
+  readonly groups: readonly (DifferenceGroup & { readonly saved?: Saved })[];
+}
+
+/** The result of `project check --history` for people. */
+export function historyText(report: ShownHistory): string {
+  const { from, instances, affected, steps, groups } = report;
+  const heading = `History since ${timeText(new Date(from))}`;
+  if (steps.total === 0) return `${heading}: no steps were recorded, so nothing was checked`;
+  const counts = [
+    `${steps.reproduced} reproduced`,
+    steps.different > 0 && `${steps.different} different`,
+    steps.afterDifference > 0 && `${steps.afterDifference} after a difference`,
+    steps.notEvaluated > 0 && `${steps.notEvaluated} not evaluated`,
+  ].filter(Boolean);
+  const isSaved = groups.every(({ saved }) => saved !== undefined);
+  return paragraphs([
+    [
+      `${heading}: ${affected} of ${plural(instances, "instance")} would behave differently`,
+      `${plural(steps.total, "step")}: ${counts.join(", ")}`,
+    ],
+    ...groups.map(groupLines),
+    reasonLines("Steps not evaluated:", report.notEvaluated, NOT_EVALUATED),
+    reasonLines("Steps compared only in part:", report.notCompared, NOT_COMPARED),
+    isSaved
+      ? HISTORY_SCOPE
+      : [
+          ...HISTORY_SCOPE,
+          "Add --save to open the groups in the console, or to use them in a bulk action.",
+        ],
+  ]);
+}
+
+function groupLines(group: ShownHistory["groups"][number]): readonly string[] {
+  const { machineId, version, event, title, instances, running, examples, changes, error, saved } =
+    group;
+  const subjects = examples.map(({ subject }) => subject).join(", ");
+  const [first] = examples;
+  const details = [
+    `version ${version}, ${running} still running: ${subjects}${instances > examples.length ? ", …" : ""}`,
+    !group.isFirst && "these instances also have an earlier, minor difference",
+    group.isReplaced &&
+      "that version is no longer the deployed one, so an earlier deploy may have caused this",
+    (changes.length > 0 || error !== undefined) && `in ${first?.subject}, step ${first?.revision}:`,
+    error !== undefined && `  ${error}`,
+    ...changes.map((change) => `  ${changeText(change)}`),
+    saved &&
+      `saved ${saved.instances < instances ? `the first ${saved.instances} ` : ""}as ${saved.id}: ${saved.url}`,
+  ];
+  return [
+    `${plural(instances, "instance")} of '${machineId}', on '${event}': ${title}`,
+    ...details.filter((line) => typeof line === "string").map((line) => `  ${line}`),
+  ];
+}
+
+function changeText({ path, before, after }: ContextChange): string {
+  const shown = (value: unknown) => (value === undefined ? "(none)" : JSON.stringify(value));
+  return `${path}: ${shown(before)} -> ${shown(after)}`;
+}
+
+/** The result of `project check --dead-letters` for people. */
+export function lettersText(report: LettersReport): string {
+  const { open, wouldSucceed, wouldFail, unpredictable, needForce, withoutEffect, causes } = report;
+  if (open === 0) return "There are no open dead letters.";
+  const shown = causes.slice(0, CAUSES_SHOWN);
+  const table = tableText(
+    ["CAUSE", "OPEN", "SUCCEED", "FAIL", "UNPREDICTABLE", "WOULD FAIL WITH"],
+    shown.map((cause) => [
+      cause.title,
+      ...[cause.open, cause.wouldSucceed, cause.wouldFail, cause.unpredictable].map(String),
+      cause.failure ?? "",
+    ]),
+    "",
+  );
+  return paragraphs([
+    [
+      `${wouldSucceed} of ${plural(open, "open dead letter")} would now succeed, ${wouldFail} would fail again, and ${unpredictable} cannot be predicted`,
+      needForce > 0 &&
+        `${needForce} of those that would succeed need a forced replay, because their chart has changed`,
+      withoutEffect > 0 && `${withoutEffect} of those that would succeed take no transition`,
+    ].filter((line) => typeof line === "string"),
+    causes.length > shown.length
+      ? [table, `and ${plural(causes.length - shown.length, "more cause")}; --json lists them`]
+      : [table],
+    reasonLines("Cannot be predicted:", report.unpredictableBy, UNPREDICTABLE),
+  ]);
+}
+
+function reasonLines<Reason extends string>(
+  heading: string,
+  counts: Readonly<Partial<Record<Reason, number>>>,
+  texts: Readonly<Record<Reason, string>>,
+): readonly string[] {
+  const lines = Object.entries(counts).map(
+    ([reason, count]) => `  ${count}: ${texts[reason as Reason]}`,
+  );
+  return lines.length === 0 ? [] : [heading, ...lines];
+}
+
+/** Recorded text may hold control characters, which a terminal would obey. */
+function paragraphs(all: readonly (readonly string[])[]): string {
+  return all
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join("\n").replace(/[^\P{Cc}\n]/gu, " "))
+    .join("\n\n");
+}
