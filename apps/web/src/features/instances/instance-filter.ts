@@ -68,6 +68,7 @@ export const FILTER_PARAMS = [
   "before",
   "ended",
   "attention",
+  "preview",
 ] as const satisfies readonly (keyof InstanceFilter)[];
 
 /** Read a filter from the URL; what is no value of ours is passed over. */
@@ -86,6 +87,7 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
     ...exactRangeOf(url),
     ended: choiceOf(ENDED, url.get("ended")),
     attention: ATTENTIONS.find((value) => value === url.get("attention")),
+    preview: url.get("preview"),
   };
 }
 
@@ -106,6 +108,7 @@ export function filterWords(filter: InstanceFilter): string {
     if (value === undefined) return [];
     if (name === "q") return [`subject “${value}”`];
     if (name === "field") return [];
+    if (name === "preview") return ["the saved deploy preview"];
     if (name === "value") return [`${filter.field ?? "any field"} “${value}”`];
     if (name === "age" || name === "ended") return wordsOf([...AGES, ...ENDED], value);
     if (name === "from" || name === "before")

@@ -19,6 +19,7 @@ import { ExportMenu } from "./components/export-menu.tsx";
 import { FilterBar } from "./components/filter-bar.tsx";
 import { InstanceTable } from "./components/instance-table.tsx";
 import { Pager } from "./components/pager.tsx";
+import { PreviewNote } from "./components/preview-note.tsx";
 import {
   FILTER_PARAMS,
   filterOf,
@@ -80,6 +81,12 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
           </>
         }
       />
+      {filter.preview && (
+        <PreviewNote
+          id={filter.preview}
+          onRemove={() => url.set({ preview: undefined, after: undefined }, "push")}
+        />
+      )}
       <Card label="Instances" className="flex min-h-0 flex-1 flex-col overflow-clip">
         <FilterBar
           filter={filter}

@@ -7,6 +7,7 @@ import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-looks.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { ReplaySucceeded } from "@/trpc/replay-succeeded.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
@@ -106,6 +107,7 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
       )}
       <SendsNote job={job} />
       <LeftOpenNote job={job} />
+      <ReplaySucceeded job={job} />
       <DryRunWarnings job={job} />
       <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">
         <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">

@@ -83,6 +83,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "deadLetters.note": ofCause,
   "replayJobs.preview": ofLetterFilter,
   "replayJobs.rehearse": ofSelection,
+  "replayJobs.selectSucceeded": ofJob,
   "replayJobs.start": ofSelection,
   "replayJobs.change": ofJob,
   "instanceJobs.preview": ofFilter,

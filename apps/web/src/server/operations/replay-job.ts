@@ -1,3 +1,4 @@
+import { OperationRefusedError } from "@sagascope/core";
 import {
   type ApprovalRequester,
   changeReplayJob,
@@ -66,6 +67,26 @@ export async function previewSelection(
     capturedFrom: capturedFrom ?? searchOf({ state: "open", since }, new Date()).capturedFrom,
   };
   return freezeSelection(sql, { project, filter: narrowed, purpose, actor: actor.email });
+}
+
+/**
+ * Freeze the open dead letters that a bulk dry run predicts to succeed.
+ *
+ * @throws {OperationRefusedError} if the job is not a finished dry run of a replay
+ */
+export async function selectSucceeded(
+  pool: pg.Pool,
+  actor: Actor,
+  id: string,
+): Promise<LetterSelection> {
+  const { project, kind, dryRun, state } = await getJob(pool, id);
+  if (kind !== "replay" || !dryRun || state !== "done")
+    throw new OperationRefusedError(`job '${id}' is not a finished dry run of a replay`);
+  return freezeSelection(fromPgPool(pool), {
+    project,
+    filter: { succeededIn: id },
+    actor: actor.email,
+  });
 }
 
 /** @throws {ReplayRefusedError} if the selection was not frozen to be replayed, or cannot be */

@@ -51,6 +51,8 @@ export const instanceFilterSchema = z.object({
   value: z.string().trim().max(1_024).optional(),
   /** The field that has that value; default any. */
   field: z.string().max(200).optional(),
+  /** The id under which `project check --save` stored a group of instances. */
+  preview: z.string().max(200).optional(),
 });
 
 /** See `instanceFilterSchema`. */
@@ -72,6 +74,13 @@ export function subjectCondition({ prefixes, endings }: SubjectPatterns): Prisma
   return Prisma.sql`(${Prisma.join(each, " OR ")})`;
 }
 
+/** A query for `machine_id` and `subject` of the instances in a saved preview. */
+export function previewKeys(id: string): Prisma.Sql {
+  return Prisma.sql`
+    SELECT s.machine_id, m.subject FROM sagascope.letter_selection s
+    JOIN sagascope.letter_selection_item m ON m.selection_no = s.no WHERE s.id = ${id} AND s.machine_id IS NOT NULL`;
+}
+
 /** Whether a filter asks for more than where instances stand and whether they need a person. */
 export function isConditional({
   age,
@@ -81,13 +90,18 @@ export function isConditional({
   state,
   q,
   value,
+  preview,
 }: InstanceFilter): boolean {
-  return age !== undefined || ended !== undefined || Boolean(from || before || state || q || value);
+  return (
+    age !== undefined ||
+    ended !== undefined ||
+    Boolean(from || before || state || q || value || preview)
+  );
 }
 
 /** What a filter asks of a row `i` beside where it stands: its age, its end, its state, its subject. */
 export function conditionOf(
-  { age, from, before, ended, field, value }: InstanceFilter,
+  { age, from, before, ended, field, value, preview }: InstanceFilter,
   patterns: SubjectPatterns | undefined,
   states: readonly string[] | undefined,
 ): Prisma.Sql {
@@ -98,6 +112,7 @@ export function conditionOf(
     ended && endedCondition(ended),
     states && Prisma.sql`i.states && ${[...states]}::text[]`,
     value && fieldCondition(field, value),
+    preview && Prisma.sql`(i.machine_id, i.subject) IN (${previewKeys(preview)})`,
     patterns && subjectCondition(patterns),
   ].filter((part) => part instanceof Prisma.Sql);
   return parts.length === 0 ? Prisma.sql`true` : Prisma.join(parts, " AND ");

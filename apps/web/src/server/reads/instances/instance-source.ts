@@ -10,6 +10,7 @@ import {
   type InstanceFilter,
   type Place,
   placeOf,
+  previewKeys,
 } from "./instance-filter.ts";
 import { fieldKeys } from "./searchable-fields.ts";
 
@@ -23,7 +24,7 @@ export interface InstanceSource {
   /** See `attentionKeys`. */
   readonly keys?: Prisma.Sql;
   readonly place: Place | undefined;
-  /** See `fieldKeys`. */
+  /** See `fieldKeys` and `previewKeys`. */
   readonly fieldKeys?: Prisma.Sql;
   /** The state that is asked for and those inside it, part of the condition too. */
   readonly states: readonly string[] | undefined;
@@ -61,6 +62,7 @@ export async function chooseSource(
   if (filter.attention) {
     return { ...source, by: "keys", keys: await attentionKeys(prisma, filter.attention) };
   }
+  if (filter.preview) return { ...source, by: "field", fieldKeys: previewKeys(filter.preview) };
   if (filter.value) {
     const keys = fieldKeys(filter.field, filter.value);
     const count = await countUpTo(prisma, Prisma.sql`${keys} LIMIT ${RARE_MAX + 1}`);

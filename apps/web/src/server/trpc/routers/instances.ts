@@ -1,3 +1,5 @@
+import { findSavedPreview } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { getChart } from "../../reads/charts/get-chart.ts";
 import { listMachines } from "../../reads/charts/list-machines.ts";
@@ -45,6 +47,11 @@ export const instancesRouter = router({
   facets: readProcedure()
     .input(z.object({ filter: instanceFilterSchema }))
     .query(({ ctx, input }) => listFacets(ctx.prisma, input.filter)),
+
+  /** What the filter `preview` stands for; null if it has expired. */
+  savedPreview: readProcedure()
+    .input(z.object({ id: z.string().min(1).max(200) }))
+    .query(async ({ ctx, input }) => (await findSavedPreview(fromPg(ctx.pool), input.id)) ?? null),
 
   get: readProcedure()
     .input(keySchema)

@@ -1,5 +1,10 @@
-import { JOB_CHANGES, JOB_ITEM_FILTERS, type JobItemFilter } from "@sagascope/core/internal";
-import { SELECTION_PURPOSES } from "@sagascope/core/postgres";
+import {
+  countWouldSucceed,
+  JOB_CHANGES,
+  JOB_ITEM_FILTERS,
+  type JobItemFilter,
+} from "@sagascope/core/internal";
+import { fromPg, SELECTION_PURPOSES } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { requireJobOf } from "../../operations/instance-job.ts";
 import {
@@ -9,6 +14,7 @@ import {
   listJobItems,
   listJobs,
   previewSelection,
+  selectSucceeded,
   setPace,
   startJob,
   startResolution,
@@ -93,6 +99,16 @@ export const replayJobsRouter = router({
   rehearse: protectedProcedure("dryRun")
     .input(startInput)
     .mutation(({ ctx, input }) => startJob(ctx.pool, ctx.actor, { ...input, dryRun: true })),
+
+  /** How many open dead letters a dry run predicts to succeed. */
+  wouldSucceed: readProcedure()
+    .input(z.object({ id }))
+    .query(({ ctx, input }) => countWouldSucceed(fromPg(ctx.pool), input.id)),
+
+  /** Freeze those dead letters for a replay. Nothing changes. */
+  selectSucceeded: protectedProcedure("dryRun")
+    .input(z.object({ id }))
+    .mutation(({ ctx, input }) => selectSucceeded(ctx.pool, ctx.actor, input.id)),
 
   /** Replay a selection. */
   start: protectedProcedure("replay")

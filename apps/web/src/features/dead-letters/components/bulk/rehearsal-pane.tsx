@@ -5,6 +5,7 @@ import { endedOf } from "@/lib/replay-outcomes.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { ReplaySucceeded } from "@/trpc/replay-succeeded.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { DryRunWarnings } from "@/ui/dry-run-warnings.tsx";
@@ -115,6 +116,7 @@ function Outcomes({ job, reasons }: { readonly job: Job } & Pick<Selection, "rea
         ))}
       </ul>
       {failed > 0 && <Whys job={job} count={failed} />}
+      <ReplaySucceeded job={job} className="mt-3" />
       {job.state === "done" && <Warnings id={job.id} />}
     </>
   );

@@ -1,4 +1,4 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { skipToken, useMutation, useQuery } from "@tanstack/react-query";
 import Link from "next/link";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
@@ -43,11 +43,19 @@ export function ReplayManyForm(props: {
   const mayHaveImported =
     selection.moreKinds || (selection.kinds?.some(({ source }) => source === "external") ?? true);
   const pace = mayHaveImported ? { ...typedPace, canaryWait } : typedPace;
-  const [force, setForce] = useState(false);
+  // Dead letters that would succeed in a forced dry run may need force.
+  const { succeededIn } = selection.filter;
+  const origin = useQuery(
+    trpc.replayJobs.get.queryOptions(
+      typeof succeededIn === "string" ? { id: succeededIn } : skipToken,
+    ),
+  );
+  const [chosenForce, setForce] = useState<boolean>();
+  const force = chosenForce ?? origin.data?.force ?? false;
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
   const { rehearsal, running, error, rehearse } = useRehearsal(selection, {
-    ...{ force, isWanted: may("dryRun") },
+    ...{ force, isWanted: may("dryRun") && !origin.isLoading },
   });
   const approval = useApproval();
   const start = useMutation(

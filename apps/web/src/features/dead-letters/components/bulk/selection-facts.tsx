@@ -31,6 +31,11 @@ export function SelectionFacts({ selection }: { readonly selection: Selection })
           ["hash", <IdText key="h" id={hash} />],
         ]}
       />
+      {selection.filter.succeededIn !== undefined && (
+        <p className="mt-2 text-12 text-ink-2">
+          Only the dead letters that would succeed in the previous dry run.
+        </p>
+      )}
       <LetterNames title="Included" count={letters} named={selection.sample} />
       <LetterNames title="Excluded" count={selection.excludedCount} named={selection.excluded} />
       {left.length > 0 && (

@@ -1,0 +1,108 @@
+import { spawnSync } from "node:child_process";
+import path from "node:path";
+import { ROOT } from "../fixtures/house.ts";
+import { expect, test } from "../fixtures/test.ts";
+import { placing } from "../fixtures/till.ts";
+import { instanceJobDialogs } from "../pages/instance-job-dialogs.ts";
+
+const OWN = `preview-${Date.now()}-`;
+
+test.afterEach(async ({ database }) => database.closeLetters(OWN));
+
+test("a bulk dry run offers to replay exactly the dead letters that would succeed", async ({
+  page,
+  letters,
+  bulk,
+  till,
+  database,
+}) => {
+  const fixed = [1, 2, 3].map((nth) => `${OWN}fixed-${nth}`);
+  const invalid = [1, 2].map((nth) => `${OWN}invalid-${nth}`);
+  const unrouted = "Error: no route matches type 'shop.order.place' on topic 'commands'";
+  await database.withoutRoute("shop.order.place", () =>
+    till.postBatch([
+      ...fixed.map((subject) => placing(subject)),
+      ...invalid.map((subject) => placing(subject, {})),
+    ]),
+  );
+  await expect.poll(() => database.openLetters(OWN)).toEqual({ [unrouted]: 5 });
+
+  await letters.open(`?q=${OWN}`);
+  await letters.chooseEverything();
+  await letters.act("Replay…");
+  await expect(bulk.rehearsal).toContainText("3 of 5 dead letters would succeed.");
+  const offer = page.getByRole("button", { name: "Replay those that would succeed" });
+
+  await test.step("the dry run's own page offers it too", async () => {
+    await bulk.rehearsal.getByRole("link", { name: "These 2 dead letters" }).click();
+    await expect(page).toHaveURL(/replay-jobs/);
+    await expect(offer).toBeVisible();
+    await page.goBack();
+  });
+
+  await bulk.rehearsal.getByRole("button", { name: "Replay those that would succeed" }).click();
+  await expect(bulk.dialog).toHaveAccessibleName("Replay 3 dead letters");
+  expect((await bulk.listed("Included").allTextContents()).sort()).toEqual(fixed);
+  await expect(bulk.rehearsal).toContainText("3 dead letters checked");
+  await expect(offer).toBeHidden();
+  await bulk.reason.fill("the route exists now");
+  await bulk.confirm(/^Replay 3 dead letters$/).click();
+
+  await expect.poll(() => database.orders(OWN)).toEqual({ placed: 3, notCompleted: [] });
+  expect(await database.openLetters(OWN)).toEqual({ [unrouted]: 2 });
+  expect([...(await database.letterSubjects(unrouted, OWN))].sort()).toEqual(invalid);
+});
+
+test("the instances that a deploy would affect open as a list, for a bulk action", async ({
+  page,
+  instances,
+  till,
+  world,
+  house,
+  database,
+}) => {
+  await world.hold("card");
+  const place = async (subject: string, count: number) => {
+    await till.placeOrder(`${OWN}held-${subject}`);
+    await expect.poll(async () => (await database.orders(`${OWN}held-`)).placed).toBe(count);
+  };
+  await place("1", 1);
+  await place("2", 2);
+  const cli = path.join(ROOT, "apps/worker/bin/sagascope.mjs");
+  const project = path.join(ROOT, "e2e/fixtures/changed-shop.ts");
+  const args = [
+    cli,
+    "project",
+    "check",
+    "--project",
+    project,
+    "--history",
+    "1h",
+    "--save",
+    "--json",
+  ];
+  const env = { ...process.env, SAGASCOPE_DATA: house.dataDir };
+  const { stdout } = spawnSync(process.execPath, args, { env, encoding: "utf8" });
+  const [group] = JSON.parse(stdout).history.groups;
+  await place("later", 3);
+
+  await page.goto(`${group.saved.url}&q=${OWN}held-`);
+  await expect(page.getByRole("note")).toContainText(
+    "would set the timer 'after.5000' instead of 'after.20000'",
+  );
+  await expect(instances.table.getByRole("link", { name: OWN })).toHaveText([
+    `${OWN}held-2`,
+    `${OWN}held-1`,
+  ]);
+
+  const dialogs = instanceJobDialogs(page);
+  await dialogs.open.click();
+  await dialogs.action("Terminate").click();
+  await dialogs.dryRun.click();
+  await expect(dialogs.title).toContainText("2 instances");
+
+  await instances.open("?machine=order&preview=expired");
+  await expect(page.getByText("Deploy preview not found.")).toBeVisible();
+  await page.getByRole("button", { name: "Remove this filter" }).click();
+  await expect(instances.link(`${OWN}held-later`)).toBeVisible();
+});
