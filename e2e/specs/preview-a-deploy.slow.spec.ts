@@ -83,10 +83,12 @@ test("the instances that a deploy would affect open as a list, for a bulk action
   ];
   const env = { ...process.env, SAGASCOPE_DATA: house.dataDir };
   const { stdout } = spawnSync(process.execPath, args, { env, encoding: "utf8" });
-  const [group] = JSON.parse(stdout).history.groups;
+  const groups: { kind: string; event: string; saved: { url: string } }[] =
+    JSON.parse(stdout).history.groups;
+  const group = groups.find(({ kind, event }) => kind === "timers" && event === "shop.order.place");
   await place("later", 3);
 
-  await page.goto(`${group.saved.url}&q=${OWN}held-`);
+  await page.goto(`${group?.saved.url}&q=${OWN}held-`);
   await expect(page.getByRole("note")).toContainText(
     "would set the timer 'after.5000' instead of 'after.20000'",
   );
