@@ -1,5 +1,5 @@
 import { choreographyOfProject, createEnvelope } from "@sagascope/core";
-import { createMemoryEngine } from "@sagascope/core/memory";
+import { assertVerified, createMemoryEngine } from "@sagascope/core/memory";
 import { describe, expect, it } from "vitest";
 import project from "./sagascope.config.ts";
 import { MACHINES } from "./testing/shop-in-memory.ts";
@@ -10,6 +10,16 @@ const eventOf = ({ type, event }: (typeof project.routes)[number]) =>
 describe("the project", () => {
   it("compiles every chart with its logic", () => {
     expect([...MACHINES.keys()]).toEqual(["fulfil", "order", "payment", "warehouse"]);
+  });
+
+  it("has no silent defect on any failure path", () => {
+    const findings = assertVerified(project).flatMap((machine) => machine.findings);
+    const warnings = findings.filter(({ severity }) => severity === "warning");
+
+    expect(warnings.map(({ id }) => id)).toEqual([
+      "effect_left:ship",
+      "lost_event:shop.order.cancel",
+    ]);
   });
 
   it("routes nothing to a machine that the machine does not hear", () => {

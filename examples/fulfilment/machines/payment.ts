@@ -28,6 +28,11 @@ export const payment: MachineDefinition = {
       refundPayment: (call) => refundCard(call, readOrder(call.context)),
     },
   },
+  verify: {
+    undoes: { refundPayment: "capturePayment" },
+    refusalStates: ["declined"],
+    successStates: ["settled"],
+  },
   services: {
     // The chart has no answer to an outage: after these tries the call becomes a dead letter.
     // A bank may take its time; a customer whose card was charged after all is the worse case.

@@ -30,6 +30,7 @@ export const warehouse: MachineDefinition = {
       restock: (call) => releaseStock(call),
     },
   },
+  verify: { undoes: { restock: "packParcel" }, refusalStates: ["failed"] },
   services: {
     packParcel: { timeoutMs: 5_000, attemptsMax: 5, backoffMs: 500 },
     printLabel: { timeoutMs: 5_000, attemptsMax: 5, backoffMs: 500 },

@@ -1,6 +1,8 @@
 import { type AnyStateMachine, assign } from "xstate";
 import { isBuiltinAction } from "../charts/builtin-actions.ts";
+import type { Chart } from "../charts/chart.ts";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
+import { requestsOf } from "../charts/saga-requests.ts";
 import { loadMachine } from "../charts/xstate/load-machine.ts";
 import { type LoadedMachine, machinesOf } from "../charts/xstate/loaded-machine.ts";
 import { nodesOf } from "../charts/xstate/mark-machine.ts";
@@ -9,15 +11,20 @@ import { abstractCode, type CodeAbstraction, mapValues } from "./abstract-code.t
 import type { GuardChoices } from "./guard-choices.ts";
 import { observe } from "./unknown-data.ts";
 
-/** A machine's logic for the search: its guards, assigners and delays accept unknown data. The original is not changed. */
+/**
+ * A machine's logic for the search: its guards, assigners and delays accept unknown data. The original is not changed.
+ *
+ * @param sagaChart - its chart, if `sagaBuilder` wrote it
+ */
 export function abstractLogic(
   logic: MachineLogic,
   choices: GuardChoices,
-  isSaga: boolean,
+  sagaChart: Chart | undefined,
 ): MachineLogic {
   if (logic.xstate !== undefined) return { ...logic, xstate: abstractTree(logic.xstate, choices) };
   const named = namedCode(logic, abstractCode(choices, true));
-  const actions = { ...named.actions, ...(isSaga ? wakeTimeActions(logic, choices) : {}) };
+  const ofSaga = sagaChart && { ...wakeTimeActions(logic, choices), ...commandActions(sagaChart) };
+  const actions = { ...named.actions, ...ofSaga };
   return { ...logic, ...named, actions, ...pausePolicy(logic, choices) } as MachineLogic;
 }
 
@@ -25,6 +32,13 @@ export function abstractLogic(
 function pausePolicy({ pauseOn }: MachineLogic, choices: GuardChoices): MachineLogic {
   if (pauseOn === undefined || pauseOn === pauseLogic("programming-error").pauseOn) return {};
   return { pauseOn: () => choices.decide("pauseOn", "pauseOn", { fields: [], lasts: false }) };
+}
+
+/** The data of a request's command decides nothing in its saga. */
+function commandActions(chart: Chart) {
+  return Object.fromEntries(
+    requestsOf(chart).map(({ dataField }) => [dataField, assign({ [dataField]: {} })]),
+  );
 }
 
 /** A `sleep` whose end comes from unknown data either gets a date, or fails its step. */

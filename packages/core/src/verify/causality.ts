@@ -41,11 +41,10 @@ export function causalityOf(project: Project, self: MachineDefinition): Causalit
     isFromMachines(JSON.stringify([machine, event]))
       ? routesOf(project, machine, event)
       : undefined;
+  const inbound = memo((event) => machineRoutes(id, event));
   const ownRoutes = project.routes.filter(({ machine }) => machine === id);
   const ownTypes = new Set(
-    ownRoutes
-      .filter((route) => machineRoutes(id, eventOf(route))?.length === 1)
-      .map(({ type }) => type),
+    ownRoutes.filter((route) => inbound(eventOf(route))?.length === 1).map(({ type }) => type),
   );
 
   /** The types that the other machines can publish next. */
@@ -85,6 +84,8 @@ export function causalityOf(project: Project, self: MachineDefinition): Causalit
 
   return {
     canArrive(event, exchanged) {
+      const routes = inbound(event);
+      if (routes === undefined) return true;
       const received = exchanged
         .filter((mark) => mark.startsWith("got "))
         .map((mark) => mark.slice(4));
@@ -92,10 +93,10 @@ export function causalityOf(project: Project, self: MachineDefinition): Causalit
         exchanged.includes(`sent ${route.type}`) ||
         (publishable(JSON.stringify(exchanged)).has(route.type) &&
           !received.some((earlier) => isExcluded(JSON.stringify([route, earlier]))));
-      return machineRoutes(id, event)?.some(isPossible) ?? true;
+      return routes.some(isPossible);
     },
     after(exchanged, event, published) {
-      const routes = event === undefined ? [] : (machineRoutes(id, event) ?? []);
+      const routes = event === undefined ? [] : (inbound(event) ?? []);
       const added = [
         ...routes.filter(({ type }) => ownTypes.has(type)).map(({ type }) => `got ${type}`),
         ...published.filter((type) => routedTypes.has(type)).map((type) => `sent ${type}`),

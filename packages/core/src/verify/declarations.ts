@@ -1,4 +1,5 @@
 import { chartGraph } from "../charts/graph.ts";
+import { requestsOf } from "../charts/saga-requests.ts";
 import { machinesOf } from "../charts/xstate/loaded-machine.ts";
 import { type MachineRuntime, takesEvent } from "../dispatcher/machine-runtime.ts";
 import { InvalidProjectError } from "../projects/errors.ts";
@@ -49,6 +50,7 @@ export function declarationsOf(
   const names = new Set([
     ...[...undoes.keys(), ...compensable],
     ...[...(settings.once ?? []), ...(saga?.steps.keys() ?? [])],
+    ...requestsOf(runtime.compiled.chart).map(({ step }) => step),
   ]);
   return {
     ...{ settings, undoes, compensable },

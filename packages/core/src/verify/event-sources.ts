@@ -1,6 +1,7 @@
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { publicationsOf } from "../charts/publications.ts";
+import { replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import { type MachineRuntime, takesEvent } from "../dispatcher/machine-runtime.ts";
 import { CANCEL_EVENT, defaultEventName, START_EVENT } from "../envelope/event-names.ts";
 import { machineIdOf, outboundTopicOf, type Project } from "../projects/define-project.ts";
@@ -41,9 +42,11 @@ export function publishersOf({ machines }: Project, route: Route): readonly Mach
 export function sourceOf(project: Project, machine: MachineDefinition, event: string): EventSource {
   if (machine.verify?.externalEvents?.includes(event) || event === machine.logic.startEvent)
     return "outside";
-  const sources = routesOf(project, machineIdOf(machine), event).map((route) =>
-    routeSource(project, route),
-  );
+  const routes = routesOf(project, machineIdOf(machine), event);
+  // A request names the service that replies.
+  if (routes.length > 0 && replyTypesOf(requestsOf(parseChart(machine.chart))).includes(event))
+    return "outside";
+  const sources = routes.map((route) => routeSource(project, route));
   return (
     (["outside", "machines", "default"] as const).find((one) => sources.includes(one)) ?? "none"
   );

@@ -127,10 +127,11 @@ function isMarkOf({ causality }: Scope, event: string, mark: string): boolean {
   return causality.after([], event, []).includes(mark);
 }
 
+/** Whether a saga needs this event to go on with its steps or their compensation. */
 function continuesSaga({ saga }: Model, { edges = [] }: Node, event: string): boolean {
-  const continues = ({ world }: Node) =>
-    ["running", "completed"].includes(world.instance?.phase ?? "");
-  return saga !== undefined && edges.some((edge) => eventOf(edge) === event && continues(edge.to));
+  const isSuccess = ({ transitions: [first] }: Edge) =>
+    first?.actions.some((name) => name === "sagaReceive" || name === "sagaCompensated");
+  return saga !== undefined && edges.some((edge) => eventOf(edge) === event && isSuccess(edge));
 }
 
 /**
@@ -169,10 +170,10 @@ function* lostEvent(scope: Scope, event: string): Pausable<readonly Defect[]> {
   const arrive = (visit: Visit<Course>, edge: Edge): Course | undefined => {
     const { phase, node } = visit;
     const isLate = phase !== "expected";
-    if (edge.letters.some(({ reason }) => reason === "instance_done"))
-      return isLate
-        ? deadLetter(visit, edge, `'${event}' can arrive after the instance has ended`)
-        : undefined;
+    if (edge.transitions.length === 0 && edge.letters.length > 0) {
+      const message = `'${event}' can arrive after its wait has ended`;
+      return isLate ? deadLetter(visit, edge, message) : undefined;
+    }
     if (isKept(edge.to)) return "deferred";
     if (takes(node) || edge.transitions.length > 0 || takes(edge.to)) return undefined;
     if (!isLate) return "missed";

@@ -1,5 +1,6 @@
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
+import { requestOfLetter } from "../dispatcher/planning/request-letter.ts";
 import { abandonedCallOf } from "../dispatcher/planning/unknown-outcome-letter.ts";
 import type { Declarations } from "./declarations.ts";
 
@@ -61,6 +62,8 @@ function undo(
 /** Mark the effects that `unknown_outcome` dead letters name. */
 export function reportCalls(ledger: Ledger, letters: readonly NewDeadLetter[]): Ledger {
   const keys = letters.flatMap((letter) => {
+    const request = requestOfLetter(letter);
+    if (request !== undefined) return request.step;
     const call = abandonedCallOf(letter);
     return call ? idempotencyKeyOf(letter.consumer, letter.subject, call.step, call.revision) : [];
   });

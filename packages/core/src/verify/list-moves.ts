@@ -1,11 +1,13 @@
 import { isDeferred } from "../charts/deferrals.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
+import { replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import { takesEvent } from "../dispatcher/machine-runtime.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
 import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { Model } from "./model.ts";
 import type { CallResult } from "./report.ts";
+import { replyIdOf } from "./saga-steps.ts";
 import type { Move } from "./take-move.ts";
 import type { OpenCall, World } from "./world.ts";
 
@@ -30,9 +32,10 @@ export function listMoves(
   const { runtime } = model;
   const { instance } = world;
   const eventMove = (name: string): Move => ({ stimulus: { kind: "event", name } });
+  const replies = replyTypesOf(requestsOf(runtime.compiled.chart));
   if (instance === undefined) {
     const name = runtime.compiled.logic.startEvent ?? START_EVENT;
-    const routed = alphabet.starting.filter((event) => event !== name);
+    const routed = alphabet.starting.filter((event) => event !== name && !replies.includes(event));
     return [...routed.map(eventMove), { stimulus: { kind: "start", name } }];
   }
   const calls = world.calls.filter(({ isDead }) => !isDead);
@@ -47,10 +50,15 @@ export function listMoves(
   // Using a deferred event equals its arrival at that moment, so one at a time is enough to find those that are never used.
   const isRedundant = (event: string) =>
     (isReduced ? deferred.length > 0 : deferred.includes(event)) && wouldBeKept(event);
+  const arrivals = (event: string): readonly Move[] => {
+    if (!replies.includes(event)) return [eventMove(event)];
+    const requestId = replyIdOf(model, world, event);
+    return requestId === undefined ? [] : [{ ...eventMove(event), requestId }];
+  };
   const canCancel = instance.status === "active" && takesEvent(runtime, CANCEL_EVENT);
-  return [
+  const moves: readonly Move[] = [
     ...calls.flatMap((call) => resultsOf(model, call).map((result) => callMove(call, result))),
-    ...alphabet.events.filter((event) => !isRedundant(event)).map(eventMove),
+    ...alphabet.events.filter((event) => !isRedundant(event)).flatMap(arrivals),
     ...world.timers
       .filter(({ after }) => after.length === 0)
       .map(
@@ -63,6 +71,25 @@ export function listMoves(
       ? [{ stimulus: { kind: "cancel" as const, name: CANCEL_EVENT } }]
       : []),
   ];
+  return isReduced ? moves.filter((move) => !abandonsSecondStep(model, world, move)) : moves;
+}
+
+/**
+ * With `keyPerAttempt`, a saga goes on although an attempt with an unknown outcome stays in place. That does not affect its other steps,
+ * so one such step on a path is enough.
+ */
+function abandonsSecondStep(
+  { saga, runtime }: Model,
+  { ledger }: World,
+  { stimulus, timer }: Move,
+): boolean {
+  const isUnknown = stimulus.kind === "call" && ["timeout", "bug"].includes(stimulus.result);
+  const name = runtime.compiled.logic.keyPerAttempt?.find((step) =>
+    timer === undefined
+      ? isUnknown && step === stimulus.name
+      : saga?.steps.get(step)?.state === timer.state,
+  );
+  return name !== undefined && ledger.some((one) => one.name !== name && !one.isConfirmed);
 }
 
 /**

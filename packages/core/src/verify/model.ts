@@ -45,7 +45,7 @@ export function modelOf(project: string, definition: MachineDefinition, isReduce
   const original = compileChart(parseChart(definition.chart), definition.logic);
   const saga = sagaOutlineOf(original);
   const choices = new GuardChoices(saga !== undefined && isReduced ? CONDITIONS_MAX : undefined);
-  const logic = abstractLogic(definition.logic, choices, saga !== undefined);
+  const logic = abstractLogic(definition.logic, choices, saga && original.chart);
   const runtime = buildMachineRuntime(
     { id: 1, ...chartVersionOf(definition.chart) },
     // A step is pure, so one that throws would throw in every attempt.

@@ -2,7 +2,15 @@ import { describe, expect, it } from "vitest";
 import type { Project } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { reproducePath } from "../testing/fixtures/reproduce-path.ts";
-import { FAULTY, never, projectOf, twice, undoable } from "../testing/fixtures/seeded-sagas.ts";
+import {
+  FAULTY,
+  never,
+  projectOf,
+  repliesOf,
+  requestOf,
+  twice,
+  undoable,
+} from "../testing/fixtures/seeded-sagas.ts";
 import type { Finding } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
 
@@ -49,13 +57,37 @@ describe("verify", () => {
     },
   );
 
+  it("follows requests, their late replies and their compensations", async () => {
+    const saga = sagaBuilder("m")
+      .request("pay", {
+        ...requestOf("pay"),
+        data: ({ context }) => JSON.parse(JSON.stringify(context.input)),
+      })
+      .request("book", { ...requestOf("book"), compensateOnFailure: true })
+      .machine();
+    const replies = ["pay", "book"].flatMap((name) =>
+      ["done", "refused", "undone"].map((end) => `${name}.${end}`),
+    );
+    const project = projectOf(saga, {}, repliesOf(...replies));
+
+    const [{ findings = [] } = {}] = verifyProject(project);
+
+    expect(findings.map(({ id, severity }) => `${severity} ${id}`).sort()).toEqual([
+      "dead_letter effect_left:book",
+      "dead_letter effect_left:pay",
+      "dead_letter lost_event:book.done",
+      "dead_letter lost_event:pay.done",
+    ]);
+    for (const finding of findings) await expectReproduced(project, finding);
+  });
+
   it("reports the dead letters of a correct saga, and nothing else", async () => {
     const saga = sagaBuilder("m", { pauseOn: "programming-error" })
       .step("reserve", { ...undoable, timeoutMs: 5_000, retry: twice, keyPerAttempt: true })
       .waitFor("approval", { event: "APPROVE", timeoutMs: 60_000 })
       .parallel("book", {
         flight: { invoke: never, compensate: never },
-        hotel: { ...undoable, timeoutMs: 1_000, retry: twice, compensateOnFailure: true },
+        hotel: { ...undoable, timeoutMs: 1_000, compensateOnFailure: true },
       })
       .machine();
     const project = projectOf(saga, { externalEvents: ["APPROVE"] });

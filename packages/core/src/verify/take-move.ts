@@ -4,10 +4,10 @@ import type { PreparedWork } from "../dispatcher/batches/prepared-work.ts";
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
 import type { Plan } from "../dispatcher/planning/plan.ts";
 import { planWork } from "../dispatcher/planning/plan-work.ts";
+import { REQUEST_ID } from "../dispatcher/planning/request-id.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
-import type { JsonObject } from "../kernel/json.ts";
-import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
+import type { EffectRecord } from "../ports/records.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
 import { directTopicOf } from "../projects/direct-topic.ts";
 import { UNKNOWN_DELAY_MS } from "./abstract-code.ts";
@@ -15,6 +15,7 @@ import type { Branch } from "./guard-choices.ts";
 import { applyCall, type Ledger, reportCalls } from "./ledger.ts";
 import type { Model } from "./model.ts";
 import type { CallResult, PathStep, Stimulus } from "./report.ts";
+import { applySagaStep, timedOutRequests } from "./saga-steps.ts";
 import { UNKNOWN, unknownValue } from "./unknown-data.ts";
 import type { OpenCall, OpenTimer, World } from "./world.ts";
 
@@ -23,6 +24,8 @@ export interface Move {
   readonly stimulus: Stimulus;
   readonly call?: OpenCall;
   readonly timer?: OpenTimer;
+  /** Of a reply: the request that it answers. */
+  readonly requestId?: string;
 }
 
 /** What the planner made of a move. */
@@ -57,7 +60,7 @@ export function takeMove(model: Model, world: World, move: Move): readonly [Outc
     .flatMap((branch) => applyPlan(model, world, move, branch));
 }
 
-function workOf({ runtime }: Model, { stimulus, call, timer }: Move): PreparedWork {
+function workOf({ runtime }: Model, { stimulus, call, timer, requestId }: Move): PreparedWork {
   const lane = { machineId: runtime.machineId, subject: SUBJECT };
   if (timer !== undefined)
     return { work: { kind: "timer", timer: { ...timer, ...lane, deliveries: 1, attempts: 0 } } };
@@ -75,7 +78,8 @@ function workOf({ runtime }: Model, { stimulus, call, timer }: Move): PreparedWo
   const hasData =
     event !== START_EVENT || tree !== undefined || "input" in initialContext(undefined);
   const data = hasData ? unknownValue() : undefined;
-  const envelope = createEnvelope({ id: "event", type: event, subject: SUBJECT, data });
+  const extensions = { [REQUEST_ID]: requestId };
+  const envelope = createEnvelope({ id: "event", type: event, subject: SUBJECT, data, extensions });
   // Only a route can start an instance with an event of the chart.
   const topic = stimulus.kind === "event" ? "routed" : directTopicOf(lane.machineId);
   const delivery = {
@@ -113,7 +117,7 @@ function applyPlan(
   ];
   const stopped = others.filter((call) => isStopped(call) && !call.isDead && declared.nameOf(call));
   const isUndo = (call: OpenCall) => declared.undoes.has(declared.nameOf(call) ?? "");
-  const ledger = ledgerAfter(model, world, move, plan, instance);
+  const ledger = ledgerAfter(model, world, move, plan);
   const hasThrown = plan.reason === "max_attempts" && error?.message !== UNKNOWN;
 
   // The worst case for an interrupted call is that it took effect. For a compensation, either case can be the worst.
@@ -123,7 +127,10 @@ function applyPlan(
     const outcome: Outcome = {
       ...move,
       guards,
-      interrupted: stopped.map((call) => ({ call: call.ref, tookEffect: applied.includes(call) })),
+      interrupted: [
+        ...stopped.map((call) => ({ call: call.ref, tookEffect: applied.includes(call) })),
+        ...timedOutRequests(model, step).map((one) => ({ call: one.step, tookEffect: true })),
+      ],
       transitions: step?.transitions ?? [],
       letters: commit.deadLetters.map(({ reason, eventType }) => ({ reason, eventType })),
       published: commit.events.map(({ envelope }) => envelope.type),
@@ -144,22 +151,15 @@ function ledgerAfter(
   { ledger }: World,
   { stimulus, call }: Move,
   { step }: Plan,
-  instance: InstanceRecord | undefined,
 ): Ledger {
-  const { declared, saga } = model;
-  let next = ledger;
-  if (call !== undefined && stimulus.kind === "call" && !stimulus.result.endsWith("failure")) {
-    const isSuccess = stimulus.result === "success";
-    const isRefusal = declared.settings.refusalStates?.some((path) => step?.entered.includes(path));
-    if (!(isSuccess && isRefusal)) next = withCall(model, next, call, isSuccess);
-  }
-  // The event that a saga waited for, such as a payment, is an effect if the wait has a compensation.
-  const context = (instance?.snapshot as JsonObject | undefined)?.context as JsonObject | undefined;
-  for (const { step: name } of saga?.compensations ?? []) {
-    if (saga?.steps.has(name) || !Object.hasOwn(Object(context?.results), name)) continue;
-    next = applyCall(declared, next, { name, key: name, isConfirmed: true });
-  }
-  return next;
+  const result = stimulus.kind === "call" ? stimulus.result : "failure";
+  const isSuccess = result === "success";
+  const { refusalStates = [] } = model.declared.settings;
+  const isRefusal = isSuccess
+    ? refusalStates.some((path) => step?.entered.includes(path))
+    : result.endsWith("failure");
+  const next = call === undefined || isRefusal ? ledger : withCall(model, ledger, call, isSuccess);
+  return applySagaStep(model, next, step);
 }
 
 function withCall(

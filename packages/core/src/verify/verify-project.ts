@@ -2,6 +2,7 @@ import { isCallback } from "../instances/actors/actor-call.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { machineIdOf, type Project } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
+import { requestWarningsOf } from "../projects/request-delivery.ts";
 import { alphabetOf } from "./event-sources.ts";
 import { findEffectDefects, isSuccess } from "./find-effects.ts";
 import { findEventDefects } from "./find-events.ts";
@@ -89,7 +90,7 @@ export function* verifyMachine(
       structureHash: runtime.compiled.structureHash,
       states: nodes.length,
       bounds: [...choices.bounds, ...callbackBounds(nodes)],
-      notes: notesOf(model, nodes, findings),
+      notes: [...notesOf(model, nodes, findings), ...requestWarningsOf(project, definition)],
       findings,
     };
   }

@@ -33,8 +33,9 @@ export const EMPTY_WORLD: World = {
   isReported: false,
 };
 
-/** Fields of a saga's context that describe a failure. Its chart never reads them to decide. */
-const DESCRIPTIVE = /^(error|failures|attempt_.*_delay_ms)$/;
+/** Fields of a saga's context that its chart never reads to decide, and those that it no longer reads once it has left its steps. */
+const UNREAD = /^(error|failures|attempt_.*_delay_ms)$/;
+const UNREAD_AFTER_STEPS = /^(error|failures|attempt_.*)$/;
 
 /** Equal for worlds with the same future. It leaves out revisions and serial numbers, which only name things. */
 export function keyOf(model: Model, world: World): string {
@@ -53,7 +54,7 @@ export function keyOf(model: Model, world: World): string {
   const labelOf = (ref: string) => timers.find((timer) => timer.ref === ref)?.label;
   return [
     instance.phase,
-    textOf(model.saga === undefined ? chartState(snapshot) : sagaState(snapshot as JsonObject)),
+    textOf(model.saga === undefined ? chartState(snapshot) : sagaState(instance)),
     calls.map(({ ref, isDead }) => (isDead ? `${ref} dead` : ref)).sort(),
     timers.map(({ state, label, after }) => `${state} ${label} ${after.map(labelOf)}`).sort(),
     entries,
@@ -62,9 +63,11 @@ export function keyOf(model: Model, world: World): string {
   ].join("\n");
 }
 
-function sagaState(snapshot: JsonObject): JsonValue {
+function sagaState(instance: InstanceRecord): JsonValue {
+  const snapshot = instance.snapshot as JsonObject;
+  const unread = instance.phase === "running" ? UNREAD : UNREAD_AFTER_STEPS;
   const fields = Object.entries(snapshot.context as JsonObject)
-    .filter(([key]) => !DESCRIPTIVE.test(key))
+    .filter(([key]) => !unread.test(key))
     .map(([key, value]) => [key, key === "cancellation" ? true : value]);
   const doubts = Object.entries(stepCallsOf(snapshot) ?? {})
     .filter(([, { unconfirmed }]) => unconfirmed !== undefined)

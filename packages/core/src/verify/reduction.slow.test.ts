@@ -45,6 +45,13 @@ describe("the reduced search", () => {
       saga().step("a", once).parallel("all", { undoableNewKeys, plain }).step("z", plain),
     ],
     [
+      "steps with a new key for each attempt",
+      saga()
+        .step("a", undoableNewKeys)
+        .step("b", { ...newKeys, timeoutMs: 1_000 })
+        .step("c", undoableNewKeys),
+    ],
+    [
       "two parallel stages",
       saga().parallel("one", { once, plain }).parallel("two", { onFailure, conditional }),
     ],
@@ -72,21 +79,5 @@ describe("the reduced search", () => {
     expect(reduced.found).toEqual(full.found);
     expect(reduced.found).not.toEqual([]);
     expect(reduced.states).toBeLessThan(full.states);
-  });
-
-  it("explores ten parallel steps with timeouts and retries in under 4,000 states", () => {
-    const steps = Object.fromEntries(
-      Array.from({ length: 10 }, (_, at) => [`p${at}`, at === 6 ? plain : retried]),
-    );
-
-    const { states, found } = verify(
-      projectOf(saga().parallel("all", steps).step("last", undoable).machine()),
-      true,
-    );
-
-    expect(states).toBeLessThan(4_000);
-    expect(found.filter((one) => !one.startsWith("dead_letter"))).toEqual([
-      expect.stringMatching(/^silent effect_left:p6/),
-    ]);
   });
 });

@@ -1,0 +1,62 @@
+import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
+import { undoAttributes } from "../dispatcher/planning/request-id.ts";
+import { stepCallsOf } from "../dispatcher/planning/saga-calls.ts";
+import type { StepResult } from "../instances/step-result.ts";
+import { applyCall, type Ledger } from "./ledger.ts";
+import type { Model } from "./model.ts";
+import type { World } from "./world.ts";
+
+/**
+ * The effects of a saga's steps that make no call: a request, and the event that a wait with a compensation received, such as a
+ * payment. Each runs once, so its name serves as its key.
+ */
+export function applySagaStep(model: Model, ledger: Ledger, step: StepResult | undefined): Ledger {
+  const { saga, declared, runtime } = model;
+  if (saga === undefined || step === undefined) return ledger;
+  const requests = requestsOf(runtime.compiled.chart);
+  let next = ledger;
+  const apply = (name: string, isConfirmed: boolean) => {
+    next = applyCall(declared, next, { name, key: name, isConfirmed });
+  };
+  const isTracked = (name: string) => declared.nameOf({ ref: name, src: name }) !== undefined;
+  for (const { from, actions } of step.transitions) {
+    const [, name = ""] = from.split(".");
+    if (actions.includes("sagaReceive") && isTracked(name)) apply(name, true);
+    if (actions.includes("sagaCompensated") && requests.some((one) => one.step === name))
+      apply(`compensate_${name}`, true);
+  }
+  for (const { step: name } of timedOutRequests(model, step)) apply(name, false);
+  return next;
+}
+
+/** The commands that got no reply in time. The worst case is that they took effect. */
+export function timedOutRequests(
+  { runtime }: Model,
+  step: StepResult | undefined,
+): readonly ChartRequest[] {
+  return requestsOf(runtime.compiled.chart).filter(
+    ({ isCompensation, waiting }) =>
+      !isCompensation &&
+      step?.transitions.some(({ from, event }) => from === waiting && event.startsWith("after.")),
+  );
+}
+
+/** The `requestid` of a reply that can arrive now: the awaited one, or the late success of a command that timed out. */
+export function replyIdOf(
+  { runtime }: Model,
+  { instance, ledger }: World,
+  event: string,
+): string | undefined {
+  const isLate = ({ step, isCompensation, success }: ChartRequest) =>
+    !isCompensation &&
+    event === success &&
+    ledger.some((one) => one.name === step && !one.isConfirmed);
+  const requests = requestsOf(runtime.compiled.chart);
+  const request =
+    requests.find(
+      ({ waiting, success, failure }) =>
+        instance?.states.includes(waiting) && (event === success || event === failure),
+    ) ?? requests.find(isLate);
+  const id = request && stepCallsOf(instance?.snapshot)?.[request.step]?.requestId;
+  return id !== undefined && request?.isCompensation ? undoAttributes(id, "undo").requestid : id;
+}

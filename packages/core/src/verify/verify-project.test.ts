@@ -1,0 +1,305 @@
+import { describe, expect, it } from "vitest";
+import { assign, createMachine, enqueueActions, fromPromise } from "xstate";
+import type { LogicArgs } from "../charts/logic.ts";
+import { engineNow } from "../kernel/engine-time.ts";
+import { defineProject, type Project } from "../projects/define-project.ts";
+import { fromXState } from "../projects/from-xstate.ts";
+import type { MachineDefinition } from "../projects/project.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import {
+  call,
+  careful,
+  chartOf,
+  checkout,
+  never,
+  projectOf,
+  REFUNDS,
+  twice,
+  undoable,
+} from "../testing/fixtures/seeded-sagas.ts";
+import { assertVerified } from "../testing/kit/assert-verified.ts";
+import { verifyProject } from "./verify-project.ts";
+
+/** The findings of the first machine that do not end in a dead letter. */
+function alarmsOf(project: Project): readonly string[] {
+  const [{ findings = [], bounds } = {}] = verifyProject(project);
+  expect(bounds).toEqual([]);
+  return findings
+    .filter(({ severity }) => severity !== "dead_letter")
+    .map(({ severity, id }) => `${severity} ${id}`);
+}
+
+function withLogic(
+  machine: MachineDefinition,
+  logic: MachineDefinition["logic"],
+): MachineDefinition {
+  return { ...machine, logic: { ...machine.logic, ...logic } };
+}
+
+const publish = (target: string, type: string) => ({ target, meta: { publish: type } });
+
+describe("verify raises no alarm for", () => {
+  it.each<[string, Project]>([
+    ["a chart that refunds after any failure", projectOf(chartOf(careful), REFUNDS)],
+    [
+      "an XState machine with a child and inline code",
+      projectOf(checkout("refunding"), { undoes: { refund: "paying/charge" } }),
+    ],
+    [
+      "a declined charge that is not refunded",
+      projectOf(
+        chartOf({
+          ...careful,
+          charging: call(
+            "charge",
+            [{ guard: "isApproved", target: "shipping" }, "declined"],
+            "refunding",
+          ),
+          declined: { always: "failed" },
+        }),
+        { ...REFUNDS, refusalStates: ["declined"] },
+      ),
+    ],
+    [
+      "a guard that is asked twice about the same input",
+      projectOf(
+        chartOf({
+          deciding: { always: [{ guard: "isInsured", target: "charging" }, "shipping"] },
+          ...careful,
+          shipping: call("ship", "done", [{ guard: "isInsured", target: "refunding" }, "failed"]),
+        }),
+        REFUNDS,
+      ),
+    ],
+    [
+      "a timer that an earlier one always cancels",
+      projectOf(
+        chartOf({ ...careful, shipping: { after: { 1000: "done", 2000: "failed" } } }),
+        REFUNDS,
+      ),
+    ],
+    [
+      "a retry loop that a counter ends",
+      projectOf(
+        chartOf({
+          shipping: call("ship", "done", [
+            { guard: "hasTries", target: "shipping", reenter: true, actions: "count" },
+            "failed",
+          ]),
+        }),
+      ),
+    ],
+    [
+      "an early event that the chart defers",
+      projectOf(
+        chartOf(
+          { shipping: call("ship", "unpaid", "failed"), unpaid: { on: { PAID: "done" } } },
+          { meta: { defer: ["PAID"] } },
+        ),
+        { externalEvents: ["PAID"] },
+      ),
+    ],
+    [
+      "a sleep until a date from the input",
+      projectOf(
+        sagaBuilder<{ at: string }>("m")
+          .step("charge", undoable)
+          .sleep("rest", { until: ({ context }) => context.input.at })
+          .step("ship", undoable)
+          .machine(),
+      ),
+    ],
+  ])("%s", (_title, project) => {
+    expect(alarmsOf(project)).toEqual([]);
+  });
+});
+
+describe("verify takes both ways", () => {
+  const branching = chartOf({
+    charging: call("charge", { target: "deciding", actions: "note" }, "alarm"),
+    deciding: { always: [{ guard: "holds", target: "done" }, "failed"] },
+  });
+
+  it.each<[string, (args: LogicArgs) => object, (args: LogicArgs) => boolean]>([
+    [
+      "a flag that an assign computed from a result",
+      ({ context, event }) => ({ ...context, ok: event.output.status !== "void" }),
+      ({ context }) => context.ok,
+    ],
+    [
+      "a field of a result that was spread into the context",
+      ({ event }) => ({ ...event.output }),
+      ({ context }) => context.risk === undefined,
+    ],
+    [
+      "the context after an assign refused the stand-in",
+      ({ event }) => JSON.parse(event.output),
+      ({ context }) => context.tries === 0,
+    ],
+    ["the engine's time", () => ({}), () => engineNow() > 0],
+  ])("a guard on %s", (_title, note, holds) => {
+    const machine = withLogic(branching, { guards: { holds }, actions: { note: assign(note) } });
+
+    expect(alarmsOf(projectOf(machine, REFUNDS))).toEqual(["silent effect_left:charge"]);
+  });
+});
+
+describe("a saga is searched completely", () => {
+  const names = Array.from({ length: 10 }, (_, at) => `p${at}`);
+  const retried = { ...undoable, retry: twice, timeoutMs: 2_000 };
+
+  it("in under 2,000 states for ten parallel steps with timeouts and retries", () => {
+    const steps = Object.fromEntries(
+      names.map((name) => [name, name === "p6" ? { invoke: never } : retried]),
+    );
+    const saga = sagaBuilder("m").parallel("all", steps).step("last", undoable).machine();
+
+    const [{ findings = [], bounds } = {}] = verifyProject(projectOf(saga), { statesMax: 2_000 });
+
+    expect(bounds).toEqual([]);
+    const alarms = findings.filter(({ severity }) => severity !== "dead_letter");
+    expect(alarms).toMatchObject([{ id: "effect_left:p6", severity: "silent" }]);
+  });
+});
+
+describe("the sources of events", () => {
+  const waiting = sagaBuilder("m").waitFor("approval", { event: "APPROVE" }).machine();
+  const routes = [{ topic: "events", type: "approved", machine: "m", event: "APPROVE" }];
+  const unanswered = "unanswered_wait:steps.approval";
+
+  it.each<[string, Project, readonly string[]]>([
+    ["no route", projectOf(waiting), [`silent ${unanswered}`]],
+    [
+      "a route that no one publishes to",
+      projectOf(waiting, {}, { routes }),
+      [`silent ${unanswered}`],
+    ],
+    [
+      "a default route",
+      defineProject({ name: "shop", machines: [waiting] }),
+      [`warning ${unanswered}`],
+    ],
+    ["a declaration", projectOf(waiting, { externalEvents: ["APPROVE"] }), []],
+    [
+      "an observer",
+      projectOf(waiting, {}, { routes, observers: [{ name: "crm", topic: "events" }] }),
+      [],
+    ],
+    [
+      "a topic for outside producers",
+      projectOf(waiting, {}, { routes: routes.map((one) => ({ ...one, topic: "commands" })) }),
+      [],
+    ],
+  ])("judges a wait with %s", (_title, project, alarms) => {
+    expect(alarmsOf(project)).toEqual(alarms);
+  });
+
+  function conversation(states: object): Project {
+    const bank = chartOf({ idle: { on: { asked: publish("done", "answered") } } }, { id: "bank" });
+    const both = [
+      { type: "asked", machine: "bank" },
+      { type: "answered", machine: "m" },
+    ];
+    return projectOf(
+      chartOf(states),
+      {},
+      { machines: [bank], routes: both.map((one) => ({ ...one, topic: "events" })) },
+    );
+  }
+  const awaiting = { on: { answered: "done" } };
+
+  it("knows that an answer cannot arrive before its request", () => {
+    const states = { shipping: call("ship", publish("awaiting", "asked"), "failed"), awaiting };
+
+    expect(alarmsOf(conversation(states))).toEqual([]);
+  });
+
+  it("finds an answer that can overtake a call", () => {
+    const states = {
+      asking: { always: publish("shipping", "asked") },
+      shipping: call("ship", "awaiting", "failed"),
+      awaiting,
+    };
+
+    expect(alarmsOf(conversation(states))).toEqual(["silent lost_event:answered"]);
+  });
+
+  it("finds two machines that wait for each other", () => {
+    const states = { awaiting: { on: { answered: publish("done", "asked") } } };
+
+    expect(alarmsOf(conversation(states))).toEqual(["silent unanswered_wait:awaiting"]);
+  });
+});
+
+describe("assertVerified", () => {
+  const faulty = sagaBuilder("m")
+    .step("charge", { invoke: never })
+    .step("ship", undoable)
+    .machine();
+
+  it("throws with the path of a silent finding, unless it is accepted", () => {
+    expect(() => assertVerified(projectOf(faulty))).toThrow(
+      /effect_left:charge.*\n.*\n.*'charge' succeeds.*\n.*3\. 'ship' fails -> failed/,
+    );
+
+    const accepting = projectOf(faulty, {
+      accept: { "effect_left:charge": "a deposit", "effect_left:gone": "old" },
+    });
+    expect(assertVerified(accepting)[0]?.notes).toEqual([
+      "'verify.accept' lists 'effect_left:gone', which was not found",
+    ]);
+    expect(() => assertVerified(accepting, { failOn: "dead_letter" })).toThrow("effect_left:ship");
+  });
+
+  it("fails a search that reached its limit, without calling the rest stuck", () => {
+    const endless = projectOf(
+      chartOf({ counting: { on: { ADD: { actions: "count" }, END: "done" } } }),
+      { externalEvents: ["ADD", "END"] },
+    );
+
+    expect(() => assertVerified(endless, { statesMax: 50 })).toThrow(
+      /BOUNDED[\s\S]*limit of 50 states/,
+    );
+    expect(assertVerified(endless, { statesMax: 50, allowBounded: true })[0]?.findings).toEqual([]);
+  });
+
+  it("calls a search bounded if code branches where it cannot follow, and runs no side effect", () => {
+    const ran: string[] = [];
+    const machine = createMachine({
+      ...{ id: "m", initial: "calling" },
+      entry: () => ran.push("entry"),
+      states: {
+        calling: {
+          invoke: {
+            src: fromPromise(async () => ran.push("call")),
+            onDone: {
+              target: "done",
+              actions: enqueueActions(
+                ({ event, enqueue }) => event.output && enqueue.raise({ type: "MORE" }),
+              ),
+            },
+          },
+        },
+        done: { type: "final" },
+      },
+    });
+
+    expect(() => assertVerified(projectOf(fromXState(machine)))).toThrow(
+      "enqueueActions() reads unknown data",
+    );
+    expect(ran).toEqual([]);
+  });
+
+  it.each([
+    [
+      { undoes: { refund: "chrage" } },
+      "verify.undoes of machine 'm' names the unknown call 'chrage'",
+    ],
+    [{ successStates: ["shipping"] }, "unknown final state 'shipping'"],
+    [{ externalEvents: "PAID" }, "must be an array"],
+    [{ accept: ["effect_left:charge"] }, "must map each finding's id to a reason"],
+    [{ undo: {} }, "verify.undo of machine 'm' is not a setting"],
+  ])("refuses the settings %j", (settings, message) => {
+    expect(() => assertVerified(projectOf(chartOf(careful), settings as never))).toThrow(message);
+  });
+});
