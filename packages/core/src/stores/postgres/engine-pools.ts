@@ -70,12 +70,19 @@ export function openEnginePools(
   const work = open(WORK_CONNECTIONS_MAX, DURABLE);
   const relaxed = open(RELAXED_CONNECTIONS_MAX, RELAXED);
   const feeds = open(FEED_CONNECTIONS_MAX, DURABLE);
+  /** `Pool.end` resolves before the sockets are closed. */
+  const disconnected = () =>
+    new Promise<void>((resolve) => {
+      const check = () => clients.size === 0 && resolve();
+      for (const pool of [work, relaxed, feeds]) pool.on("remove", check);
+      check();
+    });
   return {
     work,
     relaxed,
     feeds,
     close: async () => {
-      const ended = Promise.all([work.end(), relaxed.end(), feeds.end()]);
+      const ended = Promise.all([work.end(), relaxed.end(), feeds.end()]).then(disconnected);
       await withinTime({ timeoutMs: CLOSE_MS }, () => ended).catch(() => {
         for (const client of clients) client.connection.stream.destroy();
       });
