@@ -21,7 +21,6 @@ declare const storage: ReturnType<typeof import("sagascope/postgres").postgresOu
 declare const tx: Parameters<typeof import("sagascope/postgres").fromPrisma>[0];
 declare const url: string;
 declare const wakeUps: ReturnType<typeof import("sagascope/postgres").outboxWakeUps>;
-declare const workerId: string;
 declare class TimeoutError extends Error {}
 
 declare module "*/hotel.js" {
