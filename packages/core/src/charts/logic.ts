@@ -94,6 +94,17 @@ export interface RepeatedWait {
   readonly totalMs: number;
 }
 
+/** How the items of a `forEach` step, or of its compensation, are called. */
+export interface ItemGroup {
+  /** The service that is called for each item. */
+  readonly src: string;
+  readonly concurrency: number;
+  /** Of a step: the service that compensates an item, and whether it also does so for a failed one. */
+  readonly compensation?: { readonly src: string; readonly isOnFailure: boolean };
+  /** Of a compensation: its step. */
+  readonly undoes?: { readonly step: string; readonly isOnFailure: boolean };
+}
+
 /**
  * Implementations for the names used in a chart.
  *
@@ -115,6 +126,8 @@ export interface MachineLogic {
   readonly keyPerAttempt?: readonly string[];
   /** Set by `sagaBuilder`: whether a step's last error pauses the saga instead of failing it. */
   readonly pauseOn?: (error: unknown) => boolean;
+  /** Set by `sagaBuilder`: the calls that stand for the items of a `forEach`, by `invoke.src`. */
+  readonly itemGroups?: Readonly<Record<string, ItemGroup>>;
   /** Set by `sagaBuilder`: problems of the declaration, which a worker logs when it starts. */
   readonly warnings?: readonly string[];
   /** Bounds of retry delays, by delay name. Needed to detect overdue instances. */

@@ -39,3 +39,16 @@ export class UnstorableResultError extends SagascopeError {
 export function hasReturned(outcome: EffectOutcome): boolean {
   return outcome.kind === "answered" || outcome.error instanceof UnstorableResultError;
 }
+
+/** Not all items of a `forEach` succeeded. It has the name and code of the first one's error, which a saga's logic may test. */
+export class ItemsFailedError extends Error {
+  readonly code: string | undefined;
+  /** Each item reports its own unknown outcome. */
+  readonly outcomeUnknown = false;
+
+  constructor(message: string, first?: { readonly name: string; readonly code?: string }) {
+    super(message);
+    this.name = first?.name ?? "ItemsFailedError";
+    this.code = first?.code;
+  }
+}

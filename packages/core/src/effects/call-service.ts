@@ -8,6 +8,7 @@ import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { withSignal } from "../kernel/with-signal.ts";
+import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { limitKeyOf } from "../projects/service-limits.ts";
 import { sagaOutlineOf } from "../sagas/saga-outline.ts";
@@ -17,6 +18,7 @@ import type { CallLog } from "./call-log.ts";
 import type { OpenHost } from "./create-call-host.ts";
 import { CallTimeoutError, WorkerStoppingError } from "./errors.ts";
 import { findService, versionOf } from "./find-service.ts";
+import { argumentsOf } from "./item-calls.ts";
 
 export interface CallDependencies {
   readonly machines: PlanEnvironment["machines"];
@@ -73,7 +75,7 @@ async function ask(
   try {
     const service = findService(machines, effect);
     const limit = findLimit(machines, effect);
-    if (limit !== undefined) limitKeyOf(limit, effect.subject, effect.call); // throws if there is none
+    if (limit !== undefined) limitKeyOf(limit, effect.subject, argumentsOf(effect.call)); // throws if there is none
     const output = await service(
       toCall(effect, control, saveProgress) as never,
       effect.call.params,
@@ -109,7 +111,8 @@ function isResultUnused(machines: MachineCatalog, effect: EffectRecord): boolean
   const lookup = versionOf(machines, effect);
   const saga = lookup.kind === "found" ? sagaOutlineOf(lookup.runtime.compiled) : undefined;
   return (
-    effect.kind === "action" || saga?.compensations.some(({ ref }) => ref === effect.ref) === true
+    effect.kind === "action" ||
+    saga?.compensations.some(({ ref }) => ref === groupRefOf(effect.ref)) === true
   );
 }
 
@@ -125,7 +128,7 @@ function toCall(
     subject,
     idempotencyKey,
     attempt,
-    ...call,
+    ...argumentsOf(call),
     [SAVE_PROGRESS]: save,
   });
 }

@@ -8,6 +8,7 @@ import { createCallBacklog } from "./call-backlog.ts";
 import { CallControl } from "./call-control.ts";
 import { createCallLog } from "./call-log.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
+import { createItemCalls } from "./item-calls.ts";
 import { noteLate } from "./record-late.ts";
 import { type EffectRunnerDependencies, isDeadly, policyOf, runCall } from "./run-call.ts";
 import { createRunningCallbacks } from "./running-callbacks.ts";
@@ -60,7 +61,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     runnerIds: () => runnerIds(),
     onChange: () => deps.onLimited?.(),
   });
-  const callDeps = { ...deps, callbacks, log, admission };
+  const callDeps = { ...deps, callbacks, log, admission, items: createItemCalls(deps) };
   let stopping = false;
 
   const room = () => Math.max(0, deps.concurrency - running.size - waiting.length);

@@ -11,7 +11,7 @@ import { whenAvailable } from "./when-available.ts";
 const NOBODY_STOPS = new AbortController().signal;
 
 export interface LateResultDependencies extends LateSuccessDependencies {
-  readonly store: Pick<EffectStore, "recordLateResult" | "recordLateAnswer">;
+  readonly store: Pick<EffectStore, "recordLateResult" | "recordLateAnswer" | "findGroupProgress">;
   readonly logger: Logger;
 }
 

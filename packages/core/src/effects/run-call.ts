@@ -31,6 +31,7 @@ import {
   WorkerStoppingError,
 } from "./errors.ts";
 import { versionOf } from "./find-service.ts";
+import { type ItemCalls, withStoppedGroup } from "./item-calls.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
 import { whenAvailable } from "./when-available.ts";
@@ -75,6 +76,7 @@ type CallRunDependencies = EffectRunnerDependencies & {
   readonly callbacks: RunningCallbacks;
   readonly log: CallLog;
   readonly admission: CallAdmission;
+  readonly items: ItemCalls;
 };
 
 /** One attempt of a call, and what follows from it: its result, a retry, or a callback that keeps running. */
@@ -106,7 +108,9 @@ export async function runCall(
   if (controller.reason !== undefined) return; // ended or released during a read
   if (isCancelled)
     return deps.onResult(effect, { kind: "failed", error: new CallNotMadeError(effect.src) });
-  const progress = new AttemptProgress(deps.store, resumed, controller);
+  const ready = deps.items.owns(effect) ? await deps.items.prepare(effect, controller) : resumed;
+  if (ready === undefined) return;
+  const progress = new AttemptProgress(deps.store, ready, controller);
   const outcome = await call(deps, progress, policy, controller);
   if (progress.saving !== undefined) await progress.saving;
   return settleAttempt(deps, progress.effect, policy, controller, outcome);
@@ -132,6 +136,9 @@ async function settleAttempt(
   deps.log.failed(effect, record);
   if (effect.attempts >= policy.attemptsMax || isNonRetryable(outcome.error)) {
     return deps.onResult(effect, outcome);
+  }
+  if (effect.call.forEach !== undefined && (await deps.items.isStopped(effect, controller))) {
+    return deps.onResult(withStoppedGroup(effect), outcome);
   }
   const delayMs = record.retryAfterMs ?? effectBackoffMs(policy, effect.attempts, deps.random);
   await whenAvailable(controller.signal, () =>
@@ -201,7 +208,9 @@ export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): E
   if (lookup.kind === "missing") return effectPolicyOf({}, false);
   const { definition } = lookup.runtime;
   // A replayed compensation gets the attempts that it has in its saga.
-  const answered = effect.call.replays !== undefined || handlesError(lookup.runtime, effect);
+  const answered =
+    (effect.call.replays ?? effect.call.forEach) !== undefined ||
+    handlesError(lookup.runtime, effect);
   const declared = definition.services?.[effect.src];
   const retry = definition.logic.retries?.[effect.src];
   const timeoutMs = definition.logic.timeouts?.[effect.src];

@@ -1,5 +1,6 @@
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
+import { isItem, stepOfItem } from "../dispatcher/planning/item-groups.ts";
 import { withQueue } from "../dispatcher/planning/queue-call.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../ports/records.ts";
@@ -71,7 +72,10 @@ async function loadUndoing(
   const lookup = env.machines.version(machineId, call.chartId);
   if (lookup.kind === "missing") return lookup.why;
   const { runtime } = lookup;
-  const compensation = sagaOutlineOf(runtime.compiled)?.steps.get(step)?.compensation;
+  const ofItem = isItem(call) ? stepOfItem(runtime, step)?.compensation : undefined;
+  const compensation = ofItem
+    ? { ...ofItem, step, ref: `compensate_${step}` }
+    : sagaOutlineOf(runtime.compiled)?.steps.get(step)?.compensation;
   if (compensation !== undefined) return { runtime, call, compensation };
   return `step '${step}' has no compensation in version ${runtime.version}`;
 }
@@ -96,7 +100,7 @@ export function obstacles(
 
 function resultOf({ call, compensation: { step, src } }: Undoing): Finding {
   const what = `the call with idempotency key '${call.idempotencyKey}'`;
-  const without = `so '${src}' runs without context.results.${step}`;
+  const without = `so '${src}' runs without ${isItem(call) ? "a result" : `context.results.${step}`}`;
   if (call.lateOutput !== undefined) {
     return finding(
       "Compensation",
@@ -116,7 +120,7 @@ function compensationCall(
   { runtime, call, compensation: { step, ref, src } }: Undoing,
 ): EffectWrite {
   const { machineId, subject, revision, lateOutput, causeEventId, causeDepth } = call;
-  const { context } = call.call;
+  const { context, forEach, input } = call.call;
   const results = { ...(context.results as JsonObject), [step]: lateOutput ?? null };
   // A compensation that ran before the call took effect did nothing, so the one after the late success needs another key.
   const purpose = `${ref}/${call.hasSucceededLate ? "late" : "unconfirmed"}`;
@@ -126,9 +130,10 @@ function compensationCall(
     kind: "action",
     src,
     call: {
-      input: null,
       event: { type: "operator.replay" },
-      context: lateOutput === undefined ? context : { ...context, results },
+      ...(forEach === undefined
+        ? { input: null, context: lateOutput === undefined ? context : { ...context, results } }
+        : { input, context, forEach: { ...forEach, result: lateOutput } }),
       stepIdempotencyKey: call.idempotencyKey,
       replays: { workKey: letter.workKey, occurrences: letter.occurrences },
     },

@@ -60,7 +60,8 @@ export function planRestoration(
   detail: JsonObject,
 ): InstancePlan {
   const { env, command, instance, work } = situation;
-  const { runtime, standing, turnover, letters, resolution } = restoration;
+  const { runtime, standing, letters, resolution } = restoration;
+  const turnover = keepingItems(restoration.turnover);
   const cut = cutCalls(turnover.ends, work.letters, resolution);
   const settlements: readonly Settlement[] = [
     ...cut.settlements,
@@ -127,6 +128,17 @@ function commitOf(
     ...(commit.history === undefined ? {} : { history: { ...commit.history, ...known } }),
     effects: commit.effects.map((effect) => ({ ...effect, ...heritage(starts.get(effect.ref)) })),
     deadLetters: [...commit.deadLetters, ...droppedEventLetters(situation, restoration)],
+  };
+}
+
+/** The items of a `forEach` go on with their group, although the chart does not declare them. */
+function keepingItems(turnover: Turnover): Turnover {
+  const kept = new Set<unknown>(turnover.keeps.map(({ id }) => id));
+  const goesOn = ({ call }: OpenCall) => kept.has(call.forEach?.groupId);
+  return {
+    ...turnover,
+    keeps: [...turnover.keeps, ...turnover.ends.filter(goesOn)],
+    ends: turnover.ends.filter((call) => !goesOn(call)),
   };
 }
 

@@ -1,11 +1,15 @@
 import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
+import { isItem, itemEnded, itemGroupOf } from "../dispatcher/planning/item-groups.ts";
 import { serviceDone } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
+import type { JsonValue } from "../kernel/json.ts";
 import type { InstanceWork, OpenCall } from "../ports/records.ts";
+import { settleOnly } from "../ports/step-commit.ts";
 import { cutCalls } from "./cut-calls.ts";
 import { describeStep } from "./describe-step.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { SkipAction } from "./instance-action.ts";
+import type { InstanceReport } from "./instance-report.ts";
 import {
   activeFinding,
   causeOf,
@@ -31,13 +35,14 @@ export function planSkip(situation: Situation<SkipAction>): InstancePlan {
     ...commonFindings(situation),
     activeFinding(situation),
     versionFinding(lookup),
-    callFinding(call, why),
+    callFinding(situation, call, why),
   ]);
   if (report.refusals.length > 0 || lookup.kind === "missing" || call === undefined) {
     return refusedPlan(command, report);
   }
   const { runtime } = lookup;
   const output = action.output ?? null;
+  if (isItem(call)) return planItemSkip(situation, report, call, output);
   try {
     const event = serviceDone(call.ref, output);
     const step = stepInstance(runtime.compiled, instance.snapshot, event);
@@ -63,6 +68,29 @@ export function planSkip(situation: Situation<SkipAction>): InstancePlan {
   }
 }
 
+/** The instance takes no step until the last item of its `forEach` has ended. */
+function planItemSkip(
+  { env, command, instance, work }: Situation,
+  report: InstanceReport,
+  call: OpenCall,
+  output: JsonValue,
+): InstancePlan {
+  const cut = cutCalls([call], work.letters, "skipped");
+  const commit = settleOnly(instance, [
+    ...cut.settlements,
+    { kind: "item-supplied", effectId: call.id, output },
+    itemEnded(call, "succeeded"),
+  ]);
+  const done = {
+    ...report,
+    outcome: "processed" as const,
+    ended: { calls: [{ src: call.src, ref: call.ref }], timers: [] },
+    resolves: cut.letters,
+  };
+  const shown = env.capture.redact(output, instance.machineId).value;
+  return donePlan(command, done, commit, { call: call.ref, output: shown });
+}
+
 /** The call that is meant, or why none can be told. Side effects are waited for by nobody. */
 function chooseCall(
   { calls, timers }: InstanceWork,
@@ -84,8 +112,16 @@ function chooseCall(
   return { call, why: `the instance does not wait for '${ref}', but for ${names}` };
 }
 
-function callFinding(call: OpenCall | undefined, why: string): Finding {
+function callFinding({ lookup }: Situation, call: OpenCall | undefined, why: string): Finding {
   if (call === undefined) return finding("Service call", "refusal", why);
+  if (
+    call.status === "pending" &&
+    lookup.kind === "found" &&
+    itemGroupOf(lookup.runtime, call.src)
+  ) {
+    const advice = `'${call.ref}' is a forEach that is still running: skip one of its items, or cancel the saga`;
+    return finding("Service call", "refusal", advice);
+  }
   const state = call.status === "dead" ? "is dead-lettered" : "is open";
   return finding("Service call", "fine", `'${call.src}' ${state}`);
 }

@@ -5,6 +5,7 @@ import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
 import type { PermitReport, QueuedCall } from "./call-limits.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
+import type { ItemStore } from "./item-groups.ts";
 import type {
   ChartRecord,
   CommandRecord,
@@ -143,8 +144,8 @@ export interface TimerPage {
   readonly hasWaiting?: boolean;
 }
 
-/** Leases of service calls. */
-export interface EffectStore {
+/** Leases of service calls. A store without the methods of {@link ItemStore} cannot run a `forEach`. */
+export interface EffectStore extends Partial<ItemStore> {
   /**
    * Lease due calls nobody holds, in this worker's shards, counting the try that is about to begin. One whose lease ran out had a
    * try that never ended: that is a death, and a try only if the call was tried alone.

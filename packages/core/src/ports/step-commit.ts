@@ -5,6 +5,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
 
 /** How far an instance's story has come, for lists and counts. */
 export type InstancePhase =
@@ -26,6 +27,7 @@ export interface ShardFence {
  * ended it first and the whole commit is void.
  */
 export type Settlement =
+  | ItemSettlement
   | {
       readonly kind: "delivery-done";
       readonly deliveryId: string;
@@ -163,6 +165,8 @@ export interface EffectCall {
   readonly context: JsonObject;
   /** Only for XState machines. */
   readonly actor?: ActorCall;
+  /** Only for an item of a `forEach`. */
+  readonly forEach?: ItemOfGroup;
   /** Failed attempts of a saga step before this call; the service's `attempt` continues from them. */
   readonly earlierAttempts?: number;
   /** What an earlier attempt saved. It is stored beside the call, and added when the call is read. */

@@ -14,6 +14,7 @@ import { effectPolicyOf, longestCallMs } from "./effect-policy.ts";
 export function timeBudgetOf(machine: MachineDefinition): number | undefined {
   if (serviceLimitsOf([machine]).length > 0) return undefined; // a call may wait for any time
   const { chart, logic, services } = machine;
+  if (logic.itemGroups !== undefined) return undefined; // a list may have any length
   const graph = chartGraph(parseChart(chart));
   const answered = new Set(
     graph.transitions.filter(({ kind }) => kind === "error").map(({ event }) => event),

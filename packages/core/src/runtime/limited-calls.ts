@@ -2,6 +2,7 @@ import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { claimLimitedFrom } from "../effects/claim-limited.ts";
 import type { EffectRunner } from "../effects/effect-runner.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
+import { itemSettlementsOf } from "../ports/item-groups.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 
 /**
@@ -35,4 +36,10 @@ export function changesLimited(limits: readonly ServiceLimit[], result: BatchRes
     plan.commit?.effects.some(({ isQueued }) => isQueued) === true ||
     limits.some(({ machineId, src }) => ended?.machineId === machineId && ended.src === src)
   );
+}
+
+/** Whether a commit may have made an item of a `forEach` due, or its group. */
+export function admitsItems(result: BatchResult): boolean {
+  if (result.kind !== "committed") return false;
+  return itemSettlementsOf(result.plan.commit?.settlements ?? []).length > 0;
 }

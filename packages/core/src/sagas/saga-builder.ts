@@ -2,6 +2,13 @@ import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
+import {
+  type AnyForEachOptions,
+  declareForEach,
+  type ForEachLogic,
+  type ForEachOptions,
+  mergeForEachLogic,
+} from "./for-each.ts";
 import { pauseLogic } from "./pause-policy.ts";
 import { type RequestDeclaration, requestStage } from "./request-stage.ts";
 import type { RequestOptions } from "./request-types.ts";
@@ -96,6 +103,20 @@ export interface SagaBuilder<
     } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> },
   ): SagaBuilder<Input, Event, Merged<Results & BranchResults<Branches, ConditionalNames<Holds>>>>;
   /**
+   * Add a step that calls a service for each item of a list. Its result is their results, in item order. After a failure or a
+   * cancellation no further item starts, and exactly those that succeeded are compensated.
+   *
+   * @throws {InvalidSagaError} as `step` does
+   */
+  forEach<Name extends string, Item, Result = unknown, Holds extends boolean = never>(
+    name: Name,
+    options: ForEachOptions<Input, Results, Item, Result> & Conditional<Input, Results, Holds>,
+  ): SagaBuilder<
+    Input,
+    Event,
+    WithResult<Results, Name, readonly Stored<Result>[], NoInfer<Holds>>
+  >;
+  /**
    * Add a step that waits for an event, such as an approval.
    *
    * @throws {InvalidSagaError} as `step` does
@@ -175,6 +196,7 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
   const onFailure: string[] = [];
   const functions: Record<string, Service> = {};
   const warnings: string[] = [];
+  const itemLogic: ForEachLogic[] = [];
   let conditions: ReadonlyMap<string, FromContext> = new Map();
   const allSteps = (): SagaStep[] => stages.flatMap(({ steps }) => steps);
 
@@ -217,13 +239,14 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
     Object.assign(functions, services);
     return builder;
   };
-  const logic = (): MachineLogic => ({
+  const stepLogic = (): MachineLogic => ({
     ...sagaLogic(stages, conditions),
     ...pause,
     ...(startEvent === undefined ? {} : { startEvent }),
     ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
     ...(warnings.length === 0 ? {} : { warnings: [...warnings] }),
   });
+  const logic = () => itemLogic.reduce<MachineLogic>(mergeForEachLogic, stepLogic());
 
   const builder = {
     step(stepName: string, options: AnyStepOptions) {
@@ -232,6 +255,12 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
     },
     parallel: (stageName: string, steps: Record<string, AnyStepOptions>) =>
       add("parallel", stageName, steps),
+    forEach(stepName: string, options: AnyForEachOptions & When) {
+      const declared = declareForEach(stepName, options);
+      add("step", stepName, { [stepName]: { ...declared.step, when: options.when } });
+      itemLogic.push(declared.logic);
+      return builder;
+    },
     waitFor(stepName: string, { compensate, ...options }: AnyWaitOptions) {
       const services: Record<string, Service> = {};
       const named = { compensate: nameOf(compensate, `compensate_${stepName}`, services) };

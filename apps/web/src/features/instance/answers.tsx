@@ -6,8 +6,10 @@ import { Countdown, Elapsed, Time } from "@/ui/time.tsx";
 import {
   awaitsCancellation,
   type Call,
+  callNameOf,
   callStateOf,
   hasUnstorableResult,
+  itemsText,
   lastErrorOf,
   type Moment,
   type Step,
@@ -138,7 +140,9 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
     const detail = `Held: the worker cannot run version ${instance.version}.`;
     return { question, answer: "missing code", detail, tone: "red" };
   }
-  const call = instance.calls.findLast(({ status }) => status === "pending" || status === "dead");
+  const open = instance.calls.filter(({ status }) => status === "pending" || status === "dead");
+  const group = open.find(({ items }) => items !== undefined);
+  const call = group ? (open.find(({ status }) => status === "dead") ?? group) : open.at(-1);
   if (call) return { question, ...callInTheWay(call, now) };
   const letter = instance.letters.find(({ own, resolvedAt }) => own && resolvedAt === null);
   if (letter) return { question, answer: "an open dead letter", detail: letter.title, tone: "red" };
@@ -162,18 +166,19 @@ function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
   const said = error ? `last error: ${error}` : "no response yet";
   if (hasUnstorableResult(call)) {
     return {
-      answer: `the result of ${call.src} cannot be stored`,
+      answer: `the result of ${callNameOf(call)} cannot be stored`,
       detail: "The call succeeded: supply its result.",
       tone: "red",
     };
   }
   if (state === "dead") {
     return {
-      answer: `${call.src} failed after ${call.attempts} attempts`,
+      answer: `${callNameOf(call)} failed after ${call.attempts} attempts`,
       detail: error ?? "A dead letter is open.",
       tone: "red",
     };
   }
+  if (call.items) return { answer: `the items of ${call.ref}`, detail: itemsText(call.items) };
   if (waitsForLimit(call, now)) {
     return { answer: `${call.src} waits for a limit`, detail: error ? said : "No action needed." };
   }

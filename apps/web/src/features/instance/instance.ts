@@ -43,7 +43,21 @@ export type CallState = "running" | "waiting" | "done" | "failed" | "cancelled" 
 /** What a call is doing: a pending one runs while somebody holds its lease, else it waits for its next try. */
 export function callStateOf(call: Call, now: Date): CallState {
   if (call.status !== "pending") return call.status as CallState;
+  if (call.items !== undefined) return "running";
   return call.leasedUntil !== null && call.leasedUntil > now ? "running" : "waiting";
+}
+
+/** The service of a call, with the index if it is an item of a `forEach`: `charge[17]`. */
+export function callNameOf({ src, ref }: Call): string {
+  return ref.startsWith(`${src}[`) ? ref : src;
+}
+
+/** The progress of a `forEach`. */
+export function itemsText({ total, succeeded, failed }: NonNullable<Call["items"]>): string {
+  const [all, done, lost] = [total, succeeded, failed].map((count) =>
+    count.toLocaleString("en-US"),
+  );
+  return `${done} of ${all} items succeeded${failed > 0 ? `, ${lost} failed` : ""}`;
 }
 
 /** Whether a call is due, and only its service's limits hold it back. */

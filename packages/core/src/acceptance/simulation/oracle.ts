@@ -1,7 +1,7 @@
 import type { SagaContext } from "../../sagas/saga-types.ts";
-import { stepNameOf } from "./project.ts";
+import { stepNameOf, stepOfLetter } from "./project.ts";
 import type { Entry, Request } from "./providers.ts";
-import { type Message, type Stage, TICK_MS } from "./scenario.ts";
+import { type Message, type Saga, type Stage, type Step, TICK_MS } from "./scenario.ts";
 import type { Report, Run } from "./simulate.ts";
 
 /** A failure is logged at most once per minute. */
@@ -22,6 +22,7 @@ const AFTER_OPERATOR: readonly Rule[] = [
   resultsAreTrue,
   stepsTakeEffectOnce,
   stepsRunInOrder,
+  onlyCalledItemsAreCompensated,
   everyEventIsHandledOrDeadLettered,
   deadlinesDecideWaits,
   cancelStopsTheSaga,
@@ -59,6 +60,7 @@ export function listSituations(run: Run): readonly string[] {
     ]),
     ...cases.flatMap((one) => [
       ...(isUneventful(one) ? ["uneventful order"] : []),
+      ...itemSituations(one),
       ...one.entries
         .filter((entry) => entry.followsCompensation && entry.isUndone)
         .map(() => "compensated again"),
@@ -75,12 +77,43 @@ export function listSituations(run: Run): readonly string[] {
   ];
 }
 
+function itemSituations({ order, entries, requests }: Case): readonly string[] {
+  const called = new Set(requests.map(({ step }) => step).filter(({ group }) => group));
+  return [
+    ...entries
+      .filter(({ step }) => step.group)
+      .map(({ isUndone }) => (isUndone ? "item compensated" : "item kept")),
+    ...(called.size > 0 && called.size < itemsOf(order.saga).length ? ["item not started"] : []),
+  ];
+}
+
+function itemsOf({ stages }: Saga): readonly Step[] {
+  return stages.flatMap(({ kind, steps }) => (kind === "forEach" ? steps : []));
+}
+
+/** The context as if each item were a step. */
+function withItemsAsSteps(saga: Saga, context: Case["context"]): Case["context"] {
+  const items = itemsOf(saga);
+  const results = items.flatMap(({ name, group = "" }, at) => {
+    const all = context.results[group] as unknown as readonly unknown[] | undefined;
+    return all === undefined ? [] : [[name, all[at]]];
+  });
+  const compensated = context.compensated?.flatMap((name) =>
+    name === items[0]?.group ? items.map((item) => item.name).reverse() : name,
+  );
+  return {
+    ...context,
+    results: { ...context.results, ...Object.fromEntries(results) },
+    compensated,
+  };
+}
+
 function caseOf(run: Run, report: Report): Case {
   const { order, state } = report;
   return {
     ...run,
     ...report,
-    context: { results: {}, ...(state?.context as object) } as Case["context"],
+    context: withItemsAsSteps(order.saga, { results: {}, ...(state?.context as object) } as never),
     requests: run.requests.filter((request) => request.order === order),
     published: run.published.filter(({ subject }) => subject === order.subject),
   };
@@ -93,11 +126,12 @@ function* everyEffectIsAccountedFor({ entries, result, context, letters }: Case)
   for (const entry of entries.filter((one) => !one.isUndone && !isUnknowable(one))) {
     const { id, step, request } = entry;
     const isResult = context.results[step.name]?.id === id;
-    const isNamed = letters.some(({ envelopeId, eventType }) =>
-      request === undefined ? envelopeId === id : stepNameOf(eventType) === step.name,
+    const isNamed = letters.some((letter) =>
+      request === undefined ? letter.envelopeId === id : stepOfLetter(letter) === step.name,
     );
     const isKept = isResult && result === "completed";
-    const isPending = isBlocked && (isResult || !request || step.compensation === "alsoOnFailure");
+    const isPending =
+      isBlocked && (isResult || !request || step.compensation === "alsoOnFailure" || step.group);
     if (isKept || step.compensation === "none" || isNamed || isPending) continue;
     yield `${id} stays at the ${step.provider} without a dead letter, and the result is '${result}'`;
   }
@@ -116,7 +150,9 @@ function isReceived({ answer, caller }: Request): boolean {
 
 function* resultsAreTrue({ order, entries, result, context }: Case): Iterable<string> {
   for (const { name } of order.saga.stages.flatMap(({ steps }) => steps)) {
-    const entry = entries.find(({ id }) => id === context.results[name]?.id);
+    const entry = entries.find(
+      ({ id, step }) => id === context.results[name]?.id && step.name === name,
+    );
     if (result === "completed" && entry?.isUndone !== false)
       yield `completed without the effect of ${name}`;
     if (name in context.results && entry === undefined) yield `no ledger has the result of ${name}`;
@@ -179,11 +215,22 @@ function* stepsRunInOrder(one: Case): Iterable<string> {
   if (`${inReverse}` !== `${context.compensated}`) yield `compensated ${context.compensated}`;
 }
 
+/** `everyEffectIsAccountedFor` demands the converse. */
+function* onlyCalledItemsAreCompensated(one: Case): Iterable<string> {
+  for (const { step } of one.requests.filter((request) => request.isCompensation)) {
+    if (step.group === undefined) continue;
+    const calls = one.requests.filter((other) => other.step === step && !other.isCompensation);
+    const mustHaveSucceeded = step.compensation === "afterSuccess" && isUneventful(one);
+    if (!calls.some(({ behaviour }) => !mustHaveSucceeded || behaviour === "succeeds"))
+      yield `${step.name} was compensated without a cause`;
+  }
+}
+
 /** When the saga announced the last result of a stage; infinite if one is missing. */
 function completedTick({ order, published }: Case, stage: Stage | undefined): number {
   const ticks = (stage?.steps ?? []).map(
-    ({ name }) =>
-      published.find(({ type }) => type === `${order.saga.name}.${name}.completed`)?.tick,
+    ({ name, group = name }) =>
+      published.find(({ type }) => type === `${order.saga.name}.${group}.completed`)?.tick,
   );
   return Math.max(...ticks.map((tick) => tick ?? Number.POSITIVE_INFINITY));
 }
@@ -286,7 +333,7 @@ function* failuresAreVisible({ order, requests, log, context: { error } }: Case)
     const isLogged = log.some(
       (line) =>
         line.machineId === order.saga.name &&
-        stepNameOf(line.service ?? "") === step.name &&
+        stepNameOf(line.service ?? "") === (step.group ?? step.name) &&
         line.error?.message === answer.error &&
         line.tick <= answer.tick &&
         line.tick > answer.tick - LOG_THROTTLE_TICKS,
@@ -294,13 +341,18 @@ function* failuresAreVisible({ order, requests, log, context: { error } }: Case)
     if (!isLogged) yield `'${answer.error}' of ${step.name} is not in the log`;
   }
   if (error?.reason !== "error") return;
-  const last = requests.findLast(
-    ({ step, isCompensation }) => step.name === error.step && !isCompensation,
-  );
+  const lastOf = (name: string) =>
+    requests.findLast(({ step, isCompensation }) => step.name === name && !isCompensation);
+  // The error of a `forEach` names its failed items. One used all its attempts, and stopped the others.
+  const last =
+    itemsOf(order.saga)
+      .filter(({ name }) => error.message.includes(name))
+      .map(({ name }) => lastOf(name))
+      .find((one) => one && one.attempt >= one.step.attempts) ?? lastOf(error.step);
   const message = last?.answer?.isLate === false ? last.answer.error : "did not answer";
   if (message === undefined || !error.message.includes(message)) {
     yield `${error.step} failed with '${error.message}' instead of '${message}'`;
   }
-  if (last && last.attempt < last.step.attempts)
-    yield `${error.step} failed after attempt ${last.attempt}`;
+  if (last === undefined || last.attempt < last.step.attempts)
+    yield `${error.step} failed after attempt ${last?.attempt}`;
 }

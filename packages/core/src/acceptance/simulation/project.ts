@@ -1,9 +1,10 @@
 import type { Service } from "../../charts/logic.ts";
+import { abandonedCallOf } from "../../dispatcher/planning/unknown-outcome-letter.ts";
 import { defineProject, type Project } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { type Saga, type Step, TICK_MS } from "./scenario.ts";
+import { ITEM_CONCURRENCY, type Saga, type Step, TICK_MS } from "./scenario.ts";
 
 export const PROJECT = "shop";
 
@@ -34,10 +35,20 @@ export function stepNameOf(service: string): string {
   return service.replace(/^invoke\.|compensate_|_v\d+$/g, "");
 }
 
+/** The step or item that a dead letter of a call names. */
+export function stepOfLetter(letter: {
+  readonly workKey: string;
+  readonly eventType: string;
+  readonly callRef?: string | null | undefined;
+}): string {
+  return abandonedCallOf(letter)?.step ?? stepNameOf(letter.callRef ?? letter.eventType);
+}
+
 /** Each version renames the service of the last call, so that no version can run on the code of another. */
 function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): MachineDefinition {
   const builder = sagaBuilder(saga.name, { version: `${version}.0.0` });
-  const renamed = saga.stages.findLast(({ kind }) => kind !== "wait")?.steps[0];
+  const renamed = saga.stages.findLast(({ kind }) => kind === "step" || kind === "parallel")
+    ?.steps[0];
   const services: Record<string, Service> = {};
   const named = (name: string, service: Service): string => {
     services[name] = service;
@@ -66,6 +77,21 @@ function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): Machin
     if (kind === "step") builder.step(name, callOf(first));
     else if (kind === "parallel") {
       builder.parallel(name, Object.fromEntries(steps.map((step) => [step.name, callOf(step)])));
+    } else if (kind === "forEach") {
+      builder.forEach(name, {
+        items: () => steps.map((step) => step.name),
+        concurrency: ITEM_CONCURRENCY,
+        invoke: (call): Promise<unknown> =>
+          serviceOf(steps[call.index] as Step, false)(call as never),
+        timeoutMs: first.timeoutMs,
+        retry: retryOf(first.attempts),
+        compensate: (call) => {
+          const context = { results: { [call.item]: call.result } };
+          return serviceOf(steps[call.index] as Step, true)({ ...call, context } as never);
+        },
+        compensateRetry: retryOf(first.compensationAttempts),
+        ...({ compensateOnFailure: first.compensation === "alsoOnFailure" } as object),
+      });
     } else {
       const events = { event: `${name}_paid`, rejectEvent: `${name}_declined` };
       builder.waitFor(name, { ...events, timeoutMs: first.timeoutMs, ...compensationOf(first) });

@@ -5,6 +5,8 @@ import type { Death } from "../mortal-engine.ts";
 export const TICK_MS = 10_000;
 /** No delay of a provider and no timeout is longer. */
 export const DELAY_TICKS_MAX = 7;
+/** Of each `forEach`, which has more items than this. */
+export const ITEM_CONCURRENCY = 2;
 const START_TICK_MAX = 70;
 const SAGAS = 8;
 const COMPENSATIONS = [
@@ -28,11 +30,14 @@ export interface Step {
   readonly keyPerAttempt: boolean;
   readonly compensation: "none" | "afterSuccess" | "alsoOnFailure";
   readonly compensationAttempts: number;
+  /** Of an item: the name of its `forEach`. */
+  readonly group?: string;
 }
 
 export interface Stage {
   readonly name: string;
-  readonly kind: "step" | "parallel" | "wait";
+  readonly kind: "step" | "parallel" | "wait" | "forEach";
+  /** Those of a `forEach` are its items. */
   readonly steps: readonly [Step, ...Step[]];
 }
 
@@ -140,7 +145,23 @@ function buildSaga(dice: Dice, index: number): Saga {
         : step(dice.pick(["bank", "warehouse", "courier"]));
     return { kind, name: only.name, steps: [only] };
   });
+  if (index % 3 === 0) stages.splice(-1, 0, buildForEach(dice, index));
   return { name: `saga${index}`, stages };
+}
+
+function buildForEach(dice: Dice, index: number): Stage {
+  const options = {
+    group: "payouts",
+    provider: "bank",
+    timeoutMs: (dice.int(1, 2) + 0.5) * TICK_MS,
+    compensation: index === 3 ? "alsoOnFailure" : "afterSuccess",
+    attempts: index === 0 ? 1 : dice.int(2, 3),
+    keyPerAttempt: false,
+    compensationAttempts: dice.int(1, 2),
+  } as const;
+  const item = (at: number): Step => ({ ...options, name: `${options.group}[${at}]` });
+  const others = times(dice.int(2, 4), (at) => item(at + 1));
+  return { kind: "forEach", name: options.group, steps: [item(0), ...others] };
 }
 
 function buildOrder(dice: Dice, subject: string, saga: Saga): Order {

@@ -16,7 +16,7 @@ import { createTally, isQuiet } from "../../runtime/run-result.ts";
 import type { MemoryWorker } from "../../stores/memory/memory-worker.ts";
 import type { ManualClock } from "../../testing/kit/manual-clock.ts";
 import { createMortality } from "../mortal-engine.ts";
-import { buildProject, PROJECT, type Release, stepNameOf } from "./project.ts";
+import { buildProject, PROJECT, type Release, stepOfLetter } from "./project.ts";
 import {
   type Caller,
   createProviders,
@@ -44,7 +44,7 @@ const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 export type Letter = Pick<
   LetterState,
   "id" | "consumer" | "subject" | "source" | "reason" | "eventType" | "envelopeId"
->;
+> & { readonly workKey: string; readonly callRef?: string | null | undefined };
 
 /** An empty database whose time is that of `clock`. */
 export interface Backend {
@@ -189,9 +189,16 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
   const project = buildProject(scenario.sagas, release, serviceOf);
   const charts = await backend.register(project);
   const mortality = createMortality();
-  const stores = mortality.wrapStores(
-    backend.storesOf({ project: PROJECT, workerId: `w-${tickNow()}`, ...LEASES }),
-  );
+  const own = backend.storesOf({ project: PROJECT, workerId: `w-${tickNow()}`, ...LEASES });
+  // The group of a `forEach` does its work without a step or a request.
+  let claimCount = 0;
+  const claimEffects: typeof own.effects.claimEffects = async (...args) => {
+    const claimed = await own.effects.claimEffects(...args);
+    claimCount += claimed.length;
+    return claimed;
+  };
+  const stores = mortality.wrapStores({ ...own, effects: { ...own.effects, claimEffects } });
+  const callCount = () => providers.requests.length + claimCount;
   await stores.workers.register({ host: "simulation", pid: 0, version: "0", machines: [] });
   const context = createRoundContext(
     {
@@ -210,10 +217,10 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
       if (outage?.kind === "crash") mortality.dieAt(outage.death);
       let rounds = 0;
       for (let isBusy = true; isBusy; rounds += 1) {
-        const [tally, requestCount] = [createTally(), providers.requests.length];
+        const [tally, callsBefore] = [createTally(), callCount()];
         if (!(await mortality.live(runRound(context, tally)))) break;
         await mortality.idle();
-        isBusy = !isQuiet(tally.result()) || providers.requests.length > requestCount;
+        isBusy = !isQuiet(tally.result()) || callCount() > callsBefore;
       }
       if (outage === undefined) return rounds > 1;
       caller.endTick = tickNow();
@@ -252,13 +259,14 @@ async function playOperator(
     reason: "checked with the provider",
     dryRun: false,
   };
-  for (const { id: letterId, consumer: machineId, subject, reason, eventType } of letters) {
+  for (const letter of letters) {
+    const { id: letterId, consumer: machineId, subject, reason } = letter;
     const act = (action: InstanceAction) =>
       backend.request({ ...base, kind: "instance", target: { machineId, subject }, action });
     if (reason === "unknown_outcome") {
       await backend.request({ ...base, kind: "replay", target: { letterId } });
     } else if (reason === "unstorable_result") {
-      const call = stepNameOf(eventType);
+      const call = stepOfLetter(letter);
       const last = providers.requests.findLast(
         ({ order, step, isCompensation }) =>
           order.subject === subject && step.name === call && !isCompensation,

@@ -12,6 +12,7 @@ const SITUATIONS = [
     `step ${fault}`,
     `compensation ${fault}`,
   ]),
+  ...["item kept", "item compensated", "item not started"],
   ...["crash", "stop", "deploy", "hold"],
   ...["completed", "failed", "cancelled", "stuck", "uneventful order", "compensated again"],
   ...["unknown_outcome", "unstorable_result", "dead_letter_state", "unused_event", "instance_done"],

@@ -16,7 +16,8 @@ import { manualClock } from "../../testing/kit/manual-clock.ts";
 import { simulationContract } from "./simulation.contract.ts";
 
 const OPEN_LETTERS = `
-  SELECT id, consumer, subject, source, reason, event_type AS "eventType", envelope_id AS "envelopeId"
+  SELECT id, consumer, subject, source, reason, event_type AS "eventType", envelope_id AS "envelopeId", work_key AS "workKey",
+         (SELECT ref FROM sagascope.effect e WHERE e.id = effect_id) AS "callRef"
   FROM sagascope.dead_letter WHERE resolved_at IS NULL ORDER BY captured_at, work_key`;
 
 describe("random sagas on PostgreSQL", () => {

@@ -26,7 +26,10 @@ describe("random sagas in memory", () => {
         },
       }),
       openLetters: async () =>
-        database.letters.rows().filter(({ resolvedAtMs }) => resolvedAtMs === undefined),
+        database.letters
+          .rows()
+          .filter(({ resolvedAtMs }) => resolvedAtMs === undefined)
+          .map((row) => ({ ...row, callRef: database.effects.get(row.effectId ?? "")?.ref })),
       events: memoryInspection(database).events,
       advance: async (ms) => clock.advance(ms),
       register: async (project) => registerProject(database, project),

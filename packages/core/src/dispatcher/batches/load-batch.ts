@@ -1,5 +1,6 @@
 import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports/engine-store.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
+import { isItem } from "../planning/item-groups.ts";
 import type { PreparedWork } from "../planning/plan-work.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 import { laneKey, laneOf } from "./work.ts";
@@ -69,9 +70,11 @@ async function prepareChartsOf(
   await deps.prepareCharts([...chartIds].filter((id) => id !== undefined));
 }
 
+/** The result of an item needs no instance, whose snapshot holds all items. */
 function lanesOf(prepared: readonly PreparedWork[]): readonly InstanceKey[] {
   return prepared
     .filter(({ work }) => work.kind !== "relay-result")
+    .filter(({ work }) => work.kind !== "effect-result" || !isItem(work.effect))
     .map(({ work }) => laneOf(work));
 }
 

@@ -1,5 +1,6 @@
 import type { LaneStore } from "../../ports/engine-store.ts";
 import type { EffectRecord } from "../../ports/records.ts";
+import { isItem } from "../planning/item-groups.ts";
 import type { PlanEnvironment } from "../planning/plan-environment.ts";
 import type { PreparedWork } from "../planning/plan-work.ts";
 import { dedupOf } from "./dedup.ts";
@@ -35,6 +36,8 @@ function prepare({ machines }: PlanEnvironment, work: BatchWork): PreparedWork {
   return { work, span, decoded, dedup: dedupOf(machines, laneOf(work), decoded) };
 }
 
+/** Not an item, since that envelope may hold all items. */
 function failedCallOf(work: BatchWork): EffectRecord | undefined {
-  return work.kind === "effect-result" && work.outcome.kind === "failed" ? work.effect : undefined;
+  if (work.kind !== "effect-result" || isItem(work.effect)) return undefined;
+  return work.outcome.kind === "failed" ? work.effect : undefined;
 }

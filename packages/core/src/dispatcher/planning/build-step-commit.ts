@@ -20,6 +20,7 @@ import { phaseOf } from "../phase.ts";
 import { DEPTH_EXTENSION } from "./causation-depth.ts";
 import { idempotencyKeyOf } from "./idempotency-key.ts";
 import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
+import { stopsOfStep } from "./item-groups.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
 import { type CallFacts, lineageOf, trackCalls } from "./saga-calls.ts";
@@ -70,7 +71,7 @@ export function buildStepCommit(
   return {
     machineId: runtime.machineId,
     subject,
-    settlements,
+    settlements: [...settlements, ...stopsOfStep(runtime, instance, step)],
     receipt,
     instance: written,
     history: {

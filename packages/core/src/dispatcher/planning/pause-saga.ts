@@ -3,6 +3,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import { retryPrefix } from "../../sagas/saga-step.ts";
+import { ItemsFailedError } from "../errors.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 
 /**
@@ -12,20 +13,27 @@ import type { MachineRuntime } from "../machine-runtime.ts";
  * @param step - the step that the failure would cause
  */
 export function pausesSaga(
-  { compiled }: MachineRuntime,
+  runtime: MachineRuntime,
   { ref }: EffectRecord,
   instance: InstanceRecord,
   step: StepResult,
   error: unknown,
 ): boolean {
+  const { compiled } = runtime;
   const { pauseOn, guards } = compiled.logic;
-  if (pauseOn === undefined) return false;
+  // The items of a `forEach` pause by themselves.
+  if (pauseOn === undefined || error instanceof ItemsFailedError) return false;
   const declared = sagaOutlineOf(compiled)?.steps.get(ref);
   if (declared === undefined || isCancelling(compiled, instance.snapshot)) return false;
   const canRetry = guards?.[`${retryPrefix(declared)}CanRetry`];
   if (canRetry?.({ context: step.context, event: undefined }, undefined)) return false;
+  return matchesPausePolicy(runtime, error);
+}
+
+/** Whether the saga's `pauseOn` selects this error. */
+export function matchesPausePolicy({ compiled }: MachineRuntime, error: unknown): boolean {
   try {
-    return Boolean(pauseOn(error));
+    return Boolean(compiled.logic.pauseOn?.(error));
   } catch {
     return true; // A policy that throws is a programming error too.
   }

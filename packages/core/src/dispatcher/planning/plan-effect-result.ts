@@ -131,12 +131,12 @@ function knownOf({ effect, outcome, instance }: EffectResultWork): unknown {
   return [effect.call, outcome.kind === "answered" ? outcome.output : null, instance?.snapshot];
 }
 
-function isUnstorable(error: unknown): boolean {
+export function isUnstorable(error: unknown): boolean {
   return error instanceof NotDurableError || error instanceof UnstorableResultError;
 }
 
 /** Why a call that failed may have taken effect in one of its attempts; undefined if each was refused. */
-function unconfirmedOf({ ref, deaths }: EffectRecord, errors: readonly ErrorRecord[]) {
+export function unconfirmedOf({ ref, deaths }: EffectRecord, errors: readonly ErrorRecord[]) {
   const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
   if (lost !== undefined) return { ref, message: lost.message };
   return deaths === 0 ? undefined : { ref, message: "a worker crashed during the call" };
@@ -165,7 +165,7 @@ function actionPlan(env: PlanEnvironment, work: EffectResultWork): Plan {
   return deadPlan(env, work, lookup.runtime, instance, outcome.error);
 }
 
-function deadPlan(
+export function deadPlan(
   env: PlanEnvironment,
   work: EffectResultWork,
   runtime: MachineRuntime,
@@ -225,7 +225,7 @@ function stepTimeoutsOf({ compiled }: MachineRuntime, { ref }: EffectRecord): re
   return timers.filter(([, { state }]) => state === step?.state).map(([timer]) => timer);
 }
 
-function doneSettlements(effect: EffectRecord, output: JsonValue): readonly Settlement[] {
+export function doneSettlements(effect: EffectRecord, output: JsonValue): readonly Settlement[] {
   return [
     { kind: "effect-done", effectId: effect.id, token: effect.token, output },
     ...resolved(effect),
@@ -234,7 +234,7 @@ function doneSettlements(effect: EffectRecord, output: JsonValue): readonly Sett
 }
 
 /** The success of a call that an operator asked for resolves its dead letter. */
-function resolved(effect: EffectRecord): readonly Settlement[] {
+export function resolved(effect: EffectRecord): readonly Settlement[] {
   if (effect.commandId === undefined) return [];
   const { id: effectId, call, replay } = effect;
   if (call.replays === undefined || replay?.letterId === undefined) {
@@ -248,7 +248,7 @@ function resolved(effect: EffectRecord): readonly Settlement[] {
 }
 
 /** The operator's command that had the call tried again ends with it. */
-function concluded(effect: EffectRecord, outcome: string): readonly Settlement[] {
+export function concluded(effect: EffectRecord, outcome: string): readonly Settlement[] {
   return effect.commandId === undefined
     ? []
     : [{ kind: "command-concluded", commandId: effect.commandId, outcome }];
@@ -259,7 +259,7 @@ function resolutionOf({ replay }: EffectRecord): string {
 }
 
 /** How a replay ended, under the name of whoever asked for it. */
-function concludedAudit(
+export function concludedAudit(
   effect: EffectRecord,
   outcome: string,
   answered = false,

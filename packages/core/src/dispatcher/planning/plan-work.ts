@@ -5,10 +5,12 @@ import type { DeliverySettlements, DeliveryWork } from "../batches/delivery-work
 import type { PreparedWork } from "../batches/prepared-work.ts";
 import { failedPlan } from "../failures/give-up-delivery.ts";
 import { planRelayResult } from "../relays/plan-relay-result.ts";
+import { isItem } from "./item-groups.ts";
 import type { Plan } from "./plan.ts";
 import { planDelivery } from "./plan-delivery.ts";
 import { planEffectResult } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import { planItemResult } from "./plan-item-result.ts";
 import { planTimer, planTimerFailure } from "./plan-timer.ts";
 
 export type { PreparedWork };
@@ -31,6 +33,7 @@ function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: Lo
         settlementsOf(work.delivery),
       );
     case "effect-result":
+      if (isItem(work.effect)) return planItemResult(env, { ...work, instance: undefined });
       return planEffectResult(env, {
         effect: work.effect,
         outcome: work.outcome,
@@ -67,7 +70,8 @@ export function planWriteFailure(
   if (work.kind === "effect-result") {
     const failed = { ...work, outcome: { kind: "failed" as const, error } };
     const instance = loaded.instance(work.effect);
-    return planEffectResult(env, { ...failed, instance, mustGiveUp: true });
+    const plan = isItem(work.effect) ? planItemResult : planEffectResult;
+    return plan(env, { ...failed, instance, mustGiveUp: true });
   }
   if (work.kind === "timer") {
     return planTimerFailure(env, work.timer, loaded.instance(work.timer), error);

@@ -7,7 +7,7 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 
 /** A call of a saga step that may have taken effect, although the saga has no result of it. */
 export interface AbandonedCall {
-  readonly step: OutlineStep;
+  readonly step: Pick<OutlineStep, "name" | "src">;
   /** The revision that made the first attempt with the call's idempotency key, or a later one while that attempt ran. */
   readonly revision: number;
   readonly error: Pick<ErrorRecord, "name" | "message" | "causes">;
@@ -17,7 +17,7 @@ export interface AbandonedCall {
 export function unknownOutcomeLetter(
   env: PlanEnvironment,
   runtime: MachineRuntime,
-  position: LetterPosition,
+  position: LetterPosition | Pick<LetterPosition, "subject" | "revision">,
   { step, revision, error }: AbandonedCall,
   causeEventId: string,
 ): NewDeadLetter {

@@ -1,3 +1,4 @@
+import type { GroupProgress } from "../../ports/item-groups.ts";
 import { awaitedLimits } from "./awaited-limits.ts";
 import type { DiagnosisStatus } from "./diagnosis.ts";
 import type {
@@ -36,7 +37,7 @@ export function ownCauses(
   const isOver = instance !== undefined && instance.status !== "active";
   const causes = [
     ...blocking.map(letterCause),
-    ...(isOver ? [] : (instance?.calls ?? [])).map((call) => callCause(call, letters)),
+    ...callCauses(isOver ? [] : (instance?.calls ?? []), letters),
     ...(isOver ? [] : facts.deliveries.filter(isOwn)).map(deliveryCause),
   ];
   const hasWorker = facts.machines.find((one) => one.machineId === at.machineId)?.hasWorker ?? true;
@@ -94,6 +95,26 @@ function isBlocking(
   if (source === "effect" || (instance !== undefined && instance.status !== "active")) return false;
   const isTimer = eventType.startsWith("after.");
   return isTimer ? revision === instance?.revision : awaitedTypes.includes(eventType);
+}
+
+/** While a `forEach` runs, the other calls are its items: one of them stands for all with its status. */
+function callCauses(calls: readonly CallFacts[], letters: readonly LetterFacts[]): OwnCause[] {
+  const group = calls.find(({ items, isDead }) => items?.total !== undefined && !isDead);
+  const causes = calls.filter((call) => call !== group).map((call) => callCause(call, letters));
+  if (group?.items === undefined) return causes;
+  const progress = progressText(group.items);
+  if (causes.length === 0)
+    return [{ status: "running", clause: progress, root: `call ${group.id}` }];
+  return causes
+    .filter(({ status }, at) => causes.findIndex((other) => other.status === status) === at)
+    .map((cause) => ({ ...cause, clause: `${progress}, and ${cause.clause}` }));
+}
+
+function progressText({ total = 0, succeeded = 0, failed = 0 }: GroupProgress): string {
+  const [all, done, lost] = [total, succeeded, failed].map((count) =>
+    count.toLocaleString("en-US"),
+  );
+  return `${done} of ${all} items succeeded${failed > 0 ? `, ${lost} failed` : ""}`;
 }
 
 function callCause(call: CallFacts, letters: readonly LetterFacts[]): OwnCause {

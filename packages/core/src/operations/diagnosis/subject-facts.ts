@@ -1,5 +1,6 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
+import type { GroupProgress } from "../../ports/item-groups.ts";
 
 /** Names an instance. */
 export interface Position {
@@ -41,6 +42,8 @@ export interface CallFacts {
   readonly error: string | undefined;
   /** Set while it is due and waits for its service's limits. */
   readonly waiting?: LimitFacts | undefined;
+  /** It has a `total` if the call stands for the items of a `forEach`. */
+  readonly items?: GroupProgress | undefined;
 }
 
 /** A service's limits, and how much of each is in use. They are unknown until a worker has claimed for the service. */

@@ -2,6 +2,7 @@ import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { AuditRowFields } from "../../operations/audit-chain.ts";
 import type { WorkerRegistration } from "../../ports/engine-store.ts";
+import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { ChartRecord, CommandRecord, InstanceRecord } from "../../ports/records.ts";
 import type { LetterSelection, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import type {
@@ -101,7 +102,7 @@ export interface HistoryRow extends Omit<HistoryWrite, "snapshot"> {
   readonly workerId: string;
 }
 
-export type EffectStatus = "pending" | "done" | "failed" | "cancelled" | "dead";
+export type EffectStatus = "waiting" | "pending" | "done" | "failed" | "cancelled" | "dead";
 
 export interface EffectRow extends Omit<EffectWrite, "call"> {
   readonly id: number;
@@ -123,6 +124,8 @@ export interface EffectRow extends Omit<EffectWrite, "call"> {
   readonly late: JsonObject | undefined;
   readonly commandId: string | undefined;
   readonly replay: ReplayOrigin | undefined;
+  /** Of a group, its counters. `next` is the id of the item to admit next, or after this one. */
+  readonly items?: GroupProgress & { readonly next?: number | undefined };
   readonly progress?: string;
 }
 

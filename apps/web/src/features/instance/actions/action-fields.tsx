@@ -4,7 +4,7 @@ import { eventWords } from "@/lib/event-words.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
-import { hasUnstorableResult, type Moment } from "../instance.ts";
+import { callNameOf, hasUnstorableResult, type Moment } from "../instance.ts";
 import { type ActionKind, failuresOf, openCalls } from "./action-kinds.ts";
 import type { ActionForm } from "./action-order.ts";
 import { eventChoices } from "./event-choices.ts";
@@ -139,7 +139,7 @@ function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
         {calls.length > 1 && <option value="">Choose a call</option>}
         {calls.map((call) => (
           <option key={call.id} value={calls.length > 1 ? call.ref : ""}>
-            {call.src}
+            {callNameOf(call)}
             {hasUnstorableResult(call)
               ? ", succeeded"
               : call.status === "dead"

@@ -79,9 +79,9 @@ export function readActionKind(text: string | undefined): ActionKind | undefined
 
 /** The calls that wait for an answer or gave up: what can be skipped. */
 export function openCalls({ calls }: Pick<Instance, "calls">): Instance["calls"] {
-  return calls.filter(
-    ({ kind, status }) => kind === "invoke" && (status === "pending" || status === "dead"),
-  );
+  return calls
+    .filter(({ items, status }) => items === undefined || status === "dead")
+    .filter(({ kind, status }) => kind === "invoke" && (status === "pending" || status === "dead"));
 }
 
 /** What can be resumed: calls that gave up, and letters of steps that threw. */

@@ -7,7 +7,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { JsonInline } from "@/ui/json-view.tsx";
 import { Countdown, Elapsed, Time } from "@/ui/time.tsx";
 import type { TimelineEntry } from "../build-timeline.ts";
-import { waitsForLimit } from "../instance.ts";
+import { callNameOf, itemsText, waitsForLimit } from "../instance.ts";
 
 type CallOf = Extract<TimelineEntry, { kind: "call" }>;
 
@@ -39,7 +39,8 @@ export function CallEntry({ entry }: { readonly entry: CallOf }) {
             className={cx("min-w-0 flex-1 text-ink-2", isOpen ? "wrap-anywhere" : "truncate")}
             title={error}
           >
-            <span className="mono">{call.src}</span> <CallWords entry={entry} isQueued={isQueued} />
+            <span className="mono">{callNameOf(call)}</span>{" "}
+            <CallWords entry={entry} isQueued={isQueued} />
           </span>
           <span className="flex-none text-12 text-ink-3">
             {state === "running" && <Elapsed since={call.startedAt ?? call.createdAt} />}
@@ -110,6 +111,7 @@ function CallWords({ entry, isQueued }: { readonly entry: CallOf; readonly isQue
   const { call, state, attempt, error } = entry;
   const late = call.late ? ", a late result was ignored" : "";
   if (error) return <span className={TONES[state]}>{error}</span>;
+  if (call.items && state !== "cancelled") return <>{itemsText(call.items)}</>;
   if (state === "running") {
     return (
       <>

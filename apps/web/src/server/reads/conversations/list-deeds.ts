@@ -84,7 +84,7 @@ export async function listDeeds(
                    WHERE failed->>'at' IS NOT NULL) AS "failedAtMs"
       FROM unnest(${machines}::text[], ${subjects}::text[]) AS i (machine_id, subject)
       JOIN sagascope.effect USING (machine_id, subject)
-      WHERE cause_event_id = ANY(${ids}) ORDER BY id LIMIT ${ROWS_MAX}`,
+      WHERE cause_event_id = ANY(${ids}) AND status <> 'waiting' ORDER BY id LIMIT ${ROWS_MAX}`,
     prisma.$queryRaw<Of<Deeds["timers"][number] & { subject: string }>[]>`
       SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, label,
              floor(extract(epoch FROM scheduled_at) * 1000)::float8 AS "scheduledAtMs",

@@ -124,9 +124,10 @@ export async function describeInstances(
 
 /** A call that failed and is tried again later; one that runs is not due, it is under way. */
 function isWaiting(
-  call: { readonly status: string; readonly leasedUntil: Date | null },
+  call: { readonly status: string; readonly dueAt: Date; readonly leasedUntil: Date | null },
   now: Date,
 ): boolean {
+  if (call.dueAt >= new Date(PAUSED_DUE_AT)) return false; // a forEach that waits for its items
   return call.status === "pending" && (call.leasedUntil === null || call.leasedUntil <= now);
 }
 

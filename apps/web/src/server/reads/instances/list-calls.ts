@@ -21,6 +21,8 @@ export interface CallView {
   readonly isLimited: boolean;
   /** What an attempt saved last, masked. */
   readonly progress: Shown | undefined;
+  /** Set if the call stands for the items of a `forEach`. */
+  readonly items?: ItemCounts | undefined;
   readonly leasedUntil: Date | null;
   readonly leasedBy: string | null;
   readonly errors: readonly ShownError[];
@@ -30,6 +32,12 @@ export interface CallView {
   readonly output: Shown | undefined;
   /** A result that came after the chart had gone on, masked; it moved nothing. */
   readonly late: LateResult | undefined;
+}
+
+interface ItemCounts {
+  readonly total: number;
+  readonly succeeded: number;
+  readonly failed: number;
 }
 
 /** See `CallView.late`. */
@@ -43,7 +51,7 @@ export interface LateResult {
 
 const CALLS_MAX = 200;
 
-/** The newest calls of an instance, or those before a call, oldest first. */
+/** The newest calls of an instance, or those before a call, oldest first. The newest are followed by any older open ones. */
 export async function listCalls(
   prisma: PrismaClient,
   machineId: string,
@@ -53,13 +61,33 @@ export async function listCalls(
   const [redaction, rows] = await Promise.all([
     readRedaction(prisma),
     prisma.effect.findMany({
-      where: { machineId, subject, ...(before === undefined ? {} : { id: { lt: before } }) },
+      where: {
+        machineId,
+        subject,
+        status: { not: "waiting" },
+        ...(before === undefined ? {} : { id: { lt: before } }),
+      },
       orderBy: { id: "desc" },
       take: CALLS_MAX + 1,
     }),
   ]);
   const redactor = redaction.of(machineId);
-  const kept = rows.slice(0, CALLS_MAX).reverse();
+  const page = rows.slice(0, CALLS_MAX).reverse();
+  const firstLeftOut = before === undefined ? rows[CALLS_MAX] : undefined;
+  const olderOpen =
+    firstLeftOut === undefined
+      ? []
+      : await prisma.effect.findMany({
+          where: {
+            machineId,
+            subject,
+            status: { in: ["pending", "dead"] },
+            id: { lte: firstLeftOut.id },
+          },
+          orderBy: { id: "asc" },
+          take: CALLS_MAX,
+        });
+  const kept = [...page, ...olderOpen];
   return {
     more: rows.length > CALLS_MAX,
     rows: kept.map((row) => ({
@@ -71,7 +99,9 @@ export async function listCalls(
       status: row.status,
       attempts: row.attempts + earlierAttemptsOf(row.call),
       createdAt: row.createdAt,
-      startedAt: row.startedAt,
+      // A forEach is leased once to start its items, and again to collect their results.
+      startedAt: itemCountsOf(row.items) ? row.createdAt : row.startedAt,
+      items: itemCountsOf(row.items),
       finishedAt: row.finishedAt,
       dueAt: row.dueAt,
       isLimited: row.queue !== "",
@@ -87,6 +117,11 @@ export async function listCalls(
       late: lateOf(row.late, redactor, row.call),
     })),
   };
+}
+
+function itemCountsOf(items: unknown): ItemCounts | undefined {
+  const { total, succeeded = 0, failed = 0 } = (items ?? {}) as Partial<ItemCounts>;
+  return total === undefined ? undefined : { total, succeeded, failed };
 }
 
 function contextOf(call: unknown): unknown {

@@ -11,6 +11,7 @@ import { concludeCommand, finishCommand, noteCommandProgress } from "./finish-co
 import { requireAll } from "./require-all.ts";
 import { endDelivery, putDeliveryBack } from "./settle-deliveries.ts";
 import { cancelEffects, cutEffect, endEffect, startEffectAgain } from "./settle-effects.ts";
+import { settleItems } from "./settle-items.ts";
 import { writeEffects } from "./write-effects.ts";
 import { writeHistory, writeInstance } from "./write-instance.ts";
 import { resolveLetter, resolveLettersOfEffect, writeLetter } from "./write-letters.ts";
@@ -74,6 +75,7 @@ function writeStep(
   const projects = insertStepEvents(db, commit.events);
   cancelEffects(db, commit, commit.cancelledEffects);
   const effects = writeEffects(db, worker, commit);
+  settleItems(db, commit);
   writeTimers(db, worker, commit);
   for (const letter of commit.deadLetters) writeLetter(db, letter);
   appendAudit(db, commit.audit);

@@ -82,7 +82,7 @@ function seenAgain(letter: NewDeadLetter): Partial<LetterRow> {
   };
 }
 
-/** A letter of a chart state carries the errors of every service call of the instance that failed, oldest first. */
+/** A letter of a chart state carries the errors of every service call of the instance that failed, oldest first. A group fails after its items. */
 function errorsOf(db: MemoryDatabase, letter: NewDeadLetter): readonly ErrorRecord[] {
   if (letter.source !== "state") return letter.errors;
   const failed = db.effects
@@ -93,7 +93,12 @@ function errorsOf(db: MemoryDatabase, letter: NewDeadLetter): readonly ErrorReco
         effect.subject === letter.subject &&
         effect.status === "failed",
     )
-    .sort((first, second) => first.id - second.id);
+    .sort(
+      (first, second) =>
+        first.revision - second.revision ||
+        Number(first.items?.total !== undefined) - Number(second.items?.total !== undefined) ||
+        first.id - second.id,
+    );
   return failed.length === 0
     ? letter.errors
     : failed.flatMap((effect) => effect.errors).slice(-LETTER_ERRORS_MAX);

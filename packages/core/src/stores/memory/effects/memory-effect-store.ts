@@ -9,6 +9,7 @@ import type { EffectRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { workerDied } from "../worker-died.ts";
 import { admitCalls, findPermitId, reportPermit } from "./call-permits.ts";
+import { memoryItemStore } from "./memory-item-store.ts";
 import { putEffect } from "./put-effect.ts";
 import { toEffectRecord } from "./to-effect-record.ts";
 
@@ -37,6 +38,8 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
   };
 
   return {
+    ...memoryItemStore(db),
+
     claimEffects: async (shards, limit, except = []) =>
       db.transaction(() => {
         const isQueued = inQueuesOf(except);

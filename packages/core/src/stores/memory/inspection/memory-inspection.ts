@@ -45,7 +45,7 @@ export function memoryInspection(db: MemoryDatabase): EngineInspection {
         .filter((row) => row.machineId === machineId && row.subject === subject)
         .sort((first, second) => first.revision - second.revision)
         .map(toHistory),
-    effects: async () => byId(db.effects.rows()).map(toEffectState),
+    effects: async () => byId(db.effects.rows()).flatMap(toEffectState),
     timers: async () => db.timers.rows().map(toWaitingTimer),
     letters: async () =>
       db.letters
@@ -72,9 +72,10 @@ function toHistory({ atMs: _at, workerId: _worker, snapshot, ...row }: HistoryRo
   return { ...row, snapshot: JSON.parse(snapshot) as JsonValue };
 }
 
-function toEffectState(row: EffectRow): EffectState {
+function toEffectState(row: EffectRow): EffectState | [] {
   const { machineId, subject, revision, ref, kind, src, status, attempts, deaths, errors } = row;
   const { output, late, commandId } = row;
+  if (status === "waiting") return [];
   return {
     id: String(row.id),
     machineId,

@@ -5,6 +5,7 @@ import type { Statement } from "../statement.ts";
 import { concludeCommands, finishCommands, noteCommandProgress } from "./finish-commands.ts";
 import { endDeliveries, putDeliveriesBack } from "./settle-deliveries.ts";
 import { cancelEffects, cutEffects, endEffects, startEffectsAgain } from "./settle-effects.ts";
+import { settleItems } from "./settle-items.ts";
 import { createSharedTexts } from "./shared-texts.ts";
 import { writeCounts } from "./write-counts.ts";
 import { resolveLetters, resolveLettersOfEffects, writeDeadLetters } from "./write-dead-letters.ts";
@@ -42,6 +43,7 @@ export function planStatements(
     ...writeHistory(committer.workerId, texts, commits),
     ...writeStepEvents(gather(commits, ({ events }) => events)),
     ...writeWaits(committer, commits),
+    ...settleItems(commits),
     ...writeDeadLetters(gather(commits, (commit) => commit.deadLetters)),
     ...writeCounts(committer.project, commits),
   ];

@@ -34,11 +34,11 @@ const WRITE_LETTER = `
      cause_title, envelope, redacted_paths, snapshot, sealed, seal_key_id, delivery_ids, message_key)
   VALUES ($1, $2, $3, ${WORK_KEY}, $5, $6, $7, $8, $9, $10, $11, $12, $13::text[], $14, $15, $16, $17, $18, $19,
     CASE WHEN $5 = 'state' THEN coalesce(
-      (SELECT json_agg(newest.error ORDER BY newest.id, newest.n) FROM (
-         SELECT e.id, x.n, x.error
+      (SELECT json_agg(newest.error ORDER BY newest.revision, newest.is_group, newest.id, newest.n) FROM (
+         SELECT e.revision, e.items -> 'total' IS NOT NULL AS is_group, e.id, x.n, x.error
          FROM sagascope.effect e, json_array_elements(e.errors) WITH ORDINALITY AS x (error, n)
          WHERE e.machine_id = $7 AND e.subject = $8 AND e.status = 'failed'
-         ORDER BY e.id DESC, x.n DESC LIMIT ${LETTER_ERRORS_MAX}) newest), $20::json)
+         ORDER BY e.revision DESC, is_group DESC, e.id DESC, x.n DESC LIMIT ${LETTER_ERRORS_MAX}) newest), $20::json)
     ELSE $20::json END,
     $21, $22, $23::json, $24::json, $25::json, $26, $27, $28::text[], $30)
   ON CONFLICT (work_key, project, consumer) DO UPDATE

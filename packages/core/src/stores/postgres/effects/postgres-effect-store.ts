@@ -6,6 +6,7 @@ import { postgresCallProgress } from "./call-progress.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
 import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
 import { postgresLimitedCalls } from "./limited-calls.ts";
+import { postgresItemStore } from "./postgres-item-store.ts";
 
 /** Calls without a limit, and then those in the queues from $6 to $7, whose limit was removed or changed. */
 const CLAIM_EFFECTS = `
@@ -84,6 +85,8 @@ const RELEASE_EFFECTS = `
 /** {@link EffectStore} of one worker over Postgres. */
 export function postgresEffectStore(sql: SqlPool, owner: EffectOwner): EffectStore {
   return {
+    ...postgresItemStore(sql),
+
     ...postgresLimitedCalls(sql, owner),
     ...postgresCallProgress(sql, owner),
 

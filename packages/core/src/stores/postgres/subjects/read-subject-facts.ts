@@ -92,6 +92,7 @@ export async function readSubjectFacts(
         calls: instance.calls.map(({ errors, call, ...rest }) => ({
           ...rest,
           waiting: rest.waiting ?? undefined,
+          items: rest.items ?? undefined,
           error: lastError(errors, redaction.of(instance.machineId), call),
         })),
       };

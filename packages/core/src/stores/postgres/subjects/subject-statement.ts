@@ -21,13 +21,13 @@ const LIMITS = `
   FROM (SELECT (SELECT declared FROM sagascope.service_limit WHERE machine_id = e.machine_id AND src = e.src)) l`;
 
 const CALLS = `
-  SELECT e.id::text, e.src, e.status = 'dead' AS "isDead", e.attempts, e.errors,
+  SELECT e.id::text, e.src, e.status = 'dead' AS "isDead", e.attempts, e.errors, e.items,
          CASE WHEN e.errors::text <> '[]' THEN e.call END AS call,
          CASE WHEN e.queue <> '' AND e.status = 'pending' AND greatest(e.due_at, e.leased_until) <= clock_timestamp()
            THEN (${LIMITS}) END AS waiting
   FROM sagascope.effect e
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.kind = 'invoke' AND e.status IN ('pending', 'dead')
-  ORDER BY e.revision, e.ref LIMIT ${ROWS_MAX}`;
+  ORDER BY e.revision, e.items -> 'total' IS NULL, e.status <> 'dead', e.ref LIMIT ${ROWS_MAX}`;
 
 const STEPS = `
   FROM sagascope.history h WHERE h.machine_id = i.machine_id AND h.subject = i.subject`;

@@ -1,0 +1,67 @@
+import type { ItemGroup } from "../../charts/logic.ts";
+import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
+import { isCancelling } from "../../instances/cancel-saga.ts";
+import type { StepResult } from "../../instances/step-result.ts";
+import { groupRefOf, type ItemSettlement } from "../../ports/item-groups.ts";
+import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
+import type { Settlement } from "../../ports/step-commit.ts";
+import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
+
+/** Whether a call is an item that its group waits for. */
+export function isItem({ kind, call }: Pick<EffectRecord, "kind" | "call">): boolean {
+  return kind === "invoke" && call.forEach !== undefined;
+}
+
+/** The declaration of a group, by the service of its call. */
+export function itemGroupOf({ compiled }: MachineRuntime, src: string): ItemGroup | undefined {
+  const { itemGroups } = compiled.logic;
+  return itemGroups !== undefined && Object.hasOwn(itemGroups, src) ? itemGroups[src] : undefined;
+}
+
+/** The `forEach` step of an item; undefined for the compensation of an item. */
+export function stepOfItem(runtime: MachineRuntime, ref: string): ItemGroup | undefined {
+  const step = sagaOutlineOf(runtime.compiled)?.steps.get(groupRefOf(ref));
+  return step && itemGroupOf(runtime, step.src);
+}
+
+/** Counts the end of an item in its group. */
+export function itemEnded(
+  { machineId, subject, revision, call }: EffectRecord,
+  outcome: Extract<ItemSettlement, { readonly kind: "item-ended" }>["outcome"],
+): Settlement {
+  const groupId = call.forEach?.groupId ?? "";
+  return { kind: "item-ended", machineId, subject, revision, groupId, outcome };
+}
+
+/** Stops the running `forEach` of a saga that accepts a cancellation in this step. */
+export function stopsOfStep(
+  runtime: MachineRuntime,
+  instance: InstanceRecord | undefined,
+  step: StepResult,
+): readonly Settlement[] {
+  const { compiled, machineId } = runtime;
+  if (instance === undefined || compiled.logic.itemGroups === undefined) return [];
+  if (!isCancelling(compiled, step.snapshot)) return [];
+  return [...(sagaOutlineOf(compiled)?.steps.values() ?? [])]
+    .filter(({ state, src }) => step.states.includes(state) && itemGroupOf(runtime, src))
+    .map(({ name }) => ({
+      kind: "items-stopped",
+      machineId,
+      subject: instance.subject,
+      ref: name,
+    }));
+}
+
+/** The dead letter of an item that may have taken effect. It has no snapshot, which would repeat all items. */
+export function abandonedItemLetter(
+  env: PlanEnvironment,
+  runtime: MachineRuntime,
+  { subject, revision, ref, src, causeEventId }: EffectRecord,
+  error: Pick<ErrorRecord, "name" | "message">,
+): NewDeadLetter {
+  const call = { step: { name: ref, src }, revision, error };
+  return unknownOutcomeLetter(env, runtime, { subject, revision }, call, causeEventId);
+}

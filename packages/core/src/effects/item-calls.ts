@@ -1,0 +1,149 @@
+import type { ItemGroup } from "../charts/logic.ts";
+import type { EffectOutcome } from "../dispatcher/batches/work.ts";
+import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
+import { itemGroupOf } from "../dispatcher/planning/item-groups.ts";
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
+import { ItemStoppedError } from "../dispatcher/planning/plan-item-result.ts";
+import { SagascopeError } from "../kernel/errors.ts";
+import type { JsonValue } from "../kernel/json.ts";
+import { toJsonValue } from "../kernel/to-json-value.ts";
+import type { LaneStore } from "../ports/engine-store.ts";
+import { CommitConflictError } from "../ports/errors.ts";
+import type { ItemOfGroup, ItemStore } from "../ports/item-groups.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import type { EffectCall } from "../ports/step-commit.ts";
+import type { CallControl } from "./call-control.ts";
+import { findService, versionOf } from "./find-service.ts";
+import { createGroupContexts } from "./group-contexts.ts";
+import { itemsOfKey, itemsToUndo, outcomeOfGroup, planGroupStart } from "./plan-group.ts";
+import { whenAvailable } from "./when-available.ts";
+
+export interface ItemCallDependencies {
+  readonly env: PlanEnvironment;
+  readonly store: Partial<ItemStore>;
+  readonly lanes: Pick<LaneStore, "commit">;
+  readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
+  readonly onPutOff: (delayMs: number) => void;
+}
+
+/** Runs the groups of `forEach` steps, and prepares the calls of their items. */
+export interface ItemCalls {
+  /** Whether a call is a group or an item. */
+  owns(effect: EffectRecord): boolean;
+  /** @returns the call to make; undefined for a group, and for an item that must not start */
+  prepare(effect: EffectRecord, control: CallControl): Promise<EffectRecord | undefined>;
+  /** Whether a call is an item of a group that has stopped. */
+  isStopped(effect: EffectRecord, control: CallControl): Promise<boolean>;
+}
+
+export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
+  const store = (): ItemStore => {
+    if (deps.store.listItems !== undefined) return deps.store as ItemStore;
+    throw new Error("a saga has a forEach step, but the effect store has no listItems method");
+  };
+  const contexts = createGroupContexts((groupId) => store().findGroupContext(groupId));
+
+  const groupOf = (effect: EffectRecord) => {
+    const lookup = versionOf(deps.env.machines, effect);
+    if (lookup.kind === "missing") return undefined;
+    const declared = itemGroupOf(lookup.runtime, effect.src);
+    return declared && { runtime: lookup.runtime, declared };
+  };
+
+  const isStopped: ItemCalls["isStopped"] = async ({ kind, call: { forEach } }, { signal }) => {
+    if (forEach === undefined || kind !== "invoke") return false;
+    const group = await whenAvailable(signal, () => store().findGroupProgress(forEach.groupId));
+    return group?.status !== "pending" || group.isStopped === true;
+  };
+
+  const prepareItem = async (effect: EffectRecord, item: ItemOfGroup, control: CallControl) => {
+    const { whole, forMasking } = await whenAvailable(control.signal, () =>
+      contexts.get(item.groupId),
+    );
+    const forEach = { ...item, isStopped: await isStopped(effect, control), context: () => whole };
+    if (control.reason !== undefined) return undefined;
+    const prepared = { ...effect, call: { ...effect.call, context: forMasking, forEach } };
+    if (!forEach.isStopped || repeatsAttempt(effect)) return prepared;
+    deps.onResult(prepared, { kind: "failed", error: new ItemStoppedError() });
+    return undefined;
+  };
+
+  /** @returns undefined if the group now waits for its items */
+  const runGroup = async (
+    group: EffectRecord,
+    runtime: MachineRuntime,
+    declared: ItemGroup,
+  ): Promise<EffectOutcome | undefined> => {
+    const { total } = (await store().findGroupProgress(group.id)) ?? {};
+    const made = itemsOfKey(await store().listItems(group, group.ref), group.idempotencyKey);
+    if (total !== undefined) {
+      contexts.delete(group.id);
+      return outcomeOfGroup(group, declared, total, made);
+    }
+    const { undoes } = declared;
+    const all = undoes
+      ? itemsToUndo(group, undoes, await store().listItems(group, undoes.step))
+      : (await selectItems(deps.env, group)).map((item, index) => ({ index, item }));
+    const open = all.filter(({ index }) => made.get(index)?.status !== "done");
+    if (open.length === 0) return outcomeOfGroup(group, declared, all.length, made);
+    await deps.lanes.commit([
+      planGroupStart(runtime, group, declared, open, all.length - open.length),
+    ]);
+    deps.onPutOff(0);
+    return undefined;
+  };
+
+  return {
+    owns: (effect) => effect.call.forEach !== undefined || groupOf(effect) !== undefined,
+    isStopped,
+    async prepare(effect, control) {
+      const { forEach } = effect.call;
+      if (forEach !== undefined) return prepareItem(effect, forEach, control);
+      const group = groupOf(effect);
+      if (group === undefined) return effect;
+      const outcome = await whenAvailable(control.signal, () =>
+        runGroup(effect, group.runtime, group.declared),
+      ).catch(failureOfGroup);
+      if (outcome !== undefined && control.reason === undefined) deps.onResult(effect, outcome);
+      return undefined;
+    },
+  };
+}
+
+/** An item whose group stopped during its attempt. */
+export function withStoppedGroup(effect: EffectRecord): EffectRecord {
+  const { call } = effect;
+  return {
+    ...effect,
+    call: { ...call, forEach: call.forEach && { ...call.forEach, isStopped: true } },
+  };
+}
+
+/** A call as the user's code receives it: that of an item has its item, and the context of its group. */
+export function argumentsOf(call: EffectCall) {
+  if (call.forEach === undefined) return call;
+  const { forEach, ...own } = call;
+  const { index, result, context } = forEach;
+  return { ...own, context: context?.() ?? call.context, item: call.input, index, result };
+}
+
+/** An attempt that a worker's death or stop interrupted is made again to learn its outcome, and so is one that an operator asks for. */
+function repeatsAttempt({ errors, deaths, commandId, attempts }: EffectRecord): boolean {
+  if (commandId !== undefined && attempts === 1) return true;
+  return errors.length === 0 ? deaths > 0 : errors.at(-1)?.code === "WORKER_STOPPING";
+}
+
+async function selectItems(
+  { machines }: PlanEnvironment,
+  group: EffectRecord,
+): Promise<readonly JsonValue[]> {
+  const select = findService(machines, group) as (call: object) => Promise<unknown>;
+  return toJsonValue(await select({ context: toJsonValue(group.call.context) })) as JsonValue[];
+}
+
+/** A conflict means that the group is no longer this worker's. */
+function failureOfGroup(error: unknown): EffectOutcome | undefined {
+  if (error instanceof CommitConflictError) return undefined;
+  if (error instanceof SagascopeError && error.fault === "infrastructure") throw error;
+  return { kind: "failed", error };
+}

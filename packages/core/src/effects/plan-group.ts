@@ -1,0 +1,140 @@
+import type { ItemGroup } from "../charts/logic.ts";
+import type { EffectOutcome } from "../dispatcher/batches/work.ts";
+import { ItemsFailedError } from "../dispatcher/errors.ts";
+import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
+import { withQueue } from "../dispatcher/planning/queue-call.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { type ItemRecord, itemRef } from "../ports/item-groups.ts";
+import { lateOutputOf } from "../ports/late-output.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import { type EffectWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
+
+/** Failed items that the error of their group names. */
+const NAMED_MAX = 10;
+
+/** An item to call a service for. */
+export interface PlannedItem {
+  readonly index: number;
+  readonly item: JsonValue;
+  /** Only for a compensation. */
+  readonly result?: JsonValue | undefined;
+  readonly stepIdempotencyKey?: string;
+}
+
+/** The latest call of each item that was made for a group with this key, by index. A resumed group has the key of the one before. */
+export function itemsOfKey(
+  records: readonly ItemRecord[],
+  groupKey: string,
+): ReadonlyMap<number, ItemRecord> {
+  const own = records.filter((one) => one.idempotencyKey === itemKeyOf(groupKey, one.index));
+  return new Map(own.map((one) => [one.index, one]));
+}
+
+/**
+ * The items to compensate, last first.
+ *
+ * @param records - the calls of the step's items
+ * @throws {ItemsFailedError} if the step has results for which no item was called
+ */
+export function itemsToUndo(
+  { call }: EffectRecord,
+  { step, isOnFailure }: NonNullable<ItemGroup["undoes"]>,
+  records: readonly ItemRecord[],
+): readonly PlannedItem[] {
+  // A step that got its compensation by a migration has no recorded key.
+  const key = call.stepIdempotencyKey ?? records.at(-1)?.idempotencyKey.replace(/\/\d+$/, "");
+  const made = [...itemsOfKey(records, key ?? "").values()];
+  const results = (call.context.results as JsonObject | undefined)?.[step];
+  if (made.length === 0 && Array.isArray(results) && results.length > 0) {
+    throw new ItemsFailedError(`step '${step}' has results, but no calls of items to compensate`);
+  }
+  return made
+    .filter(({ status }) => status === "done" || (isOnFailure && status === "failed"))
+    .sort((one, other) => other.index - one.index)
+    .map(({ index, item, status, output, late, idempotencyKey }) => ({
+      index,
+      item,
+      result: status === "done" ? output : lateOutputOf([late ?? null]).lateOutput,
+      stepIdempotencyKey: idempotencyKey,
+    }));
+}
+
+/** Stores a call for each item, admits the first ones and parks the group. */
+export function planGroupStart(
+  runtime: MachineRuntime,
+  group: EffectRecord,
+  { src, concurrency }: ItemGroup,
+  items: readonly PlannedItem[],
+  succeeded: number,
+): StepCommit {
+  const { id: groupId, token, machineId, subject, revision } = group;
+  const effects = items.map((item) => itemWrite(runtime, group, src, item));
+  const open = Math.min(concurrency, items.length);
+  const progress = { total: items.length + succeeded, succeeded, failed: 0, open };
+  const waiting = effects.slice(open).map(({ ref }) => ref);
+  const started = { machineId, subject, revision, groupId, token, progress, waiting };
+  return settleOnly(group, [{ kind: "items-started", ...started }], { effects });
+}
+
+function itemWrite(
+  runtime: MachineRuntime,
+  {
+    id: groupId,
+    subject,
+    revision,
+    ref,
+    call,
+    idempotencyKey,
+    causeEventId,
+    causeDepth,
+  }: EffectRecord,
+  src: string,
+  { index, item, result, stepIdempotencyKey }: PlannedItem,
+): EffectWrite {
+  // The key of a limit may come from the context, which is then left out.
+  const write = withQueue(runtime, subject, {
+    revision,
+    ref: itemRef(ref, index),
+    kind: "invoke",
+    src,
+    call: {
+      input: item,
+      event: { type: call.event.type },
+      context: call.context,
+      forEach: { groupId, index, result },
+      stepIdempotencyKey,
+      traceparent: call.traceparent,
+    },
+    idempotencyKey: itemKeyOf(idempotencyKey, index),
+    causeEventId,
+    causeDepth,
+  });
+  return { ...write, isQueued: true, call: { ...write.call, context: {} } };
+}
+
+function itemKeyOf(groupKey: string, index: number): string {
+  return `${groupKey}/${index}`;
+}
+
+/** What the chart receives once no item is open: the results in item order, or an error that names the failed items. */
+export function outcomeOfGroup(
+  { ref }: EffectRecord,
+  { undoes }: ItemGroup,
+  total: number,
+  calls: ReadonlyMap<number, ItemRecord>,
+): EffectOutcome {
+  const items = [...calls.values()].sort((one, other) => one.index - other.index);
+  const done = items.filter(({ status }) => status === "done");
+  if (done.length === total) {
+    return { kind: "answered", output: undoes ? null : done.map(({ output }) => output) };
+  }
+  const failed = items.filter(({ status }) => status === "failed");
+  const named = failed
+    .slice(0, NAMED_MAX)
+    .map(({ index, lastError }) => `${itemRef(ref, index)}: ${lastError?.message}`);
+  const message =
+    failed.length === 0
+      ? `stopped after ${done.length} of ${total} items`
+      : `${failed.length} of ${total} items failed: ${named.join("; ")}${failed.length > NAMED_MAX ? "; …" : ""}`;
+  return { kind: "failed", error: new ItemsFailedError(message, failed[0]?.lastError) };
+}

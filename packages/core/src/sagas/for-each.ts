@@ -1,0 +1,156 @@
+import type { ItemGroup, MachineLogic, Service } from "../charts/logic.ts";
+import type { JsonValue } from "../kernel/json.ts";
+import { InvalidSagaError } from "./errors.ts";
+import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.ts";
+import type { SagaCall, SagaContext, Stored } from "./saga-types.ts";
+import { refuseUnknownOptions } from "./unknown-options.ts";
+
+const CONCURRENCY_MAX = 1_000;
+const OPTIONS = [
+  ...["items", "concurrency", "invoke", "timeoutMs", "retry", "when"],
+  ...["compensate", "compensateRetry", "compensateTimeoutMs", "compensateOnFailure"],
+];
+
+/** The arguments of an item's call. All items share one frozen `context`. */
+export interface ItemCall<Input, Results, Item> extends SagaCall<Input, Results> {
+  readonly item: Stored<Item>;
+  /** The item's position in the list, from 0. */
+  readonly index: number;
+}
+
+interface CommonOptions<Input, Results, Item, Result>
+  extends Pick<SagaStepOptions, "timeoutMs" | "retry" | "compensateRetry" | "compensateTimeoutMs"> {
+  /** Selects the items when the step begins. Synchronous: load them in an earlier step. */
+  readonly items: (args: { readonly context: SagaContext<Input, Results> }) => readonly Item[];
+  /** Items of one instance that are in flight or waiting for a retry, 1 to 1,000; default 1. It also applies to compensation. */
+  readonly concurrency?: number;
+  /** Called for each item, as the service named after the step. */
+  readonly invoke: (call: ItemCall<Input, Results, Item>) => Promise<Result>;
+}
+
+type ItemCompensation<Input, Results, Item, Result> = (
+  call: ItemCall<Input, Results, Item> & { readonly result: Result },
+) => Promise<unknown>;
+
+/** The options of `forEach`. Timeouts and retry policies apply to each item. */
+export type ForEachOptions<Input, Results, Item, Result> = CommonOptions<
+  Input,
+  Results,
+  Item,
+  Result
+> &
+  (
+    | {
+        /** Called for each item that succeeded, with its `result`, as the service `compensate_<step>`. */
+        readonly compensate?: ItemCompensation<Input, Results, Item, Stored<NoInfer<Result>>>;
+        readonly compensateOnFailure?: false;
+      }
+    | {
+        /** Also compensate the items that failed, without a `result`: find what to undo by `stepIdempotencyKey`. */
+        readonly compensateOnFailure: true;
+        readonly compensate: ItemCompensation<
+          Input,
+          Results,
+          Item,
+          Stored<NoInfer<Result>> | undefined
+        >;
+      }
+  );
+
+export type AnyForEachOptions = ForEachOptions<unknown, unknown, unknown, unknown>;
+
+/** What the engine needs to run the items of a saga's `forEach` steps. */
+export type ForEachLogic = Required<
+  Pick<MachineLogic, "services" | "retries" | "timeouts" | "itemGroups">
+>;
+
+/**
+ * A `forEach` as an ordinary step, whose one call stands for all items. That step is compensated even when it fails, because
+ * some of its items may have succeeded.
+ *
+ * @throws {InvalidSagaError} if an option is invalid
+ */
+export function declareForEach(name: string, options: AnyForEachOptions) {
+  checkIdentifier("step", name);
+  refuseUnknownOptions(`step '${name}'`, options, OPTIONS);
+  const { items, invoke, compensate, concurrency = 1, compensateOnFailure } = options;
+  checkFunction(name, "items", items);
+  checkFunction(name, "invoke", invoke);
+  if (compensate !== undefined) checkFunction(name, "compensate", compensate);
+  if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX) {
+    throw new InvalidSagaError(
+      `concurrency of step '${name}' must be an integer from 1 to ${CONCURRENCY_MAX}, got ${String(concurrency)}`,
+    );
+  }
+  const undo = `compensate_${name}`;
+  const { retry, timeoutMs, compensateRetry, compensateTimeoutMs } = declareStep(
+    name,
+    { ...options, invoke: name, compensate: compensate && undo },
+    [],
+  );
+  const step = { invoke: `forEach_${name}` };
+  const group: ItemGroup = { src: name, concurrency };
+  const logic: ForEachLogic = {
+    services: { [name]: invoke as unknown as Service, [step.invoke]: selectItems(name, items) },
+    retries: retry === undefined ? {} : { [name]: retry },
+    timeouts: timeoutMs === undefined ? {} : { [name]: timeoutMs },
+    itemGroups: { [step.invoke]: group },
+  };
+  if (compensate === undefined) return { step, logic };
+
+  const undoAll = `forEach_${undo}`;
+  const compensation = { src: undo, isOnFailure: compensateOnFailure === true };
+  return {
+    step: { ...step, compensate: undoAll, compensateOnFailure: true as const, compensateRetry },
+    logic: mergeForEachLogic(logic, {
+      // The items of a compensation come from the stored calls of the step, so the engine never asks for them.
+      services: { [undo]: compensate as unknown as Service, [undoAll]: async () => [] },
+      retries: compensateRetry === undefined ? {} : { [undo]: compensateRetry },
+      timeouts: compensateTimeoutMs === undefined ? {} : { [undo]: compensateTimeoutMs },
+      itemGroups: {
+        [step.invoke]: { ...group, compensation },
+        [undoAll]: {
+          src: undo,
+          concurrency,
+          undoes: { step: name, isOnFailure: compensation.isOnFailure },
+        },
+      },
+    }),
+  };
+}
+
+/** Add the logic of a `forEach` to other logic. */
+export function mergeForEachLogic<Logic extends MachineLogic>(
+  logic: Logic,
+  added: ForEachLogic,
+): Logic & ForEachLogic {
+  return {
+    ...logic,
+    services: { ...logic.services, ...added.services },
+    retries: { ...logic.retries, ...added.retries },
+    timeouts: { ...logic.timeouts, ...added.timeouts },
+    itemGroups: { ...logic.itemGroups, ...added.itemGroups },
+  };
+}
+
+function selectItems(step: string, items: AnyForEachOptions["items"]): Service {
+  return async ({ context }) => {
+    const selected: unknown = items({ context: context as never });
+    if (Array.isArray(selected)) return selected as JsonValue;
+    const message = `the items of step '${step}' must be an array, got ${kindOf(selected)}`;
+    throw Object.assign(new TypeError(message), { code: "INVALID_ITEMS", outcomeUnknown: false });
+  };
+}
+
+function kindOf(value: unknown): string {
+  if (value === null || value === undefined) return String(value);
+  if (!(value instanceof Promise))
+    return typeof value === "object" ? "an object" : `a ${typeof value}`;
+  value.catch(() => undefined); // An unhandled rejection would end the worker.
+  return "a promise; load the items in an earlier step";
+}
+
+function checkFunction(step: string, option: string, value: unknown): void {
+  if (typeof value === "function") return;
+  throw new InvalidSagaError(`${option} of step '${step}' must be a function, got ${typeof value}`);
+}

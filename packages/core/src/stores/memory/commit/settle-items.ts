@@ -1,0 +1,91 @@
+import { PAUSED_DUE_AT } from "../../../ports/call-limits.ts";
+import { type ItemSettlement, itemSettlementsOf } from "../../../ports/item-groups.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
+import { putEffect } from "../effects/put-effect.ts";
+import type { MemoryDatabase } from "../memory-database.ts";
+import type { EffectRow } from "../rows.ts";
+import { requireAll } from "./require-all.ts";
+
+type Of<Kind> = Extract<ItemSettlement, { readonly kind: Kind }>;
+
+/** Runs after the commit's calls are written. */
+export function settleItems(db: MemoryDatabase, { settlements }: StepCommit): void {
+  for (const settlement of itemSettlementsOf(settlements)) {
+    if (settlement.kind === "items-started")
+      requireAll("service call", [settlement], (started) => startItems(db, started));
+    else if (settlement.kind === "item-ended") endItem(db, settlement);
+    else if (settlement.kind === "items-stopped") stopItems(db, settlement);
+    else supplyResult(db, settlement);
+  }
+}
+
+function startItems(db: MemoryDatabase, started: Of<"items-started">): boolean {
+  const group = db.effects.get(started.groupId);
+  if (group?.status !== "pending" || String(group.token) !== started.token) return false;
+  const byRef = new Map(openItemsOf(db, group).map((row) => [row.ref, row]));
+  const waiting = started.waiting.flatMap((ref) => byRef.get(ref) ?? []);
+  for (const [at, row] of waiting.entries()) {
+    putEffect(db, { ...row, status: "waiting", items: { next: waiting[at + 1]?.id } });
+  }
+  putEffect(db, {
+    ...group,
+    items: { ...group.items, ...started.progress, next: waiting[0]?.id },
+    dueAtMs: Date.parse(PAUSED_DUE_AT),
+    token: group.token + 1,
+    attempts: 0,
+    deaths: 0,
+    leasedBy: undefined,
+    leasedUntilMs: undefined,
+    alone: false,
+  });
+  return true;
+}
+
+function endItem(db: MemoryDatabase, { groupId, outcome }: Of<"item-ended">): void {
+  const group = db.effects.get(groupId);
+  if (group?.status !== "pending") return;
+  const { open = 0, succeeded = 0, failed = 0, isStopped } = group.items ?? {};
+  const nextOf = (row: EffectRow) => db.effects.get(String(row.items?.next));
+  const admitted = isStopped ? undefined : nextOf(group);
+  const items = {
+    ...group.items,
+    succeeded: succeeded + Number(outcome === "succeeded"),
+    failed: failed + Number(outcome === "failed"),
+    ...(admitted === undefined ? { open: open - 1 } : { open, next: admitted.items?.next }),
+  };
+  if (admitted !== undefined)
+    putEffect(db, { ...admitted, status: "pending", dueAtMs: db.nowMs() });
+  putEffect(db, { ...group, items, dueAtMs: items.open === 0 ? db.nowMs() : group.dueAtMs });
+  if (items.open > 0) return;
+  for (let row = nextOf(group); row !== undefined; row = nextOf(row)) {
+    db.effects.remove(String(row.id));
+  }
+}
+
+function stopItems(db: MemoryDatabase, { machineId, subject, ref }: Of<"items-stopped">): void {
+  const group = db.openEffects
+    .rows()
+    .find((row) => row.machineId === machineId && row.subject === subject && row.ref === ref);
+  if (group === undefined) return;
+  putEffect(db, { ...group, items: { ...group.items, isStopped: true } });
+  for (const row of openItemsOf(db, group)) {
+    putEffect(db, { ...row, dueAtMs: Math.min(row.dueAtMs, db.nowMs()) });
+  }
+}
+
+function supplyResult(db: MemoryDatabase, { effectId, output }: Of<"item-supplied">): void {
+  const row = db.effects.get(effectId);
+  if (row !== undefined) putEffect(db, { ...row, status: "done", output: JSON.stringify(output) });
+}
+
+function openItemsOf(db: MemoryDatabase, group: EffectRow): readonly EffectRow[] {
+  return db.openEffects
+    .rows()
+    .filter(
+      ({ machineId, subject, revision, ref }) =>
+        machineId === group.machineId &&
+        subject === group.subject &&
+        revision === group.revision &&
+        ref.startsWith(`${group.ref}[`),
+    );
+}

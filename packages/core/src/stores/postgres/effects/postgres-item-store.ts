@@ -1,0 +1,59 @@
+import type { ErrorRecord } from "../../../dead-letters/letter.ts";
+import type { JsonObject, JsonValue } from "../../../kernel/json.ts";
+import type { GroupProgress, ItemStore } from "../../../ports/item-groups.ts";
+import type { EffectCall } from "../../../ports/step-commit.ts";
+import type { Sql } from "../sql.ts";
+
+const FIND_PROGRESS = "SELECT status, items FROM sagascope.effect WHERE id = $1";
+
+const FIND_CALL = "SELECT call FROM sagascope.effect WHERE id = $1";
+
+const LIST_ITEMS = `
+  SELECT revision, idempotency_key, call, status, output, errors, late FROM sagascope.effect
+  WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND starts_with(ref, $3 || '[') AND status <> 'waiting'
+  ORDER BY id`;
+
+interface ItemRow {
+  readonly revision: number;
+  readonly idempotency_key: string;
+  readonly call: Required<Pick<EffectCall, "input" | "forEach">>;
+  readonly status: string;
+  readonly output: JsonValue;
+  readonly errors: readonly ErrorRecord[];
+  readonly late: JsonObject | null;
+}
+
+/** {@link ItemStore} over Postgres. */
+export function postgresItemStore(sql: Sql): ItemStore {
+  return {
+    async findGroupProgress(effectId) {
+      const [row] = await sql.query<{ status: string; items: GroupProgress | null }>(
+        "find the progress of items",
+        FIND_PROGRESS,
+        [effectId],
+      );
+      return row && { ...row.items, status: row.status };
+    },
+
+    async findGroupContext(groupId) {
+      const [row] = await sql.query<{ call: EffectCall }>("find the context of items", FIND_CALL, [
+        groupId,
+      ]);
+      return row?.call.context;
+    },
+
+    async listItems({ machineId, subject }, ref) {
+      const rows = await sql.query<ItemRow>("list items", LIST_ITEMS, [machineId, subject, ref]);
+      return rows.map(({ revision, idempotency_key, call, status, output, errors, late }) => ({
+        revision,
+        idempotencyKey: idempotency_key,
+        index: call.forEach.index,
+        item: call.input,
+        status,
+        output,
+        lastError: errors.at(-1),
+        late: late ?? undefined,
+      }));
+    },
+  };
+}
