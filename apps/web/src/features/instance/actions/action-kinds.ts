@@ -1,5 +1,11 @@
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
-import { hasUnstorableResult, type Instance, lastErrorOf, type Moment } from "../instance.ts";
+import {
+  callNameOf,
+  hasUnstorableResult,
+  type Instance,
+  lastErrorOf,
+  type Moment,
+} from "../instance.ts";
 
 /** What an operator can do to an instance. */
 export type ActionKind =
@@ -98,8 +104,8 @@ export function failuresOf(instance: Pick<Instance, "calls" | "letters">): reado
     .map((call) => ({
       value: `call:${call.ref}`,
       words: hasUnstorableResult(call)
-        ? `${call.src} succeeded, but its result was not stored`
-        : `${call.src} failed: ${lastErrorOf(call) ?? "no error is recorded"}`,
+        ? `${callNameOf(call)} succeeded, but its result was not stored`
+        : `${callNameOf(call)} failed: ${lastErrorOf(call) ?? "no error is recorded"}`,
     }));
   const letters = instance.letters
     .filter(
