@@ -6,6 +6,7 @@ import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
+import { verifyProject } from "../verify/verify-project.ts";
 import { createMortalEngine } from "./mortal-engine.ts";
 import { createBank, failFor, type PayrollOptions, payees, payroll } from "./payroll.ts";
 
@@ -294,6 +295,21 @@ describe("forEach", () => {
       }
     },
   );
+
+  it("is explored by verify, which asks for a retry of its compensation", () => {
+    const findingsOf = (options: PayrollOptions) => {
+      const [report] = verifyProject(payroll(createBank(), options).project);
+      return report?.findings
+        .filter(({ id }) => !id.endsWith(":report"))
+        .map(({ id, severity }) => [id, severity]);
+    };
+    expect(findingsOf({})).toContainEqual([
+      "compensation_without_retry:compensate_pay",
+      "dead_letter",
+    ]);
+    const services = { compensate_pay: { attemptsMax: 3 } };
+    expect(findingsOf({ services })).toEqual([["effect_left:pay", "dead_letter"]]);
+  });
 
   it("types the item, its result and the results of the step, and refuses invalid options", () => {
     const options = { items: () => [new Date(0)], invoke: async () => ({ id: 1 }) };

@@ -1,5 +1,6 @@
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
 import { handlesError } from "../dispatcher/machine-runtime.ts";
+import { itemGroupOf } from "../dispatcher/planning/item-groups.ts";
 import { effectError } from "../dispatcher/planning/plan-effect-result.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
@@ -211,8 +212,9 @@ export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): E
   const answered =
     (effect.call.replays ?? effect.call.forEach) !== undefined ||
     handlesError(lookup.runtime, effect);
-  const declared = definition.services?.[effect.src];
-  const retry = definition.logic.retries?.[effect.src];
-  const timeoutMs = definition.logic.timeouts?.[effect.src];
+  const src = itemGroupOf(lookup.runtime, effect.src)?.src ?? effect.src;
+  const declared = definition.services?.[src];
+  const retry = definition.logic.retries?.[src];
+  const timeoutMs = definition.logic.timeouts?.[src];
   return effectPolicyOf({ declared, retry, timeoutMs }, answered);
 }

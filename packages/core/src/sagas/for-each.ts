@@ -101,7 +101,7 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
   const undoAll = `forEach_${undo}`;
   const compensation = { src: undo, isOnFailure: compensateOnFailure === true };
   return {
-    step: { ...step, compensate: undoAll, compensateOnFailure: true as const, compensateRetry },
+    step: { ...step, compensate: undoAll, compensateOnFailure: true as const },
     logic: mergeForEachLogic(logic, {
       // The items of a compensation come from the stored calls of the step, so the engine never asks for them.
       services: { [undo]: compensate as unknown as Service, [undoAll]: async () => [] },

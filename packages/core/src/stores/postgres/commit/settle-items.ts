@@ -17,10 +17,12 @@ const PARK_GROUP = checked(
 
 const OF_REVISION = "machine_id = $1 AND subject = $2 AND revision = $3";
 
-/** Each waiting item names the next. `$4` is an object, not rows: with stale statistics a join would compare every pair. */
+/** Each waiting item names the next. `$5` is an object, not rows: with stale statistics a join would compare every pair. */
 const HOLD_ITEMS = `
-  UPDATE sagascope.effect SET status = 'waiting', items = jsonb_build_object('next', $4::jsonb -> ref)
-  WHERE ${OF_REVISION} AND $4::jsonb ? ref`;
+  UPDATE sagascope.effect
+  SET status = CASE WHEN $5::jsonb ? ref THEN 'waiting' ELSE status END,
+      items = jsonb_build_object('isItem', true, 'next', $5::jsonb -> ref)
+  WHERE ${OF_REVISION} AND kind = 'invoke' AND id > $4`;
 
 /** Also locks the group, so that the statement after it sees what other workers have committed. */
 const COUNT_ITEM = `
@@ -80,7 +82,7 @@ function statementsOf(settlement: ItemSettlement): readonly Statement[] {
       const { machineId, subject, revision, groupId, token, progress, waiting } = settlement;
       const items = JSON.stringify({ ...progress, next: waiting[0] ?? null });
       const links = Object.fromEntries(waiting.map((ref, at) => [ref, waiting[at + 1] ?? null]));
-      const held = [machineId, subject, revision, JSON.stringify(links)];
+      const held = [machineId, subject, revision, groupId, JSON.stringify(links)];
       return [
         { operation: "start items", text: PARK_GROUP, values: [groupId, token, items, 1] },
         { operation: "start items", text: HOLD_ITEMS, values: held },
