@@ -113,6 +113,7 @@ describe("a request step", () => {
       data: CH_1,
       extensions: { compensates: commands[0]?.extensions.requestid },
     });
+    expect(commands[1]?.correlationid).toBe(commands[0]?.correlationid);
     expect(await state()).toBe("compensating.charge.waiting");
     await reply("refunded");
     await reply("refunded");

@@ -1,3 +1,4 @@
+import { requestsOf } from "../../charts/saga-requests.ts";
 import { roundedDataOf } from "../../envelope/data-text.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
@@ -167,6 +168,12 @@ function processedPlan(handling: Understood, event: MachineEvent, fingerprint: s
     );
     return refusedPlan(handling, { reason: "unknown_event", error });
   }
+  // What answers the instance's own work continues its conversation.
+  const isAnswer =
+    event.address !== undefined ||
+    requestsOf(runtime.compiled.chart).some(
+      ({ success, failure }) => event.type === success || event.type === failure,
+    );
   const traceparent = work.traceparent ?? envelope.extensions.traceparent;
   const commit = buildStepCommit(
     env,
@@ -182,7 +189,7 @@ function processedPlan(handling: Understood, event: MachineEvent, fingerprint: s
       causeEventId: envelope.id,
       causeDepth: causationDepthOf(envelope),
       correlationId:
-        envelope.correlationid ?? (event.address && instance?.correlationId) ?? envelope.id,
+        envelope.correlationid ?? (isAnswer ? instance?.correlationId : undefined) ?? envelope.id,
       ...(typeof traceparent === "string" ? { traceparent } : {}),
     },
     settlements.done,

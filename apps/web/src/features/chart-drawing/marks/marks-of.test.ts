@@ -1,3 +1,4 @@
+import { sagaBuilder } from "@sagascope/core";
 import { type Chart, parseChart } from "@sagascope/core/charts";
 import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
 import { describe, expect, it } from "vitest";
@@ -320,3 +321,46 @@ function tallyOf(steps: readonly StepFact[]): NonNullable<InstanceFacts["earlier
   );
   return { visits, taken };
 }
+
+describe("marksOf a saga with a request and a skipped step", () => {
+  const chart = parseChart(
+    sagaBuilder("order")
+      .step("discount", { when: () => false, invoke: "discount", compensate: "revoke" })
+      .request("pay", {
+        ...{ service: "payments", command: "charge", success: "charged", timeoutMs: 100 },
+        compensate: { command: "refund", success: "refunded" },
+      })
+      .step("ship", { invoke: "ship" })
+      .build(),
+  );
+  const [undo, waiting] = ["compensating.pay", "compensating.pay.waiting"];
+  const sent = [
+    step(1, "steps.ship", "error.platform.ship", undo, [undo, `${undo}.sending`]),
+    step(2, `${undo}.sending`, "", waiting),
+  ];
+
+  it("shows a confirmed compensation as undone, and that of the skipped step as not", () => {
+    const history = [
+      ...sent,
+      step(3, waiting, "refunded", "compensating.discount"),
+      step(4, "compensating.discount", "", "failed"),
+    ];
+    expect(
+      marksIn(chart, { activeStates: ["failed"], status: "done", history }).states,
+    ).toMatchObject({
+      [undo]: { mark: "compensated" },
+      "compensating.discount": { mark: "visited", fact: { text: "nothing to undo" } },
+    });
+  });
+
+  it("shows no part of a compensation that timed out as undone", () => {
+    const history = [...sent, step(3, waiting, "after.100", "compensationFailed")];
+    expect(
+      marksIn(chart, { activeStates: ["compensationFailed"], status: "done", history }).states,
+    ).toMatchObject({
+      [undo]: { mark: "visited" },
+      [`${undo}.sending`]: { mark: "visited" },
+      [waiting]: { mark: "failed", fact: { text: "timed out" } },
+    });
+  });
+});

@@ -61,7 +61,8 @@ export function stateMark(view: InstanceView, path: string): StateMark {
 function nameOf(view: InstanceView, path: string): StateName {
   if (view.active.has(path)) return activeName(view, path);
   if (isFailed(view, path)) return "failed";
-  if (view.steps.visits.has(path) && view.isCompensation(path)) return "compensated";
+  if (view.steps.visits.has(path) && view.isCompensation(path) && hasUndone(view, path))
+    return "compensated";
   const isFinal = view.index.state(path)?.kind === "final";
   if (isFinal && view.steps.visits.has(path)) return finalName(view, path);
   if (view.next.has(path)) return "possible";
@@ -88,6 +89,21 @@ function finalName(view: InstanceView, path: string): StateName {
   if (state?.name !== "failed") return "done";
   const isUndone = hasCompensated(view.index, view.steps) && !view.facts.hasUnknownOutcome;
   return isUndone ? "compensated" : "failed";
+}
+
+/** A saga passes through the compensation of a step that was skipped, or of a parallel step that failed, without running it. */
+function isPassedOver(view: InstanceView, path: string): boolean {
+  const { kind, guard = "" } = view.steps.lastExit.get(path)?.transition ?? {};
+  return kind === "always" && ["sagaWasSkipped", "sagaAnyFailed"].includes(guard);
+}
+
+/** Whether a visited compensation state did its work. For a request, sending the command is not enough. */
+function hasUndone(view: InstanceView, path: string): boolean {
+  const sends = (at: string) => view.index.from(at).some(({ publishes }) => publishes?.dataFrom);
+  if (sends(path) || isPassedOver(view, path)) return false;
+  const children = view.index.childrenOf(path).map((child) => child.path);
+  if (!children.some(sends)) return true;
+  return children.some((at) => !sends(at) && view.steps.lastExit.has(at) && !isFailed(view, at));
 }
 
 function isFailed(view: InstanceView, path: string): boolean {
@@ -132,6 +148,7 @@ function factOf(view: InstanceView, path: string, mark: StateName): Fact | undef
     const text = effect?.error ?? (exit?.transition.kind === "after" ? "timed out" : "failed");
     return { kind: "text", text, tone: "red" };
   }
+  if (isPassedOver(view, path)) return { kind: "text", text: "nothing to undo" };
   if (mark === "compensated" && exit) return { kind: "undone", at: exit.at };
   return lastAt && { kind: "last", at: lastAt };
 }

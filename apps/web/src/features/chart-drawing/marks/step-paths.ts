@@ -82,9 +82,11 @@ export function findTransition(
   );
 }
 
-/** Whether a transition means that its state failed: a service's error, or a timeout that leads where the error leads. */
+/** Whether a transition means that its state failed: a service's error, a timeout that leads where the error leads, or the failure of a saga's request or sleep. */
 export function isFailure(index: ChartIndex, transition: GraphTransition): boolean {
   if (transition.kind === "error") return true;
+  if (transition.actions.includes("sagaFailRequest") || transition.guard === "sagaHasNoWakeTime")
+    return true;
   if (transition.kind !== "after") return false;
   return index
     .from(transition.from)

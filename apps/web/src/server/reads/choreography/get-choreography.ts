@@ -38,7 +38,10 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
       }),
       prisma.observer.findMany({ orderBy: { name: "asc" }, take: ROWS_MAX }),
       listDocumentedServices(prisma),
-      prisma.feed.findMany({ select: { name: true, topic: true }, take: ROWS_MAX }),
+      prisma.feed.findMany({
+        select: { name: true, topic: true, typeFilter: true },
+        take: ROWS_MAX,
+      }),
       listRecentEnvelopes(prisma),
       countOpenLetters(prisma),
       prisma.instance.groupBy({
@@ -75,7 +78,14 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
       ...subscriptions
         .filter(({ kind }) => kind === "relay")
         .map(({ topic, type, sink }) => ({ kind: "relay" as const, name: sink, topic, type })),
-      ...feeds.map(({ name, topic }) => ({ kind: "feed" as const, name, topic, type: "*" })),
+      ...feeds.flatMap(({ name, topic, typeFilter }) =>
+        ((JSON.parse(typeFilter ?? "null") as readonly string[] | null) ?? ["*"]).map((type) => ({
+          kind: "feed" as const,
+          name,
+          topic,
+          type,
+        })),
+      ),
     ],
     seen: attributeEnvelopes(recent.groups, nameSender),
     letters,
