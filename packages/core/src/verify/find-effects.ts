@@ -2,6 +2,7 @@ import { policyOf } from "../effects/run-call.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { type Defect, quoted } from "./findings.ts";
+import { isForEach } from "./for-each.ts";
 import type { Entry } from "./ledger.ts";
 import type { Model } from "./model.ts";
 import { type Edge, hasEnded, type Node, pathTo, statesOf } from "./search.ts";
@@ -58,7 +59,8 @@ function leftFix({ saga }: Model, { isConfirmed, isReported }: Entry, isSilent: 
     : "a call that times out or is interrupted may take effect: compensate it, or end in a state tagged 'dead-letter'";
 }
 
-function appliedTwice({ saga, declared }: Model, node: Node): readonly Defect[] {
+function appliedTwice(model: Model, node: Node): readonly Defect[] {
+  const { saga, declared } = model;
   const { ledger } = node.world;
   // A saga reports the first attempt when the second one starts, and may still compensate the second.
   if (saga !== undefined && !hasEnded(node)) return [];
@@ -67,7 +69,8 @@ function appliedTwice({ saga, declared }: Model, node: Node): readonly Defect[] 
       .slice(0, at + 1)
       .filter((one) => one.name === name && one.status === "applied");
     const isTwice = status === "repeated" || (status === "applied" && copies.length > 1);
-    if (!isTwice) return [];
+    const step = saga?.steps.get(name);
+    if (!isTwice || (step !== undefined && isForEach(model, step))) return [];
     const isReported = status === "applied" && copies.slice(0, -1).every((one) => one.isReported);
     const what = declared.undoes.has(name) ? `compensation '${name}'` : `'${name}'`;
     return [

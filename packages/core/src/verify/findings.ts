@@ -81,7 +81,7 @@ function stepOf(edge: Edge): PathStep {
   };
 }
 
-function stimulusText({ stimulus, timer, transitions, letters }: Edge): string {
+function stimulusText({ stimulus, timer, transitions, letters, isForEach }: Edge): string {
   switch (stimulus.kind) {
     case "start":
       return "the instance starts";
@@ -94,6 +94,8 @@ function stimulusText({ stimulus, timer, transitions, letters }: Edge): string {
     case "timer":
       return `timer '${stimulus.name}'${timer?.state ? ` of '${timer.state}'` : ""} fires`;
     case "call":
-      return `'${stimulus.name}' ${RESULTS[stimulus.result]}`;
+      return isForEach && stimulus.result !== "success"
+        ? `one item of '${stimulus.name}' succeeds, and the next ${RESULTS[stimulus.result]}`
+        : `'${stimulus.name}' ${RESULTS[stimulus.result]}`;
   }
 }

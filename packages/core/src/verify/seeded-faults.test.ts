@@ -57,6 +57,32 @@ describe("verify", () => {
     },
   );
 
+  it("follows the items of a forEach into their dead letters", async () => {
+    const items = () => ["a", "b"];
+    const saga = sagaBuilder("m", { pauseOn: "programming-error" })
+      .forEach("pay", { ...undoable, items })
+      .forEach("book", { items, invoke: never, compensate: never, compensateOnFailure: true })
+      .machine();
+    const project = projectOf(saga);
+
+    const [{ findings = [] } = {}] = verifyProject(project);
+
+    expect(
+      findings
+        .map(({ id, severity, path }) => `${severity} ${id}: ${path.at(-1)?.deadLetters}`)
+        .sort(),
+    ).toEqual([
+      "dead_letter cannot_finish:book: paused",
+      "dead_letter cannot_finish:pay: paused",
+      "dead_letter compensation_without_retry:compensate_book: dead_letter_state",
+      "dead_letter effect_left:book: dead_letter_state",
+      "dead_letter effect_left:pay: dead_letter_state",
+    ]);
+    const left = findings.find(({ id }) => id === "effect_left:pay");
+    expect(left?.path[1]?.text).toBe("one item of 'pay' succeeds, and the next fails");
+    for (const finding of findings) await expectReproduced(project, finding);
+  });
+
   it("follows requests, their late replies and their compensations", async () => {
     const saga = sagaBuilder("m")
       .request("pay", {

@@ -11,6 +11,7 @@ import type { EffectRecord } from "../ports/records.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
 import { directTopicOf } from "../projects/direct-topic.ts";
 import { UNKNOWN_DELAY_MS } from "./abstract-code.ts";
+import { failedItemKey, isForEach, planWithItems } from "./for-each.ts";
 import type { Branch } from "./guard-choices.ts";
 import { applyCall, type Ledger, reportCalls } from "./ledger.ts";
 import type { Model } from "./model.ts";
@@ -30,6 +31,7 @@ export interface Move {
 
 /** What the planner made of a move. */
 export interface Outcome extends Move, Pick<PathStep, "guards" | "interrupted"> {
+  readonly isForEach: boolean;
   readonly transitions: readonly TakenTransition[];
   readonly letters: readonly Pick<NewDeadLetter, "reason" | "eventType">[];
   /** The types of the events that it published. */
@@ -56,7 +58,9 @@ export function takeMove(model: Model, world: World, move: Move): readonly [Outc
   const work = workOf(model, move);
   const loaded = { instance: () => world.instance, receipt: () => undefined };
   return model.choices
-    .branches(world.assumptions, () => planWork(model.env, work, loaded))
+    .branches(world.assumptions, () =>
+      planWithItems(model, world, work, (one) => planWork(model.env, one, loaded)),
+    )
     .flatMap((branch) => applyPlan(model, world, move, branch));
 }
 
@@ -127,6 +131,7 @@ function applyPlan(
     const outcome: Outcome = {
       ...move,
       guards,
+      isForEach: move.call !== undefined && isForEach(model, move.call),
       interrupted: [
         ...stopped.map((call) => ({ call: call.ref, tookEffect: applied.includes(call) })),
         ...timedOutRequests(model, step).map((one) => ({ call: one.step, tookEffect: true })),
@@ -158,6 +163,11 @@ function ledgerAfter(
   const isRefusal = isSuccess
     ? refusalStates.some((path) => step?.entered.includes(path))
     : result.endsWith("failure");
+  if (call !== undefined && !isSuccess && isForEach(model, call)) {
+    const first = withCall(model, ledger, call, true);
+    const failed = { ...call, idempotencyKey: failedItemKey(model, call, SUBJECT) };
+    return isRefusal ? first : withCall(model, first, failed, false);
+  }
   const next = call === undefined || isRefusal ? ledger : withCall(model, ledger, call, isSuccess);
   return applySagaStep(model, next, step);
 }
