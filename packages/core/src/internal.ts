@@ -30,6 +30,7 @@ export { withTraffic } from "./asyncapi/with-traffic.ts";
 export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
 export { structureHashOf } from "./charts/structure-hash.ts";
 export { choreographyOf } from "./choreography/choreography.ts";
+export { answerJson } from "./client/http-answer.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export type { InputStatus } from "./dead-letters/input-status.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";

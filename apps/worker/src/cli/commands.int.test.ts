@@ -132,7 +132,7 @@ describe("sagascope token", () => {
       code: 2,
       stdout: "",
       stderr:
-        "sagascope: --scope must be one of ingest, read, operate, metrics, administer, client, got 'everything'",
+        "sagascope: --scope must be one of ingest, read, operate, metrics, administer, client, unmasked, got 'everything'",
     });
     expect((await cli("token", "revoke", "nobody")).code).toBe(1);
   });

@@ -1,9 +1,9 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { type Revival, reviveValue } from "../kernel/stored-value.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, WriteOptions } from "./client.ts";
 import { ClientRequestError, type NoResult, NoResultError, UnknownMachineError } from "./errors.ts";
+import { parseAnswer } from "./http-answer.ts";
 import {
   cancelJson,
   DEFAULT_RESULT_TIMEOUT_MS,
@@ -154,16 +154,6 @@ function originOf(url: string): string | undefined {
   try {
     const { origin } = new URL(url);
     return origin === "null" ? undefined : origin;
-  } catch {
-    return undefined;
-  }
-}
-
-/** An unmasked answer lists under `revive` the parts that are not JSON, such as dates. */
-function parseAnswer(text: string): JsonObject | undefined {
-  try {
-    const { revive, ...answer } = JSON.parse(text) as JsonObject;
-    return revive ? (reviveValue(answer, revive as unknown as Revival[]) as JsonObject) : answer;
   } catch {
     return undefined;
   }

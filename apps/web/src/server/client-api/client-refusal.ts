@@ -1,7 +1,7 @@
 import { EnvelopeTooLargeError, UnknownMachineError } from "@sagascope/core";
 import { SagascopeError, StoreUnavailableError } from "@sagascope/core/errors";
 import { z } from "zod";
-import { TooManyRequestsError } from "../access/errors.ts";
+import { AccessRefusedError, TooManyRequestsError } from "../access/errors.ts";
 import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";
 import type { JsonAnswer } from "../http/api-exchange.ts";
 import { logError } from "../http/log.ts";
@@ -27,6 +27,7 @@ export function refusalOf(error: unknown): JsonAnswer {
     );
     return refuse(400, "INVALID_REQUEST", problems.join("; "));
   }
+  if (error instanceof AccessRefusedError) return refuse(403, "FORBIDDEN", error.message);
   if (error instanceof UnknownMachineError) return refuse(404, error.code, error.message);
   if (error instanceof BodyTooLargeError || error instanceof EnvelopeTooLargeError) {
     return refuse(413, "TOO_LARGE", error.message);

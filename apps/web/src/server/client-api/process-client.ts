@@ -1,21 +1,30 @@
 import type { Client } from "@sagascope/core";
-import { displayClientOn } from "@sagascope/core/internal";
+import { clientOn, displayClientOn } from "@sagascope/core/internal";
 import { fromPgPrepared } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { liveHub } from "../live/process-hub.ts";
 
-const clients = new WeakMap<pg.Pool, Client>();
-
-/** The client of a pool. Its waits are woken by the changes that the console listens for anyway. */
-export function processClient(pool: pg.Pool): Client {
-  const client =
-    clients.get(pool) ??
-    displayClientOn(fromPgPrepared(pool), async (onChange) => {
-      const unsubscribe = liveHub().hub.subscribe(({ change }) =>
-        onChange(change.everything || change.deadLetters ? undefined : change.instances),
-      );
-      return { close: async () => unsubscribe() };
-    });
-  clients.set(pool, client);
-  return client;
+interface Clients {
+  /** Masks the errors that a snapshot keeps. */
+  readonly display: Client;
+  readonly unmasked: Client;
 }
+
+const clientsByPool = new WeakMap<pg.Pool, Clients>();
+
+/** The clients of a pool. Their waits are woken by the changes that the console listens for anyway. */
+export function processClients(pool: pg.Pool): Clients {
+  const clients = clientsByPool.get(pool) ?? {
+    display: displayClientOn(fromPgPrepared(pool), subscribe),
+    unmasked: clientOn(fromPgPrepared(pool), subscribe),
+  };
+  clientsByPool.set(pool, clients);
+  return clients;
+}
+
+const subscribe: Parameters<typeof clientOn>[1] = async (onChange) => {
+  const unsubscribe = liveHub().hub.subscribe(({ change }) =>
+    onChange(change.everything || change.deadLetters ? undefined : change.instances),
+  );
+  return { close: async () => unsubscribe() };
+};

@@ -67,20 +67,27 @@ export const started = accepted.extend({
     ),
 });
 
+const MASKED = "Masked as in the console, unless the token has the scope unmasked.";
+
+const revive = z
+  .array(z.array(z.unknown()))
+  .optional()
+  .describe(
+    "In unmasked answers: [path, kind] of each part that was not JSON, such as a date or a bigint.",
+  );
+
 /** The answer to a read. */
 export const instanceState = z.object({
   status: z.enum(["active", "done", "cancelled"]),
   value: z.unknown().describe("XState's state value."),
-  context: z.unknown().describe("Redacted as in the console."),
-  output: z
-    .unknown()
-    .optional()
-    .describe("Present once the instance is done. Redacted as in the console."),
+  context: z.unknown().describe(MASKED),
+  output: z.unknown().optional().describe(`Present once the instance is done. ${MASKED}`),
+  revive,
 });
 
 /** The answer to a wait for a result. */
 export const instanceResult = z.union([
-  z.object({ outcome: z.literal("done"), output: z.unknown().optional() }),
+  z.object({ outcome: z.literal("done"), output: z.unknown().optional(), revive }),
   z.object({
     outcome: z
       .enum(["failed", "cancelled", "stuck", "timeout"])

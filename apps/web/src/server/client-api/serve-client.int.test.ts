@@ -2,12 +2,18 @@ import { type Client, createClient, defineProject, fromXState } from "@sagascope
 import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
-import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { assign, createMachine } from "xstate";
+import type { Actor } from "../access/actor.ts";
 import { HTTP_ROUTES } from "../access/http-routes.ts";
+import type { Permission } from "../access/permissions.ts";
+import { findTokenActor } from "../auth/find-token-actor.ts";
+import { saveRole } from "../people/roles.ts";
+import { createToken } from "../people/tokens.ts";
 import { getInstance } from "../reads/instances/get-instance.ts";
 import { listHistory } from "../reads/instances/list-history.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
+import { actorAs } from "../trpc/testing/caller-as.ts";
 import { clientOpenApi } from "./openapi-document.ts";
 
 const guest = createMachine({
@@ -33,6 +39,20 @@ const booking = createMachine({
     booked: { type: "final" },
   },
   output: ({ context }) => context.input,
+});
+
+const OUTPUT = {
+  password: "hunter2",
+  at: new Date(0),
+  cents: 2n ** 64n,
+  bytes: Buffer.from([0, 255]),
+};
+const receipt = createMachine({
+  id: "receipt",
+  context: OUTPUT,
+  initial: "issued",
+  states: { issued: { type: "final" } },
+  output: ({ context }) => context,
 });
 
 let database: WebTestDatabase;
@@ -62,7 +82,7 @@ beforeAll(async () => {
   vi.stubGlobal("fetch", serve);
   ({ stop } = await startTestEngine(
     database,
-    defineProject({ name: "hotel", machines: [fromXState(booking)] }),
+    defineProject({ name: "hotel", machines: [fromXState(booking), fromXState(receipt)] }),
   ));
   ({ token } = await createApiToken(fromPg(database.pool), {
     name: "app",
@@ -171,4 +191,80 @@ it("describes exactly its routes in the OpenAPI document", () => {
     ({ path, methods }) => `${methods.join().toLowerCase()} ${path.replace(/\[(\w+)\]/g, "{$1}")}`,
   );
   expect(described.sort()).toEqual(served.sort());
+});
+
+describe("an unmasked token", () => {
+  const UNMASKED = { name: "shop", scopes: ["client", "unmasked"] } as const;
+  const clientOf = ({ token }: { token: string }) =>
+    createClient({ url: "http://console.test", token });
+  const setRole = (name: string, permissions: readonly Permission[]) =>
+    saveRole(database.prisma, actorAs("admin"), {
+      name,
+      description: "",
+      machines: [],
+      permissions: [...permissions],
+    });
+
+  async function addUser(
+    id: string,
+    role: string,
+    permissions: readonly Permission[],
+  ): Promise<Actor> {
+    const user = { id, name: id, email: `${id}@example.com`, role };
+    const account = { id, accountId: id, providerId: "credential", password: "a hash" };
+    if (role !== "admin") await setRole(role, permissions);
+    await database.prisma.user.create({ data: { ...user, accounts: { create: account } } });
+    return { ...user, permissions };
+  }
+
+  let admin: Actor;
+  beforeAll(async () => {
+    admin = await addUser("ada", "admin", actorAs("admin").permissions);
+    await client.start(receipt, "r-1");
+  });
+
+  it("reads what a database client reads, within its machines", async () => {
+    const created = await createToken(database.pool, admin, { ...UNMASKED, machines: ["receipt"] });
+    const unmasked = clientOf(created);
+    const direct = createClient({ databaseUrl: database.url });
+    onTestFinished(() => direct.close());
+
+    expect(await unmasked.result(receipt, "r-1")).toEqual(OUTPUT);
+    expect(await unmasked.get(receipt, "r-1")).toEqual(await direct.get(receipt, "r-1"));
+    expect(await client.result(receipt, "r-1")).toMatchObject({ password: "***" });
+    await expect(unmasked.get(booking, "long")).rejects.toMatchObject({ status: 403 });
+    expect(
+      await database.prisma.auditEntry.findMany({ where: { target: `token ${created.id}` } }),
+    ).toMatchObject([{ actor: admin.email, detail: UNMASKED }]);
+  });
+
+  it("needs the scope client", async () => {
+    await expect(
+      createToken(database.pool, admin, { name: "x", scopes: ["read", "unmasked"] }),
+    ).rejects.toThrow("must include 'client'");
+  });
+
+  it("cannot be created by a user who may not unseal, even through an administer token", async () => {
+    const user = await addUser("kim", "keeper", ["administer"]);
+    const own = await createToken(database.pool, user, { name: "own", scopes: ["administer"] });
+    for (const actor of [user, await findTokenActor(fromPg(database.pool), own.token)]) {
+      await expect(createToken(database.pool, actor as Actor, UNMASKED)).rejects.toThrow(
+        "unseal permission",
+      );
+    }
+  });
+
+  it("stops reading when its creator may no longer unseal, and is revoked when they may no longer administer", async () => {
+    const user = await addUser("lee", "lead", ["administer", "unseal"]);
+    const unmasked = clientOf(await createToken(database.pool, user, UNMASKED));
+    expect(await unmasked.result(receipt, "r-1")).toEqual(OUTPUT);
+
+    await setRole("lead", ["administer"]);
+    await expect(unmasked.result(receipt, "r-1")).rejects.toMatchObject({ status: 403 });
+    await expect(unmasked.get(receipt, "r-1")).rejects.toThrow(
+      "no longer has the unseal permission",
+    );
+    await setRole("lead", ["unseal"]);
+    await expect(unmasked.get(receipt, "r-1")).rejects.toMatchObject({ status: 401 });
+  });
 });

@@ -1,4 +1,4 @@
-import { type Client, NoResultError, type Redactor } from "@sagascope/core";
+import { NoResultError } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
 import type { TokenGrant } from "@sagascope/core/internal";
 import { parseExact } from "@sagascope/core/internal/json-text";
@@ -11,10 +11,10 @@ import { type ApiRequest, type JsonAnswer, queryOf, responseOf } from "../http/a
 import { readBody } from "../http/read-body.ts";
 import { EVENT_BYTES_MAX } from "../ingest/check-envelopes.ts";
 import { takeIngest } from "../limits/limits.ts";
-import { readRedaction, shown } from "../reads/redacted.ts";
 import { auditedWrite, type ClientWrite } from "./audited-write.ts";
 import { refusalOf, refuse } from "./client-refusal.ts";
-import { processClient } from "./process-client.ts";
+import { readerFor } from "./instance-reader.ts";
+import { processClients } from "./process-client.ts";
 import { cancelBody, INSTANCE_PATH, resultQuery, sendBody, startBody } from "./schemas.ts";
 
 /** The decoded path parameters of the client API. */
@@ -33,7 +33,6 @@ type Serve = (request: Request, params: InstanceParams["params"]) => Promise<Res
 
 interface Operation {
   readonly request: ApiRequest;
-  readonly client: Client;
   readonly machine: string;
   readonly subject: string;
   readonly token: TokenGrant;
@@ -76,32 +75,29 @@ export const answerCancel: Answer = operation("/cancel", async (call) => {
 });
 
 /** `GET …` */
-export const answerGet: Answer = operation("", async ({ client, machine, subject }) => {
-  const [state, redactor] = await Promise.all([client.get(machine, subject), redactorOf(machine)]);
+export const answerGet: Answer = operation("", async ({ token, machine, subject }) => {
+  const { client, data } = await readerFor(token, machine);
+  const state = await client.get(machine, subject);
   if (state === undefined)
     return refuse(404, "UNKNOWN_INSTANCE", `${machine} has no instance for this subject`);
   const { status, value, context, output } = state;
-  return ok({
-    status,
-    value,
-    context: masked(context, redactor),
-    output: masked(output, redactor),
-  });
+  return ok({ status, value, ...(await data({ context, output })) });
 });
 
 /** `GET …/result`. An instance without a result is an answer like any other, not an HTTP error. */
 export const answerResult: Answer = operation(
   "/result",
-  async ({ request, client, machine, subject }) => {
+  async ({ request, token, machine, subject }) => {
     const { timeoutMs } = resultQuery.parse(Object.fromEntries(queryOf(request)));
+    const { client, data, errorText } = await readerFor(token, machine);
     try {
       const output = await client.result(machine, subject, { timeoutMs, signal: request.signal });
-      return ok({ outcome: "done", output: masked(output, await redactorOf(machine)) });
+      return ok({ outcome: "done", ...(await data({ output })) });
     } catch (error) {
       if (request.signal.aborted) return refuse(499, "ABORTED", "the client closed the request");
       if (!(error instanceof NoResultError)) throw error;
       const { reason: outcome, states, deadLetterId } = error;
-      const message = (await redactorOf(machine)).redactErrorText(error.message, undefined);
+      const message = await errorText(error.message);
       return ok({ outcome, message, states, deadLetterId });
     }
   },
@@ -123,7 +119,7 @@ function forNext(answer: Answer): Serve {
 function write<Result>(call: Operation, change: ClientWrite<Result>): Promise<Result> {
   return call.token.scopes.includes("operate")
     ? auditedWrite(database().pool, call, change)
-    : change.run(call.client);
+    : change.run(processClients(database().pool).display);
 }
 
 function ok(body: object): JsonAnswer {
@@ -145,7 +141,6 @@ function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>
       }
       return await run({
         request,
-        client: processClient(pool),
         machine,
         subject,
         token: entry,
@@ -171,12 +166,4 @@ function parseBody(bytes: Uint8Array): unknown {
   } catch (cause) {
     throw new InvalidConfigError("the body", "must be JSON in UTF-8", { cause });
   }
-}
-
-async function redactorOf(machine: string): Promise<Redactor> {
-  return (await readRedaction(database().prisma)).of(machine);
-}
-
-function masked(value: unknown, redactor: Redactor): unknown {
-  return value === undefined ? undefined : shown(value, redactor).value;
 }

@@ -9,8 +9,9 @@ import {
 } from "@sagascope/core/internal";
 import { fromPg, fromPgPool, type Sql } from "@sagascope/core/postgres";
 import type pg from "pg";
-import type { Actor } from "../access/actor.ts";
+import { type Actor, mayDo } from "../access/actor.ts";
 import { AccessNotFoundError, AccessRefusedError } from "../access/errors.ts";
+import { ownersMayUnseal } from "../access/unmasked-access.ts";
 
 const TOKENS_MAX = 1_000;
 const DAY_MS = 86_400_000;
@@ -42,6 +43,7 @@ export async function createToken(
   const expiresAt = days === undefined ? undefined : new Date(Date.now() + days * DAY_MS);
   return fromPgPool(pool).transaction("create api token", async (sql) => {
     await requireUnchanged(sql, actor);
+    if (scopes.includes("unmasked")) await requireUnseal(sql, actor);
     const creator =
       actor.tokenId === undefined ? { userId: actor.id } : { parentId: actor.tokenId };
     const made = await createApiToken(sql, {
@@ -74,6 +76,16 @@ async function requireUnchanged(sql: Sql, { id, role }: Actor): Promise<void> {
   const ended = await sql.query("check token creator", CREATOR_ENDED, [id, role]);
   if (ended.length > 0)
     throw new AccessRefusedError("your access has changed; no token was created");
+}
+
+/** An `administer` token acts as an admin, so the user behind it is checked too. */
+async function requireUnseal(sql: Sql, actor: Actor): Promise<void> {
+  const { tokenId } = actor;
+  if (mayDo(actor, "unseal") && (tokenId === undefined || (await ownersMayUnseal(sql, tokenId))))
+    return;
+  throw new AccessRefusedError(
+    "only a user with the unseal permission can create an unmasked token",
+  );
 }
 
 /** Make a token good for nothing from now on. @throws {AccessNotFoundError} */

@@ -19,7 +19,8 @@ export const tokenCreate: Command = {
     topics: { type: "string" },
   },
   help: {
-    scope: "comma-separated scopes: ingest, read, operate, metrics, administer, client",
+    scope:
+      "comma-separated scopes: ingest, read, operate, metrics, administer, client, unmasked (needs client)",
     name: "display name",
     expires: "lifetime, such as 12h or 30d (default: never expires)",
     machines:

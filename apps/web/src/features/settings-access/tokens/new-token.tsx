@@ -18,6 +18,7 @@ type Scopes = RouterInputs["tokens"]["create"]["scopes"];
 const SCOPE_WORDS = {
   ingest: "ingest: send events only",
   client: "client: start instances, send them events and read their state",
+  unmasked: "unmasked: with client, read contexts and results unmasked",
   read: "read: read-only access, like the viewer role",
   operate: "operate: replay and act on instances, like the responder role",
   administer: "administer: full access",

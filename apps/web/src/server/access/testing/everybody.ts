@@ -34,7 +34,8 @@ export async function openEverybody(): Promise<WebTestDatabase> {
   everybody.set("nobody", {});
   everybody.set("a made-up token", { authorization: "Bearer sgs_made-up" });
   for (const role of [...ROLES, OWN]) everybody.set(role, { cookie: await sessionOf(role) });
-  for (const scope of TOKEN_SCOPES) {
+  // `unmasked` cannot stand alone, and opens no route.
+  for (const scope of TOKEN_SCOPES.filter((each) => each !== "unmasked")) {
     const request = { name: scope, scopes: [scope], createdBy: "test" };
     const { token } = await createApiToken(fromPg(database.pool), request);
     everybody.set(`token:${scope}`, { authorization: `Bearer ${token}` });

@@ -1,4 +1,5 @@
 import { createHash, randomBytes } from "node:crypto";
+import { InvalidConfigError } from "../../../kernel/errors.ts";
 import { newId } from "../../../kernel/ids.ts";
 import { queryShared } from "../query-shared.ts";
 import type { Sql } from "../sql.ts";
@@ -12,6 +13,7 @@ export const TOKEN_SCOPES = [
   "metrics",
   "administer",
   "client",
+  "unmasked",
 ] as const;
 export type TokenScope = (typeof TOKEN_SCOPES)[number];
 
@@ -35,7 +37,7 @@ const TOUCH_TOKEN = `UPDATE sagascope.api_token SET last_used_at = clock_timesta
 /**
  * Create a token. Only its hash is stored, so the value is returned only here.
  *
- * @throws {InvalidConfigError} if its limits do not fit its scopes
+ * @throws {InvalidConfigError} if its scopes do not fit together, or its limits do not fit them
  */
 export async function createApiToken(
   sql: Sql,
@@ -51,6 +53,9 @@ export async function createApiToken(
     readonly expiresAt?: Date;
   },
 ): Promise<{ readonly id: string; readonly token: string }> {
+  if (request.scopes.includes("unmasked") && !request.scopes.includes("client")) {
+    throw new InvalidConfigError("scopes", "must include 'client' with 'unmasked'");
+  }
   const limits = checkTokenLimits(request.scopes, request);
   const id = newId();
   const token = TOKEN_PREFIX + randomBytes(TOKEN_BYTES).toString("base64url");

@@ -2,13 +2,14 @@ import type { Sql } from "../sql.ts";
 import type { TokenScope } from "./api-tokens.ts";
 
 /**
- * Scopes that act on behalf of a user. Their tokens are revoked when that user loses access.
+ * Scopes that act on behalf of a user, or see what only that user may. Their tokens are revoked when that user loses access.
  * `ingest`, `client` and `metrics` are used by services, which revoking them would stop.
  */
 export const PERSONAL_SCOPES = [
   "read",
   "operate",
   "administer",
+  "unmasked",
 ] as const satisfies readonly TokenScope[];
 
 const END_TOKENS = `

@@ -1,0 +1,27 @@
+import { findTokenOwners } from "@sagascope/core/internal";
+import type { Sql } from "@sagascope/core/postgres";
+import { isAllowed } from "./permissions.ts";
+
+const FIND_ROLES = `
+  SELECT u.role, r.permissions FROM sagascope."user" u LEFT JOIN sagascope.role r ON r.name = u.role
+  WHERE u.id = ANY ($1::text[]) AND u.banned IS NOT TRUE`;
+
+interface Owner {
+  readonly role: string | null;
+  /** Null for a built-in role. */
+  readonly permissions: readonly string[] | null;
+}
+
+/**
+ * Whether every user that a token descends from may see masked values now. A token from the command line descends from no user:
+ * its creator could read the database.
+ */
+export async function ownersMayUnseal(sql: Sql, tokenId: string): Promise<boolean> {
+  const ids = await findTokenOwners(sql, tokenId);
+  if (ids.length === 0) return true;
+  const owners = await sql.query<Owner>("find roles of token owners", FIND_ROLES, [ids]);
+  const allowed = owners.filter(
+    ({ role, permissions }) => isAllowed(role, "unseal") || permissions?.includes("unseal"),
+  );
+  return allowed.length === ids.length;
+}

@@ -1,0 +1,50 @@
+import type { Client } from "@sagascope/core";
+import { answerJson, type TokenGrant } from "@sagascope/core/internal";
+import { fromPgPrepared } from "@sagascope/core/postgres";
+import { AccessRefusedError } from "../access/errors.ts";
+import { ownersMayUnseal } from "../access/unmasked-access.ts";
+import { database } from "../database/database.ts";
+import { readRedaction, shown } from "../reads/redacted.ts";
+import { processClients } from "./process-client.ts";
+
+/** How a token reads the instances of a machine. */
+export interface InstanceReader {
+  readonly client: Client;
+  /** The fields of an answer that hold an instance's data. */
+  data(fields: Readonly<Record<string, unknown>>): Promise<object>;
+  errorText(message: string): Promise<string>;
+}
+
+/**
+ * Masked as in the console, unless the token has the scope `unmasked`.
+ *
+ * @throws {AccessRefusedError} if that token's creator may no longer unseal; its caller would take masked values for real ones
+ */
+export async function readerFor(token: TokenGrant, machine: string): Promise<InstanceReader> {
+  const { pool, prisma } = database();
+  const { display, unmasked } = processClients(pool);
+  if (token.scopes.includes("unmasked")) {
+    if (!(await ownersMayUnseal(fromPgPrepared(pool), token.id))) {
+      throw new AccessRefusedError(
+        "the creator of this unmasked token no longer has the unseal permission",
+      );
+    }
+    return {
+      client: unmasked,
+      data: async (fields) => answerJson(fields),
+      errorText: async (message) => message,
+    };
+  }
+  const readRedactor = async () => (await readRedaction(prisma)).of(machine);
+  return {
+    client: display,
+    async data(fields) {
+      const redactor = await readRedactor();
+      const present = Object.entries(fields).filter(([, value]) => value !== undefined);
+      return Object.fromEntries(
+        present.map(([name, value]) => [name, shown(value, redactor).value]),
+      );
+    },
+    errorText: async (message) => (await readRedactor()).redactErrorText(message, undefined),
+  };
+}

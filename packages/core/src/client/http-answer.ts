@@ -1,0 +1,27 @@
+import type { JsonObject } from "../kernel/json.ts";
+import { NotDurableError, type Revival, reviveValue, storeValue } from "../kernel/stored-value.ts";
+
+/** The fields of an unmasked answer as JSON. `revive` lists the parts that JSON cannot hold, such as dates and bigints. */
+export function answerJson(fields: Readonly<Record<string, unknown>>): object {
+  const present = Object.fromEntries(
+    Object.entries(fields).filter(([, value]) => value !== undefined),
+  );
+  try {
+    const { json, revive } = storeValue(present, { owner: "the answer" });
+    return revive.length === 0 ? present : { ...(json as JsonObject), revive };
+  } catch (error) {
+    // A JSON chart's context may be nested more deeply than storeValue allows, and is JSON already.
+    if (error instanceof NotDurableError) return present;
+    throw error;
+  }
+}
+
+/** The body of a response, with what {@link answerJson} listed restored; undefined if it is not JSON. */
+export function parseAnswer(text: string): JsonObject | undefined {
+  try {
+    const { revive, ...answer } = JSON.parse(text) as JsonObject;
+    return revive ? (reviveValue(answer, revive as unknown as Revival[]) as JsonObject) : answer;
+  } catch {
+    return undefined;
+  }
+}
