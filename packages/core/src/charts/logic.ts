@@ -99,6 +99,8 @@ export interface ItemGroup {
   /** The service that is called for each item. */
   readonly src: string;
   readonly concurrency: number;
+  /** Of a step: its pure `items` function, for a deploy preview, which calls no service. */
+  readonly select?: (args: { readonly context: never }) => unknown;
   /** Of a step: the service that compensates an item, and whether it also does so for a failed one. */
   readonly compensation?: { readonly src: string; readonly isOnFailure: boolean };
   /** Of a compensation: its step. */

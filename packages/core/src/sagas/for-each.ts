@@ -89,7 +89,7 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
     [],
   );
   const step = { invoke: `forEach_${name}` };
-  const group: ItemGroup = { src: name, concurrency };
+  const group: ItemGroup = { src: name, concurrency, select: items };
   const logic: ForEachLogic = {
     services: { [name]: invoke as unknown as Service, [step.invoke]: selectItems(name, items) },
     retries: retry === undefined ? {} : { [name]: retry },

@@ -33,12 +33,14 @@ const VALUE_CHARACTERS_MAX = 200;
 /**
  * Compare two outlines. Values are compared as they are, and shown redacted.
  *
- * @param snapshots - of both steps; they hold the masks of kept errors, and secrets that a value may quote
+ * @param snapshots - of both steps; they hold the masks of kept errors
+ * @param known - other data with secrets that a value may quote
  */
 export function describeDifference(
   recorded: StepOutline,
   planned: StepOutline,
   snapshots: readonly JsonValue[],
+  known: () => unknown,
   redactor: Redactor,
 ): Difference | undefined {
   if (JSON.stringify(recorded) === JSON.stringify(planned)) return undefined;
@@ -59,11 +61,12 @@ export function describeDifference(
     DIFFERENCE_KINDS.find((one) => raw.some(({ path }) => kindOf(path) === one)) ?? "values";
   const own = all.filter(({ path }) => kindOf(path) === kind);
   const others = all.filter(({ path }) => kindOf(path) !== kind);
+  const secrets = [snapshots, known()];
   const changes = [...own, ...others].filter(({ path }) => !isWithin(path, "states"));
   return {
     kind,
     title: redactor.redactText(titleOf(kind, recorded, planned, own)),
-    changes: changes.slice(0, CHANGES_MAX).map((change) => brief(change, snapshots, redactor)),
+    changes: changes.slice(0, CHANGES_MAX).map((change) => brief(change, secrets, redactor)),
   };
 }
 
@@ -101,6 +104,7 @@ function isWithin(path: string, outer: string): boolean {
 function kindOf(path: string): DifferenceKind {
   const [root] = path.split(/[.[]/, 1);
   if (root === "states" || root === "calls" || root === "events") return root;
+  if (root === "items") return "calls";
   if (root === "timers" || root === "delaysMs" || root === "delayed") return "timers";
   const isChildState = root === "children" && !/\.snapshot\.(context|output|revive)\b/.test(path);
   return isChildState ? "states" : "values";

@@ -1,3 +1,5 @@
+import { ItemsFailedError } from "../../dispatcher/errors.ts";
+import { itemGroupOf } from "../../dispatcher/planning/item-groups.ts";
 import { isCallFailure } from "../../dispatcher/planning/recorded-cause.ts";
 import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
 import { serviceFailed } from "../../instances/machine-events.ts";
@@ -12,7 +14,7 @@ import type { NotEvaluated } from "./history-report.ts";
 import type { RecordedStep } from "./preview-source.ts";
 import { errorFrom, readsUnrecorded } from "./recorded-error.ts";
 import { type NewVersion, type Repeated, repeatStep } from "./repeat-step.ts";
-import { type AfterTimers, differingDelays, outlineOf } from "./step-outline.ts";
+import { type AfterTimers, differingDelays, itemsOf, outlineOf } from "./step-outline.ts";
 
 /** A timer is due a moment before or after the commit that `atMs` records. */
 const FIRED_TOLERANCE_MS = 1_000;
@@ -147,13 +149,10 @@ function evaluateFailure(
   const record = effect?.errors.at(-1);
   if (effect === undefined || record === undefined || instance === undefined)
     return { skipped: "cause_missing" };
+  const isGroup = itemGroupOf(comparison.runtime, effect.src) !== undefined;
+  const thrown = () => (isGroup ? new ItemsFailedError(record.message, record) : errorFrom(record));
   const attempt = (fields: object) => {
-    const plan = repeatStep(
-      comparison,
-      recorded,
-      instance,
-      Object.assign(errorFrom(record), fields),
-    );
+    const plan = repeatStep(comparison, recorded, instance, Object.assign(thrown(), fields));
     return { plan, ...compare(comparison, recorded, plan) };
   };
   const isFinal = record.name === "NonRetryableError";
@@ -164,9 +163,9 @@ function evaluateFailure(
   if (closest.difference === undefined) return closest;
   const { compiled } = comparison.runtime;
   const isPaused = "reason" in closest.plan && closest.plan.reason === "paused";
-  const use = (thrown: unknown): unknown => {
-    if (isPaused) return compiled.logic.pauseOn?.(thrown);
-    const event = { ...serviceFailed(effect.ref, record), thrown };
+  const use = (error: unknown): unknown => {
+    if (isPaused) return compiled.logic.pauseOn?.(error);
+    const event = { ...serviceFailed(effect.ref, record), thrown: error };
     return atEngineTime(recorded.timeMs, () => stepInstance(compiled, instance.snapshot, event));
   };
   const seesThrown = isPaused || effect.call.actor !== undefined;
@@ -205,11 +204,15 @@ function compare(
     commit.effects,
     published && eventsOf(step.publications),
   );
+  const items = atEngineTime(recorded.timeMs, () =>
+    itemsOf(comparison.runtime, recorded, commit.effects),
+  );
   const delays = differingDelays(recorded, step);
   const difference = describeDifference(
-    delays === undefined ? was : { ...was, delaysMs: delays[0] },
-    delays === undefined ? now : { ...now, delaysMs: delays[1] },
+    Object.assign(was, { delaysMs: delays?.[0], items: items?.[0] }),
+    Object.assign(now, { delaysMs: delays?.[1], items: items?.[1] }),
     [recorded.snapshot, history.snapshot],
+    () => inputsOf(recorded),
     redactor,
   );
   return { difference, step };
@@ -224,15 +227,13 @@ function failureOf(plan: Repeated, recorded: RecordedStep, redactor: Redactor): 
   if (plan.outcome === "unreachable") return failure(plan.why);
   if (plan.error === undefined) return failure("would ignore the event");
   const { name, message } = plan.error;
-  const known = [
-    recorded.snapshot,
-    recorded.before,
-    recorded.effect,
-    recorded.envelope && JSON.parse(recorded.envelope.text),
-  ];
   const why = plan.reason === "max_attempts" ? name : plan.reason;
   return {
     ...failure(`would stop with a dead letter (${why})`),
-    error: redactor.redactErrorText(`${name}: ${message}`, known),
+    error: redactor.redactErrorText(`${name}: ${message}`, inputsOf(recorded)),
   };
+}
+
+function inputsOf({ before, effect, envelope }: RecordedStep): unknown {
+  return [before, effect, envelope && JSON.parse(envelope.text)];
 }

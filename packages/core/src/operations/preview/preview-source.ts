@@ -36,7 +36,10 @@ export interface RecordedStep
   readonly effect: (EffectRecord & { readonly output: JsonValue }) | undefined;
   /** Envelopes whose events it handled together with a call's result; undefined if one has expired. */
   readonly sent: readonly RecordedEnvelope[] | undefined;
-  readonly calls: readonly EffectRecord[];
+  /** A `forEach` that has started has the number of its items. */
+  readonly calls: readonly (EffectRecord & { readonly itemCount: number | null })[];
+  /** The calls for the first 100 items of each `forEach`. */
+  readonly items: readonly EffectRecord[];
   /** Undefined if they may have expired. */
   readonly published: readonly { readonly type: string; readonly data?: JsonValue }[] | undefined;
   /** The timers that it set and that are still pending. Other timers leave no row. */

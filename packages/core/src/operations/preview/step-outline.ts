@@ -1,10 +1,14 @@
 import type { ChartGraph } from "../../charts/graph.ts";
+import type { MachineRuntime } from "../../dispatcher/machine-runtime.ts";
+import { itemGroupOf } from "../../dispatcher/planning/item-groups.ts";
 import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
 import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { describeThrown } from "../../kernel/thrown.ts";
+import { cloneJson, toJsonValue } from "../../kernel/to-json-value.ts";
 import type { EffectWrite, HistoryWrite } from "../../ports/step-commit.ts";
 import type { RecordedStep } from "./preview-source.ts";
 
@@ -15,6 +19,8 @@ const PENDING_TOLERANCE_MS = 100;
 export interface StepOutline {
   readonly states: readonly string[];
   readonly calls: Readonly<Record<string, { readonly service: string }>>;
+  /** By the ref of a `forEach`: the number of its items, and the first of them by index. */
+  readonly items?: JsonValue;
   /** By state: the labels of the `after` timers that the step set. */
   readonly timers: Readonly<Record<string, readonly string[]>>;
   /** By label: the delays of pending timers, where the two steps disagree. */
@@ -88,6 +94,34 @@ export function differingDelays(
       differing.flatMap(({ label, planned }) => (planned === undefined ? [] : [[label, planned]])),
     ),
   ];
+}
+
+/** The recorded and the planned items of the step's `forEach` calls; undefined if none had started. */
+export function itemsOf(
+  runtime: MachineRuntime,
+  recorded: RecordedStep,
+  planned: readonly EffectWrite[],
+): readonly [JsonObject, JsonObject] | undefined {
+  const was: Record<string, JsonValue> = {};
+  const now: Record<string, JsonValue> = {};
+  for (const { id, ref, itemCount } of recorded.calls) {
+    const effect = itemCount === null ? undefined : planned.find((one) => one.ref === ref);
+    const select = effect && itemGroupOf(runtime, effect.src)?.select;
+    if (effect === undefined || select === undefined) continue;
+    const items = recorded.items.flatMap(({ call: { forEach, input } }) =>
+      forEach?.groupId === id ? [[forEach.index, input] as const] : [],
+    );
+    was[ref] = { count: itemCount, ...Object.fromEntries(items) };
+    try {
+      const selected = toJsonValue(select({ context: cloneJson(effect.call.context) as never }));
+      now[ref] = Array.isArray(selected)
+        ? { count: selected.length, ...Object.fromEntries(items.map(([at]) => [at, selected[at]])) }
+        : "not an array";
+    } catch (error) {
+      now[ref] = `throws ${describeThrown(error).name}`;
+    }
+  }
+  return Object.keys(was).length === 0 ? undefined : [was, now];
 }
 
 /** An outline as plain JSON, with the errors that either snapshot keeps masked if `snapshots` are given. */

@@ -13,11 +13,14 @@ import {
   startTestEngine,
   TEST_SEAL_KEYS,
 } from "../../../testing/fixtures/test-engine.ts";
+import { planErasure } from "../erasure/plan-erasure.ts";
+import { runErasure } from "../erasure/run-erasure.ts";
 import { requestCommand } from "../operations/request-command.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPgPool } from "../sql.ts";
 import { postgresPreviewSource } from "./postgres-preview-source.ts";
 import { readOnly } from "./read-only.ts";
+import { savePreview } from "./saved-previews.ts";
 
 const DAY_MS = 86_400_000;
 /** More steps than the first pages hold, with snapshots that are stored as patches. */
@@ -51,7 +54,8 @@ const settled = () =>
 beforeAll(async () => {
   database = await createTestDatabase();
   await registerProject(fromPgPool(database.pool), previewProject());
-  for (const total of [10, 13, 85, 88, 95]) await send("order", `order-${total}`, { total });
+  for (const total of [10, 13, 85, 88, 95])
+    await send("order", `order-${total}`, { total, token: "event-secret" });
   await send("order", "order-noted", { total: 99 });
   for (let note = 0; note < NOTES; note += 1)
     await send("note", "order-noted", { text: `${note}`.repeat(300) });
@@ -61,10 +65,10 @@ beforeAll(async () => {
   await send("order", "broken-negative", { total: -1 });
   await send("order", "broken-twice");
   await send("order", "broken-twice");
-  for (const fault of ["none", "bug", "down", "declined", "busy", "cancelled"]) {
+  for (const fault of ["none", "bug", "full", "down", "declined", "busy", "cancelled"]) {
     await send("trip", `trip-${fault}`, { fault });
     // Sent while the first step runs, so the saga defers it.
-    if (fault === "none" || fault === "bug") await send("confirm", `trip-${fault}`);
+    if (["none", "bug", "full"].includes(fault)) await send("confirm", `trip-${fault}`);
   }
   for (const amount of [5, 6, 7]) await send("tree", `tree-${amount}`, { amount });
   const engine = await startTestEngine(database, previewProject());
@@ -124,6 +128,16 @@ describe("a preview of the history", () => {
     ]);
   });
 
+  it("sees changed items of a forEach", async () => {
+    expect((await history({ seat: "B" })).groups).toMatchObject([
+      {
+        kind: "calls",
+        instances: 2,
+        changes: [{ path: "items.seats.2", before: "A", after: "B" }],
+      },
+    ]);
+  });
+
   it("sees changed timers: declared, pending and fired ones", async () => {
     expect(await titles({ reviewTimeoutMs: 1_000 })).toEqual([
       "3 would set the timer 'after.1000' instead of 'after.3600000'",
@@ -167,6 +181,10 @@ describe("a preview of the history", () => {
       { changes: [{ path: "context.password", before: "***", after: "***" }] },
     ]);
     expect(JSON.stringify(report)).not.toContain("-secret");
+    const leaking = await history({ leaks: true });
+    expect(leaking.groups[0]?.changes).toEqual([
+      { path: "context.notes[0]", kind: "added", after: "***" },
+    ]);
     await query(
       `INSERT INTO sagascope.redaction_rule (project, machine_id, settings) VALUES ('other', '', '{"extraKeys":["amount"]}')`,
     );
@@ -218,7 +236,7 @@ describe("a preview of the dead letters", () => {
   });
 });
 
-describe("a preview after data has expired", () => {
+describe("a preview after retention, replays and erasure", () => {
   it("counts the gaps, and reports no difference because of them", async () => {
     await query(`
       DELETE FROM sagascope.event WHERE subject = 'order-10';
@@ -242,6 +260,50 @@ describe("a preview after data has expired", () => {
     const engine = await startTestEngine(database, previewProject());
     await settled().finally(() => engine.stop());
     expect(await history()).toMatchObject({ groups: [], notEvaluated: { instance_expired: 3 } });
+  });
+
+  it("reproduces the steps of replayed dead letters, edited or not", async () => {
+    const { steps } = await history();
+    const engine = await startTestEngine(database, previewProject({ isFixed: true }));
+    const edits = {
+      "broken-plain": undefined,
+      "broken-negative": [{ op: "replace", path: "/data/total", value: 99 }],
+    } as const;
+    for (const [subject, edit] of Object.entries(edits)) {
+      const [{ id }] = await query(
+        `SELECT id FROM sagascope.dead_letter WHERE subject = '${subject}'`,
+      );
+      const who = { project: "preview", dryRun: false, reason: "test", actor: "test" };
+      await requestCommand(fromPgPool(database.pool), {
+        ...who,
+        kind: "replay",
+        target: { letterId: id },
+        edit,
+      });
+    }
+    await settled().finally(() => engine.stop());
+    expect(await history({ isFixed: true })).toMatchObject({
+      groups: [],
+      steps: { reproduced: steps.reproduced + 2 },
+    });
+  });
+
+  it("leaves out an erased subject, also from a group that is saved after the erasure", async () => {
+    const sql = fromPgPool(database.pool);
+    const deploy = previewProject({ factor: 100 });
+    const { found } = await previewHistory(await prepare(deploy), {
+      periodMs: DAY_MS,
+      keepsMembers: true,
+    });
+    const { id, hash } = await planErasure(sql, { subjects: ["tree-5"], actor: "test" });
+    await runErasure(sql, { id, hash, reason: "asked", actor: "test" });
+    for (const group of found.filter(({ group }) => group.machineId === "tree"))
+      await savePreview(sql, { project: "preview", actor: "test" }, group);
+    expect(await query("SELECT subject FROM sagascope.letter_selection_item ORDER BY 1")).toEqual([
+      { subject: "tree-6" },
+      { subject: "tree-7" },
+    ]);
+    expect(JSON.stringify(await historyOf(deploy))).not.toContain("tree-5");
   });
 
   it("starts from a predecessor that is older than the period", async () => {

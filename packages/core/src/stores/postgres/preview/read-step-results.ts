@@ -3,23 +3,32 @@ import type { RecordedStep } from "../../../operations/preview/preview-source.ts
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
 import type { Sql } from "../sql.ts";
 
+const SEQ_MAX = "9223372036854775807";
 const RANGES = "unnest($2::text[], $3::int[], $4::int[]) AS k (subject, first, last)";
 
-/** The calls that the steps made, and those whose results caused them. */
+/** The calls that the steps made, and those whose results caused them. A `forEach` may have any number of items, so it is cut at 100. */
 const LIST_CALLS = `
-  SELECT ${EFFECT_COLUMNS}, e.output FROM sagascope.effect e
+  SELECT ${EFFECT_COLUMNS}, e.output, (e.items -> 'total')::int AS "itemCount" FROM sagascope.effect e
   WHERE e.id = ANY ($5::bigint[] || ARRAY(
     SELECT c.id FROM ${RANGES}, LATERAL (
       SELECT id FROM sagascope.effect
-      WHERE machine_id = $1 AND subject = k.subject AND revision BETWEEN k.first AND k.last OFFSET 0) c))
+      WHERE machine_id = $1 AND subject = k.subject AND revision BETWEEN k.first AND k.last
+        AND (items -> 'isItem' IS NULL OR ref ~ '\\[\\d\\d?\\]$') OFFSET 0) c))
   ORDER BY e.id`;
 
-/** A step's events are written just after its history row; the hour only lets the server skip partitions. */
+/**
+ * A step's events are written after its cause, and well within an hour of its history row. Both bounds keep a page of a long-lived
+ * instance from scanning all events of its subject.
+ */
 const LIST_PUBLISHED = `
   SELECT k.subject, e.revision, e.envelope::text AS text
-  FROM unnest($2::text[], $3::int[], $4::int[], $5::timestamptz[]) AS k (subject, first, last, since), LATERAL (
+  FROM unnest($2::text[], $3::int[], $4::int[], $5::timestamptz[], $8::bigint[]) AS k (subject, first, last, since, floor), LATERAL (
     SELECT seq, revision, envelope FROM sagascope.event
     WHERE subject = k.subject AND machine_id = $1 AND revision BETWEEN k.first AND k.last AND direction = 'published'
+      AND seq > k.floor AND seq < coalesce(CASE WHEN k.first > 1 THEN (
+        SELECT seq FROM sagascope.event
+        WHERE subject = k.subject AND seq > k.floor AND recorded_at >= $7::timestamptz + interval '1 hour'
+        ORDER BY subject, seq LIMIT 1) END, ${SEQ_MAX})
       AND topic NOT LIKE '%.edited' AND recorded_at >= k.since
       AND recorded_at >= $6::timestamptz AND recorded_at < $7::timestamptz + interval '1 hour' OFFSET 0) e
   ORDER BY e.seq`;
@@ -42,11 +51,17 @@ interface Position {
 interface Step extends Position, Pick<RecordedStep, "atMs" | "causeKind" | "causeId"> {
   /** When its instance started, as the server wrote it. */
   readonly startedAt: string;
+  readonly causeSeq: string | null;
   /** The envelope that caused it, if that is still stored. */
   readonly envelope: string | null;
 }
 
-type Results = Pick<RecordedStep, "effect" | "calls" | "published" | "timers">;
+interface CallRow extends EffectRow {
+  readonly output: JsonValue;
+  readonly itemCount: number | null;
+}
+
+type Results = Pick<RecordedStep, "effect" | "calls" | "items" | "published" | "timers">;
 
 /**
  * Read the calls, published events and pending timers of a machine's steps.
@@ -68,11 +83,10 @@ export async function readStepResults(
     causeKind === "effect" ? [causeId] : [],
   );
 
-  const callRows = await sql.query<EffectRow & { readonly output: JsonValue }>(
-    "list calls of steps",
-    LIST_CALLS,
-    [...ranges, causeIds],
-  );
+  const callRows = await sql.query<CallRow>("list calls of steps", LIST_CALLS, [
+    ...ranges,
+    causeIds,
+  ]);
   const eventRows = await sql.query<Position & { readonly text: string }>(
     "list events of steps",
     LIST_PUBLISHED,
@@ -81,6 +95,7 @@ export async function readStepResults(
       firsts.map(({ startedAt }) => startedAt),
       new Date(Math.min(...times) - 1),
       new Date(Math.max(...times)),
+      firsts.map(({ causeSeq }) => causeSeq ?? 0),
     ],
   );
   const timerRows = await sql.query<Position & Results["timers"][number]>(
@@ -90,10 +105,14 @@ export async function readStepResults(
   );
   const keptSince = await readKeptSince(sql, steps, firsts);
 
-  const effects = callRows.map((row) => Object.assign(toEffect(row), { output: row.output }));
+  const effects = callRows.map((row) =>
+    Object.assign(toEffect(row), { output: row.output, itemCount: row.itemCount }),
+  );
   const causes = new Map(effects.map((effect) => [effect.id, effect]));
   // The replay of a dead letter adds its compensation to the instance's latest step.
-  const calls = byStep(effects.filter(({ call }) => call.replays === undefined));
+  const own = effects.filter(({ call }) => call.replays === undefined);
+  const calls = byStep(own.filter(({ call }) => call.forEach === undefined));
+  const items = byStep(own.filter(({ call }) => call.forEach !== undefined));
   const [events, timers] = [byStep(eventRows), byStep(timerRows)];
   return (step) => {
     const key = keyOf(step);
@@ -102,6 +121,7 @@ export async function readStepResults(
     return {
       effect: step.causeKind === "effect" ? causes.get(step.causeId) : undefined,
       calls: calls.get(key) ?? [],
+      items: items.get(key) ?? [],
       published: published ?? (isKept ? [] : undefined),
       timers: timers.get(key) ?? [],
     };

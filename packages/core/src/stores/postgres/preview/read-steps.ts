@@ -28,7 +28,7 @@ const LIST_STEPS = `
   SELECT h.subject, h.revision, h.at::text, (extract(epoch FROM h.at) * 1000)::float8 AS "atMs", h.time_ms::float8 AS "timeMs",
          h.chart_id AS "chartId", h.cause_kind AS "causeKind", h.cause_id AS "causeId", h.event, array_to_json(h.entered) AS entered,
          array_to_json(h.states) AS states, h.phase, h.snapshot::text AS text, i.started_at::text AS "startedAt",
-         i.status = 'active' AS "isRunning", e.topic, e.envelope::text
+         i.status = 'active' AS "isRunning", h.cause_seq::text AS "causeSeq", e.topic, e.envelope::text
   FROM (SELECT * FROM sagascope.history
         WHERE machine_id = $1 AND (subject, revision, at) > ($2, $3, $4::timestamptz) AND at >= $5 AND at < $6
         ORDER BY subject, revision, at LIMIT $7) h
@@ -66,6 +66,7 @@ interface StepRow
     Pick<RecordedStep, "atMs" | "causeKind" | "causeId" | "event" | "entered" | "isRunning"> {
   readonly at: string;
   readonly timeMs: number | null;
+  readonly causeSeq: string | null;
   /** Null if its instance has expired. */
   readonly startedAt: string | null;
   readonly topic: string | null;
