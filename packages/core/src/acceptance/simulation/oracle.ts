@@ -25,6 +25,8 @@ const AFTER_OPERATOR: readonly Rule[] = [
   onlyCalledItemsAreCompensated,
   everyEventIsHandledOrDeadLettered,
   deadlinesDecideWaits,
+  conditionsDecideSteps,
+  sleepsLastTheirDuration,
   cancelStopsTheSaga,
   failuresAreVisible,
 ];
@@ -60,6 +62,7 @@ export function listSituations(run: Run): readonly string[] {
     ]),
     ...cases.flatMap((one) => [
       ...(isUneventful(one) ? ["uneventful order"] : []),
+      ...blockSituations(one),
       ...itemSituations(one),
       ...one.entries
         .filter((entry) => entry.followsCompensation && entry.isUndone)
@@ -108,6 +111,20 @@ function withItemsAsSteps(saga: Saga, context: Case["context"]): Case["context"]
   };
 }
 
+function blockSituations({ order, entries, context, published }: Case): readonly string[] {
+  const requested = entries.filter(({ step }) => step.isRequest);
+  const unanswered = requested.filter(({ step }) => !(step.name in context.results));
+  const seen = {
+    skipped: context.skipped !== undefined,
+    slept: published.some(({ type }) => type === `${order.saga.name}.pause.completed`),
+    "request kept": requested.some(({ isUndone }) => !isUndone),
+    "request compensated": requested.some(({ isUndone }) => isUndone),
+    "request unanswered": unanswered.length > 0,
+    "late reply": unanswered.some(({ request }) => request?.answer !== undefined),
+  };
+  return Object.entries(seen).flatMap(([situation, hasOccurred]) => (hasOccurred ? situation : []));
+}
+
 function caseOf(run: Run, report: Report): Case {
   const { order, state } = report;
   return {
@@ -149,7 +166,10 @@ function isReceived({ answer, caller }: Request): boolean {
 }
 
 function* resultsAreTrue({ order, entries, result, context }: Case): Iterable<string> {
-  for (const { name } of order.saga.stages.flatMap(({ steps }) => steps)) {
+  for (const { name } of order.saga.stages.flatMap(({ kind, steps }) =>
+    kind === "sleep" ? [] : steps,
+  )) {
+    if (order.skips.includes(name)) continue;
     const entry = entries.find(
       ({ id, step }) => id === context.results[name]?.id && step.name === name,
     );
@@ -168,8 +188,8 @@ function* noFalseAlarm(one: Case): Iterable<string> {
     if (attempt > step.attempts) yield `${step.name} had attempt ${attempt}`;
     if (error?.step === step.name && error.reason === "timeout") yield `${step.name} timed out`;
   }
-  for (const { source, reason } of one.letters)
-    if (source !== "envelope") yield `dead letter '${reason}'`;
+  for (const { source, reason, eventType } of one.letters)
+    if (source !== "envelope" || /_(ok|failed)$/.test(eventType)) yield `dead letter '${reason}'`;
 }
 
 /** A worker ran throughout, and each request promptly succeeded or, for a step, was refused. */
@@ -226,11 +246,42 @@ function* onlyCalledItemsAreCompensated(one: Case): Iterable<string> {
   }
 }
 
-/** When the saga announced the last result of a stage; infinite if one is missing. */
+function* conditionsDecideSteps({ order, requests, context, result }: Case): Iterable<string> {
+  const { skipped = [], compensated = [], results } = context;
+  for (const name of order.skips) {
+    if (
+      requests.some(({ step }) => step.name === name) ||
+      name in results ||
+      compensated.includes(name)
+    )
+      yield `${name} ran or was compensated, although its condition does not hold`;
+    if (result === "completed" && !skipped.includes(name)) yield `${name} is not listed as skipped`;
+  }
+  for (const name of skipped) if (!order.skips.includes(name)) yield `${name} was skipped`;
+}
+
+/** `stepsRunInOrder` demands that the next stage waits for it. */
+function* sleepsLastTheirDuration(one: Case): Iterable<string> {
+  const {
+    saga: { stages },
+    skips,
+  } = one.order;
+  for (const [at, stage] of stages.entries()) {
+    const endTick = completedTick(one, stage);
+    if (stage.kind !== "sleep" || skips.includes(stage.name) || !Number.isFinite(endTick)) continue;
+    const dueTick = completedTick(one, stages[at - 1]) + (stage.steps[0].timeoutMs ?? 0) / TICK_MS;
+    if (endTick < dueTick || one.healthyTicks.some((tick) => tick >= dueTick && tick < endTick))
+      yield `${stage.name} was due at tick ${dueTick}, and ended at ${endTick}`;
+  }
+}
+
+/** When the saga announced the last result or skip of a stage; infinite if one is missing. */
 function completedTick({ order, published }: Case, stage: Stage | undefined): number {
   const ticks = (stage?.steps ?? []).map(
     ({ name, group = name }) =>
-      published.find(({ type }) => type === `${order.saga.name}.${group}.completed`)?.tick,
+      published.find(({ type }) =>
+        ["completed", "skipped"].some((end) => type === `${order.saga.name}.${group}.${end}`),
+      )?.tick,
   );
   return Math.max(...ticks.map((tick) => tick ?? Number.POSITIVE_INFINITY));
 }
@@ -287,6 +338,7 @@ function enteredWaits(one: Case): readonly Wait[] {
       const enteredTick = completedTick(one, saga.stages[at - 1]);
       if (
         kind !== "wait" ||
+        one.order.skips.includes(name) ||
         !Number.isFinite(enteredTick) ||
         (cancelledAt >= 0 && cancelledAt < at)
       )
@@ -329,7 +381,7 @@ function* cancelStopsTheSaga({
 
 function* failuresAreVisible({ order, requests, log, context: { error } }: Case): Iterable<string> {
   for (const { step, answer } of requests.filter(isReceived)) {
-    if (answer?.error === undefined || answer.isLate) continue;
+    if (answer?.error === undefined || answer.isLate || step.isRequest) continue;
     const isLogged = log.some(
       (line) =>
         line.machineId === order.saga.name &&

@@ -1,7 +1,9 @@
 import type { Service } from "../../charts/logic.ts";
 import { abandonedCallOf } from "../../dispatcher/planning/unknown-outcome-letter.ts";
+import { engineNow } from "../../kernel/engine-time.ts";
 import { defineProject, type Project } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
+import type { RelayPublish } from "../../projects/relay-publish.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { ITEM_CONCURRENCY, type Saga, type Step, TICK_MS } from "./scenario.ts";
@@ -20,6 +22,7 @@ export function buildProject(
   sagas: readonly Saga[],
   release: Release,
   serviceOf: ServiceOf,
+  publish: RelayPublish,
 ): Project {
   const machines = sagas.map((saga) => ({
     ...buildMachine(saga, release.version, serviceOf),
@@ -27,7 +30,13 @@ export function buildProject(
       buildMachine(saga, version, serviceOf),
     ),
   }));
-  return defineProject({ name: PROJECT, machines });
+  const requests = sagas.flatMap(({ stages }) => stages.filter(({ kind }) => kind === "request"));
+  const types = [...new Set(requests.flatMap(({ name }) => [name, `compensate_${name}`]))];
+  return defineProject({
+    name: PROJECT,
+    machines,
+    relays: [{ name: "commands", topic: "events", types, publish }],
+  });
 }
 
 /** The step behind the name of a service, or behind the event type of a dead letter of its call. */
@@ -69,6 +78,7 @@ function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): Machin
     timeoutMs: step.timeoutMs,
     retry: retryOf(step.attempts),
     keyPerAttempt: step.keyPerAttempt,
+    ...conditionOf(step),
     ...compensationOf(step),
     compensateOnFailure: (step.compensation === "alsoOnFailure") as false,
   });
@@ -92,12 +102,45 @@ function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): Machin
         compensateRetry: retryOf(first.compensationAttempts),
         ...({ compensateOnFailure: first.compensation === "alsoOnFailure" } as object),
       });
+    } else if (kind === "request") builder.request(name, requestOf(first));
+    else if (kind === "sleep") {
+      const { timeoutMs: durationMs = 0 } = first;
+      const end =
+        first.timeoutMs === 1.5 * TICK_MS
+          ? { durationMs }
+          : { until: () => engineNow() + durationMs };
+      builder.sleep(name, { ...end, ...conditionOf(first) });
     } else {
       const events = { event: `${name}_paid`, rejectEvent: `${name}_declined` };
-      builder.waitFor(name, { ...events, timeoutMs: first.timeoutMs, ...compensationOf(first) });
+      builder.waitFor(name, {
+        ...events,
+        timeoutMs: first.timeoutMs,
+        ...compensationOf(first),
+        ...conditionOf(first),
+      });
     }
   }
   return builder.machine({ services });
+}
+
+function conditionOf({ name, isConditional }: Step) {
+  const when = ({ context }: { context: { input: unknown } }) =>
+    !(context.input as { skips: string[] }).skips.includes(name);
+  return isConditional ? { when } : {};
+}
+
+function requestOf(step: Step) {
+  const { name, provider, timeoutMs = 0, compensation } = step;
+  const typesOf = (command: string) => ({
+    command,
+    success: `${command}_ok`,
+    failure: `${command}_failed`,
+  });
+  return {
+    ...{ service: provider, timeoutMs, ...typesOf(name), ...conditionOf(step) },
+    compensate: compensation === "none" ? null : typesOf(`compensate_${name}`),
+    compensateOnFailure: compensation === "alsoOnFailure",
+  };
 }
 
 function retryOf(maxAttempts: number): RetryPolicy | undefined {

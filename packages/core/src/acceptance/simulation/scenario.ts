@@ -9,6 +9,8 @@ export const DELAY_TICKS_MAX = 7;
 export const ITEM_CONCURRENCY = 2;
 const START_TICK_MAX = 70;
 const SAGAS = 8;
+/** One further saga for each, with requests, a sleep and conditions. */
+const REQUEST_COMPENSATIONS = ["afterSuccess", "alsoOnFailure", "none"] as const;
 const COMPENSATIONS = [
   "afterSuccess",
   "alsoOnFailure",
@@ -21,7 +23,7 @@ const COMPENSATIONS = [
 
 export type Provider = "bank" | "warehouse" | "courier";
 
-/** A call of a provider, or the wait for a payment. */
+/** A call of a provider or a request to it, the wait for a payment, or a sleep of `timeoutMs`. */
 export interface Step {
   readonly name: string;
   readonly provider: Provider;
@@ -30,13 +32,16 @@ export interface Step {
   readonly keyPerAttempt: boolean;
   readonly compensation: "none" | "afterSuccess" | "alsoOnFailure";
   readonly compensationAttempts: number;
+  /** It has a `when`. */
+  readonly isConditional?: boolean;
+  readonly isRequest?: boolean;
   /** Of an item: the name of its `forEach`. */
   readonly group?: string;
 }
 
 export interface Stage {
   readonly name: string;
-  readonly kind: "step" | "parallel" | "wait" | "forEach";
+  readonly kind: "step" | "parallel" | "wait" | "forEach" | "request" | "sleep";
   /** Those of a `forEach` are its items. */
   readonly steps: readonly [Step, ...Step[]];
 }
@@ -62,6 +67,8 @@ export interface Order {
   readonly isSlow: boolean;
   /** An operator acts on its dead letters at once, while requests may still be in flight. */
   readonly isWatched: boolean;
+  /** The steps whose condition does not hold. */
+  readonly skips: readonly string[];
   /** In the order of sending. */
   readonly messages: readonly Message[];
 }
@@ -108,6 +115,13 @@ export function buildScenario(seed: number, orderCount: number): Scenario {
   const sagas = times(SAGAS, (at) => buildSaga(dice, at));
   const orders = times(orderCount, (at) => buildOrder(dice, `o-${at}`, dice.pick(sagas)));
   const outages = buildOutages(dice);
+  for (const compensation of REQUEST_COMPENSATIONS) {
+    const saga = buildRequestSaga(dice, sagas.length, compensation);
+    sagas.push(saga);
+    times(Math.ceil(0.1 * orderCount), () =>
+      orders.push(buildOrder(dice, `o-${orders.length}`, saga)),
+    );
+  }
   const lastTick = Math.max(
     START_TICK_MAX,
     ...outages.map(({ restartTick }) => restartTick),
@@ -164,6 +178,42 @@ function buildForEach(dice: Dice, index: number): Stage {
   return { kind: "forEach", name: options.group, steps: [item(0), ...others] };
 }
 
+/** A random saga with two requests and a sleep after its first stage. The sagas share their reply types. */
+function buildRequestSaga(dice: Dice, index: number, compensation: Step["compensation"]): Saga {
+  const {
+    name,
+    stages: [first, ...others],
+  } = buildSaga(dice, index);
+  const stage = (kind: "request" | "sleep", step: string, undo: Step["compensation"]): Stage => ({
+    ...{ kind, name: step },
+    steps: [
+      {
+        ...{
+          name: step,
+          provider: "bank",
+          timeoutMs: (dice.int(1, 2) + 0.5) * TICK_MS,
+          compensation: undo,
+        },
+        ...{
+          attempts: 1,
+          keyPerAttempt: false,
+          compensationAttempts: 1,
+          isRequest: kind === "request",
+        },
+      },
+    ],
+  });
+  const stages = [
+    ...[first as Stage, stage("request", "deposit", compensation), stage("sleep", "pause", "none")],
+    ...[stage("request", "balance", "afterSuccess"), ...others.slice(-1)],
+  ];
+  const conditional = (step: Step): Step => ({ ...step, isConditional: true });
+  return {
+    name,
+    stages: stages.map((one) => ({ ...one, steps: one.steps.map(conditional) as never })),
+  };
+}
+
 function buildOrder(dice: Dice, subject: string, saga: Saga): Order {
   const startTick = dice.int(0, START_TICK_MAX);
   const messages: Message[] = [];
@@ -180,6 +230,10 @@ function buildOrder(dice: Dice, subject: string, saga: Saga): Order {
     .map((message) => ({ ...message, tick: message.tick + dice.int(0, 4) }));
   return {
     ...{ subject, saga, startTick, faultRate: dice.pick([0, 0.3, 0.5, 0.7]) },
+    skips: saga.stages
+      .flatMap(({ steps }) => steps)
+      .filter(({ isConditional }) => isConditional && dice.chance(0.25))
+      .map(({ name }) => name),
     isSlow: dice.chance(0.2),
     isWatched: dice.chance(0.4),
     messages: [...messages, ...redelivered].sort((first, second) => first.tick - second.tick),

@@ -1,6 +1,7 @@
 import type { Service } from "../../charts/logic.ts";
 import type { Client, InstanceState } from "../../client/client.ts";
 import type { NoResultError } from "../../client/errors.ts";
+import type { Envelope } from "../../envelope/envelope.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
 import { jsonLogger } from "../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../kernel/seal/seal-key-ring.ts";
@@ -24,6 +25,7 @@ import {
   type Providers,
   type Request,
 } from "./providers.ts";
+import { createRemoteService, type RemoteService } from "./remote-service.ts";
 import {
   DELAY_TICKS_MAX,
   type Order,
@@ -53,6 +55,7 @@ export interface Backend {
   readonly client: Client;
   openLetters(): Promise<readonly Letter[]>;
   events(): Promise<readonly RecordedEvent[]>;
+  publish(topic: string, envelopes: readonly Envelope[]): Promise<unknown>;
   advance(ms: number): Promise<void>;
   register(project: Project): Promise<readonly ChartRecord[]>;
   storesOf(worker: MemoryWorker): EngineStores;
@@ -96,6 +99,7 @@ interface World {
   readonly scenario: Scenario;
   readonly backend: Backend;
   readonly providers: Providers;
+  readonly remote: RemoteService;
   readonly log: LogLine[];
   tickNow(): number;
 }
@@ -106,7 +110,8 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
   const tickOf = (at: Date) => (at.getTime() - startMs) / TICK_MS;
   const tickNow = () => tickOf(backend.clock.now());
   const providers = createProviders(scenario.seed, backend.clock, tickNow);
-  const world: World = { scenario, backend, providers, log: [], tickNow };
+  const remote = createRemoteService(scenario.orders, providers);
+  const world: World = { scenario, backend, providers, remote, log: [], tickNow };
   const watched = scenario.orders.filter(({ isWatched }) => isWatched);
   const healthyTicks: number[] = [];
   let release: Release = { version: 0, listsPrevious: true };
@@ -116,6 +121,8 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
   /** @returns whether the worker had anything to do */
   const playTick = async (tick: number): Promise<boolean> => {
     for (const order of scenario.orders) await playCustomer(world, order, tick);
+    const replies = remote.takeReplies();
+    if (replies.length > 0) await backend.publish(`${PROJECT}.commands`, replies);
     if (tick % 2 === 0 && tick <= scenario.lastTick) await playOperator(world, watched);
     if (tick === restartTick) worker = await startWorker(world, release);
     const outage = scenario.outages.find((one) => one.tick === tick);
@@ -186,7 +193,7 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
         isCompensation,
         call,
       ) as never;
-  const project = buildProject(scenario.sagas, release, serviceOf);
+  const project = buildProject(scenario.sagas, release, serviceOf, world.remote.receive);
   const charts = await backend.register(project);
   const mortality = createMortality();
   const own = backend.storesOf({ project: PROJECT, workerId: `w-${tickNow()}`, ...LEASES });
@@ -235,7 +242,7 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
 
 async function playCustomer({ backend: { client }, providers }: World, order: Order, tick: number) {
   const { saga, subject } = order;
-  if (order.startTick === tick) await client.start(saga.name, subject);
+  if (order.startTick === tick) await client.start(saga.name, subject, { skips: order.skips });
   for (const { kind, wait, id } of order.messages.filter((message) => message.tick === tick)) {
     const step = saga.stages.find(({ name }) => name === wait)?.steps[0];
     if (kind === "paid" && step !== undefined) providers.receivePayment(order, step, id);

@@ -5,6 +5,7 @@ import { silentLogger as logger } from "../../kernel/logger.ts";
 import { postgresClientStore } from "../../stores/postgres/client/postgres-client-store.ts";
 import { openEnginePools } from "../../stores/postgres/engine-pools.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
+import { publishEvents } from "../../stores/postgres/outbox/publish-events.ts";
 import { postgresEngineStores } from "../../stores/postgres/postgres-engine-stores.ts";
 import { registerProject } from "../../stores/postgres/projects/register-project.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
@@ -41,6 +42,8 @@ describe("random sagas on PostgreSQL", () => {
       }),
       openLetters: async () => (await pool.query(OPEN_LETTERS)).rows,
       events: postgresInspection(pool).events,
+      publish: (topic, envelopes) =>
+        publishEvents(sql, { topic, envelopes, direction: "received" }),
       async advance(ms) {
         await setTime(new Date(clock.now().getTime() + ms));
         clock.advance(ms);

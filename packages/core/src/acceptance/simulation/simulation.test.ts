@@ -3,6 +3,7 @@ import { memoryInspection } from "../../stores/memory/inspection/memory-inspecti
 import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { memoryEngineStores } from "../../stores/memory/memory-engine-stores.ts";
 import { requestCommand } from "../../stores/memory/operations/request-command.ts";
+import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import { registerProject } from "../../stores/memory/projects/register-project.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
 import { manualClock } from "../../testing/kit/manual-clock.ts";
@@ -31,6 +32,12 @@ describe("random sagas in memory", () => {
           .filter(({ resolvedAtMs }) => resolvedAtMs === undefined)
           .map((row) => ({ ...row, callRef: database.effects.get(row.effectId ?? "")?.ref })),
       events: memoryInspection(database).events,
+      publish: async (topic, envelopes) =>
+        insertEvents(
+          database,
+          envelopes.map((envelope) => ({ topic, envelope })),
+          "received",
+        ),
       advance: async (ms) => clock.advance(ms),
       register: async (project) => registerProject(database, project),
       storesOf: (worker) => memoryEngineStores(database, worker),

@@ -1,0 +1,55 @@
+import { createEnvelope } from "../../envelope/create-envelope.ts";
+import type { Envelope } from "../../envelope/envelope.ts";
+import type { RelayPublish } from "../../projects/relay-publish.ts";
+import { stepNameOf } from "./project.ts";
+import type { Providers } from "./providers.ts";
+import type { Order, Step } from "./scenario.ts";
+
+/** The providers behind a broker, as request steps reach them. It outlives every worker. */
+export interface RemoteService {
+  readonly receive: RelayPublish;
+  /** The replies that were sent since the last call. */
+  takeReplies(): readonly Envelope[];
+}
+
+/** It follows the documented protocol, except that it may reply late, twice or never. */
+export function createRemoteService(orders: readonly Order[], providers: Providers): RemoteService {
+  const received = new Set<string>();
+  const replies: Envelope[] = [];
+  let replyCount = 0;
+  return {
+    async receive({ envelope }) {
+      const { id, type, subject, requestid, compensates } = JSON.parse(envelope);
+      if (received.has(id)) return;
+      received.add(id);
+      const order = orders.find((one) => one.subject === subject) as Order;
+      const step = order.saga.stages
+        .flatMap(({ steps }) => steps)
+        .find(({ name }) => name === stepNameOf(type)) as Step;
+      const reply = (outcome: string) => {
+        const fields = {
+          id: `reply-${++replyCount}`,
+          type: `${type}_${outcome}`,
+          source: step.provider,
+          subject,
+        };
+        replies.push(
+          createEnvelope({ ...fields, data: { id: requestid }, extensions: { requestid } }),
+        );
+      };
+      const call = {
+        ...{ idempotencyKey: requestid, stepIdempotencyKey: compensates, attempt: 1 },
+        ...{ context: { results: {} }, signal: new AbortController().signal },
+      };
+      providers.call({}, order, step, compensates !== undefined, call as never).then(
+        (result) => {
+          reply("ok");
+          // A reply is always JSON, so the fault `returnsUnstorable` stands for a duplicate here.
+          if (Object.hasOwn(Object(result), "self")) reply("ok");
+        },
+        ({ code }) => code === "ECONNRESET" || reply("failed"),
+      );
+    },
+    takeReplies: () => replies.splice(0),
+  };
+}
