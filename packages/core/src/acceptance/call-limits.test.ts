@@ -149,6 +149,29 @@ describe("limits per key", () => {
     expect([requests.length, await outcomes(engine)]).toEqual([5, ["completed"]]);
   });
 
+  it("apply to the stored items of a forEach, whose key comes from the context", async () => {
+    const clock = simulatedClock();
+    const paid: string[] = [];
+    const saga = sagaBuilder("bill")
+      .forEach("pay", {
+        items: () => [1, 2, 3],
+        concurrency: 3,
+        invoke: async ({ subject }) => void paid.push(subject),
+      })
+      .machine();
+    const project = (pay: ServicePolicy) =>
+      defineProject({ name: "shop", machines: [{ ...saga, services: { pay } }] });
+    const rate = { limit: 1, perMs: 60_000 };
+    const before = createMemoryEngine(project({ rate }), { clock });
+    await start(before, "a1", "b1");
+    paid.length = 0;
+    await createMemoryEngine(project({ perKey: { key, rate } }), {
+      clock,
+      database: before.database,
+    }).advance(1_000);
+    expect(paid.sort()).toEqual(["a1", "b1"]);
+  });
+
   it.each([
     [
       "threw: no tenant",

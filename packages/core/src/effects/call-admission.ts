@@ -1,6 +1,7 @@
 import type { MachineCatalog } from "../dispatcher/machine-runtime.ts";
 import { limitOfCall, timerRefOf } from "../dispatcher/planning/queue-call.ts";
 import type { Timers } from "../kernel/clock.ts";
+import type { JsonObject } from "../kernel/json.ts";
 import type { PermitReport, QueuedCall } from "../ports/call-limits.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -27,13 +28,18 @@ export interface CallAdmission {
 }
 
 export interface CallAdmissionDependencies {
-  readonly store: Pick<EffectStore, "queueCalls" | "reportPermits">;
+  readonly store: Pick<EffectStore, "queueCalls" | "reportPermits" | "findGroupContext">;
   readonly machines: MachineCatalog;
   readonly timers: Timers;
   /** The calls that the runner still holds. */
   readonly runnerIds: () => readonly string[];
   /** There is something to report. */
   readonly onChange: () => void;
+}
+
+interface Unqueued {
+  readonly effect: EffectRecord;
+  readonly limit: ServiceLimit;
 }
 
 interface Permit {
@@ -46,14 +52,15 @@ interface Permit {
 export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmission {
   const { store, machines, timers, onChange } = deps;
   const permits = new Map<string, Permit>();
-  const unqueued = new Map<string, QueuedCall>();
+  const unqueued = new Map<string, Unqueued>();
   let lastReport: Promise<unknown> = Promise.resolve();
 
   const queue = async (): Promise<void> => {
-    const calls = [...unqueued.values()];
-    if (calls.length === 0) return;
-    await store.queueCalls?.(calls);
-    for (const call of calls) if (unqueued.get(call.id) === call) unqueued.delete(call.id);
+    const waiting = [...unqueued.values()];
+    if (waiting.length === 0) return;
+    await store.queueCalls?.(await toQueuedCalls(deps, waiting));
+    for (const one of waiting)
+      if (unqueued.get(one.effect.id) === one) unqueued.delete(one.effect.id);
   };
 
   const reportPermits = async (renew: boolean): Promise<void> => {
@@ -74,16 +81,14 @@ export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmiss
 
   return {
     admits(effect) {
-      const { id, token, permitId } = effect;
+      const { id, permitId } = effect;
       if (permitId !== undefined) {
         permits.set(permitId, { effectId: id, hasBegun: false, state: "held", reported: "held" });
       }
       const limit = store.queueCalls && findLimit(machines, effect);
       if (limit === undefined) return true;
       if (permitId !== undefined && !hasGainedKey(limit, effect)) return true;
-      const lookup = versionOf(machines, effect);
-      const timerRef = lookup.kind === "found" ? timerRefOf(lookup.runtime, effect.ref) : undefined;
-      unqueued.set(id, { id, token, queue: queueOf(limit, effect.subject, effect.call), timerRef });
+      unqueued.set(id, { effect, limit });
       onChange();
       return false;
     },
@@ -126,6 +131,26 @@ export function findLimit(
 ): ServiceLimit | undefined {
   const lookup = machines.current(effect.machineId);
   return lookup.kind === "found" ? limitOfCall(lookup.runtime, effect) : undefined;
+}
+
+async function toQueuedCalls(
+  { store, machines }: CallAdmissionDependencies,
+  waiting: readonly Unqueued[],
+): Promise<readonly QueuedCall[]> {
+  const groupContexts = new Map<string, JsonObject | undefined>();
+  const calls: QueuedCall[] = [];
+  for (const { effect, limit } of waiting) {
+    const { id, token, subject, ref, call } = effect;
+    // An item of a forEach is stored without the context that its key may come from.
+    const groupId = limit.perKey && call.forEach?.groupId;
+    if (groupId !== undefined && !groupContexts.has(groupId))
+      groupContexts.set(groupId, await store.findGroupContext?.(groupId));
+    const context = groupContexts.get(groupId ?? "") ?? call.context;
+    const lookup = versionOf(machines, effect);
+    const timerRef = lookup.kind === "found" ? timerRefOf(lookup.runtime, ref) : undefined;
+    calls.push({ id, token, queue: queueOf(limit, subject, { ...call, context }), timerRef });
+  }
+  return calls;
 }
 
 /** Its key function failed when the call was queued, and has been fixed since. */
