@@ -1,5 +1,6 @@
 import { type AnyActorRef, type AnyStateMachine, createActor, createMachine } from "xstate";
 import type { JsonValue } from "../kernel/json.ts";
+import { isPromise } from "../kernel/realm.ts";
 import type { AddedField } from "./added-fields.ts";
 import { isBuiltinAction } from "./builtin-actions.ts";
 import type { Chart } from "./chart.ts";
@@ -157,7 +158,7 @@ function witnessedGuard(guard: Guard, witness: WitnessStand): Guard {
 function synchronous(guard: Guard): Guard {
   return (args, params) => {
     const passed: unknown = guard(args, params);
-    if (passed instanceof Promise) throw new TypeError("a guard must be synchronous");
+    if (isPromise(passed)) throw new TypeError("a guard must be synchronous");
     return Boolean(passed);
   };
 }

@@ -1,5 +1,6 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { isError } from "../kernel/realm.ts";
 import { cloneJson } from "../kernel/to-json-value.ts";
 import { instanceIdOf } from "./actors/instance-id.ts";
 import { stepInSendOrder } from "./actors/sent-events.ts";
@@ -138,5 +139,5 @@ function stepFailed(
 }
 
 function reasonOf(error: unknown): StepFailure {
-  return error instanceof Error && ENDLESS_LOOP.test(error.message) ? "endless_loop" : "threw";
+  return isError(error) && ENDLESS_LOOP.test(error.message) ? "endless_loop" : "threw";
 }

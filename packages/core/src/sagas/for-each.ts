@@ -1,5 +1,6 @@
 import type { ItemGroup, MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { isPromise } from "../kernel/realm.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.ts";
 import type { SagaCall, SagaContext, Stored } from "./saga-types.ts";
@@ -144,8 +145,7 @@ function selectItems(step: string, items: AnyForEachOptions["items"]): Service {
 
 function kindOf(value: unknown): string {
   if (value === null || value === undefined) return String(value);
-  if (!(value instanceof Promise))
-    return typeof value === "object" ? "an object" : `a ${typeof value}`;
+  if (!isPromise(value)) return typeof value === "object" ? "an object" : `a ${typeof value}`;
   value.catch(() => undefined); // An unhandled rejection would end the worker.
   return "a promise; load the items in an earlier step";
 }

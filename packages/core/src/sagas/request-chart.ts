@@ -1,6 +1,7 @@
 import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { isPromise } from "../kernel/realm.ts";
 import { type Request, type RequestStage, requestsOfStage } from "./request-stage.ts";
 
 /** Where a request leads. */
@@ -107,7 +108,7 @@ export function requestLogic(stage: RequestStage): MachineLogic {
 
 /** A promise would be stored, and sent, as `{}`. */
 function commandData(step: string, data: unknown = {}): unknown {
-  if (data instanceof Promise) throw new TypeError(`data of step '${step}' must be synchronous`);
+  if (isPromise(data)) throw new TypeError(`data of step '${step}' must be synchronous`);
   return data;
 }
 

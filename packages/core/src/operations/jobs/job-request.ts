@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../kernel/json.ts";
+import { isDate } from "../../kernel/realm.ts";
 import { redactErrorText } from "../../kernel/redaction/redactor.ts";
 import {
   isBulkAction,
@@ -140,7 +141,7 @@ export function requireFilter(filter: LetterFilter): void {
     if (typeof value === "string" && value.length > TEXT_CHARACTERS_MAX) {
       throw refused(`${name} must be at most ${TEXT_CHARACTERS_MAX} characters`);
     }
-    if (value instanceof Date && Number.isNaN(value.getTime())) {
+    if (isDate(value) && Number.isNaN(value.getTime())) {
       throw refused(`${name} must be a time`);
     }
   }
