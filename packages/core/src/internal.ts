@@ -209,6 +209,11 @@ export {
 } from "./stores/postgres/instances/list-instances.ts";
 export { listenOn } from "./stores/postgres/listen-on.ts";
 export { findCommand } from "./stores/postgres/operations/find-command.ts";
+export {
+  findVerification,
+  requestVerification,
+  type VerificationStatus,
+} from "./stores/postgres/operations/verify-commands.ts";
 export { cancelScheduledByHand } from "./stores/postgres/outbox/cancel-scheduled-by-hand.ts";
 export {
   causeSeqOf,
@@ -280,3 +285,12 @@ export { listStalledWork, type StalledWork } from "./stores/postgres/workers/lis
 export { listWorkers, type WorkerView } from "./stores/postgres/workers/list-workers.ts";
 export { heldBecause } from "./stores/postgres/workers/missing-versions.ts";
 export { retireWorker } from "./stores/postgres/workers/retire-worker.ts";
+export { runInSlices } from "./verify/pausable.ts";
+export {
+  type Finding,
+  isFailing,
+  type MachineVerification,
+  type Severity,
+  verificationLines,
+} from "./verify/report.ts";
+export { verifyMachines } from "./verify/verify-project.ts";

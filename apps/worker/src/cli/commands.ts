@@ -58,6 +58,7 @@ import {
 } from "./commands/seal-keys.ts";
 import { tokenCreate, tokenList, tokenRevoke } from "./commands/token.ts";
 import { dev, up } from "./commands/up.ts";
+import { verify } from "./commands/verify.ts";
 import { worker } from "./commands/worker.ts";
 import { workersList, workersRelease } from "./commands/workers.ts";
 
@@ -115,6 +116,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "schedules run": schedulesRun,
   "chart check": chartCheck,
   "project check": projectCheck,
+  verify,
   "asyncapi list": asyncapiList,
   "asyncapi diff": asyncapiDiff,
   "asyncapi import": asyncapiImport,

@@ -274,13 +274,17 @@ describe("assertVerified", () => {
             src: fromPromise(async () => ran.push("call")),
             onDone: {
               target: "done",
-              actions: enqueueActions(
-                ({ event, enqueue }) => event.output && enqueue.raise({ type: "MORE" }),
-              ),
+              actions: "cancelReminder",
             },
           },
         },
         done: { type: "final" },
+      },
+    }).provide({
+      actions: {
+        cancelReminder: enqueueActions(
+          ({ event, enqueue }) => event.output && enqueue.cancel("reminder"),
+        ),
       },
     });
 

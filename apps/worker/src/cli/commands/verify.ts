@@ -1,0 +1,90 @@
+import { SagascopeError } from "@sagascope/core/errors";
+import type { Finding, MachineVerification, Severity } from "@sagascope/core/internal";
+import { plural } from "../../services/plural.ts";
+import { locateProject } from "../../services/up/locate-project.ts";
+import { oneOf, textOf, wholeNumberOf } from "../arguments.ts";
+import type { Command } from "../command.ts";
+import { CommandFailedError, UsageError } from "../errors.ts";
+
+const THRESHOLDS = ["silent", "warning", "dead-letter"] as const;
+
+/** `sagascope verify` */
+export const verify: Command = {
+  summary:
+    "Explore every failure path of the project's machines, without a database or a service call. Exits with 1 if a finding is silent or a search was bounded.",
+  usage:
+    "[MACHINE...] [--project FILE] [--fail-on SEVERITY] [--paths] [--states-max N] [--allow-bounded]",
+  options: {
+    project: { type: "string" },
+    "fail-on": { type: "string" },
+    paths: { type: "boolean" },
+    "states-max": { type: "string" },
+    "allow-bounded": { type: "boolean" },
+  },
+  help: {
+    project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)",
+    "fail-on": "the least severe finding that fails: silent (default), warning or dead-letter",
+    paths: "print the path of every finding, not only of those that fail",
+    "states-max": "stop the search of a machine after this many states (default 20,000)",
+    "allow-bounded": "do not fail because a search was bounded",
+  },
+  run: async ({ options, positionals, env, cwd, output, signal }) => {
+    const threshold = oneOf("fail-on", textOf(options, "fail-on") ?? "silent", THRESHOLDS);
+    const failOn = threshold.replace("-", "_") as Severity;
+    const statesMax = wholeNumberOf("states-max", textOf(options, "states-max"));
+    const file = locateProject({ named: textOf(options, "project") ?? env.project, cwd });
+    const { isFailing, runInSlices, verificationLines, verifyMachines } = await import(
+      "@sagascope/core/internal"
+    );
+    const { checkProject } = await import("../../services/worker/check-project.ts");
+    const project = await checkProject(file);
+    if (project.machines.length === 0)
+      throw new UsageError(`project '${project.name}' has no machines to verify`);
+
+    const named = positionals.length === 0 ? undefined : positionals;
+    const work = verifyMachines(project, { machines: named, statesMax });
+    const machines = await runInSlices(work, { signal }).catch((error: unknown) => {
+      // CI must be able to distinguish a misspelled machine or setting from a finding.
+      const isInvalid = error instanceof SagascopeError && error.fault === "caller";
+      throw isInvalid ? new UsageError(error.message, { cause: error }) : error;
+    });
+    const fails = (finding: Finding) => isFailing(finding, failOn);
+    const failing = machines.flatMap(({ findings }) => findings.filter(fails)).length;
+    const bounded = machines.filter(({ bounds }) => bounds.length > 0);
+    const problems = [
+      ...(failing === 0 ? [] : [`${plural(failing, "finding")} to fix or accept`]),
+      ...(options["allow-bounded"] ? [] : bounded.map(boundedText)),
+    ];
+    const hasDetails = (finding: Finding) => options.paths === true || fails(finding);
+    output.result(
+      {
+        project: project.name,
+        passed: problems.length === 0,
+        complete: bounded.length === 0,
+        machines,
+      },
+      [
+        ...machines.map((one) => verificationLines(one, hasDetails).join("\n")),
+        summaryOf(machines),
+      ].join("\n\n"),
+    );
+    if (problems.length > 0) throw new CommandFailedError(problems.join("; "));
+  },
+};
+
+function boundedText({ machine }: MachineVerification): string {
+  return `the search of '${machine}' was bounded and may have missed findings`;
+}
+
+function summaryOf(machines: readonly MachineVerification[]): string {
+  const findings = machines.flatMap((one) => one.findings);
+  const open = findings.filter(({ accepted }) => accepted === undefined);
+  const count = (severity: Severity) => open.filter((one) => one.severity === severity).length;
+  const accepted = findings.length - open.length;
+  return [
+    `${count("silent")} silent`,
+    plural(count("warning"), "warning"),
+    `${count("dead_letter")} ending in a dead letter`,
+    ...(accepted === 0 ? [] : [`${accepted} accepted`]),
+  ].join(", ");
+}

@@ -1,0 +1,16 @@
+import { defineProject, RetryPolicy, sagaBuilder } from "@sagascope/core";
+
+const invoke = async () => null;
+const undoable = {
+  invoke,
+  compensate: invoke,
+  compensateRetry: new RetryPolicy({ maxAttempts: 3 }),
+};
+
+export default defineProject({
+  name: "unverified",
+  machines: [
+    sagaBuilder("careful").step("charge", undoable).machine(),
+    sagaBuilder("careless").step("charge", { invoke }).step("ship", undoable).machine(),
+  ],
+});

@@ -1,0 +1,61 @@
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { main } from "./main.ts";
+
+const PROJECT = path.join(import.meta.dirname, "testing/unverified-project.ts");
+
+/** Run the command without a database: it needs none. */
+async function verify(...args: readonly string[]) {
+  const stdout: string[] = [];
+  const stderr: string[] = [];
+  const code = await main({
+    argv: ["verify", "--project", PROJECT, ...args],
+    variables: {},
+    cwd: import.meta.dirname,
+    signal: new AbortController().signal,
+    print: (line) => stdout.push(line),
+    warn: (line) => stderr.push(line),
+  });
+  return { code, stdout: stdout.join("\n"), stderr: stderr.join("\n") };
+}
+
+describe("sagascope verify", () => {
+  it("prints the path of a silent finding, and fails", async () => {
+    const { code, stdout, stderr } = await verify();
+
+    expect(code).toBe(1);
+    expect(stdout).toContain("[silent] 'charge' has no compensation");
+    expect(stdout).toContain("3. 'ship' fails -> failed");
+    expect(stderr).toContain("1 finding to fix or accept");
+  });
+
+  it("passes a machine whose findings end in dead letters, unless asked not to", async () => {
+    const passed = await verify("careful", "--json");
+
+    expect(passed.code).toBe(0);
+    expect(JSON.parse(passed.stdout)).toMatchObject({
+      ...{ project: "unverified", passed: true, complete: true },
+      machines: [
+        { machine: "careful", findings: [{ id: "effect_left:charge", severity: "dead_letter" }] },
+      ],
+    });
+    expect((await verify("careful", "--fail-on", "dead-letter")).code).toBe(1);
+  });
+
+  it("fails a bounded search, and says so even if that is allowed", async () => {
+    const allowed = await verify("careful", "--states-max", "3", "--allow-bounded");
+
+    expect([allowed.code, allowed.stdout]).toEqual([0, expect.stringContaining("BOUNDED")]);
+    expect((await verify("careful", "--states-max", "3")).code).toBe(1);
+  });
+
+  it.each([
+    [["carefull"], "its machines: 'careful', 'careless'"],
+    [["--fail-on", "all"], "dead-letter"],
+  ])("refuses %j", async (args, message) => {
+    expect(await verify(...args)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining(message),
+    });
+  });
+});
