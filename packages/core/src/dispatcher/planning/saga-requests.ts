@@ -58,14 +58,14 @@ export function trackRequests(
   return { snapshot: { ...(tracked as JsonObject), stepCalls: calls }, outgoing };
 }
 
+/** The commands of the requests whose wait begins again. One whose timeout is kept, or only fired again, is not sent. */
 function awaitedCommands(
   requests: readonly ChartRequest[],
-  { states, context }: StepResult,
+  { timers, context }: StepResult,
 ): Publication[] {
   return requests
-    .filter(
-      ({ waiting, dataField }) => states.includes(waiting) && Object.hasOwn(context, dataField),
-    )
+    .filter(({ waiting }) => timers.some(({ state, delayMs }) => state === waiting && delayMs > 0))
+    .filter(({ dataField }) => Object.hasOwn(context, dataField))
     .map(({ command: type, dataField }) => ({
       type,
       data: context[dataField],
