@@ -76,7 +76,7 @@ export async function planRequestReplay(
       ? [{ kind: "letter-resolved" as const, letterId: letter.id, resolution: "compensated" }]
       : []),
   ];
-  const events = eventsOf(env, runtime, key.subject, instance.revision, [outgoing], cause);
+  const events = eventsOf(env, runtime, key.subject, undefined, [outgoing], cause);
   const audit = [auditEntry(command, letter, report.outcome, attributes)];
   return { report, commit: settleOnly(key, settlements, { events, audit }) };
 }

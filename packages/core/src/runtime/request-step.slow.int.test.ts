@@ -1,11 +1,14 @@
 import { connect } from "amqplib";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
+import { preparePreview } from "../operations/preview/prepare-preview.ts";
+import { previewHistory } from "../operations/preview/preview-history.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { toBroker } from "../projects/intake.ts";
 import type { ProjectOptions } from "../projects/project-defaults.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { requestCommand } from "../stores/postgres/operations/request-command.ts";
+import { postgresPreviewSource } from "../stores/postgres/preview/postgres-preview-source.ts";
 import { fromPgPool } from "../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../stores/postgres/subjects/diagnose-subject.ts";
 import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
@@ -32,13 +35,16 @@ async function startBilling(name: string, parts: Omit<ProjectOptions, "name"> = 
     })
     .sleep("renewal", { until: () => "2099-01-01" })
     .machine();
-  const engine = await startTestEngine(
-    database,
-    defineProject({ name: `${name}-app`, machines: [{ ...saga, topic: name }], ...parts }),
-  );
+  const project = defineProject({
+    name: `${name}-app`,
+    machines: [{ ...saga, topic: name }],
+    ...parts,
+  });
+  const engine = await startTestEngine(database, project);
   onTestFinished(() => engine.stop());
-  return (subject: string) =>
+  const start = (subject: string) =>
     publish(database.pool, `${name}-app.commands`, `xsm.${name}.START`, subject);
+  return { project, start };
 }
 
 function diagnosed(subject: string, text: string): Promise<unknown> {
@@ -88,7 +94,7 @@ it.skipIf(noRabbit)("charges and refunds through RabbitMQ, also when a reply is 
   const { commands, replies, ledger } = await startPayments();
   const broker = rabbitMqBroker({ url: TEST_RABBITMQ_URL });
   onTestFinished(() => broker.close());
-  const start = await startBilling("billing", {
+  const { project, start } = await startBilling("billing", {
     relays: [
       {
         name: "payments",
@@ -117,6 +123,14 @@ it.skipIf(noRabbit)("charges and refunds through RabbitMQ, also when a reply is 
   await diagnosed("paid", "was cancelled with compensation");
   expect([ledger.size, await openLetters()]).toEqual([0, []]);
 
+  const preview = await preparePreview(project, postgresPreviewSource(sql, project.name));
+  const { report } = await previewHistory(preview, { periodMs: HOUR_MS });
+  expect(report).toMatchObject({
+    groups: [],
+    steps: { total: 4, reproduced: 3 },
+    notEvaluated: { operator_action: 1 },
+  });
+
   await start("silent");
   await eventually("the charge", async () => ledger.size === 1);
   await diagnosed("silent", "it waits for a reply to charge from payments, until ");
@@ -129,10 +143,13 @@ it.skipIf(noRabbit)("charges and refunds through RabbitMQ, also when a reply is 
     async () => (await openLetters()).length === 0,
   );
   expect(ledger.size).toBe(0);
+  const refunds =
+    "SELECT revision FROM sagascope.event WHERE subject = 'silent' AND type = 'refund'";
+  expect((await database.pool.query(refunds)).rows).toEqual([{ revision: null }]);
 });
 
 it("names a command that nothing delivers as the root cause", async () => {
-  await (await startBilling("lonely"))("l-1");
+  await (await startBilling("lonely")).start("l-1");
   await diagnosed(
     "l-1",
     "lonely is blocked in steps.charge.waiting: it waits for a reply to charge from payments, but no relay, feed or route on topic lonely delivers the command.",
@@ -144,13 +161,13 @@ it("names the relay that could not deliver a command", async () => {
   const relays = [
     { name: "out", topic: "refused", types: ["charge"], attemptsMax: 1, publish: refuse },
   ];
-  await (await startBilling("refused", { relays }))("r-1");
+  await (await startBilling("refused", { relays })).start("r-1");
   await diagnosed("r-1", "but out could not deliver the command (no such queue)");
 });
 
 it("counts a feed as delivering a command", async () => {
   const feeds = [{ name: "hook", topic: "fed", types: ["charge"], sink: async () => undefined }];
-  await (await startBilling("fed", { feeds }))("f-1");
+  await (await startBilling("fed", { feeds })).start("f-1");
   await diagnosed(
     "f-1",
     "fed is in steps.charge.waiting: it waits for a reply to charge from payments, until ",

@@ -175,12 +175,16 @@ function effectWrite(
   };
 }
 
-/** The envelopes of what an instance publishes. */
+/**
+ * The envelopes of what an instance publishes.
+ *
+ * @param revision - undefined if no step publishes them
+ */
 export function eventsOf(
   env: PlanEnvironment,
   runtime: MachineRuntime,
   subject: string,
-  revision: number,
+  revision: number | undefined,
   outgoing: readonly OutgoingEvent[],
   cause: Pick<StepCause, "causeEventId" | "causeDepth" | "correlationId" | "traceparent">,
 ): readonly EventWrite[] {
