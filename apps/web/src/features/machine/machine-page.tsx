@@ -1,7 +1,7 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useMemo, useRef } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
@@ -10,22 +10,30 @@ import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { type DrawnChart, useCharts } from "@/trpc/use-charts.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { ButtonLink } from "@/ui/button.tsx";
+import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Select } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { FindingsCard } from "./components/findings-card.tsx";
 import { StatesCard } from "./components/states-card.tsx";
 import { VersionsCard } from "./components/versions-card.tsx";
+import { findingKey, pathMarksOf } from "./path-marks.ts";
 import { heatMarksOf, type Machine, showsEnded, stateRowsOf } from "./state-rows.ts";
+import { useVerification } from "./use-verification.ts";
 
 const COUNTS_MS = 2_000;
 const DURATIONS_MS = 10_000;
 
+const HEAT_LEGEND =
+  "Blue: active instances; the stronger the tint, the more. Grey: finished instances. Red: open dead letters. Medians count only completed stays, not instances still in the state.";
+const PATH_LEGEND =
+  "A possible path, not a recorded instance. Red: a failed call, and the state in which the path ends.";
+
 /** What the page has drawn; charts are another feature's. */
 export interface HeatMap extends Pick<DrawnChart, "graph" | "structureHash"> {
-  readonly marks: ReturnType<typeof heatMarksOf>;
+  readonly marks: ReturnType<typeof heatMarksOf | typeof pathMarksOf>;
   readonly onSelect: (path: string) => void;
 }
 
@@ -125,7 +133,22 @@ function Figures(props: {
     () => stateRowsOf(chart.graph, machine.states, durations.data?.states ?? []),
     [chart.graph, machine.states, durations.data],
   );
-  const marks = useMemo(() => heatMarksOf(rows, isLowerBound), [rows, isLowerBound]);
+  const url = useUrlParams();
+  const verification = useVerification(machineId);
+  const { data: answer } = verification.query;
+  const drawn =
+    answer?.status === "done" && answer.result.structureHash === chart.structureHash
+      ? answer.result.findings.find((finding) => findingKey(finding) === url.get("finding"))
+      : undefined;
+  const marks = useMemo(
+    () => (drawn ? pathMarksOf(chart.graph, drawn) : heatMarksOf(rows, isLowerBound)),
+    [drawn, chart.graph, rows, isLowerBound],
+  );
+  const caption = useRef<HTMLParagraphElement>(null);
+  const select = (finding: string | undefined) => {
+    url.set({ finding });
+    if (finding !== undefined) caption.current?.parentElement?.scrollIntoView({ block: "nearest" });
+  };
   const open = (state: string) => {
     const row = rows.find(({ path }) => path === state);
     const status = row && showsEnded(row) ? undefined : "active";
@@ -149,20 +172,38 @@ function Figures(props: {
           These are not counted in any state or version.
         </Note>
       )}
-      <Card label="Heat map" className="flex h-125 flex-col overflow-hidden">
-        <CardHeader title="Heat map" sub={`version ${chart.version}${counted}`} />
+      <Card
+        label={drawn ? "Failure path" : "Heat map"}
+        className="flex h-125 flex-col overflow-hidden"
+      >
+        {drawn ? (
+          <CardHeader title="Failure path" sub={drawn.message}>
+            <Button size="sm" onClick={() => select(undefined)}>
+              Show heat map
+            </Button>
+          </CardHeader>
+        ) : (
+          <CardHeader title="Heat map" sub={`version ${chart.version}${counted}`} />
+        )}
         {renderChart({
           graph: chart.graph,
           structureHash: chart.structureHash,
           marks,
           onSelect: open,
         })}
-        <p className="flex-none border-t border-line px-3.5 py-1.5 text-11 text-ink-2">
-          Blue: active instances; the stronger the tint, the more. Grey: finished instances. Red:
-          open dead letters. Medians count only completed stays, not instances still in the state.
-          Select a state to list its instances.
+        <p
+          ref={caption}
+          className="flex-none border-t border-line px-3.5 py-1.5 text-11 text-ink-2"
+        >
+          {drawn ? PATH_LEGEND : HEAT_LEGEND} Select a state to list its instances.
         </p>
       </Card>
+      <FindingsCard
+        verification={verification}
+        structureHash={chart.structureHash}
+        selected={url.get("finding")}
+        onSelect={select}
+      />
       <div className="grid grid-cols-1 items-start gap-3.5 drawer:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
         <StatesCard
           {...{ machine, version, rows }}

@@ -117,6 +117,8 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "live.changes": "view",
   "machines.durations": "view",
   "machines.get": "view",
+  "machines.verification": "view",
+  "machines.verify": "view",
   "operations.compensate": "operate",
   "operations.cancel": "operate",
   "operations.command": "view",

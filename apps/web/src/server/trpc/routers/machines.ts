@@ -1,7 +1,9 @@
+import { findVerification, requestVerification } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { getMachine } from "../../reads/machines/get-machine.ts";
 import { measureStays } from "../../reads/machines/measure-stays.ts";
-import { readProcedure, router } from "../init.ts";
+import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 /** Without a version, all versions are added up. */
 const machineInput = z.object({
@@ -20,4 +22,16 @@ export const machinesRouter = router({
   durations: readProcedure()
     .input(machineInput)
     .query(({ ctx, input }) => measureStays(ctx.prisma, input.machineId, input.version)),
+
+  /** The findings of `sagascope verify`, as far as the running workers have answered. */
+  verification: readProcedure()
+    .input(machineInput.pick({ machineId: true }))
+    .query(({ ctx, input }) => findVerification(fromPg(ctx.pool), input.machineId)),
+
+  /** Ask a worker for them. It changes no instance, and runs once per machine and set of workers, so every viewer may. */
+  verify: protectedProcedure("view")
+    .input(machineInput.pick({ machineId: true }))
+    .mutation(({ ctx, input }) =>
+      requestVerification(fromPg(ctx.pool), input.machineId, ctx.actor.email),
+    ),
 });

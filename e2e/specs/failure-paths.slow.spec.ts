@@ -1,0 +1,21 @@
+import { expect, test } from "../fixtures/test.ts";
+
+test("the machine page lists the worker's findings, and draws the chosen path", async ({
+  page,
+}) => {
+  await page.goto("/machines/fulfil");
+  const findings = page.getByRole("region", { name: "Failure paths" });
+  await expect(findings).toContainText("complete search");
+
+  await findings.getByRole("button", { name: /'charge' stays in place/ }).click();
+  await expect(findings).toContainText("'charge' times out but takes effect");
+  await page.reload();
+
+  const chart = page.getByRole("region", { name: "Failure path", exact: true });
+  const state = (path: string) => chart.locator(`button[data-state="${path}"]`);
+  await expect(state("compensating.reserve")).toHaveAttribute("data-mark", "visited");
+  await expect(state("steps.ship")).toHaveAttribute("data-mark", "rest");
+
+  await chart.getByRole("button", { name: "Show heat map" }).click();
+  await expect(page.getByRole("region", { name: "Heat map" })).toBeVisible();
+});
