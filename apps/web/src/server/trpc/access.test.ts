@@ -305,6 +305,7 @@ function referencePage(): string {
     "| `ingest` | `POST /api/events/{topic}` and nothing else |",
     ...scopes,
     "| `client` | the client API: start instances, send them events, read their state |",
+    "| `unmasked` | with `client`: the client API returns contexts, results and errors unmasked, while the token's creator has `unseal` |",
     "| `metrics` | the metrics endpoint and nothing else |",
     "",
     "A token can be [limited](../how-to/secure-the-console.md#limit-a-token-to-machines-or-topics): `ingest` to topics, and `client`, `read` and `operate` to machines.",
