@@ -27,9 +27,10 @@ const SHARED = [
 
 const OF_INSTANCE = "machine_id = i.machine_id AND subject = i.subject";
 
+/** The call of a `forEach` sorts before its items, and changes whenever one of them ends. */
 const CALLS = `
   SELECT xmin, id, status = 'pending' AND leased_until > ${NOW}, status = 'pending' AND due_at < ${LATE}
-  FROM sagascope.effect WHERE ${OF_INSTANCE} ORDER BY revision DESC LIMIT ${ROWS_MAX}`;
+  FROM sagascope.effect WHERE ${OF_INSTANCE} ORDER BY revision DESC, ref LIMIT ${ROWS_MAX}`;
 
 const TIMERS = `SELECT ref, due_at, due_at < ${NOW}, due_at < ${LATE} FROM sagascope.timer WHERE ${OF_INSTANCE}`;
 
