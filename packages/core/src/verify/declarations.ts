@@ -63,7 +63,7 @@ function checkSettings(runtime: MachineRuntime, settings: VerifySettings): void 
   const refuse = (setting: string, problem: string): never => {
     throw new InvalidProjectError(`verify.${setting} of machine '${runtime.machineId}'`, problem);
   };
-  const require = (setting: string, given: unknown, kind: string, known: readonly string[]) => {
+  const checkNames = (setting: string, given: unknown, kind: string, known: readonly string[]) => {
     if (given !== undefined && !Array.isArray(given)) refuse(setting, "must be an array");
     for (const name of (given ?? []) as readonly string[]) {
       if (known.includes(name) || (kind === "event" && takesEvent(runtime, `${name}`))) continue;
@@ -77,11 +77,11 @@ function checkSettings(runtime: MachineRuntime, settings: VerifySettings): void 
   const paths = states.map(({ path }) => path).slice(1);
   const finals = states.filter(({ kind }) => kind === "final").map(({ path }) => path);
   const calls = callNamesOf(runtime);
-  require("undoes", Object.entries(settings.undoes ?? {}).flat(2), "call", calls);
-  require("once", settings.once, "call", calls);
-  require("successStates", settings.successStates, "final state", finals);
-  require("refusalStates", settings.refusalStates, "state", paths);
-  require("externalEvents", settings.externalEvents, "event", runtime.eventKeys);
+  checkNames("undoes", Object.entries(settings.undoes ?? {}).flat(2), "call", calls);
+  checkNames("once", settings.once, "call", calls);
+  checkNames("successStates", settings.successStates, "final state", finals);
+  checkNames("refusalStates", settings.refusalStates, "state", paths);
+  checkNames("externalEvents", settings.externalEvents, "event", runtime.eventKeys);
   for (const [id, reason] of Object.entries(settings.accept ?? {})) {
     if (Array.isArray(settings.accept) || typeof reason !== "string" || reason.trim() === "")
       refuse("accept", `must map each finding's id to a reason, and '${id}' has none`);

@@ -4,6 +4,7 @@ import { replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import { takesEvent } from "../dispatcher/machine-runtime.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
+import { isCancelling } from "../instances/cancel-saga.ts";
 import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { Model } from "./model.ts";
 import type { CallResult } from "./report.ts";
@@ -55,7 +56,12 @@ export function listMoves(
     const requestId = replyIdOf(model, world, event);
     return requestId === undefined ? [] : [{ ...eventMove(event), requestId }];
   };
-  const canCancel = instance.status === "active" && takesEvent(runtime, CANCEL_EVENT);
+  // A saga ignores a cancellation once it compensates or has accepted one.
+  const isUndoing =
+    model.saga !== undefined &&
+    (instance.phase !== "running" || isCancelling(runtime.compiled, instance.snapshot));
+  const canCancel =
+    instance.status === "active" && takesEvent(runtime, CANCEL_EVENT) && !(isReduced && isUndoing);
   const moves: readonly Move[] = [
     ...calls.flatMap((call) => resultsOf(model, call).map((result) => callMove(call, result))),
     ...alphabet.events.filter((event) => !isRedundant(event)).flatMap(arrivals),
