@@ -1,6 +1,7 @@
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { main } from "./main.ts";
+import project from "./testing/unverified-project.ts";
 
 const PROJECT = path.join(import.meta.dirname, "testing/unverified-project.ts");
 
@@ -34,7 +35,7 @@ describe("sagascope verify", () => {
 
     expect(passed.code).toBe(0);
     expect(JSON.parse(passed.stdout)).toMatchObject({
-      ...{ project: "unverified", passed: true, complete: true },
+      ...{ project: project.name, passed: true, complete: true },
       machines: [
         { machine: "careful", findings: [{ id: "effect_left:charge", severity: "dead_letter" }] },
       ],
