@@ -318,6 +318,11 @@ describe("somebody who may only see one machine", () => {
     expect(await outcomeOf(CLERK, "replayJobs.items", { id: job.id, which: "all" })).toContain(
       "letter-open",
     );
+    const succeeded = { succeededIn: job.id };
+    expect(await outcomeOf(CLERK, "replayJobs.preview", succeeded)).toContain("not a finished dry");
+    expect(await isWithinMachines(database, "replayJobs.preview", succeeded, ["other"])).toBe(
+      false,
+    );
     await call(CLERK, "replayJobs.change", { id: job.id, change: "cancel", reason: "enough" });
   });
 

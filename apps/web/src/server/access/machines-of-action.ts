@@ -59,6 +59,12 @@ const ofJob: MachinesOf = async ({ pool }, { id }) =>
     id,
   );
 
+/** Without a machine, a filter can still be limited to the dead letters of a dry run. */
+const ofPreview: MachinesOf = (doors, input) =>
+  input.machine === undefined && input.succeededIn !== undefined
+    ? ofJob(doors, { id: input.succeededIn })
+    : ofLetterFilter(doors, input);
+
 const ofApproval: MachinesOf = async ({ pool }, { id }) =>
   machinesOfSelection(pool, "s.id = (SELECT target_id FROM sagascope.approval WHERE id = $1)", id);
 
@@ -82,7 +88,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "deadLetters.restore": ofMeant,
   "deadLetters.assign": ofCause,
   "deadLetters.note": ofCause,
-  "replayJobs.preview": ofLetterFilter,
+  "replayJobs.preview": ofPreview,
   "replayJobs.rehearse": ofSelection,
   "replayJobs.selectSucceeded": ofJob,
   "replayJobs.start": ofSelection,

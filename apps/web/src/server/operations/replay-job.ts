@@ -1,4 +1,3 @@
-import { OperationRefusedError } from "@sagascope/core";
 import {
   type ApprovalRequester,
   changeReplayJob,
@@ -44,12 +43,13 @@ export interface SelectionInput {
   readonly purpose?: SelectionPurpose;
   readonly ids?: readonly string[];
   readonly exceptIds?: readonly string[];
+  readonly succeededIn?: string;
 }
 
 /**
  * Freeze the letters that a filter finds.
  *
- * @throws {OperationRefusedError} if several projects have letters and none is named
+ * @throws {OperationRefusedError} if several projects have letters and none is named, or if `succeededIn` is not a finished dry run
  */
 export async function previewSelection(
   pool: pg.Pool,
@@ -58,7 +58,7 @@ export async function previewSelection(
 ): Promise<LetterSelection> {
   const sql = fromPgPool(pool);
   const { project: named, machine, type, q, since, purpose, capturedFrom, ...filter } = input;
-  const project = await chooseLetterProject(sql, named, { consumer: machine, cause: filter.cause });
+  const project = await chooseLetterProject(sql, named, { ...filter, consumer: machine });
   const narrowed = {
     ...filter,
     consumer: machine,
@@ -67,26 +67,6 @@ export async function previewSelection(
     capturedFrom: capturedFrom ?? searchOf({ state: "open", since }, new Date()).capturedFrom,
   };
   return freezeSelection(sql, { project, filter: narrowed, purpose, actor: actor.email });
-}
-
-/**
- * Freeze the open dead letters that a bulk dry run predicts to succeed.
- *
- * @throws {OperationRefusedError} if the job is not a finished dry run of a replay
- */
-export async function selectSucceeded(
-  pool: pg.Pool,
-  actor: Actor,
-  id: string,
-): Promise<LetterSelection> {
-  const { project, kind, dryRun, state } = await getJob(pool, id);
-  if (kind !== "replay" || !dryRun || state !== "done")
-    throw new OperationRefusedError(`job '${id}' is not a finished dry run of a replay`);
-  return freezeSelection(fromPgPool(pool), {
-    project,
-    filter: { succeededIn: id },
-    actor: actor.email,
-  });
 }
 
 /** @throws {ReplayRefusedError} if the selection was not frozen to be replayed, or cannot be */

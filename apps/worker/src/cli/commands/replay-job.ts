@@ -24,11 +24,11 @@ export const replayJobPreview: Command = {
   summary:
     "Freeze a selection of open dead letters that match a filter, and summarize it. Replays nothing.",
   usage:
-    "[--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--captured-from T] [--captured-before T] [--project P]",
+    "[--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--succeeded-in JOB] [--captured-from T] [--captured-before T] [--project P]",
   options: {
     ...DOOR_OPTIONS,
     ...Object.fromEntries(
-      "project machine reason-code cause type subject id except captured-from captured-before"
+      "project machine reason-code cause type subject id except succeeded-in captured-from captured-before"
         .split(" ")
         .map((name) => [name, { type: "string" as const }]),
     ),
@@ -42,6 +42,7 @@ export const replayJobPreview: Command = {
     subject: "filter by part of the subject",
     id: "select only these ids",
     except: "exclude the dead letters with these ids",
+    "succeeded-in": "select only those that this bulk dry run predicts to succeed",
     "captured-from": "captured at this time or later, such as 2026-11-30T06:00:00Z",
     "captured-before": "captured before this time",
     project: "required if several projects have dead letters",
@@ -57,6 +58,7 @@ export const replayJobPreview: Command = {
       subject: textOf(options, "subject"),
       ids: textOf(options, "id")?.split(","),
       exceptIds: textOf(options, "except")?.split(","),
+      succeededIn: textOf(options, "succeeded-in"),
       capturedFrom: instantOf("--captured-from", textOf(options, "captured-from")),
       capturedBefore: instantOf("--captured-before", textOf(options, "captured-before")),
     };

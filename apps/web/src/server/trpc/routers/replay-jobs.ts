@@ -14,7 +14,6 @@ import {
   listJobItems,
   listJobs,
   previewSelection,
-  selectSucceeded,
   setPace,
   startJob,
   startResolution,
@@ -44,6 +43,8 @@ const selectionInput = z.object({
   capturedBefore: z.date().optional(),
   ids: z.array(id).max(10_000).optional(),
   exceptIds: z.array(id).max(10_000).optional(),
+  /** A bulk dry run: only those that it predicts to succeed. */
+  succeededIn: id.optional(),
 });
 
 const startInput = z.object({
@@ -108,7 +109,7 @@ export const replayJobsRouter = router({
   /** Freeze those dead letters for a replay. Nothing changes. */
   selectSucceeded: protectedProcedure("dryRun")
     .input(z.object({ id }))
-    .mutation(({ ctx, input }) => selectSucceeded(ctx.pool, ctx.actor, input.id)),
+    .mutation(({ ctx, input }) => previewSelection(ctx.pool, ctx.actor, { succeededIn: input.id })),
 
   /** Replay a selection. */
   start: protectedProcedure("replay")

@@ -11,16 +11,25 @@ const LIST_PROJECTS = `
     WHERE ($1::text IS NULL OR consumer = $1) AND ($2::text IS NULL OR fingerprint = $2)
   ) tally GROUP BY project HAVING sum(letters) > 0 ORDER BY project LIMIT 100`;
 
+const FIND_DRY_RUN = `
+  SELECT project FROM sagascope.replay_job WHERE id = $1 AND kind = 'replay' AND dry_run AND state = 'done'`;
+
 /**
- * The named project, or else the only one with matching dead letters.
+ * The named project, or else that of the dry run `succeededIn`, or else the only one with matching dead letters.
  *
- * @throws {OperationRefusedError} if several projects match and none is named
+ * @throws {OperationRefusedError} if several projects match and none is named, or if `succeededIn` is not a finished dry run
  */
 export async function chooseLetterProject(
   sql: Sql,
   named?: string,
-  like: { readonly consumer?: string; readonly cause?: string } = {},
+  like: { readonly consumer?: string; readonly cause?: string; readonly succeededIn?: string } = {},
 ): Promise<string> {
+  const { succeededIn } = like;
+  if (succeededIn !== undefined) {
+    const [job] = await sql.query<{ project: string }>("find dry run", FIND_DRY_RUN, [succeededIn]);
+    if (job !== undefined) return named ?? job.project;
+    throw new OperationRefusedError(`job '${succeededIn}' is not a finished dry run of a replay`);
+  }
   if (named !== undefined) return named;
   const values = [like.consumer ?? null, like.cause ?? null];
   const rows = await sql.query<{ project: string }>(
