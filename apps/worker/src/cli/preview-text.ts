@@ -92,13 +92,16 @@ export function lettersText(report: LettersReport): string {
   if (open === 0) return "There are no open dead letters.";
   const shown = causes.slice(0, CAUSES_SHOWN);
   const table = tableText(
-    ["CAUSE", "OPEN", "SUCCEED", "FAIL", "UNPREDICTABLE", "WOULD FAIL WITH"],
+    ["CAUSE", "OPEN", "SUCCEED", "FAIL", "UNPREDICTABLE"],
     shown.map((cause) => [
       cause.title,
       ...[cause.open, cause.wouldSucceed, cause.wouldFail, cause.unpredictable].map(String),
-      cause.failure ?? "",
     ]),
     "",
+  );
+  // Not a column, because a cell is cut before an error says what is wrong.
+  const failures = shown.flatMap(({ wouldFail: count, failure }) =>
+    failure === undefined ? [] : [`  ${count}${count > 1 ? ", the first with" : ""}: ${failure}`],
   );
   return paragraphs([
     [
@@ -110,6 +113,7 @@ export function lettersText(report: LettersReport): string {
     causes.length > shown.length
       ? [table, `and ${plural(causes.length - shown.length, "more cause")}; --json lists them`]
       : [table],
+    failures.length === 0 ? [] : ["Would fail again:", ...failures],
     reasonLines("Cannot be predicted:", report.unpredictableBy, UNPREDICTABLE),
   ]);
 }
