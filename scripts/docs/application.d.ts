@@ -28,3 +28,12 @@ declare module "*/hotel.js" {
   export function releaseRoom(): Promise<void>;
   export function chargeCard(): Promise<void>;
 }
+
+declare module "*/shop.js" {
+  export function charge(): Promise<void>;
+  export function refund(): Promise<void>;
+}
+
+declare module "*/order.js" {
+  export const order: import("sagascope").MachineDefinition;
+}
