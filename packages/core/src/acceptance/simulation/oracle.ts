@@ -81,11 +81,15 @@ export function listSituations(run: Run): readonly string[] {
 }
 
 function itemSituations({ order, entries, requests }: Case): readonly string[] {
+  const undoneCount = entries.filter(({ step, isUndone }) => step.group && isUndone).length;
   const called = new Set(requests.map(({ step }) => step).filter(({ group }) => group));
   return [
     ...entries
       .filter(({ step }) => step.group)
       .map(({ isUndone }) => (isUndone ? "item compensated" : "item kept")),
+    ...(undoneCount > 0 && undoneCount === itemsOf(order.saga).length
+      ? ["all items compensated"]
+      : []),
     ...(called.size > 0 && called.size < itemsOf(order.saga).length ? ["item not started"] : []),
   ];
 }

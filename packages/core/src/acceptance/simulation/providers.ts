@@ -111,7 +111,9 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
       ...seeds,
       createDice(...seeds).chance(0.5) ? Math.floor(earlier / 3) : earlier,
     );
-    const isFaulty = !hasRecovered && dice.chance(order.faultRate);
+    // Otherwise few lists would succeed as a whole.
+    const faultRate = order.faultRate / (step.group !== undefined && !isCompensation ? 3 : 1);
+    const isFaulty = !hasRecovered && dice.chance(faultRate);
     const isSlow = !hasRecovered && order.isSlow && !isCompensation;
     const drawn = isFaulty ? dice.pick(["prompt", "prompt", "lateAnswer", "lateEffect"]) : "prompt";
     const timing = isSlow ? "lateEffect" : drawn;

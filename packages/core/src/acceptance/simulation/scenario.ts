@@ -159,7 +159,8 @@ function buildSaga(dice: Dice, index: number): Saga {
         : step(dice.pick(["bank", "warehouse", "courier"]));
     return { kind, name: only.name, steps: [only] };
   });
-  if (index % 3 === 0) stages.splice(-1, 0, buildForEach(dice, index));
+  if (index % 3 === 0 && index < SAGAS)
+    stages.splice(index === 6 ? -1 : 0, 0, buildForEach(dice, index));
   return { name: `saga${index}`, stages };
 }
 

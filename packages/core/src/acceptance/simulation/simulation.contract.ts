@@ -12,7 +12,7 @@ const SITUATIONS = [
     `step ${fault}`,
     `compensation ${fault}`,
   ]),
-  ...["item kept", "item compensated", "item not started"],
+  ...["item kept", "item compensated", "all items compensated", "item not started"],
   ...[
     "skipped",
     "slept",
