@@ -121,9 +121,20 @@ module.exports = {
       // packages/sagascope belongs to the root package, where a workspace import counts as local.
       from: {
         path: `^(${PACKAGES})/`,
-        pathNot: `${TESTS}|${SPECIMEN}|${WEB_TESTING}|^packages/sagascope/`,
+        pathNot: `${TESTS}|${SPECIMEN}|${WEB_TESTING}|^packages/sagascope/|^examples/billing/`,
       },
       to: { path: `^(${PACKAGES})/`, pathNot: "^$1/", dependencyTypes: ["local"] },
+    },
+    {
+      name: "billing-example-stands-alone",
+      severity: "error",
+      comment: "it is copied out of the repository, so it imports the product only as `sagascope`",
+      from: { path: "^examples/billing/" },
+      to: {
+        path: `^(${PACKAGES})/`,
+        pathNot: "^examples/billing/",
+        dependencyTypesNot: ["aliased-tsconfig-paths"],
+      },
     },
     {
       name: "no-test-code-in-production",

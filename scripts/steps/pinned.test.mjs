@@ -10,7 +10,9 @@ const read = (file) => JSON.parse(readFileSync(file, "utf8"));
 const root = read(fromRoot("package.json"));
 /** Folders with an install of their own, apart from the workspaces'. */
 const apart = ["bench/peers", "scripts/kafka"];
-const folders = [".", ...root.workspaces, ...apart];
+/** Installed outside the checkout, but type-checked against the versions of the root lock file. */
+const copied = ["examples/billing"];
+const folders = [".", ...root.workspaces, ...apart, ...copied];
 
 /** Folders with a manifest, but for those of packages and of what was built. */
 function manifestsBelow(folder) {

@@ -1,0 +1,27 @@
+import { and, eq, lt } from "drizzle-orm";
+import { sagaBuilder } from "sagascope";
+import { callBank, retry } from "../lib/bank.ts";
+import { db, subscriptions } from "../lib/db.ts";
+
+export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBilling")
+  .step("load", {
+    async invoke({ context }) {
+      const month = context.input.scheduledFor.slice(0, 7);
+      const { id, email, cents, isActive, createdAt } = subscriptions;
+      const due = await db
+        .select({ id, email, cents })
+        .from(subscriptions)
+        .where(and(eq(isActive, true), lt(createdAt, new Date(month)))); // signing up pays for that month
+      return { month, due };
+    },
+    retry,
+  })
+  .forEach("charge", {
+    items: ({ context }) => context.results.load.due,
+    concurrency: 20,
+    // The key names the month, so an extra run charges no customer twice. A declined card is a result: an error would end the run.
+    invoke: ({ item: { id, email, cents }, context, signal }) =>
+      callBank("charges", { email, cents, key: `${id}/${context.results.load.month}` }, signal),
+    retry,
+  })
+  .machine();
