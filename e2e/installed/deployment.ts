@@ -65,7 +65,7 @@ export async function runComposeFile(
     ...image.env,
     HOST: "127.0.0.1",
     SAGASCOPE_HEALTH_HOST: "127.0.0.1",
-    DATABASE_URL: await createDatabase(folder),
+    DATABASE_URL: await createDatabase(folder, "production"),
     BETTER_AUTH_SECRET: randomBytes(32).toString("hex"),
     SAGASCOPE_SEAL_KEYS: await folder.run("node_modules/.bin/sagascope seal-keys new"),
   };
@@ -103,9 +103,9 @@ export async function runComposeFile(
 }
 
 /** A new database on the server that `sagascope dev` runs. */
-async function createDatabase(folder: Folder): Promise<string> {
+export async function createDatabase(folder: Folder, name: string): Promise<string> {
   const { databaseUrl } = JSON.parse(folder.read(".sagascope/running.json"));
   const pool = new pg.Pool({ connectionString: databaseUrl });
-  await pool.query("CREATE DATABASE production").finally(() => pool.end());
-  return new URL("/production", databaseUrl).href;
+  await pool.query(`CREATE DATABASE ${name}`).finally(() => pool.end());
+  return new URL(`/${name}`, databaseUrl).href;
 }

@@ -1,10 +1,14 @@
 import { test } from "@playwright/test";
+import { skipReason } from "../../packages/core/src/testing/fixtures/skip-reason.ts";
+import { checkBillingExample, isPythonMissing } from "../installed/billing.ts";
 import { runComposeFile } from "../installed/deployment.ts";
 import { createFolder, type Folder, freePort, type Running } from "../installed/folder.ts";
 import { checkEntryPoints } from "../installed/library.ts";
 import { checkProjectEnvironment } from "../installed/reloading.ts";
 import { packInto, startTutorialProject } from "../installed/tutorial.ts";
 import { checkXStateMachine } from "../installed/xstate.ts";
+
+const lacksPython = isPythonMissing();
 
 test.describe("a project that has installed the packed product", () => {
   test.describe.configure({ mode: "serial", timeout: 600_000 });
@@ -33,6 +37,11 @@ test.describe("a project that has installed the packed product", () => {
   test("runs an XState machine through the HTTP API, and shows its child and its hold", ({
     browser,
   }) => checkXStateMachine(folder, browser, `http://localhost:${port}`));
+
+  test(`runs the billing example: Next.js, Drizzle, a schedule and a Python service${skipReason(lacksPython, "python3")}`, async () => {
+    test.skip(lacksPython);
+    await checkBillingExample(folder);
+  });
 
   test("runs the project in its folder, with its .env and tsconfig paths", () =>
     checkProjectEnvironment(folder, dev));
