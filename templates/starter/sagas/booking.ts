@@ -1,4 +1,4 @@
-import { sagaBuilder } from "sagascope";
+import { RetryPolicy, sagaBuilder } from "sagascope";
 
 /** The data of the event that starts a booking. */
 export type Booking = { room: string; amount: number; currency: string };
@@ -14,6 +14,8 @@ export const bookingSchema = {
   },
 };
 
+const compensateRetry = new RetryPolicy({ maxAttempts: 5 });
+
 // Each function runs at least once. Pass `idempotencyKey` to the system that it calls.
 export const booking = sagaBuilder<Booking>("booking", {
   startEvent: "booking.requested",
@@ -26,6 +28,7 @@ export const booking = sagaBuilder<Booking>("booking", {
       reservation: idempotencyKey,
     }),
     compensate: async ({ context }) => console.log(`released room ${context.results.reserve.room}`),
+    compensateRetry,
   })
   .step("charge", {
     async invoke({ context }) {
@@ -33,5 +36,8 @@ export const booking = sagaBuilder<Booking>("booking", {
       if (amount > 1000) throw new Error("card declined");
       return { charged: `${amount} ${currency}` };
     },
+    // Also undoes a charge whose answer was lost, so it goes by the charge's key and not by its result.
+    compensate: async ({ stepIdempotencyKey }) => console.log(`refunded ${stepIdempotencyKey}`),
+    compensateRetry,
   })
   .machine();
