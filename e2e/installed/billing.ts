@@ -36,7 +36,7 @@ export async function checkBillingExample(project: Folder): Promise<void> {
   try {
     await db.connect();
     cpSync(path.join(ROOT, "examples/billing"), folder.dir, { recursive: true });
-    await test.step("install", () => folder.run(`npm install "${project.dir}"/sagascope-*.tgz`));
+    await test.step("install", () => install(folder, project));
     await test.step("next build, without a database", () => folder.run("npm run build"));
     await db.query(folder.read("schema.sql"));
     const example = await test.step("start", () => startExample(folder, databaseUrl));
@@ -48,6 +48,14 @@ export async function checkBillingExample(project: Folder): Promise<void> {
     await folder.remove();
     await db.end();
   }
+}
+
+/** Hard links to the project's packages spare npm from unpacking the tarball's dependencies again. */
+function install(folder: Folder, project: Folder): Promise<string> {
+  return folder.run(`
+    cp -Rl "${project.dir}/node_modules" "${project.dir}"/sagascope-*.tgz .
+    rm node_modules/.package-lock.json
+    npm install ./sagascope-*.tgz`);
 }
 
 type Example = Awaited<ReturnType<typeof startExample>>;
