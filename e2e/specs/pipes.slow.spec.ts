@@ -71,7 +71,7 @@ test("lists a schedule, and pauses and runs it with a reason that the audit log 
     await act("Pause yearly", "Pause");
     await expect(schedules).toContainText("Paused");
     await act("Run now: yearly", "Run now");
-    await expect(schedules).toContainText("started manually");
+    await expect(schedules).toContainText(/published\s*manual/);
   });
   await page.goto("/audit");
   await expect(page.getByRole("row", { name: /run a schedule now/ })).toContainText(

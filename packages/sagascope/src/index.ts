@@ -13,6 +13,7 @@ export {
   durableCall,
   type Envelope,
   encodeEnvelope,
+  engineNow,
   enqueueActions,
   fromXState,
   type Guard,

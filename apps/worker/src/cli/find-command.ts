@@ -24,5 +24,7 @@ export function findCommand(
     if (words !== undefined) return { name, command, rest: argv.slice(words.length) };
   }
   const given = argv.filter((word) => !word.startsWith("-")).join(" ");
+  const group = Object.keys(commands).filter((name) => name.startsWith(`${given} `));
+  if (group.length > 0) throw new UsageError(`'${given}' needs a subcommand: ${group.join(", ")}`);
   throw new UsageError(`command '${given}' does not exist: see sagascope --help`);
 }

@@ -57,6 +57,7 @@ describe("sagascope", () => {
 
   it.each([
     [["sing"], "sagascope: command 'sing' does not exist: see sagascope --help"],
+    [["say", "--help"], "sagascope: 'say' needs a subcommand: say hello"],
     [["say", "hello", "--quiet"], "sagascope: Unknown option '--quiet'"],
   ])("refuses %j with exit code 2 and one line", async (argv, stderr) => {
     expect(await run(...argv)).toEqual({ code: 2, stdout: "", stderr });

@@ -13,9 +13,9 @@ const SKIP_REASONS = {
   paused: "paused",
 } as const;
 
-/** `2027-01-01 03:00`, with seconds only if it has any. */
+/** `2027-01-01 03:00:00` */
 export function localWords(isoTime: string): string {
-  return isoTime.slice(0, 19).replace("T", " ").replace(/:00$/, "");
+  return isoTime.slice(0, 19).replace("T", " ");
 }
 
 /** What a run does. */
@@ -30,7 +30,7 @@ export function skipWords(run: Extract<Schedule["runs"][number], { kind: "skippe
 }
 
 /** When the next run is, or why it has not started. */
-export function nextRunOf({ isPaused, nextAt, nextLocal, now, overlap }: Schedule): {
+export function nextRunOf({ isPaused, nextAt, nextLocal, now, overlap, runs }: Schedule): {
   readonly words: string;
   readonly detail: string;
   readonly isWarning: boolean;
@@ -42,6 +42,8 @@ export function nextRunOf({ isPaused, nextAt, nextLocal, now, overlap }: Schedul
     const detail = lateMs < 0 ? `in ${formatDuration(-lateMs)}` : "due";
     return { words, detail, isWarning: false };
   }
-  const why = overlap === "wait" ? "waits for the previous run or a worker" : "waits for a worker";
-  return { words, detail: `${formatDuration(lateMs)} late: ${why}`, isWarning: true };
+  const { phase } = runs.find(({ kind }) => kind !== "skipped") ?? {};
+  const isBehindRun = overlap === "wait" && (phase === "running" || phase === "compensating");
+  const awaited = isBehindRun ? "the previous run" : "a worker";
+  return { words, detail: `${formatDuration(lateMs)} late: waits for ${awaited}`, isWarning: true };
 }

@@ -1,4 +1,5 @@
 import type { ScheduleAction, ScheduleView } from "@sagascope/core/internal";
+import { plural } from "../../services/plural.ts";
 import { currentActor } from "../actor.ts";
 import { argumentsOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
@@ -81,5 +82,7 @@ function schedulesText(schedules: readonly ScheduleView[]): string {
 
 function lastRunText({ runs: [last] }: ScheduleView): string {
   if (last === undefined) return "none";
-  return last.kind === "skipped" ? `skipped ${last.until} (${last.reason})` : last.subject;
+  if (last.kind === "skipped") return `skipped ${last.until} (${last.reason})`;
+  const status = last.openLetters > 0 ? plural(last.openLetters, "open dead letter") : last.phase;
+  return status === null ? last.subject : `${last.subject} (${status})`;
 }

@@ -1,8 +1,11 @@
 import Link from "next/link";
 import { useState } from "react";
+import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { stateOfPhase, wordOfPhase } from "@/lib/phase-state.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { StateChip } from "@/ui/chip.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
 import { localWords, nextRunOf, type Schedule, skipWords, targetWords } from "../schedules.ts";
 import { type ScheduleChoice, ScheduleDialog } from "./schedule-dialog.tsx";
@@ -44,7 +47,7 @@ export function SchedulesCard(props: {
                   <div className="text-ink-3">{schedule.timeZone}</div>
                 </Td>
                 <NextRun schedule={schedule} />
-                <Td className="w-full min-w-44 whitespace-normal py-1.5 align-top">
+                <Td className="w-full min-w-40 py-1.5 align-top">
                   <LastRuns runs={schedule.runs} />
                 </Td>
                 {mayOperate && <Actions schedule={schedule} onChoose={setChoice} />}
@@ -87,17 +90,27 @@ function LastRuns({ runs }: Pick<Schedule, "runs">) {
 }
 
 function Run({ run }: { readonly run: Schedule["runs"][number] }) {
-  if (run.kind === "skipped") return <div className="py-0.5 text-amber">{skipWords(run)}</div>;
+  if (run.kind === "skipped")
+    return <div className="whitespace-normal py-0.5 text-amber">{skipWords(run)}</div>;
   const { kind, machine, subject, scheduledFor } = run;
   const href = machine === undefined ? paths.subject(subject) : paths.instance(machine, subject);
   return (
-    <div className="py-0.5">
+    <div className="flex flex-wrap items-center gap-x-2 py-0.5">
       <Link href={href} className="underline">
         {localWords(scheduledFor)}
       </Link>
-      <span className="text-ink-2"> {kind === "manual" ? "started manually" : "started"}</span>
+      <RunStatus run={run} />
+      {kind === "manual" && <span className="text-ink-3">manual</span>}
     </div>
   );
+}
+
+/** Open dead letters come first, because they can contradict a phase such as "compensated". */
+function RunStatus({ run: { phase, openLetters } }: { readonly run: Schedule["runs"][number] }) {
+  if (openLetters > 0)
+    return <StateChip state="dead">{formatPlural(openLetters, "dead letter")}</StateChip>;
+  if (phase === null) return <span className="text-ink-2">published</span>;
+  return <StateChip state={stateOfPhase(phase)}>{wordOfPhase(phase)}</StateChip>;
 }
 
 function Actions(props: {
@@ -107,21 +120,23 @@ function Actions(props: {
   const { schedule, onChoose } = props;
   const toggle = schedule.isPaused ? "Resume" : "Pause";
   return (
-    <Td end className="space-x-1.5 py-1.5 align-top">
-      <Button
-        size="sm"
-        aria-label={`${toggle} ${schedule.name}`}
-        onClick={() => onChoose({ schedule, action: schedule.isPaused ? "resume" : "pause" })}
-      >
-        {toggle}…
-      </Button>
-      <Button
-        size="sm"
-        aria-label={`Run now: ${schedule.name}`}
-        onClick={() => onChoose({ schedule, action: "run" })}
-      >
-        Run now…
-      </Button>
+    <Td end className="py-1.5 align-top">
+      <div className="flex justify-end gap-1.5 max-drawer:flex-col">
+        <Button
+          size="sm"
+          aria-label={`${toggle} ${schedule.name}`}
+          onClick={() => onChoose({ schedule, action: schedule.isPaused ? "resume" : "pause" })}
+        >
+          {toggle}…
+        </Button>
+        <Button
+          size="sm"
+          aria-label={`Run now: ${schedule.name}`}
+          onClick={() => onChoose({ schedule, action: "run" })}
+        >
+          Run now…
+        </Button>
+      </div>
     </Td>
   );
 }

@@ -3,8 +3,16 @@ import { localTime, type ScheduleRun } from "../../../schedules/schedule-state.t
 import type { Sql } from "../sql.ts";
 
 const LIST = `
-  SELECT project, definition, is_paused AS "isPaused", next_at AS "nextAt", clock_timestamp() AS now, runs
-  FROM sagascope.schedule WHERE next_at IS NOT NULL ORDER BY project, name`;
+  SELECT s.project, s.definition, s.is_paused AS "isPaused", s.next_at AS "nextAt", clock_timestamp() AS now, (
+    SELECT coalesce(json_agg(r.run || jsonb_build_object('phase', (
+      SELECT phase FROM sagascope.instance WHERE machine_id = r.run ->> 'machine' AND subject = r.run ->> 'subject'
+    ), 'openLetters', (
+      SELECT count(*) FROM sagascope.dead_letter
+      WHERE machine_id = r.run ->> 'machine' AND subject = r.run ->> 'subject' AND resolved_at IS NULL
+    )) ORDER BY r.n), '[]')
+    FROM jsonb_array_elements(s.runs::jsonb) WITH ORDINALITY r (run, n)
+  ) AS runs
+  FROM sagascope.schedule s WHERE s.next_at IS NOT NULL ORDER BY s.project, s.name`;
 
 /** A schedule with its next and last runs. Its input is left out, because it is not masked. */
 export interface ScheduleView extends Omit<Schedule, "input"> {
@@ -15,8 +23,11 @@ export interface ScheduleView extends Omit<Schedule, "input"> {
   readonly nextLocal: string;
   /** The database's time, which decides when it is due. */
   readonly now: Date;
-  /** Newest first. */
-  readonly runs: readonly ScheduleRun[];
+  /** Newest first. `phase` is null unless the run has an instance. */
+  readonly runs: readonly (ScheduleRun & {
+    readonly phase: string | null;
+    readonly openLetters: number;
+  })[];
 }
 
 type Row = Omit<ScheduleView, keyof Schedule | "nextLocal"> & { readonly definition: Schedule };

@@ -81,6 +81,24 @@ describe("recurring schedules on PostgreSQL", () => {
     expect(await starts()).toHaveLength(1);
   });
 
+  it("are listed with the phase of each run's instance", async () => {
+    await declare({});
+    await missThree();
+    const { plans } = await runDueSchedules(sql, "shop");
+    const subject = plans[0]?.state.lastSubject;
+    await database.pool.query(
+      `INSERT INTO sagascope.instance (project, machine_id, subject, chart_id, revision, status, phase, states, snapshot, correlation_id)
+       SELECT project, machine_id, $1, chart_id, 1, 'done', 'compensated', '{failed}', '{}', 'c' FROM sagascope.machine`,
+      [subject],
+    );
+    const [listed] = await listSchedules(sql);
+    expect(listed?.runs).toMatchObject([
+      { subject, phase: "compensated", openLetters: 0 },
+      { phase: null },
+      { phase: null },
+    ]);
+  });
+
   it("skip what fell due during a pause, which survives a rollback, and audit each action", async () => {
     await declare({ input: { secret: "s3cret" } });
     await expect(act("pause", " ")).rejects.toThrow("reason");
