@@ -8,6 +8,7 @@ const SELECTION = {
   ...{ id: "s-1", purpose: "assign", letters: 3, subjects: 2, hash: "sha256:1", leftOut: {} },
   ...{
     cutOffAt: new Date(0),
+    filter: {},
     kinds: [],
     moreKinds: false,
     sample: [],
