@@ -12,15 +12,13 @@ import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { watchProject } from "./watch-project.ts";
 
-it("watches what a linked workspace package imports, and no installed package", async () => {
+async function watchApp(linked: Readonly<Record<string, string>>) {
   const root = realpathSync(mkdtempSync(path.join(os.tmpdir(), "sagascope-watch-")));
   const files = {
     "app/sagascope.config.ts":
       'import "sagascope"; import "billing"; import "installed"; import "missing";',
     "app/node_modules/installed/index.js": "",
-    "billing/package.json": '{ "exports": "./index.ts" }',
-    "billing/index.ts": 'import "./prices.js";',
-    "billing/prices.ts": "",
+    ...linked,
   };
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(root, name)), { recursive: true });
@@ -45,11 +43,44 @@ it("watches what a linked workspace package imports, and no installed package", 
     rmSync(root, { recursive: true });
   });
   await watcher.followImports();
+  return { root, changed, watcher };
+}
 
+it("watches what a linked workspace package imports, and no installed package", async () => {
+  const { root, changed } = await watchApp({
+    "billing/package.json": '{ "exports": "./index.ts" }',
+    "billing/index.ts": 'import "./prices.js";',
+    "billing/prices.ts": "",
+  });
   const edit = () => {
     for (const name of ["app/node_modules/installed/index.js", "billing/prices.ts"])
       appendFileSync(path.join(root, name), "\n");
     return [...changed];
   };
   await expect.poll(edit, { timeout: 20_000 }).toEqual(["billing/prices.ts"]);
+});
+
+it("keeps watching a linked package through clean builds, and sees a file that is written late", async () => {
+  const { root, changed, watcher } = await watchApp({
+    "billing/package.json": '{ "exports": "./dist/index.js" }',
+    "billing/dist/index.js": "",
+  });
+  const expectReported = async (name: string, change: (file: string) => void) => {
+    changed.clear();
+    const attempt = () => changed.has(name) || void change(path.join(root, name));
+    await expect.poll(attempt, { timeout: 20_000 }).toBe(true);
+    await watcher.followImports();
+  };
+  const write = (file: string) => appendFileSync(file, 'import "./late.js";');
+  const dist = path.join(root, "billing/dist");
+  await expectReported("billing/dist/index.js", write);
+  for (let build = 0; build < 2; build += 1) {
+    await expectReported("billing/dist/index.js", () =>
+      rmSync(dist, { recursive: true, force: true }),
+    );
+    mkdirSync(dist);
+    await expectReported("billing/dist/index.js", write);
+    await expectReported("billing/dist/index.js", write);
+  }
+  await expectReported("billing/dist/late.js", write);
 });

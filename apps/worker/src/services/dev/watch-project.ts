@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { type Stats, unwatchFile, watchFile } from "node:fs";
 import path from "node:path";
 import { watch } from "chokidar";
 import { build, type Plugin } from "esbuild";
@@ -7,6 +8,7 @@ const SOURCE_FILE = /\.([cm]?[jt]sx?|json|ya?ml)$/;
 const MODULE_FILE = /\.([cm]?[jt]sx?|json)$/;
 const TEST_FILE = /\.(test|spec)\.\w+$/;
 const GENERATED_FOLDER = /^(\..+|node_modules|dist|build|coverage)$/;
+const IMPORT_POLL_MS = 250;
 
 /** Where a project's files are. */
 export interface ProjectPaths {
@@ -35,28 +37,40 @@ export async function watchProject(
         .split(path.sep)
         .some((name) => GENERATED_FOLDER.test(name)) ||
       (isFile && (!SOURCE_FILE.test(at) || TEST_FILE.test(at))));
-  const options = { ignoreInitial: true, ignorePermissionErrors: true };
   const tree = watch(folder, {
-    ...options,
+    ignoreInitial: true,
+    ignorePermissionErrors: true,
     ignored: (at, stats) => isIgnored(at, stats?.isFile() ?? false),
   });
-  const imports = watch([], options);
-  for (const watcher of [tree, imports]) {
-    watcher.on("error", listener.onError);
-    for (const event of ["add", "change", "unlink"] as const) watcher.on(event, listener.onChange);
-  }
+  tree.on("error", listener.onError);
+  for (const event of ["add", "change", "unlink"] as const) tree.on(event, listener.onChange);
+  // Imports are polled by path: a file system watch ends with its folder, which a clean build replaces.
+  const imports = new Map<string, (now: Stats, before: Stats) => void>();
+  let isClosed = false;
+  const poll = (file: string) => {
+    if (isClosed || imports.has(file)) return;
+    const onStats = (now: Stats, before: Stats) => {
+      if (now.nlink > 0 || before.nlink > 0) listener.onChange(file); // otherwise it has never existed
+    };
+    imports.set(file, onStats);
+    watchFile(file, { interval: IMPORT_POLL_MS }, onStats);
+  };
   await once(tree, "ready").catch(() => undefined); // onError has reported it
   return {
     async followImports() {
       const files = await listImports(project, folder);
-      imports.add(files.filter((file) => isIgnored(file, true)));
+      for (const file of files) if (isIgnored(file, true)) poll(file);
     },
-    close: async () => void (await Promise.all([tree.close(), imports.close()])),
+    async close() {
+      isClosed = true;
+      for (const [file, onStats] of imports) unwatchFile(file, onStats);
+      await tree.close();
+    },
   };
 }
 
 /** Leaves out installed packages and the engine. The real path of a linked package is outside `node_modules`. */
-const linkedPackages: Plugin = {
+const collectImports = (files: Set<string>): Plugin => ({
   name: "linked-packages",
   setup(bundler) {
     bundler.onResolve(
@@ -65,6 +79,9 @@ const linkedPackages: Plugin = {
         if (pluginData || kind === "entry-point") return undefined;
         if (/^(sagascope|@sagascope\/core)(\/|$)/.test(name)) return { external: true };
         const found = await bundler.resolve(name, { kind, resolveDir, importer, pluginData: true });
+        // A build that is still running may write this file later.
+        if (found.errors.length > 0 && name.startsWith("."))
+          files.add(path.resolve(resolveDir, name));
         const isOwn =
           !found.external &&
           MODULE_FILE.test(found.path) &&
@@ -72,22 +89,23 @@ const linkedPackages: Plugin = {
         return isOwn ? undefined : { external: true };
       },
     );
+    bundler.onLoad({ filter: /.*/ }, (module) => void files.add(module.path));
   },
-};
+});
 
-/** Files reached by relative imports, tsconfig paths and linked packages; none if the project does not compile, which the worker reports. */
+/** Files reached by relative imports, tsconfig paths and linked packages, including those that do not compile, which the worker reports. */
 async function listImports(project: string, folder: string): Promise<string[]> {
-  const result = await build({
+  const files = new Set<string>();
+  await build({
     entryPoints: [project],
     absWorkingDir: folder,
     bundle: true,
-    plugins: [linkedPackages],
+    plugins: [collectImports(files)],
     conditions: [], // resolve as Node does, without "module"
     platform: "node",
     format: "esm",
-    metafile: true,
     write: false,
     logLevel: "silent",
   }).catch(() => undefined);
-  return Object.keys(result?.metafile.inputs ?? {}).map((file) => path.resolve(folder, file));
+  return [...files];
 }
