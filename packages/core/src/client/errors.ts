@@ -5,10 +5,11 @@ export class UnknownMachineError extends SagascopeError {
   readonly code = "UNKNOWN_MACHINE";
   readonly fault = "caller";
 
-  constructor(machineId: string) {
-    super(
-      `machine '${machineId}' is not registered; check its id, and start a worker of its project once`,
-    );
+  constructor(
+    machineId: string,
+    problem = "is not registered; check its id, and start a worker of its project once",
+  ) {
+    super(`machine '${machineId}' ${problem}`);
   }
 }
 
@@ -52,9 +53,16 @@ export class ClientRequestError extends SagascopeError {
   readonly fault: "caller" | "infrastructure";
   /** The HTTP status; undefined if there was no response. */
   readonly status: number | undefined;
+  /** For an event that is too large or invalid, the `code` that a client on the database throws. */
+  readonly causeCode: string | undefined;
 
-  constructor(message: string, status: number | undefined, options?: ErrorOptions) {
+  constructor(
+    message: string,
+    status: number | undefined,
+    options?: ErrorOptions & { readonly causeCode?: string },
+  ) {
     super(message, options);
+    this.causeCode = options?.causeCode;
     this.status = status;
     this.fault =
       status !== undefined && status < 500 && status !== 429 ? "caller" : "infrastructure";

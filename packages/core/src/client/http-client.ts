@@ -1,5 +1,6 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { stringifyDoubles } from "../kernel/json-text.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, WriteOptions } from "./client.ts";
 import { ClientRequestError, type NoResult, NoResultError, UnknownMachineError } from "./errors.ts";
@@ -18,6 +19,10 @@ import {
 export const HTTP_WAIT_MAX_MS = 25_000;
 /** Time for the console to answer, besides a wait that was asked for. */
 const ANSWER_MS = 30_000;
+/** The pause before `result` asks again during an outage. */
+const RETRY_MS = 500;
+/** No response, or that of a proxy or console whose upstream is down. */
+const OUTAGE_STATUSES = [undefined, 502, 503, 504];
 
 /** Where the console is, and an API token with the scopes that the operations need. */
 export interface HttpClientOptions {
@@ -55,14 +60,21 @@ export function createHttpClient(options: HttpClientOptions): Client {
       const response = await fetch(new URL(path, origin).href, {
         method: body === undefined ? "GET" : "POST",
         headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
-        body: body === undefined ? null : JSON.stringify(body),
+        body: body === undefined ? null : stringifyDoubles(body),
         signal: controller.signal,
         redirect: "manual", // Cloudflare Workers refuse "error"
       });
       return { response, text: await response.text() };
     } catch (cause) {
       if (signal?.aborted) throw signal.reason;
-      throw new ClientRequestError(`no answer from the console at ${origin}`, undefined, { cause });
+      const whyAborted = isClosed ? "the client was closed" : "the request timed out";
+      // The error for an invalid header quotes its value.
+      const why = controller.signal.aborted
+        ? whyAborted
+        : reasonOf(cause).replaceAll(`Bearer ${token}`.trim(), "***");
+      throw new ClientRequestError(`no response from the console at ${origin}: ${why}`, undefined, {
+        cause,
+      });
     } finally {
       clearTimeout(timer);
       inFlight.delete(abort);
@@ -82,6 +94,20 @@ export function createHttpClient(options: HttpClientOptions): Client {
 
   const waitOnce = (machine: MachineRef, subject: string, waitMs: number, signal?: AbortSignal) =>
     request({ machine, subject, path: `/result?timeoutMs=${Math.ceil(waitMs)}`, signal });
+
+  /** Ends early on abort or close, which the next request then reports. */
+  const pause = (delayMs: number, signal?: AbortSignal) =>
+    new Promise<void>((resolve) => {
+      const end = () => {
+        clearTimeout(timer);
+        inFlight.delete(end);
+        signal?.removeEventListener("abort", end);
+        resolve();
+      };
+      const timer = setTimeout(end, signal?.aborted ? 0 : delayMs);
+      inFlight.add(end);
+      signal?.addEventListener("abort", end);
+    });
 
   return {
     async start(machine, subject, ...[input, options]) {
@@ -116,10 +142,18 @@ export function createHttpClient(options: HttpClientOptions): Client {
       { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal }: ResultOptions = {},
     ) {
       requireTimeout(timeoutMs);
-      for (let leftMs = timeoutMs; ; leftMs -= HTTP_WAIT_MAX_MS) {
-        const answer = await waitOnce(machine, subject, Math.min(leftMs, HTTP_WAIT_MAX_MS), signal);
+      const deadline = Date.now() + timeoutMs;
+      for (let leftMs = timeoutMs; ; ) {
+        const waitMs = Math.min(leftMs, HTTP_WAIT_MAX_MS);
+        const answer = await waitOnce(machine, subject, waitMs, signal).catch((error: unknown) => {
+          const isOutage =
+            error instanceof ClientRequestError && OUTAGE_STATUSES.includes(error.status);
+          if (!isOutage || isClosed || Date.now() >= deadline) throw error;
+          return pause(Math.min(RETRY_MS, deadline - Date.now()), signal);
+        });
+        leftMs = answer ? leftMs - waitMs : Math.max(0, deadline - Date.now());
+        if (!answer || (answer.outcome === "timeout" && leftMs > 0)) continue;
         if (answer.outcome === "done") return answer.output as never;
-        if (answer.outcome === "timeout" && leftMs > HTTP_WAIT_MAX_MS) continue;
         throw new NoResultError(String(answer.message), {
           ...answer,
           reason: answer.outcome,
@@ -173,10 +207,21 @@ function bodyOptions({ transaction, correlationId }: WriteOptions = {}): object 
   throw new InvalidConfigError("transaction", "needs a client with a databaseUrl");
 }
 
-function errorOf(machineId: string, status: number, { code, message }: JsonObject): Error {
+function errorOf(
+  machineId: string,
+  status: number,
+  { code, message, causeCode }: JsonObject,
+): Error {
   if (code === "UNKNOWN_MACHINE") return new UnknownMachineError(machineId);
   return new ClientRequestError(
     `the console answered ${status}${message ? `: ${message}` : ""}`,
     status,
+    typeof causeCode === "string" ? { causeCode } : {},
   );
+}
+
+/** Node's `fetch` says only "fetch failed", and has the reason in `cause`. */
+function reasonOf(error: unknown): string {
+  const { message, code } = Object(Object(error).cause ?? error) as Error & { code?: string };
+  return String(message || code || error);
 }

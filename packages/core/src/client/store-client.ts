@@ -1,4 +1,5 @@
 import { createEnvelope, type EnvelopeSources } from "../envelope/create-envelope.ts";
+import { keepingNumbers } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
@@ -47,9 +48,8 @@ export function createStoreClient(
   ): Envelope => {
     const correlationid =
       correlationId ?? [...`${machineId}/${subject}`].slice(0, CORRELATION_MAX).join("");
-    return createEnvelope(
-      { type, data, id, subject, correlationid, source: CLIENT_SOURCE },
-      sources,
+    return keepingNumbers(
+      createEnvelope({ type, data, id, subject, correlationid, source: CLIENT_SOURCE }, sources),
     );
   };
 

@@ -1,6 +1,6 @@
 import { type JsonValue, MAX_JSON_DEPTH, someJson } from "../kernel/json.ts";
-import { hasLongNumber, textDepth } from "../kernel/json-text.ts";
-import { originOf } from "./build-envelope.ts";
+import { hasLongNumber, stringifyDoubles, textDepth } from "../kernel/json-text.ts";
+import { buildEnvelope, originOf } from "./build-envelope.ts";
 import type { Envelope } from "./envelope.ts";
 
 /** The JSON text of an envelope's data as it was received; undefined if it was built from values. */
@@ -20,4 +20,13 @@ export function roundedDataOf(envelope: Envelope): JsonValue | undefined {
   );
   const text = mayDiffer ? dataTextOf(envelope) : undefined;
   return text === undefined ? envelope.data : JSON.parse(text);
+}
+
+/** An envelope that was built from values, encoded so that a large number in its data is read as a number and not as a string. */
+export function keepingNumbers(envelope: Envelope): Envelope {
+  const { data } = envelope;
+  const isLarge = (part: unknown) =>
+    typeof part === "number" && Math.abs(part) > Number.MAX_SAFE_INTEGER;
+  if (!someJson(data, isLarge)) return envelope;
+  return buildEnvelope({ ...envelope }, {}, data, { dataText: () => stringifyDoubles(data) });
 }

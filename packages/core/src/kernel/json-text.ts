@@ -36,6 +36,17 @@ export function parseExact(text: string, parsed: JsonValue = JSON.parse(text)): 
 }
 
 /**
+ * `JSON.stringify` whose numbers {@link parseExact} reads as numbers: those beyond ±(2^53 − 1) are written in exponent notation.
+ *
+ * @internal
+ */
+export function stringifyDoubles(value: unknown): string {
+  const text = JSON.stringify(value);
+  if (!hasLongNumber(text)) return text;
+  return rewrite(text, (number) => (isUnsafe(number) ? Number(number).toExponential() : undefined));
+}
+
+/**
  * Parse JSON for display and editing. A number that would lose digits becomes `{ "$sagascope.number": "<digits>" }`, which
  * survives any JSON transport and which {@link stringifyTagged} writes as a number again.
  *
@@ -153,6 +164,11 @@ function reparse(
   parsed: JsonValue,
   replace: (number: string) => string | undefined,
 ): JsonValue {
+  const rewritten = rewrite(text, replace);
+  return rewritten === text ? parsed : JSON.parse(rewritten);
+}
+
+function rewrite(text: string, replace: (number: string) => string | undefined): string {
   let rewritten = "";
   let from = 0;
   scan(text, /"|-?\d[\d.eE+-]*/g, (number, at) => {
@@ -161,7 +177,7 @@ function reparse(
     rewritten += text.slice(from, at) + replacement;
     from = at + number.length;
   });
-  return from === 0 ? parsed : JSON.parse(rewritten + text.slice(from));
+  return rewritten + text.slice(from);
 }
 
 /** Visit each match outside strings. `tokens` must also match a quote. */

@@ -1,4 +1,4 @@
-import { EnvelopeTooLargeError, UnknownMachineError } from "@sagascope/core";
+import { EnvelopeCorruptError, EnvelopeTooLargeError, UnknownMachineError } from "@sagascope/core";
 import { SagascopeError, StoreUnavailableError } from "@sagascope/core/errors";
 import { z } from "zod";
 import { AccessRefusedError, TooManyRequestsError } from "../access/errors.ts";
@@ -30,7 +30,12 @@ export function refusalOf(error: unknown): JsonAnswer {
   if (error instanceof AccessRefusedError) return refuse(403, "FORBIDDEN", error.message);
   if (error instanceof UnknownMachineError) return refuse(404, error.code, error.message);
   if (error instanceof BodyTooLargeError || error instanceof EnvelopeTooLargeError) {
-    return refuse(413, "TOO_LARGE", error.message);
+    const body = { code: "TOO_LARGE", message: error.message, causeCode: "ENVELOPE_TOO_LARGE" };
+    return { status: 413, body };
+  }
+  if (error instanceof EnvelopeCorruptError) {
+    const body = { code: "INVALID_REQUEST", message: error.message, causeCode: error.code };
+    return { status: 400, body };
   }
   if (error instanceof BodyTooSlowError) return refuse(408, "TOO_SLOW", error.message);
   if (error instanceof TooManyRequestsError) {

@@ -99,4 +99,11 @@ export const instanceResult = z.union([
 ]);
 
 /** The body of every refusal. */
-export const refusal = z.object({ code: z.string(), message: z.string() });
+export const refusal = z.object({
+  code: z.string(),
+  message: z.string(),
+  causeCode: z
+    .string()
+    .optional()
+    .describe("ENVELOPE_TOO_LARGE or ENVELOPE_CORRUPT, if the event was refused."),
+});

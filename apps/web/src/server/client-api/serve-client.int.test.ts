@@ -136,6 +136,40 @@ it("cancels over HTTP, with the reason", async () => {
   });
 });
 
+it.each(["HTTP", "database"])(
+  "delivers a large number as a number through the %s client",
+  async (kind) => {
+    const sender = kind === "HTTP" ? client : createClient({ databaseUrl: database.url });
+    const reader = createClient({ databaseUrl: database.url });
+    onTestFinished(() => reader.close());
+    if (sender !== client) onTestFinished(() => sender.close());
+    const values = {
+      n: 1e16,
+      list: [-(2 ** 63), 2 ** 53, 1e21, 0.1 + 0.2],
+      text: 'a" 10000000000000000',
+    };
+    await sender.start(booking, kind, values);
+    const started = await eventually("the instance", () => reader.get(booking, kind));
+    expect(started.context).toEqual({ input: values });
+    await sender.send(booking, kind, { type: "APPROVE", ...values });
+    expect(await reader.result(booking, kind)).toEqual({ type: "APPROVE", ...values });
+  },
+);
+
+it.each([
+  ["ENVELOPE_TOO_LARGE", 413, "huge", "x".repeat(1_100_000)],
+  ["ENVELOPE_CORRUPT", 400, "s".repeat(2_000), ""],
+])("reports the database client's %s over HTTP", async (code, status, subject, input) => {
+  const direct = createClient({ databaseUrl: database.url });
+  onTestFinished(() => direct.close());
+  await expect(direct.start("booking", subject, input)).rejects.toMatchObject({ code });
+  await expect(client.start("booking", subject, input)).rejects.toMatchObject({
+    code: "CLIENT_REQUEST_FAILED",
+    status,
+    causeCode: code,
+  });
+});
+
 it("keeps the digits of a 64-bit number", async () => {
   await post("long/start", '{"input":{"id":1234567890123456789}}');
   const { context } = await eventually("the instance", () => client.get("booking", "long"));
@@ -157,7 +191,11 @@ it("names what is wrong with a request", async () => {
     const response = await post(path, body);
     expect([response.status, await response.json()]).toEqual([
       400,
-      { code: "INVALID_REQUEST", message: expect.stringContaining(message) },
+      {
+        code: "INVALID_REQUEST",
+        message: expect.stringContaining(message),
+        ...(path.includes("%00") && { causeCode: "ENVELOPE_CORRUPT" }),
+      },
     ]);
   }
 });

@@ -1,0 +1,59 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createHttpClient } from "./http-client.ts";
+
+const fetched = vi.fn<(url: string) => Promise<Response>>();
+const refused = new TypeError("fetch failed", { cause: new Error("connect ECONNREFUSED") });
+const connect = () => createHttpClient({ url: "http://console.test", token: "t" });
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.stubGlobal("fetch", fetched.mockReset());
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+it("waits for a result through an outage, asking only for the time that is left", async () => {
+  fetched.mockRejectedValueOnce(refused);
+  for (const status of [502, 503, 504])
+    fetched.mockResolvedValueOnce(new Response("<html>", { status }));
+  fetched.mockResolvedValueOnce(Response.json({ outcome: "done", output: 7 }));
+  const result = connect().result("order", "o-1", { timeoutMs: 5_000 });
+  await vi.runAllTimersAsync();
+  expect(await result).toBe(7);
+  expect(fetched.mock.calls.map(([url]) => Number(url.split("=")[1]))).toEqual([
+    5_000, 4_500, 4_000, 3_500, 3_000,
+  ]);
+});
+
+it("names the cause of an outage that outlasts the timeout", async () => {
+  fetched.mockRejectedValue(refused);
+  const result = connect()
+    .result("order", "o-1", { timeoutMs: 1_000 })
+    .catch((error: unknown) => error);
+  await vi.runAllTimersAsync();
+  expect(await result).toMatchObject({
+    code: "CLIENT_REQUEST_FAILED",
+    message: "no response from the console at http://console.test: connect ECONNREFUSED",
+  });
+  expect(fetched).toHaveBeenCalledTimes(3);
+});
+
+it.each([401, 500])("does not retry status %i", async (status) => {
+  fetched.mockResolvedValue(new Response("", { status }));
+  await expect(connect().result("order", "o-1")).rejects.toMatchObject({ status });
+});
+
+it("stops retrying at once on abort and on close", async () => {
+  fetched.mockRejectedValue(refused);
+  const client = connect();
+  const controller = new AbortController();
+  const aborted = client.result("order", "o-1", { signal: controller.signal });
+  const closed = client.result("order", "o-2");
+  await vi.advanceTimersByTimeAsync(1);
+  controller.abort("enough");
+  await expect(aborted).rejects.toBe("enough");
+  await client.close();
+  await expect(closed).rejects.toThrow("the client was closed");
+});
