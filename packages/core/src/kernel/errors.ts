@@ -22,10 +22,21 @@ export abstract class SagascopeError extends Error {
 export class StoreUnavailableError extends SagascopeError {
   readonly code = "STORE_UNAVAILABLE";
   readonly fault = "infrastructure";
+  /** PostgreSQL's error code, if it sent one: `40001` for a serialization failure, `40P01` for a deadlock. */
+  declare readonly sqlState?: string;
 
-  constructor(operation: string, options?: ErrorOptions & { readonly reason?: string }) {
+  /** @param options - `problem` replaces "the store is unavailable" in the message */
+  constructor(
+    operation: string,
+    options?: ErrorOptions & {
+      readonly reason?: string;
+      readonly problem?: string;
+      readonly sqlState?: string;
+    },
+  ) {
     const reason = options?.reason ? ` (${options.reason})` : "";
-    super(`${operation}: the store is unavailable${reason}`, options);
+    super(`${operation}: ${options?.problem ?? "the store is unavailable"}${reason}`, options);
+    if (options?.sqlState !== undefined) this.sqlState = options.sqlState;
   }
 }
 

@@ -16,6 +16,8 @@ const SEQUENCE_EXHAUSTED = "2200H";
 const WRAPAROUND_ROUTINES = new Set<unknown>(["GetNewTransactionId", "GetNewMultiXactId"]);
 /** Connection failures and shutdowns. Their messages add nothing but addresses, which API clients should not see. */
 const UNREACHABLE = /^(08|57P|E(?!RR_)[A-Z_]+$|Connection terminated)/;
+/** Not a system error such as EPIPE, nor one of Prisma's such as P2028. */
+const SQLSTATE = /^(?!E|P[1-9])[0-9A-Z]{5}$/;
 
 /**
  * Map a driver error to ours. Every error is an outage unless the data is known to have caused it, so that an unforeseen failure
@@ -31,6 +33,7 @@ export function translatePgError(operation: string, error: unknown): unknown {
   return new StoreUnavailableError(operation, {
     cause: error,
     reason: hasReason ? error.message : undefined,
+    sqlState: code !== undefined && SQLSTATE.test(code) ? code : undefined,
   });
 }
 

@@ -2,7 +2,7 @@ import { checkIndexable } from "../../../envelope/check-indexable.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
 import type { Sql } from "../sql.ts";
 import { type Transaction, toSql } from "../transactions/transaction.ts";
-import type { Direction } from "./direction.ts";
+import { type Direction, requireDirection } from "./direction.ts";
 import { eventRows, type OutgoingEvent } from "./event-rows.ts";
 import { type PublishedCounts, publishAndWake } from "./publish-and-wake.ts";
 import { publishOnPool } from "./publish-on-pool.ts";
@@ -39,6 +39,7 @@ export async function insertEvents(
 ): Promise<PublishedCounts> {
   const sql = toSql(target);
   if (events.length === 0) return { events: 0, deliveries: 0 };
+  requireDirection(direction);
   for (const { envelope } of events) checkIndexable(envelope);
   const rows = eventRows(events, direction); // of an envelope that is too large only its publisher is told
   const publication = { sql, direction, events, rows };

@@ -4,6 +4,7 @@ import { planSchedule, type ScheduledEvent } from "../../../ports/schedule-store
 import type { Sql } from "../sql.ts";
 import { toJsonColumn } from "../statement.ts";
 import { type Transaction, toSql } from "../transactions/transaction.ts";
+import { requireDirection } from "./direction.ts";
 import { EVENT_KEY } from "./event-rows.ts";
 
 /**
@@ -64,6 +65,7 @@ export async function scheduleEvents(
   const sql = toSql(target);
   const planned = planSchedule(events);
   if (planned.length === 0) return { keys: [], replaced: 0 };
+  requireDirection(direction);
   const envelopes = planned.map(({ envelope }) => envelope);
   for (const envelope of envelopes) checkIndexable(envelope);
   const keys = planned.map(({ key }) => key);

@@ -2,6 +2,7 @@ import type { PoolClient } from "pg";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
 import { fromPg, fromPrisma, type PrismaTransaction, type Sql } from "../sql.ts";
 import { fromKysely, fromPostgresJs, type Kysely, type PostgresJs } from "./drivers.ts";
+import { notOpen, withTransactionErrors } from "./transaction-errors.ts";
 
 type Method = (...parameters: never[]) => unknown;
 
@@ -34,7 +35,9 @@ const CHECK_OPEN = "SELECT 1 WHERE transaction_timestamp() <> statement_timestam
 export function toSql(target: Sql | Transaction): Sql {
   const members: Members = Object(target);
   if ("notifier" in members) return target as Sql;
-  return fromLibrary(members) ?? (has(members, "query") ? (target as Sql) : unsupported());
+  const joined = fromLibrary(members);
+  if (joined !== undefined) return withTransactionErrors(joined);
+  return has(members, "query") ? (target as Sql) : unsupported();
 }
 
 /**
@@ -45,9 +48,10 @@ export function toSql(target: Sql | Transaction): Sql {
  */
 export function joinTransaction(transaction: object): Sql {
   const members: Members = Object(transaction);
-  if (!("notifier" in members)) return fromLibrary(members) ?? fromPgClient(members);
+  if (!("notifier" in members))
+    return withTransactionErrors(fromLibrary(members) ?? fromPgClient(members));
   if (members.notifier !== undefined) refuse("a pool", "a client of it after BEGIN");
-  return whileOpen(transaction as Sql);
+  return withTransactionErrors(whileOpen(transaction as Sql));
 }
 
 /** Statements go to the driver's connection where it can be reached, past the library's placeholders, plugins and row mappers. */
@@ -134,13 +138,6 @@ function refuse(found: string, instead: string): never {
   throw new InvalidConfigError(
     "transaction",
     `must be an open transaction, not ${found}; pass ${instead}`,
-  );
-}
-
-function notOpen(): never {
-  throw new InvalidConfigError(
-    "transaction",
-    "is not open; await BEGIN first, and await this call before the transaction ends",
   );
 }
 
