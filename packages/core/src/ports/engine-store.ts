@@ -168,6 +168,8 @@ export interface EffectStore extends Partial<ItemStore> {
     limit: number,
     onNext?: (delayMs: number) => void,
   ): Promise<readonly EffectRecord[]>;
+  /** Whether calls of a limited service are due and not leased. Without this method, a scheduled run does not wait for them. */
+  hasQueuedCalls?(service: ServiceLimit): Promise<boolean>;
   /**
    * Move leased calls into queues, without counting their attempt or changing their due time. Without this method and
    * `reportPermits`, `concurrency` is the only limit that a project can set.

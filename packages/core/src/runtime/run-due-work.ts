@@ -1,12 +1,18 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { createFeedRunner } from "../feeds/feed-runner.ts";
 import { every } from "../kernel/every.ts";
 import { DEFAULT_TIMINGS, type EngineOptions } from "./engine.ts";
+import { nextAdmissionMs } from "./next-admission.ts";
 import { purgeExpired } from "./retention-of.ts";
+import type { RoundContext } from "./round.ts";
 import { assembleOnceRunner, DEFAULT_ROUNDS_MAX, type OnceRunner } from "./run-once.ts";
 import { isQuiet } from "./run-result.ts";
 import { createSealGuard } from "./seal-guard.ts";
 import { doUpkeep } from "./upkeep.ts";
 import { createRegistration } from "./worker-registration.ts";
+
+/** Other work is polled at least this often while a run waits for a rate window. */
+const WAIT_MAX_MS = 1_000;
 
 /** What one scheduled run did. */
 export interface DueWorkResult {
@@ -20,7 +26,7 @@ export interface DueWorkResult {
   readonly steps: number;
   /** Feeds that could not deliver their backlog. The log has the errors. */
   readonly failedFeeds: readonly string[];
-  /** A limit ended the run before it found that nothing else was due. */
+  /** A limit ended the run before it found that nothing else was due, or calls are still queued behind a service's limit. */
   readonly hasMore: boolean;
 }
 
@@ -29,10 +35,12 @@ export interface DueWorkResult {
  * so that no other worker takes over a slow service call.
  *
  * @param timeUp - once aborted, no further round starts; the first always runs
+ * @param waitUntilMs - until when, by `performance.now()`, to wait for calls that the limits of their services hold back
  */
 export async function runDueWork(
   options: EngineOptions,
   timeUp: AbortSignal,
+  waitUntilMs = 0,
 ): Promise<DueWorkResult> {
   const { project, stores, logger } = options;
   const { balanceMs } = { ...DEFAULT_TIMINGS, ...options.timings };
@@ -56,7 +64,7 @@ export async function runDueWork(
     // No source imports here, so a wrong key is only a warning.
     const withoutSources = { ...options, project: { ...project, deadLetterSources: [] } };
     await createSealGuard(withoutSources, context.parts.env.capture).check();
-    const counts = await runRounds(runner, timeUp);
+    const counts = await runRounds(runner, context, timeUp, waitUntilMs);
     const failedFeeds = await deliverFeeds(options);
     await maintain(options, timeUp);
     return { ...counts, failedFeeds };
@@ -67,7 +75,12 @@ export async function runDueWork(
   }
 }
 
-async function runRounds(runner: OnceRunner, timeUp: AbortSignal) {
+async function runRounds(
+  runner: OnceRunner,
+  { stores, limits }: RoundContext,
+  timeUp: AbortSignal,
+  waitUntilMs: number,
+) {
   const counts = { processed: 0, deadLettered: 0, retried: 0, steps: 0, hasMore: true };
   let rounds = 0;
   do {
@@ -76,9 +89,14 @@ async function runRounds(runner: OnceRunner, timeUp: AbortSignal) {
     counts.deadLettered += result.deadLettered;
     counts.retried += result.retried;
     counts.steps += result.steps;
-    counts.hasMore = !isQuiet(result);
     rounds += 1;
-  } while (counts.hasMore && rounds < DEFAULT_ROUNDS_MAX && !timeUp.aborted);
+    if (!isQuiet(result)) continue;
+    const waitMs = await nextAdmissionMs(stores.effects, limits);
+    counts.hasMore = waitMs !== undefined;
+    if (waitMs === undefined || performance.now() + waitMs >= waitUntilMs) break;
+    await delay(Math.min(waitMs, WAIT_MAX_MS));
+    rounds = 0; // the round limit is for work that never ends; waiting is bounded by time
+  } while (rounds < DEFAULT_ROUNDS_MAX && !timeUp.aborted);
   return counts;
 }
 

@@ -163,6 +163,54 @@ it("runOnce finishes due sagas, delivers feeds and leaves", async () => {
   await expect.poll(workerSessions, WAIT).toBe(0);
 });
 
+it.each([
+  { perMs: 200, timeLimitMs: 60_000, calls: 5, hasMore: false },
+  { perMs: 3_600_000, timeLimitMs: 60_000, calls: 2, hasMore: true },
+  { perMs: 3_600_000, timeLimitMs: undefined, calls: 2, hasMore: true },
+])(
+  "runOnce waits for a rate window only within its time limit: %o",
+  async ({ perMs, timeLimitMs, calls, hasMore }) => {
+    const { client, order, options, charges } = await setUp();
+    const machines = [{ ...order, services: { charge: { rate: { limit: 2, perMs } } } }];
+    const project = defineProject({ name: "shop", machines });
+    await runOnce(project, options);
+    for (let n = 0; n < 5; n += 1) await client.start(order, `o-${n}`);
+    expect(await runOnce(project, { ...options, timeLimitMs })).toMatchObject({
+      processed: 5,
+      hasMore,
+    });
+    expect(charges).toHaveLength(calls);
+  },
+);
+
+it("passes a large number from the client to a step as a number", async () => {
+  const sum = sagaBuilder<{ n: number }>("sum")
+    .step("double", { invoke: async ({ context }) => context.input.n + context.input.n })
+    .machine();
+  const { client, project, options } = await setUp({ more: { machines: [sum] } });
+  await runOnce(project, options);
+  await client.start(sum, "large", { n: 1e16 });
+  await runOnce(project, options);
+  expect(await client.result(sum, "large")).toEqual({ double: 2e16 });
+});
+
+it("does not log the pg client when an idle connection breaks", async () => {
+  const { database, project, options, logger } = await setUp();
+  const worker = await startWorker(project, options);
+  const breakIdle = async () => {
+    await database.pool.query(
+      "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'sagascope-worker' AND state = 'idle'",
+    );
+    return logger.warn.mock.calls.find(
+      ([message]) => message === "an idle database connection broke",
+    )?.[1].error;
+  };
+  await expect.poll(breakIdle, WAIT).toBeInstanceOf(Error);
+  const error = await breakIdle();
+  await worker.stop();
+  expect(error).not.toHaveProperty("client");
+});
+
 it("runOnce renews its leases during a slow call, so an overlapping run does not repeat it", async () => {
   let finish = (): void => undefined;
   const charge = () =>

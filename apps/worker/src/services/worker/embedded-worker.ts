@@ -20,7 +20,10 @@ export interface Worker {
 
 /** How `runOnce` runs. */
 export interface RunOnceOptions extends WorkerOptions {
-  /** After this time no further round of up to 1,000 events starts. The round in progress and its service calls are awaited. */
+  /**
+   * After this time no further round of up to 1,000 events starts. The round in progress and its service calls are awaited.
+   * If it is set, the run also waits for rate windows that open before it.
+   */
   readonly timeLimitMs?: number;
 }
 
@@ -66,12 +69,16 @@ export async function runOnce(project: Project, options: RunOnceOptions): Promis
       `must be a number of at least 0, got ${timeLimitMs}`,
     );
   }
+  // Without a time limit, a long rate window could keep the run open for days.
+  const waitUntilMs = performance.now() + (options.timeLimitMs ?? 0);
   const timeUp = new AbortController();
   const timer = setTimeout(() => timeUp.abort(), Math.min(timeLimitMs, TIME_LIMIT_MAX_MS));
   try {
     // The time limit does not interrupt the start: every run makes progress.
     return await withWorkerContext({ ...launch, signal: new AbortController().signal }, (context) =>
-      withSession(context, false, (session) => runDueWork(session.options, timeUp.signal)),
+      withSession(context, false, (session) =>
+        runDueWork(session.options, timeUp.signal, waitUntilMs),
+      ),
     );
   } finally {
     clearTimeout(timer);

@@ -32,7 +32,8 @@ export function openPool(connectionString: string, options: PoolOptions = {}): p
     connectionTimeoutMillis: options.connectMs ?? STEADY_CONNECTION.connectionTimeoutMillis,
   };
   const pool = new pg.Pool(config);
-  pool.on("error", () => undefined); // an idle connection broke; the next statement opens another
+  // An idle connection broke; the next statement opens another. pg attaches its whole client, which later listeners must not log.
+  pool.on("error", (error) => Reflect.deleteProperty(error, "client"));
   watchAnswers(pool, connectionString, options);
   return pool;
 }

@@ -116,12 +116,18 @@ interface Usage {
 export function postgresLimitedCalls(
   pool: SqlPool,
   owner: EffectOwner,
-): Pick<EffectStore, "claimLimited" | "queueCalls" | "reportPermits"> {
+): Pick<EffectStore, "claimLimited" | "hasQueuedCalls" | "queueCalls" | "reportPermits"> {
   return {
     claimLimited: (service, limit, onNext = () => undefined) =>
       pool.transaction("claim limited service calls", (sql) =>
         admit(sql, owner, service, limit, onNext),
       ),
+
+    async hasQueuedCalls(service) {
+      const { first, end } = queueRangeOf(service);
+      const withoutLimits = [first, end, owner.project, 1, null, null, null];
+      return (await pool.query("list call queues", LIST_READY, withoutLimits)).length > 0;
+    },
 
     async queueCalls(calls) {
       await pool.query("queue service calls", QUEUE_CALLS, [
