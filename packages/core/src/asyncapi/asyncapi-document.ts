@@ -3,12 +3,14 @@ import type { JsonObject } from "../kernel/json.ts";
 import type { AsyncapiOptions } from "./asyncapi-options.ts";
 import { bindingsFor } from "./bindings.ts";
 import {
+  channelMessages,
   channelObject,
   componentsObject,
   documentHead,
   operationObject,
 } from "./document-objects.ts";
 import { machineDirections } from "./machine-directions.ts";
+import { operationsOf } from "./operations.ts";
 
 /**
  * Describe what a machine consumes and publishes as an AsyncAPI document. Made from the chart and the options alone, in
@@ -36,10 +38,16 @@ export function asyncapiDocument(
       directions.map((at) => [at.channel, channelObject(at, [...at.messages.keys()], bindings)]),
     ),
     operations: Object.fromEntries(
-      directions.map(({ operation, action, address, channel, messages }) => [
-        operation,
-        operationObject(action, channel, [...messages.keys()], bindings.operation(action, address)),
-      ]),
+      operationsOf(directions).map(({ operation, action, address, channel, messages, request }) => {
+        const keys = [...messages.keys()];
+        const reply =
+          request && channelMessages(request.reply.channel, [...request.reply.messages.keys()]);
+        const more = { ...bindings.operation(action, address), ...(reply && { reply }) };
+        return [
+          request ? keys.join().replace(/^publish\./, "request_") : operation,
+          operationObject(action, channel, keys, more),
+        ];
+      }),
     ),
     components: componentsObject(
       new Map(directions.flatMap(({ messages }) => [...messages])),

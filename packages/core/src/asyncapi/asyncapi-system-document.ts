@@ -3,6 +3,7 @@ import type { JsonObject } from "../kernel/json.ts";
 import type { DocumentOptions, InboundRoute } from "./asyncapi-options.ts";
 import { bindingsFor } from "./bindings.ts";
 import {
+  channelMessages,
   channelObject,
   componentsObject,
   documentHead,
@@ -12,6 +13,7 @@ import { NONE_IN_PROJECT } from "./former-descriptions.ts";
 import { type Direction, machineDirections } from "./machine-directions.ts";
 import type { Message } from "./message.ts";
 import { assignMessageKeys } from "./message-keys.ts";
+import { operationsOf } from "./operations.ts";
 
 /** A machine as a system's document shows it. */
 export interface SystemMachine {
@@ -66,15 +68,29 @@ export function asyncapiSystemDocument(system: AsyncapiSystem): JsonObject {
     ]),
   ];
   const keysOf = (types: readonly string[]) => types.map((type) => keys.get(type) ?? type);
-  const operations = passages.map((passage) => {
-    const { action, machine, address } = passage;
+  const ofMachines = system.machines.flatMap((machine) =>
+    operationsOf(passages.filter((passage) => passage.machine === machine)),
+  );
+  const operations = ofMachines.map((passage) => {
+    const { action, machine, address, request } = passage;
+    const reply =
+      request &&
+      channelMessages(
+        topicKeys.get(`${request.reply.address}`) ?? "",
+        keysOf(typesOf(request.reply)),
+      );
     const operation = operationObject(
       action,
       topicKeys.get(`${address}`) ?? "",
       keysOf(typesOf(passage)),
-      { ...operationWords(machine), ...bindings.operation(action, address) },
+      {
+        ...operationWords(machine),
+        ...bindings.operation(action, address),
+        ...(reply && { reply }),
+      },
     );
-    return [`${machine.chart.id} ${action} ${address}`, operation] as const;
+    const what = request ? `request ${request.command}` : `${action} ${address}`;
+    return [`${machine.chart.id} ${what}`, operation] as const;
   });
   const operationKeys = assignMessageKeys(operations.map(([name]) => name));
   return {

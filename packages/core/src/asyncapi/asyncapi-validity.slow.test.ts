@@ -4,11 +4,13 @@ import { describe, expect, it } from "vitest";
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { RANDOM_EVENTS, randomCharts } from "../testing/fixtures/random-chart.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import { asyncapiDocument } from "./asyncapi-document.ts";
 import type { AsyncapiOptions } from "./asyncapi-options.ts";
 import { ASYNCAPI_VERSIONS } from "./asyncapi-options.ts";
+import { asyncapiSystemDocument } from "./asyncapi-system-document.ts";
 import { loadAsyncapiSchema, validateAsyncapi } from "./validate-asyncapi.ts";
 
 const CHARTS = sized(70, 120);
@@ -111,3 +113,26 @@ function withPublication(chart: JsonObject, publish: unknown): JsonObject {
   const on = { ...(chart.on as JsonObject | undefined), SAY: { meta: { publish } } };
   return { ...chart, on } as JsonObject;
 }
+
+it.each(ASYNCAPI_VERSIONS)(
+  "the replies of a request step are valid in %s",
+  async (version) => {
+    const request = { service: "bank", command: "charge", success: "charged", failure: "declined" };
+    const chart = parseChart(
+      sagaBuilder("order")
+        .request("pay", { ...request, timeoutMs: 1_000 })
+        .build(),
+    );
+    const routes = ["charged", "declined"].map((type) => ({ topic: "replies", type, event: type }));
+    const machines = [{ chart, routes, outboundTopic: "events" }];
+    for (const document of [
+      asyncapiDocument(chart, { version }),
+      asyncapiDocument(chart, { version, routes: [] }),
+      asyncapiSystemDocument({ version, name: "shop", machines, topics: [] }),
+    ]) {
+      expect(JSON.stringify(document)).toContain('"reply":');
+      expect(await validateAsyncapi(document)).toEqual([]);
+    }
+  },
+  60_000,
+);

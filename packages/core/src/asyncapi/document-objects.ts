@@ -50,11 +50,14 @@ export function operationObject(
   keys: readonly string[],
   more: JsonObject = {},
 ): JsonObject {
+  return { action, ...channelMessages(channel, keys), ...more };
+}
+
+/** How an operation or its `reply` refers to messages of a channel. */
+export function channelMessages(channel: string, keys: readonly string[]): JsonObject {
   return {
-    action,
     channel: reference(`channels/${channel}`),
     messages: keys.map((key) => reference(`channels/${channel}/messages/${key}`)),
-    ...more,
   };
 }
 

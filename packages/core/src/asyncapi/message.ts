@@ -18,6 +18,10 @@ export interface Message {
   readonly declared?: JsonObject;
   /** Of a request's command or reply: the attributes that it must have, with their descriptions. */
   readonly attributes?: Readonly<Record<string, string>>;
+  /** Of a request's command: the chart's events that answer it. */
+  readonly replies?: readonly string[];
+  /** Of a reply: its event in the chart, which a route may give another type. */
+  readonly replyEvent?: string;
 }
 
 /** A message as the command of a request or a reply to one; unchanged if it is neither. */
@@ -37,6 +41,7 @@ export function withRequest(
     return {
       ...message,
       summary: `Command to ${service}, which ${purpose}${replies === "" ? "" : ` and replies ${replies}`}.`,
+      replies: replyTypesOf(requests.filter(({ command }) => command === name)),
       attributes: {
         requestid: "Identifies the request. Apply it once, however often it arrives.",
         ...(isCompensation ? { compensates: "The requestid of the command to undo." } : {}),
@@ -48,6 +53,7 @@ export function withRequest(
   return {
     ...message,
     summary: `Reply from ${answered.service}: '${answered.command}' ${name === answered.success ? "succeeded" : "failed"}.`,
+    replyEvent: name,
     attributes: {
       requestid: "The requestid of the command, whose subject the reply also repeats.",
     },

@@ -1,0 +1,43 @@
+import type { Direction } from "./machine-directions.ts";
+import type { Message } from "./message.ts";
+
+/** A direction with only some of its messages. */
+export type Operation<Way extends Direction> = Way & {
+  /** Of the operation that sends one command of a request step. */
+  readonly request?: { readonly command: string; readonly reply: Way };
+};
+
+/**
+ * The operations of one machine: one per direction, and one per command that has replies. A `reply` names a single channel, so a
+ * command whose replies arrive on several stays in the operation of its direction.
+ */
+export function operationsOf<Way extends Direction>(directions: readonly Way[]): Operation<Way>[] {
+  return directions.flatMap((direction) => {
+    const requests = [...direction.messages.values()].flatMap((message) => {
+      const reply = replyTo(message, directions);
+      if (reply === undefined) return [];
+      const request = { command: message.type, reply };
+      return { ...only(direction, (one) => one === message), request };
+    });
+    const rest = only(direction, ({ type }) =>
+      requests.every(({ request }) => request.command !== type),
+    );
+    return [rest, ...requests].filter(({ messages }) => messages.size > 0);
+  });
+}
+
+function replyTo<Way extends Direction>(
+  { replies = [] }: Message,
+  directions: readonly Way[],
+): Way | undefined {
+  const [first, ...others] = directions
+    .filter(({ action }) => action === "receive")
+    .map((way) => only(way, ({ replyEvent }) => replies.some((type) => type === replyEvent)))
+    .filter(({ messages }) => messages.size > 0);
+  return others.length === 0 ? first : undefined;
+}
+
+function only<Way extends Direction>(direction: Way, isKept: (message: Message) => boolean): Way {
+  const messages = new Map([...direction.messages].filter(([, message]) => isKept(message)));
+  return { ...direction, messages };
+}
