@@ -7,7 +7,7 @@ import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.t
 
 /** One machine's position for a subject. */
 export interface DiagnosedInstance
-  extends Omit<InstanceFacts, "chart" | "calls" | "timers" | "timerDueAt" | "consumed"> {
+  extends Omit<InstanceFacts, "chart" | "calls" | "timers" | "timerDueAt" | "wakeAt" | "consumed"> {
   readonly diagnosis: Diagnosis;
 }
 
@@ -33,6 +33,7 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
         calls: _calls,
         timers: _timers,
         timerDueAt: _due,
+        wakeAt: _wake,
         consumed: _ids,
         ...shown
       } = instance;

@@ -1,4 +1,5 @@
 import { type ChartRequest, replyTypesOf, requestsOf } from "../../charts/saga-requests.ts";
+import type { JsonObject } from "../../kernel/json.ts";
 import { graphOf } from "./awaited-events.ts";
 import { letterCause, type OwnCause } from "./own-causes.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
@@ -10,11 +11,18 @@ export function awaitedRequest({ chart, states, status }: InstanceFacts): ChartR
     : undefined;
 }
 
+/** The time in `context.wakeAt` of the step that an instance is in, if it has one. */
+export function declaredWakeTime(states: readonly string[], snapshot: unknown): Date | undefined {
+  const stored = snapshot as { readonly context?: { readonly wakeAt?: JsonObject | null } } | null;
+  const time = stored?.context?.wakeAt?.[states.join().slice("steps.".length)];
+  return typeof time === "string" && !Number.isNaN(Date.parse(time)) ? new Date(time) : undefined;
+}
+
 /** The reply or the end of a sleep that a saga without work of its own waits for; undefined for any other instance. */
 export function sagaWaitCause(facts: SubjectFacts, instance: InstanceFacts): OwnCause | undefined {
   const request = awaitedRequest(instance);
   if (request !== undefined) return requestCause(facts, instance, request);
-  const { chart, states, machineId, subject, timerDueAt } = instance;
+  const { chart, states, machineId, subject, timerDueAt, wakeAt } = instance;
   const isSleeping = graphOf(chart).transitions.some(
     ({ kind, from, publishes }) =>
       kind === "after" &&
@@ -24,7 +32,7 @@ export function sagaWaitCause(facts: SubjectFacts, instance: InstanceFacts): Own
   if (!isSleeping || timerDueAt === undefined) return undefined;
   return {
     status: "waiting",
-    clause: `it sleeps until ${timerDueAt.toISOString()}`,
+    clause: `it sleeps until ${(wakeAt ?? timerDueAt).toISOString()}`,
     root: `sleep ${machineId} ${subject}`,
   };
 }

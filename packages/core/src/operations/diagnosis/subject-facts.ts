@@ -25,6 +25,8 @@ export interface InstanceFacts extends Position {
   readonly timers: readonly string[];
   /** When the first of them is due. */
   readonly timerDueAt?: Date | undefined;
+  /** The end that a sleeping saga computed. Its timer is due a moment later, because it runs from the commit. */
+  readonly wakeAt?: Date | undefined;
   /** The events that caused a transition, as `<seq> <id>` or else by id; undefined if part of its history has expired. */
   readonly consumed: readonly string[] | undefined;
   /** Why the worker that owns it has no code for its version. */

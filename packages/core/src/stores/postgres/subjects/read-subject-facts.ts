@@ -5,6 +5,7 @@ import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { graphOf } from "../../../operations/diagnosis/awaited-events.ts";
 import { hasAcceptedCancellation } from "../../../operations/diagnosis/cancellation.ts";
+import { declaredWakeTime } from "../../../operations/diagnosis/saga-waits.ts";
 import type {
   CallFacts,
   DeliveryFacts,
@@ -44,7 +45,7 @@ interface Version {
 
 interface Row extends Pick<SubjectFacts, "events" | "observers"> {
   readonly instances: readonly (Stored<
-    Omit<InstanceFacts, "chart" | "version" | "calls" | "isCancelling">
+    Omit<InstanceFacts, "chart" | "version" | "calls" | "isCancelling" | "wakeAt">
   > & {
     readonly chartId: number;
     readonly snapshot: unknown;
@@ -86,6 +87,7 @@ export async function readSubjectFacts(
         startedAt: new Date(instance.startedAt),
         updatedAt: new Date(instance.updatedAt),
         timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,
+        wakeAt: declaredWakeTime(instance.states, snapshot),
         consumed: instance.consumed ?? undefined,
         heldBecause: instance.heldBecause ?? undefined,
         isCancelling: hasAcceptedCancellation(graphOf(version.chart), snapshot) || undefined,

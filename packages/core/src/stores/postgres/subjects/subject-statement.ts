@@ -32,14 +32,14 @@ const CALLS = `
 const STEPS = `
   FROM sagascope.history h WHERE h.machine_id = i.machine_id AND h.subject = i.subject`;
 
-/** The snapshot is returned only if it may hold a cancellation. */
+/** The snapshot is returned only if it may hold a cancellation or the end of a sleep. */
 const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
          ${list(CALLS)} AS calls, ${heldBecause("i")} AS "heldBecause",
          (SELECT s.snapshot FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
-            AND s.snapshot::text LIKE '%"cancellation"%') AS snapshot,
+            AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,
          ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
          (SELECT min(t.due_at) FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject) AS "timerDueAt",
