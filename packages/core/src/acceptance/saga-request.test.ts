@@ -1,5 +1,6 @@
 import { describe, expect, expectTypeOf, it } from "vitest";
 import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
+import { asyncapiSystemDocument } from "../asyncapi/asyncapi-system-document.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
@@ -8,6 +9,7 @@ import type { JsonObject } from "../kernel/json.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { projectWarningsOf } from "../projects/project-warnings.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { letterKey } from "../stores/memory/commit/write-letters.ts";
 import { sagaBench } from "../testing/fixtures/saga-bench.ts";
 import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 
@@ -136,6 +138,11 @@ describe("a request step", () => {
       await reply("charged", CH_1);
       await (how === "is refused" ? reply("notRefunded") : bench.advance(TIMEOUT_MS));
       expect(await state()).toBe("compensationFailed");
+      const error =
+        how === "is refused"
+          ? "replied 'notRefunded' to 'refund'"
+          : "did not reply to 'refund' in time";
+      expect(await bench.reported()).toEqual([`dead_letter_state: payments ${error}`]);
       expect(await bench.act({ kind: "resume" }, { dryRun: true })).toMatchObject({
         publications: [{ type: "refund", data: CH_1 }],
       });
@@ -233,12 +240,36 @@ describe("a request that times out", () => {
     await bench.advance(TIMEOUT_MS);
     await reply("charged", CH_1);
     expect(await bench.reported()).toEqual([
-      expect.stringContaining("succeeded after the saga had given up"),
+      expect.stringContaining("succeeded after the saga had stopped waiting"),
     ]);
     await bench.replay();
     expect(commands[1]).toMatchObject({ type: "refund", data: CH_1 });
     await reply("refunded");
     expect([await state(), await bench.reported()]).toEqual(["failed", []]);
+  });
+
+  it.each([
+    ["gives it to the compensation", CH_1, [CH_1]],
+    ["refuses the replay if it is masked", { ...CH_1, password: "hunter2" }, []],
+  ])("has a late result but no seal key: %s", async (_title, result, refunds) => {
+    const { bench, commands, reply } = await start();
+    await bench.advance(TIMEOUT_MS);
+    await reply("charged", result);
+    const { letters } = bench.database;
+    for (const row of letters.rows()) letters.put(letterKey(row), { ...row, sealed: undefined });
+    const report = await bench.replay();
+    expect(commands.slice(1).map(({ data }) => data)).toEqual(refunds);
+    expect(JSON.stringify(report).includes("has masked fields")).toBe(refunds.length === 0);
+  });
+
+  it("is settled by a late failure, unless a success arrives too", async () => {
+    const { bench, reply } = await start();
+    await bench.advance(TIMEOUT_MS);
+    await reply("declined");
+    expect(bench.database.letters.rows()).toMatchObject([{ resolution: "failure reply" }]);
+    await reply("charged", CH_1);
+    await reply("declined");
+    expect(await bench.reported()).toEqual([expect.stringContaining("succeeded after")]);
   });
 
   it("is compensated at once with compensateOnFailure, and again under a new id after a late success", async () => {
@@ -258,6 +289,71 @@ describe("a request that times out", () => {
     await bench.advance(TIMEOUT_MS);
     await reply("charged", CH_1);
     expect(await bench.reported()).toEqual([expect.stringContaining("which has no compensation")]);
+  });
+});
+
+describe("a failed compensation", () => {
+  const failing = { items: () => [1, 2], invoke: () => Promise.reject(new Error("out of stock")) };
+  const refuse = () => Promise.reject(new Error("release refused"));
+
+  it.each([
+    ["a call", sagaBuilder("order").step("hold", { invoke: async () => 1, compensate: refuse })],
+    [
+      "an item",
+      sagaBuilder("order").forEach("hold", {
+        items: () => [1],
+        invoke: async () => 1,
+        compensate: refuse,
+      }),
+    ],
+  ])("of %s is the dead letter's last error after a failed forEach", async (_what, builder) => {
+    const { bench } = await start(
+      (builder as ReturnType<typeof sagaBuilder>).forEach("ship", failing).machine() as never,
+    );
+    expect(await bench.reported()).toEqual([expect.stringContaining("release refused")]);
+  });
+
+  /** Its two compensations have the same types, and the first one has timed out. */
+  async function timedOut() {
+    const request = { ...CHARGE, compensate: REFUND };
+    const twice = sagaBuilder("order").request("deposit", request).request("rest", request);
+    const started = await start(twice.forEach("ship", failing).machine() as never);
+    await started.reply("charged");
+    await started.reply("charged");
+    await started.bench.advance(TIMEOUT_MS);
+    return started;
+  }
+
+  it("that is confirmed late says so, and a resume continues with the next one", async () => {
+    const { bench, commands, reply, state, error } = await timedOut();
+    await reply("refunded");
+    await reply("notRefunded");
+    const news = "step 'rest' is compensated: payments replied 'refunded' late";
+    expect(await bench.reported()).toEqual([expect.stringContaining(news)]);
+    await expect(bench.client.result("order", "o-1")).rejects.toThrow(news);
+
+    await bench.act({ kind: "resume" });
+    await reply("refunded", {}, 2);
+    expect(await state()).toBe("compensating.deposit.waiting");
+    const [deposit, rest] = commands.map(({ extensions }) => extensions.requestid);
+    expect(commands.slice(2).map(({ extensions }) => extensions.compensates)).toEqual([
+      rest,
+      deposit,
+    ]);
+    await reply("refunded");
+    expect([await state(), await bench.reported()]).toEqual(["failed", []]);
+    expect(await error()).toMatchObject({ step: "ship" });
+  });
+
+  it("is not confirmed by a repeated reply to another compensation", async () => {
+    const { bench, commands, reply, state } = await timedOut();
+    await reply("refunded");
+    await bench.act({ kind: "resume" });
+    await bench.advance(TIMEOUT_MS);
+    await reply("refunded", {}, 2);
+    expect(await bench.reported()).toEqual([expect.stringContaining("did not reply")]);
+    await bench.act({ kind: "resume" });
+    expect([await state(), commands.length]).toEqual(["compensating.deposit.waiting", 5]);
   });
 });
 
@@ -330,6 +426,29 @@ describe("declaring a request", () => {
         message("declined", "Reply from payments: 'charge' failed.", ["requestid"]),
       ]),
     );
+  });
+
+  it("gives each command an AsyncAPI operation with its replies, unless they use several channels", () => {
+    const chart = parseChart(saga().build());
+    const routes = ["charged", "declined", "refunded", "notRefunded"].map((event) => ({
+      topic: event === "notRefunded" ? "errors" : "replies",
+      type: `pay.${event}`,
+      event,
+    }));
+    const machines = [{ chart, routes, outboundTopic: "events" }];
+    const names = (...types: string[]) =>
+      types.map((type) => ({ $ref: expect.stringMatching(`${type}$`) }));
+    for (const { operations } of [
+      asyncapiDocument(chart, { routes }),
+      asyncapiSystemDocument({ name: "shop", machines, topics: [] }),
+    ])
+      expect(Object.values(operations as object).filter(({ reply }) => reply)).toMatchObject([
+        {
+          action: "send",
+          messages: names("charge"),
+          reply: { channel: names("replies")[0], messages: names("charged", "declined") },
+        },
+      ]);
   });
 
   it("refuses a wait for one of its replies", () => {

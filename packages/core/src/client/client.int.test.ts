@@ -202,7 +202,7 @@ describe("a client on the database", () => {
     await expect(client.result(booking, "b-stuck")).rejects.toMatchObject({
       ...{ reason: "stuck", deadLetterId: expect.any(String) },
       message: expect.stringMatching(
-        /is stuck in 'charging': 'invoke.charge' is dead letter .* \(no refunds\)/,
+        /is stuck in 'charging': dead letter .* is open for 'invoke.charge' \(no refunds\)/,
       ),
     });
     await client.start("booking", "b-no-input");

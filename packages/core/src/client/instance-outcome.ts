@@ -36,7 +36,7 @@ export function failureOf(key: InstanceKey, reading: InstanceReading): NoResultE
     const isUndone =
       instance.phase === "compensated" && asTreeSnapshot(instance.snapshot) === undefined;
     if (instance.phase !== "failed" && !isUndone) return undefined;
-    const open = isUndone ? openOutcomeOf(blocker) : "";
+    const open = isUndone || hasNews(instance, blocker) ? openOutcomeOf(blocker) : "";
     const message = `${nameOf(key)} ended in ${quoted(states)}${sagaErrorOf(instance)}${open}`;
     return new NoResultError(message, { reason: "failed", ...facts });
   }
@@ -85,10 +85,19 @@ function isSaga(snapshot: Instance["snapshot"]): boolean {
   return hasFields && asTreeSnapshot(snapshot) === undefined;
 }
 
-function sagaErrorOf({ snapshot }: Instance): string {
-  if (!isSaga(snapshot)) return "";
-  const { error } = (snapshot as { readonly context: { readonly error: JsonObject | null } })
-    .context;
+function sagaFailureOf({ snapshot }: Instance): JsonObject | null {
+  if (!isSaga(snapshot)) return null;
+  return (snapshot as { readonly context: { readonly error: JsonObject | null } }).context.error;
+}
+
+/** Whether the dead letter reports on the failed step itself, as it does once a late reply has confirmed its compensation. */
+function hasNews(instance: Instance, letter: LetterSummary | undefined): boolean {
+  const error = sagaFailureOf(instance);
+  return error !== null && letter?.message.startsWith(`step '${error.step}' `) === true;
+}
+
+function sagaErrorOf(instance: Instance): string {
+  const error = sagaFailureOf(instance);
   if (error === null) return "";
   const what = error.reason === "compensation" ? "the compensation of step" : "step";
   return `: ${what} '${error.step}' failed: ${error.message}`;
@@ -100,7 +109,7 @@ function openOutcomeOf(letter: LetterSummary | undefined): string {
 }
 
 function letterText({ id, eventType, message }: LetterSummary): string {
-  return `'${eventType}' is dead letter ${id}${message === "" ? "" : ` (${message})`}`;
+  return `dead letter ${id} is open for '${eventType}'${message === "" ? "" : ` (${message})`}`;
 }
 
 function nameOf({ machineId, subject }: InstanceKey): string {

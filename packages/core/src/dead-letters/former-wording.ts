@@ -45,6 +45,7 @@ const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
   [/: the broker denied the operation: /, ": does not allow it: "],
   [/' timed out waiting for its event/, "' did not answer in time"],
   [/': the compensation of step '/, "': step '"],
+  [/dead letter (\S+) is open for ('[^']*')/, "$2 is dead letter $1"],
 ];
 
 /** A message as earlier releases worded it. Causes are computed from this, so that rewording an error does not split its group. */

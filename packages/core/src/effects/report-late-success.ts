@@ -21,7 +21,7 @@ export interface LateSuccessDependencies {
 /**
  * A call succeeded after its saga had abandoned it: say so in its dead letter. That opens the dead letter again if the compensation
  * has run already, because it may have run before the call took effect. A saga that still retries the step with the same
- * idempotency key needs none, since it reports the call itself if it gives up.
+ * idempotency key needs none, since it reports the call itself if it stops retrying.
  */
 export async function reportLateSuccess(
   { env, lanes, store }: LateSuccessDependencies,
@@ -35,7 +35,7 @@ export async function reportLateSuccess(
   if (instance === undefined) return;
   const { machineId, subject, status, snapshot } = instance;
   const isTerminated = status === "cancelled" && (snapshot as JsonObject).status === "active";
-  const message = `step '${effect.ref}' succeeded after the saga had given up on it, and has not been compensated since`;
+  const message = `step '${effect.ref}' succeeded after the saga had stopped waiting for it, and has not been compensated since`;
   const error = { name: "LateSuccess", message };
   if (isItem(effect)) {
     const own = await store.findGroupProgress?.(effect.id);

@@ -24,6 +24,8 @@ interface Undoing {
   readonly request: ChartRequest;
   readonly data: JsonValue;
   readonly hasResult: boolean;
+  /** Why a late result that arrived cannot be used. */
+  readonly lost: string | undefined;
 }
 
 /**
@@ -42,7 +44,7 @@ export async function planRequestReplay(
 ): Promise<ReplayPlan> {
   const { env } = deps;
   const key = { machineId: letter.consumer, subject: letter.subject };
-  const undoing = await loadUndoing(deps, key, id.step, original);
+  const undoing = await loadUndoing(deps, key, id.step, withUsableData(original, letter));
   const findings = [
     ...obstacles(command, letter, false),
     typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : describe(undoing),
@@ -81,6 +83,14 @@ export async function planRequestReplay(
   return { report, commit: settleOnly(key, settlements, { events, audit }) };
 }
 
+/** Without a seal key only the masked reply is stored, which is as good as the original if its data has no mask. */
+function withUsableData(original: ReplayOriginal, { redactedPaths }: LetterRecord): ReplayOriginal {
+  const isMasked = redactedPaths.some((path) => path === "" || /^\/data(\/|_base64$|$)/.test(path));
+  return original.kind === "redacted" && !isMasked
+    ? { kind: "original", text: original.text }
+    : original;
+}
+
 /** @returns the command, or why there is none */
 async function loadUndoing(
   { env, lanes, prepareCharts }: OperationDependencies,
@@ -101,13 +111,14 @@ async function loadUndoing(
     return `step '${step}' has no compensation in version ${runtime.version}`;
   // A masked reply is not a result: its masks would be sent to the service.
   const hasResult = original.kind === "original";
+  const lost = original.kind === "redacted" ? original.why : undefined;
   const context = cloneJson((instance.snapshot as { readonly context: JsonObject }).context);
   // After a rewind, the context may hold the result of another request of this step.
   const { [step]: _other, ...results } = context.results as Record<string, JsonValue>;
   if (hasResult) results[step] = (readEnvelope(original.text).data ?? {}) as JsonValue;
   try {
     const data = atEngineTime(env.clock, () => dataOf(runtime, request, { ...context, results }));
-    return { runtime, instance, request, data, hasResult };
+    return { runtime, instance, request, data, hasResult, lost };
   } catch (error) {
     const why = env.capture.scrub(String(error), key.machineId, [context, results]);
     return `the data of '${request.command}' could not be computed${hasResult ? "" : ` without context.results.${step}`} (${why})`;
@@ -125,7 +136,12 @@ function dataOf(
   return toJsonValue(change[dataField]);
 }
 
-function describe({ request: { step, command, service, success }, hasResult }: Undoing): Finding {
+function describe({ request, hasResult, lost }: Undoing): Finding {
+  const { step, command, service, success } = request;
+  if (lost !== undefined) {
+    const detail = `the late result has masked fields (${lost}), so '${command}' would be sent to ${service} without context.results.${step}`;
+    return finding("Compensation", "forcible", detail);
+  }
   const end =
     success === undefined
       ? "it has no reply, so publishing it resolves the dead letter"

@@ -1,12 +1,17 @@
+import type { ChartRequest } from "../charts/saga-requests.ts";
+import {
+  failedCompensationOf,
+  LATE_COMPENSATION,
+} from "../dispatcher/planning/failed-compensation.ts";
 import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts";
 import type { PlannedTimer } from "../instances/step-result.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import { instanceTarget } from "./command-request.ts";
-import { finding, repeatedSuccessFindings } from "./findings.ts";
+import { type Finding, finding, repeatedSuccessFindings } from "./findings.ts";
 import type { ResumeAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
 import { branchesOf } from "./plan-effect-replay.ts";
-import { planRestoration } from "./plan-restoration.ts";
+import { planRestoration, type Turnover } from "./plan-restoration.ts";
 import { type EarlierStep, isUndone, revisionFinding, unknownCall } from "./plan-rewind.ts";
 import type { ResumeTarget } from "./resume-target.ts";
 import {
@@ -30,7 +35,7 @@ type TargetOf<Kind> = Extract<ResumeTarget, { readonly kind: Kind }>;
  *
  * - A call that gave up is called again while its instance waits for it.
  * - An instance that ended up in a state tagged `dead-letter`, as a saga whose compensation failed, goes back to right before
- *   that step: its calls are made again and the letter is resolved.
+ *   that step: its calls are made again and the letter is resolved. A compensating command that was confirmed late is not sent again.
  * - A timer whose step threw falls due again at once.
  *
  * @param earlier - the step to go back to, where the target is one
@@ -97,11 +102,13 @@ function planReturn(
 ): InstancePlan {
   const { command, work } = situation;
   const record = earlier?.revision;
+  const confirmed = confirmedRequest(situation, wanted);
   const base = {
     ...reportOf(situation, [
       ...commonFindings(situation),
       revisionFinding(situation, wanted, record),
       ...(record === undefined || earlier === undefined ? [] : [versionFinding(earlier.lookup)]),
+      ...(confirmed === undefined ? [] : [confirmedFinding(confirmed)]),
     ]),
     fromRevision: wanted,
   };
@@ -120,7 +127,7 @@ function planReturn(
     const [unknown] = unknownCalls(target);
     if (unknown !== undefined)
       return refusedPlan(command, { ...base, ...unknownCall(unknown.ref) });
-    const turnover = turnoverOfResume(work, target);
+    const turnover = withReply(turnoverOfResume(work, target), confirmed);
     const [only, ...others] = turnover.starts;
     const branches = only === undefined || others.length > 0 ? [] : branchesOf(runtime, only.ref);
     const restoration = {
@@ -142,6 +149,35 @@ function planReturn(
       "failed",
     );
   }
+}
+
+/** The compensating request that the resume would wait for again, if its success reply has arrived meanwhile. */
+function confirmedRequest(
+  { instance, lookup, work }: Resume,
+  wanted: number,
+): ChartRequest | undefined {
+  const isConfirmed = work.letters.some(
+    ({ source, revision, errorName }) =>
+      source === "state" && revision === instance.revision && errorName === LATE_COMPENSATION,
+  );
+  return isConfirmed && wanted === instance.revision - 1 && lookup.kind === "found"
+    ? failedCompensationOf(lookup.runtime, instance)
+    : undefined;
+}
+
+function confirmedFinding({ service, command, success }: ChartRequest): Finding {
+  const detail = `${service} has replied '${success}', so the saga continues without sending '${command}' again`;
+  return finding("Compensation", "fine", detail);
+}
+
+/** The request's timeout becomes a timer that raises its reply at once. It keeps its `ref`, so leaving the state still cancels it. */
+function withReply(turnover: Turnover, request: ChartRequest | undefined): Turnover {
+  if (request?.success === undefined) return turnover;
+  const reply = { event: request.success, label: RAISE + request.success, delayMs: 0 };
+  const sets = turnover.sets.map((timer) =>
+    timer.state === request.waiting ? { ...timer, ...reply } : timer,
+  );
+  return { ...turnover, sets };
 }
 
 /** The state that set the timer has to be active still; everything else stays as it is. */

@@ -119,6 +119,8 @@ export interface LetterRecord {
   readonly effectId?: string;
   /** The instance's when the letter was captured; of a letter of a chart state, the step that entered it. */
   readonly revision?: number;
+  /** Of a dead letter of a chart state: the name of its last error. */
+  readonly errorName?: string;
   readonly redactedPaths: readonly string[];
   readonly redactedEnvelope?: JsonValue;
   readonly sealed?: Uint8Array;

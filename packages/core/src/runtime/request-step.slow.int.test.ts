@@ -1,6 +1,8 @@
 import { connect } from "amqplib";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
+import type { Envelope } from "../envelope/envelope.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import { preparePreview } from "../operations/preview/prepare-preview.ts";
 import { previewHistory } from "../operations/preview/preview-history.ts";
 import { defineProject } from "../projects/define-project.ts";
@@ -112,7 +114,7 @@ it.skipIf(noRabbit)("charges and refunds through RabbitMQ, also when a reply is 
       .rows;
 
   await start("paid");
-  await diagnosed("paid", "it sleeps until 2099-01-01T00:00:0");
+  await diagnosed("paid", "it sleeps until 2099-01-01T00:00:00.000Z");
   expect([...ledger.values()]).toEqual([500]);
   await requestCommand(sql, {
     ...operator,
@@ -172,4 +174,72 @@ it("counts a feed as delivering a command", async () => {
     "f-1",
     "fed is in steps.charge.waiting: it waits for a reply to charge from payments, until ",
   );
+});
+
+it("refunds a late charge by its id, and finishes a saga whose refund was confirmed late", async () => {
+  const saga = sagaBuilder<object, { type: "charged"; chargeId: string }>("late", {
+    startEvent: "START",
+  })
+    .request("charge", {
+      ...{ service: "payments", command: "charge", success: "charged", timeoutMs: HOUR_MS },
+      compensate: {
+        command: "refund",
+        success: "refunded",
+        data: ({ context }) => ({ chargeId: context.results.charge?.chargeId }),
+      },
+    })
+    .forEach("ship", { items: () => [1], invoke: () => Promise.reject(new Error("out of stock")) })
+    .machine();
+  const commands: Envelope[] = [];
+  const relay = async ({ envelope }: { envelope: string }) =>
+    void commands.push(readEnvelope(envelope));
+  const project = defineProject({
+    name: "late-app",
+    machines: [{ ...saga, topic: "late" }],
+    relays: [{ name: "late-bank", topic: "late", types: ["charge", "refund"], publish: relay }],
+  });
+  const engine = await startTestEngine(database, project);
+  onTestFinished(() => engine.stop());
+  const sql = fromPgPool(database.pool);
+  const operator = { project: "late-app", actor: "ann", reason: "asked for", dryRun: false };
+  const sent = (count: number) =>
+    eventually(`command ${count}`, async () => commands.length === count);
+  const timeOut = () =>
+    database.pool.query("UPDATE sagascope.timer SET due_at = now() WHERE machine_id = 'late'");
+  const reply = (type: string, data = {}) => {
+    const { subject, extensions } = commands.at(-1) as Envelope;
+    const fields = { source: "payments", extensions: { requestid: String(extensions.requestid) } };
+    return publish(database.pool, "late-app.commands", type, String(subject), data, fields);
+  };
+
+  await publish(database.pool, "late-app.commands", "xsm.late.START", "slow-refund");
+  await sent(1);
+  await reply("charged", { chargeId: "ch_1" });
+  await sent(2);
+  await timeOut();
+  await diagnosed("slow-refund", "payments did not reply to 'refund' in time");
+  await reply("refunded");
+  await diagnosed("slow-refund", "step 'charge' is compensated");
+  const target = { machineId: "late", subject: "slow-refund" };
+  await requestCommand(sql, { ...operator, kind: "instance", target, action: { kind: "resume" } });
+  await diagnosed("slow-refund", "after compensation");
+
+  await publish(database.pool, "late-app.commands", "xsm.late.START", "slow-charge");
+  await sent(3);
+  await timeOut();
+  await diagnosed("slow-charge", "may have taken effect");
+  await reply("charged", { chargeId: "ch_2" });
+  await diagnosed("slow-charge", "succeeded after");
+  const { rows } = await database.pool.query(
+    `UPDATE sagascope.dead_letter SET sealed = NULL, seal_key_id = NULL
+     WHERE consumer = 'late' AND resolved_at IS NULL RETURNING id`,
+  );
+  await requestCommand(sql, { ...operator, kind: "replay", target: { letterId: rows[0].id } });
+  await sent(4);
+  expect(commands.map(({ type, data }) => [type, data])).toEqual([
+    ["charge", {}],
+    ["refund", { chargeId: "ch_1" }],
+    ["charge", {}],
+    ["refund", { chargeId: "ch_2" }],
+  ]);
 });

@@ -29,6 +29,13 @@ const textsOf = (history: object) =>
     ({ actor, text }) => [actor, text],
   );
 
+it("does not call the late confirmation of a compensation a failure", () => {
+  const occurrences = [{ ...occurrence(2, 5), lastError: { name: "LateCompensation" } }];
+  expect(textsOf({ occurrences })).toEqual([
+    [undefined, "A late reply confirmed the compensation."],
+  ]);
+});
+
 describe("historyLines", () => {
   it("tells captures and requests in the order they happened", () => {
     const history = {

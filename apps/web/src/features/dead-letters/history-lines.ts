@@ -78,21 +78,26 @@ function originalWords(letter: {
 }
 
 function captureLine(
-  { number, at, attempts, reason }: History["occurrences"][number],
+  { number, at, attempts, reason, lastError }: History["occurrences"][number],
   original: string,
 ): HistoryLine {
+  const line = { id: `occurrence ${number}`, at, actor: undefined, reason: undefined };
+  if (lastError?.name === "LateCompensation")
+    return {
+      ...line,
+      glyph: "check",
+      isBad: false,
+      text: "A late reply confirmed the compensation.",
+    };
   const tried = attempts === 0 ? "without an attempt" : `after attempt ${attempts}`;
   return {
-    id: `occurrence ${number}`,
-    at,
+    ...line,
     glyph: "st-dead",
     isBad: true,
-    actor: undefined,
     text:
       number === 1
         ? `Captured ${tried}: ${reasonWords(reason)}.${original}`
         : `Failed again ${tried}: ${reasonWords(reason)}.`,
-    reason: undefined,
   };
 }
 

@@ -29,6 +29,7 @@ const RESOLUTIONS: Readonly<Record<string, string>> = {
   "removed elsewhere": "by removal elsewhere",
   resolved: "without a replay",
   compensated: "the step was compensated",
+  "failure reply": "a late failure reply confirmed that the step had no effect",
   superseded: "replaced by the dead letter of its late success",
   cancelled: "its instance was terminated",
   skipped: "an operator supplied the result",

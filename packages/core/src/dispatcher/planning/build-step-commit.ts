@@ -19,12 +19,13 @@ import type { MachineRuntime } from "../machine-runtime.ts";
 import { phaseOf } from "../phase.ts";
 import { DEPTH_EXTENSION } from "./causation-depth.ts";
 import { idempotencyKeyOf } from "./idempotency-key.ts";
-import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
+import type { LetterPosition } from "./instance-letter.ts";
 import { stopsOfStep } from "./item-groups.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
 import { type CallFacts, lineageOf, trackCalls } from "./saga-calls.ts";
 import { type OutgoingEvent, trackRequests, unansweredRequestLetters } from "./saga-requests.ts";
+import { stateLetter } from "./state-letter.ts";
 import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
 import { unusedEventLetters } from "./unused-events.ts";
 
@@ -232,16 +233,7 @@ function stateLetters(
   cause: StepCause,
 ): StepCommit["deadLetters"] {
   if (!step.entered.some((path) => runtime.deadLetterStates.has(path))) return [];
-  const letter = instanceLetter(env, runtime, {
-    ...position,
-    workKey: `state:${runtime.machineId}/${position.subject}/${position.revision}`,
-    source: "state",
-    reason: "dead_letter_state",
-    eventType: cause.event,
-    envelopeId: cause.causeEventId,
-    correlationId: cause.correlationId,
-    attempts: cause.errors?.length ?? 0,
-    errors: cause.errors ?? [],
-  });
-  return [letter];
+  const { event: eventType, causeEventId: envelopeId, correlationId, errors } = cause;
+  const facts = { eventType, envelopeId, attemptErrors: errors };
+  return [stateLetter(env, runtime, { ...position, correlationId }, facts)];
 }

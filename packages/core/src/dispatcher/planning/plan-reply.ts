@@ -10,11 +10,13 @@ import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { laneOfDelivery } from "../batches/delivery-work.ts";
 import { type Handling, refusedPlan } from "../failures/give-up-delivery.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
+import { failedCompensationOf, LATE_COMPENSATION } from "./failed-compensation.ts";
 import { positionOf } from "./instance-letter.ts";
 import type { Plan } from "./plan.ts";
 import { parseRequestId, REQUEST_ID, type RequestId } from "./request-id.ts";
 import { type RequestLetterKey, requestLetter, resolveRequestLetter } from "./request-letter.ts";
 import { stepCallsOf } from "./saga-calls.ts";
+import { stateLetter } from "./state-letter.ts";
 
 type Understood = Handling & { readonly runtime: MachineRuntime; readonly envelope: Envelope };
 
@@ -71,11 +73,31 @@ export function planUnawaitedReply(handling: Understood, event: MachineEvent): P
       "answers a request of another instance, or one that a rewind replaced",
     );
   if (instance.status === "active" && instance.states.includes(request.waiting)) return undefined;
-  // A compensation that is no longer awaited has succeeded, or its failure is a dead letter whose resume asks again.
-  return request.isCompensation ? settled(handling, "ignored") : planAfterStep(reply);
+  return request.isCompensation ? planAfterCompensation(reply) : planAfterStep(reply);
 }
 
-/** The step has ended: with a result, which the reply must match, or without one, which makes a success a late one. */
+/**
+ * The compensation has succeeded, or has ended the saga in `compensationFailed`. A success after that updates the saga's dead
+ * letter, and opens it again if it was resolved, because the operator may have undone the step a second time.
+ */
+function planAfterCompensation({ handling, instance, request, event }: Reply): Plan {
+  const { env, runtime, envelope, settlements } = handling;
+  if (event.type !== request.success || failedCompensationOf(runtime, instance) !== request)
+    return settled(handling, "ignored");
+  const { step, service, command } = request;
+  const update = {
+    name: LATE_COMPENSATION,
+    message: `step '${step}' is compensated: ${service} replied '${event.type}' late; resume the saga to finish it`,
+    at: env.clock.now().toISOString(),
+    attempt: 1,
+    source: command,
+  };
+  const cause = { eventType: event.type, envelopeId: envelope.id, update };
+  const deadLetters = [stateLetter(env, runtime, positionOf(instance), cause)];
+  return { outcome: "processed", commit: settleOnly(instance, settlements.done, { deadLetters }) };
+}
+
+/** The step has ended: with a result, which the reply must match, or without one, so that the reply settles its outcome. */
 function planAfterStep(reply: Reply): Plan {
   const { handling, instance, request, id, event } = reply;
   const { step, command, success } = request;
@@ -92,7 +114,10 @@ function planAfterStep(reply: Reply): Plan {
       `differs from the reply that completed step '${step}'; check whether '${command}' was applied twice, or reversed`,
     );
   }
-  if (event.type !== success) return settled(handling, "ignored");
+  const unconfirmed = { ...id, undo: "undo-unconfirmed" } as const;
+  // The dead letter of a late success has another key, so it stays open.
+  if (event.type !== success)
+    return settled(handling, "processed", [resolveRequestLetter(unconfirmed, "failure reply")]);
   if (
     !requestsOf(handling.runtime.compiled.chart).some(
       (one) => one.step === step && one.isCompensation,
@@ -101,11 +126,11 @@ function planAfterStep(reply: Reply): Plan {
     return refuse(
       handling,
       "unused_event",
-      `came after the saga had given up on step '${step}', which has no compensation`,
+      `arrived after the saga had stopped waiting for step '${step}', which has no compensation`,
     );
-  const message = `step '${step}' succeeded after the saga had given up on it, and has not been compensated since`;
+  const message = `step '${step}' succeeded after the saga had stopped waiting for it, and has not been compensated since`;
   // A dead letter keeps its first envelope, so the one that holds this result replaces the one of the timeout.
-  const replaced = resolveRequestLetter({ ...id, undo: "undo-unconfirmed" }, "superseded");
+  const replaced = resolveRequestLetter(unconfirmed, "superseded");
   return reported(reply, { ...id, undo: "undo-late" }, { name: "LateSuccess", message }, [
     replaced,
   ]);

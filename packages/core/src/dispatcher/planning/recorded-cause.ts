@@ -14,7 +14,7 @@ export function isCallFailure(event: string): boolean {
 
 /** The event of a fired timer. An `after` is sent under its own id; a delayed raise names its event in its label. */
 export function timerEventOf({ internals }: CompiledMachine, ref: string, label: string): string {
-  if (internals.timers.has(ref)) return ref;
+  if (internals.timers.has(ref) && !label.startsWith(DELAYED_RAISE)) return ref;
   return internals.tree === undefined ? label.slice(DELAYED_RAISE.length) : DELAYED_EVENT + ref;
 }
 

@@ -82,7 +82,10 @@ function seenAgain(letter: NewDeadLetter): Partial<LetterRow> {
   };
 }
 
-/** A letter of a chart state carries the errors of every service call of the instance that failed, oldest first. A group fails after its items. */
+/**
+ * A dead letter of a chart state carries the errors of every service call of the instance that failed, oldest first; a group fails
+ * after its items. Its own errors come last, unless they are those of such a call.
+ */
 function errorsOf(db: MemoryDatabase, letter: NewDeadLetter): readonly ErrorRecord[] {
   if (letter.source !== "state") return letter.errors;
   const failed = db.effects
@@ -99,9 +102,9 @@ function errorsOf(db: MemoryDatabase, letter: NewDeadLetter): readonly ErrorReco
         Number(first.items?.total !== undefined) - Number(second.items?.total !== undefined) ||
         first.id - second.id,
     );
-  return failed.length === 0
-    ? letter.errors
-    : failed.flatMap((effect) => effect.errors).slice(-LETTER_ERRORS_MAX);
+  if (failed.length === 0) return letter.errors;
+  const own = letter.eventType.startsWith("error.platform.") ? [] : letter.errors;
+  return [...failed.flatMap((effect) => effect.errors), ...own].slice(-LETTER_ERRORS_MAX);
 }
 
 /** Close a letter whose replay came through, or that somebody dealt with. */

@@ -18,6 +18,7 @@ export function toLetterRecord(row: LetterRow): LetterRecord {
     envelopeId: row.envelopeId,
     effectId: row.effectId,
     revision: row.revision,
+    errorName: row.source === "state" ? row.errors.at(-1)?.name : undefined,
     redactedPaths: row.redactedPaths,
     redactedEnvelope: row.envelope,
     sealed: row.sealed,

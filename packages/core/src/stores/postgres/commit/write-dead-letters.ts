@@ -23,7 +23,7 @@ const IS_SAME_SUBJECT = `CASE WHEN $31 IS NULL THEN true ELSE sagascope.expect('
 
 /**
  * The same work given up again is one more occurrence of its letter, which opens again. A letter of a chart state carries
- * the errors of every service call of the instance that failed, oldest first: what led there, then what stopped it.
+ * the errors of every service call of the instance that failed, oldest first, and then its own, unless they are those of such a call.
  * A possible redelivery is counted here, because only this statement knows whether it was new.
  */
 const WRITE_LETTER = `
@@ -34,11 +34,14 @@ const WRITE_LETTER = `
      cause_title, envelope, redacted_paths, snapshot, sealed, seal_key_id, delivery_ids, message_key)
   VALUES ($1, $2, $3, ${WORK_KEY}, $5, $6, $7, $8, $9, $10, $11, $12, $13::text[], $14, $15, $16, $17, $18, $19,
     CASE WHEN $5 = 'state' THEN coalesce(
-      (SELECT json_agg(newest.error ORDER BY newest.revision, newest.is_group, newest.id, newest.n) FROM (
-         SELECT e.revision, e.items -> 'total' IS NOT NULL AS is_group, e.id, x.n, x.error
+      (SELECT json_agg(newest.error ORDER BY newest.is_own, newest.revision, newest.is_group, newest.id, newest.n) FROM (
+         SELECT false AS is_own, e.revision, e.items -> 'total' IS NOT NULL AS is_group, e.id, x.n, x.error
          FROM sagascope.effect e, json_array_elements(e.errors) WITH ORDINALITY AS x (error, n)
          WHERE e.machine_id = $7 AND e.subject = $8 AND e.status = 'failed'
-         ORDER BY e.revision DESC, is_group DESC, e.id DESC, x.n DESC LIMIT ${LETTER_ERRORS_MAX}) newest), $20::json)
+         UNION ALL
+         SELECT true, NULL, NULL, NULL, x.n, x.error
+         FROM json_array_elements($20::json) WITH ORDINALITY AS x (error, n) WHERE NOT starts_with($15, 'error.platform.')
+         ORDER BY is_own DESC, revision DESC, is_group DESC, id DESC, n DESC LIMIT ${LETTER_ERRORS_MAX}) newest), $20::json)
     ELSE $20::json END,
     $21, $22, $23::json, $24::json, $25::json, $26, $27, $28::text[], $30)
   ON CONFLICT (work_key, project, consumer) DO UPDATE

@@ -1,0 +1,46 @@
+import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
+import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import type { SagaFailure } from "../../sagas/saga-types.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import type { LetterPosition } from "./instance-letter.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+
+type Position = Pick<LetterPosition, "states" | "snapshot">;
+
+/** The name of a state dead letter's last error once the service has confirmed the compensation after all. A resume relies on it. */
+export const LATE_COMPENSATION = "LateCompensation";
+
+/** The compensating request whose failure or timeout ended a saga in `compensationFailed`. */
+export function failedCompensationOf(
+  { compiled }: MachineRuntime,
+  position: Position,
+): ChartRequest | undefined {
+  if (!position.states.includes("compensationFailed")) return undefined;
+  return requestsOf(compiled.chart).find(
+    ({ step, isCompensation }) => isCompensation && step === sagaFailureOf(position)?.step,
+  );
+}
+
+/** The error of a {@link failedCompensationOf}, masked. */
+export function failureRecordOf(
+  { capture, clock }: PlanEnvironment,
+  { machineId }: MachineRuntime,
+  position: Position,
+  { command }: ChartRequest,
+): ErrorRecord {
+  const { type = "Error", message = "", code } = sagaFailureOf(position) ?? {};
+  const scrub = (text: string) => capture.scrub(text, machineId, position.snapshot);
+  return {
+    name: type,
+    message: scrub(message),
+    ...(code === undefined ? {} : { code: scrub(code) }),
+    at: clock.now().toISOString(),
+    attempt: 1,
+    source: command,
+  };
+}
+
+function sagaFailureOf({ snapshot }: Position): SagaFailure | undefined {
+  const { context } = snapshot as unknown as { context: { error: SagaFailure | null } };
+  return context.error ?? undefined;
+}

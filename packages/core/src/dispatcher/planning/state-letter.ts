@@ -1,0 +1,35 @@
+import type { LetterFacts } from "../../dead-letters/build-letter.ts";
+import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import { failedCompensationOf, failureRecordOf } from "./failed-compensation.ts";
+import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+
+/** What led to the state. */
+interface StateCause extends Pick<LetterFacts, "eventType" | "envelopeId"> {
+  /** Those of the call that failed, if one did. */
+  readonly attemptErrors?: readonly ErrorRecord[] | undefined;
+  /** What has become known since the state was entered. */
+  readonly update?: ErrorRecord;
+}
+
+/** The dead letter of a state tagged `dead-letter`. Writing it again for the same revision updates it. */
+export function stateLetter(
+  env: PlanEnvironment,
+  runtime: MachineRuntime,
+  position: LetterPosition,
+  { attemptErrors = [], update, ...cause }: StateCause,
+): NewDeadLetter {
+  // A request makes no call, so only the saga's context has its error.
+  const request = failedCompensationOf(runtime, position);
+  const errors = request ? [failureRecordOf(env, runtime, position, request)] : attemptErrors;
+  return instanceLetter(env, runtime, {
+    ...position,
+    ...cause,
+    workKey: `state:${runtime.machineId}/${position.subject}/${position.revision}`,
+    source: "state",
+    reason: "dead_letter_state",
+    attempts: errors.length,
+    errors: update === undefined ? errors : [...errors, update],
+  });
+}
