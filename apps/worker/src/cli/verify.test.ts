@@ -26,6 +26,8 @@ describe("sagascope verify", () => {
 
     expect(code).toBe(1);
     expect(stdout).toContain("[silent] 'charge' has no compensation");
+    expect(stdout).toContain("[silent]: in production, no dead letter would report it");
+    expect(stdout).toContain("raise the saga's 'version'");
     expect(stdout).toContain("3. 'ship' fails -> failed");
     expect(stderr).toContain("1 finding to fix or accept");
   });

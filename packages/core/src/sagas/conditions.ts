@@ -8,6 +8,9 @@ import { InvalidSagaError } from "./errors.ts";
 /** A user's function of the context, which runs inside the step. */
 export type FromContext = (args: Pick<LogicArgs, "context">) => unknown;
 
+/** The key under which a guard holds the user's `when`, so that `verify` can read its source. */
+export const CONDITION = Symbol.for("sagascope.condition");
+
 /** The `when` of each step that has one, by step name. */
 export type Conditions = ReadonlyMap<string, FromContext>;
 
@@ -57,7 +60,7 @@ export function conditionLogic(conditions: Conditions): MachineLogic {
   });
   const guards = [...conditions].map(([step, when]): [string, Guard] => [
     `${step}When`,
-    ({ context }) => when({ context }) as boolean,
+    Object.assign(({ context }: LogicArgs) => when({ context }) as boolean, { [CONDITION]: when }),
   ]);
   return {
     actions: { sagaSkip: assign(vouchPure(skip)) },

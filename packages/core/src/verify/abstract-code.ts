@@ -1,7 +1,19 @@
 import { builtinTypeOf, isBuiltinAction } from "../charts/builtin-actions.ts";
 import { isVouchedPure } from "../charts/pure-logic.ts";
+import { shapeOf } from "./code-shape.ts";
+import { generalFields, generalValue, hasUnknownKeys, openContext } from "./generalize.ts";
 import type { GuardChoices } from "./guard-choices.ts";
-import { isData, isUnknown, observe, settle, UNKNOWN, unknownValue } from "./unknown-data.ts";
+import {
+  forget,
+  isData,
+  isUnknown,
+  mapValues,
+  type Observation,
+  observe,
+  settle,
+  UNKNOWN,
+  unknownValue,
+} from "./unknown-data.ts";
 
 /** The delay of a timer whose real delay depends on unknown data. */
 export const UNKNOWN_DELAY_MS = 987_654_321;
@@ -20,9 +32,29 @@ export interface CodeAbstraction {
   context(context: unknown): unknown;
 }
 
-/** @param remembersGuards - a guard keeps its answer in later steps, while the context fields that it read stay the same */
-export function abstractCode(choices: GuardChoices, remembersGuards: boolean): CodeAbstraction {
-  const guardIds = new Map<unknown, number>();
+/** What a guard is given. */
+interface GuardArgs {
+  readonly context?: Fields;
+  readonly event?: { readonly type: string };
+}
+
+/**
+ * @param owner - a `child` may run several times, each with its own context, so its guards keep no answer for later steps. The
+ *   assigners of a `saga` are the builder's own, and always write the same fields.
+ */
+export function abstractCode(
+  choices: GuardChoices,
+  owner: "machine" | "child" | "saga",
+): CodeAbstraction {
+  const ids = new Map<unknown, number>();
+  /** The function that computed the latest parameters. XState calls it just before their guard. */
+  let paramsCode: unknown;
+
+  function idOf(code: unknown): number {
+    const id = ids.get(code) ?? ids.size;
+    ids.set(code, id);
+    return id;
+  }
 
   function guard(given: unknown, name: string): unknown {
     if (typeof given !== "function") return withParams(given);
@@ -31,16 +63,19 @@ export function abstractCode(choices: GuardChoices, remembersGuards: boolean): C
       if (guards === undefined) return given;
       return copyOf(given, { guards: guards.map((part, at) => guard(part, `${name}[${at}]`)) });
     }
-    const id = guardIds.get(given) ?? guardIds.size;
-    guardIds.set(given, id);
-    return (args: object, params: unknown) => {
+    const id = idOf(given);
+    return (args: GuardArgs, params: unknown) => {
       const seen = observe(given as Code, args, params);
       if (seen.unknown === "none") return seen.result;
-      const lasts = remembersGuards && !seen.hasReadEvent && !seen.hasReadTime;
-      const label = typeof params === "string" ? `${name}(${params})` : name;
-      return choices.decide(`${id} ${JSON.stringify(params)}`, label, {
-        fields: seen.fields,
-        lasts,
+      const text = String(JSON.stringify(params));
+      // Unknown parameters look alike, although they may come from any field or event.
+      const isVague = text.includes(UNKNOWN);
+      const isOfEvent = seen.hasReadEvent || isVague;
+      const key = [id, text, isVague && idOf(paramsCode), isOfEvent && args.event?.type].join(" ");
+      const label = typeof params === "string" && !isVague ? `${name}(${params})` : name;
+      return choices.decide(key, label, {
+        fields: isVague ? Object.keys({ ...args.context }) : seen.fields,
+        lasts: owner !== "child" && !isOfEvent && !seen.hasReadChanging,
       });
     };
   }
@@ -55,11 +90,64 @@ export function abstractCode(choices: GuardChoices, remembersGuards: boolean): C
       return copyOf(given, { collect: collect(given.collect as Code) });
     return copyOf(given, {
       event: event(parts.event, type !== "xstate.emit"),
-      delay: delay(parts.delay),
-      input: value(parts.input),
       value: value(parts.value),
-      id: name(parts.id),
       to: name(parts.to),
+      sendId: name(parts.sendId),
+      actorRef: name(parts.actorRef),
+      ...options(parts),
+    });
+  }
+
+  /** The options of `raise`, `sendTo` and `spawnChild`. */
+  function options(given: Fields): Fields {
+    const all = { delay: delay(given.delay), input: value(given.input), id: name(given.id) };
+    return Object.fromEntries(Object.entries(all).filter(([key]) => key in given));
+  }
+
+  /** {@link observe} for code that is given `spawn`. The search cannot force it to spawn, or not to. */
+  function observeSpawning(
+    code: Code,
+    args: object,
+    params: unknown,
+    allowsSpread = false,
+  ): Observation {
+    const seen = observe(code, args, params, allowsSpread);
+    const { spawn, hasTest } = shapeOf(code);
+    const mayBranch = spawn === "indirect" || (spawn === "direct" && hasTest);
+    if (seen.hasSpawnedUnknown || (mayBranch && seen.unknown !== "none"))
+      choices.bounds.add(
+        "a spawn() may depend on unknown data, and only one of its outcomes was followed; use a guard and a fixed id",
+      );
+    return seen;
+  }
+
+  function computedValue(code: Code, args: object, params: unknown): unknown {
+    return generalValue(code, observeSpawning(code, args, params));
+  }
+
+  /**
+   * What a function assigns; undefined if it may write any field. Of the new values only numbers stay exact, so that a counter beside
+   * a stored error still ends its loop, and a growing list does not.
+   */
+  function computedChange(
+    code: Code,
+    args: { readonly context: Fields },
+    params: unknown,
+  ): Fields | undefined {
+    const seen = observeSpawning(
+      code,
+      args,
+      params,
+      owner === "saga" || shapeOf(code).spreadsIntoResult,
+    );
+    const { result, unknown } = seen;
+    if (unknown === "none") return (result ?? {}) as Fields;
+    const change = owner === "saga" && isData(result) ? result : generalFields(code, seen);
+    if (change === undefined || hasUnknownKeys(change, seen)) return undefined;
+    return mapValues(change, (part, key) => {
+      const isCounter = typeof part === "number" && unknown === "copied";
+      const isSame = seen.spread.includes(key) && part === args.context[key];
+      return isCounter || isSame ? part : forget(part, key);
     });
   }
 
@@ -72,8 +160,10 @@ export function abstractCode(choices: GuardChoices, remembersGuards: boolean): C
           : mapValues(given as Fields, (part) =>
               typeof part === "function" ? computedValue(part as Code, args, params) : settle(part),
             );
-      choices.assigned(Object.keys(change).filter((key) => change[key] !== args.context[key]));
-      return change;
+      choices.assigned(
+        change && Object.keys(change).filter((key) => change[key] !== args.context[key]),
+      );
+      return change ?? openContext(args.context);
     };
   }
 
@@ -82,12 +172,14 @@ export function abstractCode(choices: GuardChoices, remembersGuards: boolean): C
     return (args, params) => {
       const { enqueue, check } = args as { enqueue: (action: unknown) => void; check: Code };
       const methods = mapValues({ ...enqueue }, (method, key) => (...parts: unknown[]) => {
-        const [first, second, ...rest] = parts.map((part) => settle(part));
+        const [first, second, third] = parts.map((part) => settle(part));
         const send = method as (...parts: unknown[]) => void;
+        const withOptions = (own: unknown) => (isData(own) ? { ...own, ...options(own) } : own);
         if (key === "assign") return send(assignment(first));
-        if (key === "sendTo") return send(name(first), event(second, true), ...rest);
+        if (key === "sendTo") return send(name(first), event(second, true), withOptions(third));
+        if (key === "cancel" || key === "stopChild") return send(name(first));
         const isEvent = ["raise", "sendParent", "emit"].includes(key);
-        return send(isEvent ? event(first, key !== "emit") : first, second, ...rest);
+        return send(isEvent ? event(first, key !== "emit") : first, withOptions(second));
       });
       const wrapped = {
         ...args,
@@ -109,13 +201,24 @@ export function abstractCode(choices: GuardChoices, remembersGuards: boolean): C
     };
     if (typeof given !== "function") return note(given);
     return (args: { readonly event: unknown }, params: unknown) => {
-      const { result, unknown } = observe(given as Code, args, params);
-      // A forwarded event still comes from outside.
-      if (result === args.event) return result;
-      if (unknown !== "used") return note(result);
+      const seen = observe(given as Code, args, params);
+      const { result, unknown } = seen;
+      const fields = generalFields(given, seen);
+      if (unknown === "none" || (fields !== undefined && !isUnknown(fields.type ?? UNKNOWN))) {
+        // A forwarded event still comes from outside.
+        if (result === args.event) return result;
+        const isOpen = fields !== undefined && unknown === "used" && UNKNOWN in fields;
+        return note(isOpen ? { ...openContext(fields), type: fields.type } : (fields ?? result));
+      }
       const type = isData(result) ? result.type : undefined;
-      if (typeof type === "string" && !isUnknown(type)) return note({ type, ...unknownValue() });
-      throw new TypeError("the type of an event depends on unknown data");
+      const isNamed = typeof type === "string" && !isUnknown(type);
+      // An emitted event does not reach the machine.
+      if (!isInternal) return { type: isNamed ? type : "unknown", ...unknownValue() };
+      if (!isNamed) throw new TypeError("the type of an event depends on unknown data");
+      choices.bounds.add(
+        `the type of a raised or sent event may depend on unknown data, and only '${type}' was followed; write the type as a literal, and choose it with a guard`,
+      );
+      return note({ type, ...unknownValue() });
     };
   }
 
@@ -144,61 +247,31 @@ export function abstractCode(choices: GuardChoices, remembersGuards: boolean): C
   }
 
   function withParams(given: unknown): unknown {
-    return isData(given) && "params" in given ? { ...given, params: value(given.params) } : given;
+    if (!isData(given) || typeof given.params !== "function") return given;
+    const code = given.params as Code;
+    const params = (args: object) => {
+      paramsCode = code;
+      return computedValue(code, args, undefined);
+    };
+    return { ...given, params };
   }
 
-  /** Literals beside the fields that come from the input are kept, unless the function computes with the input. */
+  /** Literals beside the fields that come from the input are kept. */
   function context(given: unknown): unknown {
     if (typeof given !== "function") return given;
     return (args: object) => {
-      const { result, unknown } = observe(given as Code, args, undefined);
-      if (!isData(result)) return unknownValue();
-      return unknown === "used" ? mapValues(result, forget) : result;
+      const seen = observeSpawning(given as Code, args, undefined);
+      const fields = generalFields(given, seen);
+      if (fields !== undefined && !hasUnknownKeys(fields, seen)) return fields;
+      return openContext(isData(seen.result) ? seen.result : {});
     };
   }
 
   return { guard, action, delay, value, context };
 }
 
-function computedValue(code: Code, args: object, params: unknown): unknown {
-  const { result, unknown } = observe(code, args, params);
-  return unknown === "used" ? forget(result) : result;
-}
-
-/**
- * What a function assigns. If it computes with unknown data, every field that it writes is unknown. If it only copies such data,
- * its numbers stay exact, so that a counter beside a stored error still ends its loop.
- */
-function computedChange(code: Code, args: { readonly context: Fields }, params: unknown): Fields {
-  const { context } = args;
-  const { result, unknown, hasThrown, spread } = observe(code, args, params, true);
-  if (unknown === "none") return (result ?? {}) as Fields;
-  const isOpen = hasThrown || (isData(result) && UNKNOWN in result && !spread.includes(UNKNOWN));
-  const change = isData(result) ? result : {};
-  if (isOpen) return { ...mapValues({ ...context, ...change }, forget), ...unknownValue() };
-  return mapValues(change, (part, key) => {
-    const isSpread = spread.includes(key) && part === context[key];
-    if (unknown === "used") return isSpread && typeof part !== "boolean" ? part : forget(part);
-    return isSpread || typeof part === "number" ? part : forget(part);
-  });
-}
-
-/** Actor references stay, because the machine sends events to them. */
-function forget(value: unknown, key?: string): unknown {
-  const isActor = typeof value === "object" && value !== null && "sessionId" in value;
-  return isActor || key === UNKNOWN ? value : unknownValue();
-}
-
 /** XState's built-in actions and guards are functions with properties. */
 function copyOf(builtin: object, changes: Fields): unknown {
   const own = Object.entries(changes).filter(([key]) => key in builtin);
   return Object.assign(() => undefined, builtin, Object.fromEntries(own));
-}
-
-/** An object with the same keys. */
-export function mapValues<Value>(
-  record: Readonly<Fields> | undefined,
-  map: (value: unknown, key: string) => Value,
-): Record<string, Value> {
-  return Object.fromEntries(Object.entries(record ?? {}).map(([key, one]) => [key, map(one, key)]));
 }

@@ -7,9 +7,9 @@ import { loadMachine } from "../charts/xstate/load-machine.ts";
 import { type LoadedMachine, machinesOf } from "../charts/xstate/loaded-machine.ts";
 import { nodesOf } from "../charts/xstate/mark-machine.ts";
 import { pauseLogic } from "../sagas/pause-policy.ts";
-import { abstractCode, type CodeAbstraction, mapValues } from "./abstract-code.ts";
+import { abstractCode, type CodeAbstraction } from "./abstract-code.ts";
 import type { GuardChoices } from "./guard-choices.ts";
-import { observe } from "./unknown-data.ts";
+import { mapValues, observe } from "./unknown-data.ts";
 
 /**
  * A machine's logic for the search: its guards, assigners and delays accept unknown data. The original is not changed.
@@ -22,7 +22,7 @@ export function abstractLogic(
   sagaChart: Chart | undefined,
 ): MachineLogic {
   if (logic.xstate !== undefined) return { ...logic, xstate: abstractTree(logic.xstate, choices) };
-  const named = namedCode(logic, abstractCode(choices, true));
+  const named = namedCode(logic, abstractCode(choices, sagaChart ? "saga" : "machine"));
   const ofSaga = sagaChart && { ...wakeTimeActions(logic, choices), ...commandActions(sagaChart) };
   const actions = { ...named.actions, ...ofSaga };
   return { ...logic, ...named, actions, ...pausePolicy(logic, choices) } as MachineLogic;
@@ -73,8 +73,7 @@ function namedCode(
 function abstractTree({ original, chart, classes }: LoadedMachine, choices: GuardChoices) {
   const tree = loadMachine(original, { id: chart.id, classes });
   for (const { machine } of machinesOf(tree)) {
-    // A child machine may run several times, each with its own context.
-    replaceCode(machine, abstractCode(choices, machine === tree.machine));
+    replaceCode(machine, abstractCode(choices, machine === tree.machine ? "machine" : "child"));
   }
   return tree;
 }

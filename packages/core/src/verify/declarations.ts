@@ -21,7 +21,11 @@ export interface Declarations {
   readonly undoes: ReadonlyMap<string, readonly string[]>;
   /** The names of the calls that have a compensation. */
   readonly compensable: ReadonlySet<string>;
-  readonly tracksEffects: boolean;
+}
+
+/** A call's name in messages: its invoke id, or its service if the id was generated, as `0.order.charging` is. */
+export function callLabel({ ref, src }: CallNames): string {
+  return /(^|\/)\d+\.[^/]*$/.test(ref) && !src.includes("xstate.invoke.") ? src : ref;
 }
 
 const SETTINGS = Object.keys({
@@ -55,7 +59,6 @@ export function declarationsOf(
   return {
     ...{ settings, undoes, compensable },
     nameOf: ({ ref, src }) => [ref, src].find((name) => names.has(name)),
-    tracksEffects: names.size > 0,
   };
 }
 

@@ -7,7 +7,7 @@ import type { Entry } from "./ledger.ts";
 import type { Model } from "./model.ts";
 import { type Edge, hasEnded, type Node, pathTo, statesOf } from "./search.ts";
 
-/** Effects that stay in place after a failure or are applied twice, and compensations that get one attempt. */
+/** Effects that are not compensated after a failure or are applied twice, and compensations that get one attempt. */
 export function findEffectDefects(model: Model, nodes: readonly Node[]): readonly Defect[] {
   return [
     ...nodes.filter(hasEnded).flatMap((node) => leftInPlace(model, node)),
@@ -38,14 +38,17 @@ function leftInPlace(model: Model, node: Node): readonly Defect[] {
         declared.undoes.get(declared.nameOf(call) ?? "")?.includes(name),
       );
       const severity = entry.isReported || isReported || hasDeadUndo ? "dead_letter" : "silent";
-      const message = `'${name}' stays in place although ${end}`;
+      const message = `the effect of '${name}' is not compensated although ${end}`;
       return [{ ...base, severity, message, fix: leftFix(model, entry, severity === "silent") }];
     }
-    if (saga === undefined || isReported) return [];
+    if (saga !== undefined && isReported) return [];
     // The last step of a saga often cannot be undone. That is a defect only if a later failure is certain to leave its effect.
-    const severity = isConfirmed && !isCancelled ? "silent" : "warning";
-    const message = `'${name}' has no compensation, and stays in place although ${end}`;
-    const fix = `give the step a 'compensate'; if it has no effect to undo, accept the finding`;
+    const unreported = isConfirmed && !isCancelled ? "silent" : "warning";
+    const severity = isReported ? "dead_letter" : unreported;
+    const message = `'${name}' has no compensation, so its effect remains although ${end}`;
+    const fix = saga
+      ? "give the step a 'compensate' and raise the saga's 'version', because running instances keep their chart; if it has no effect to undo, accept the finding"
+      : "compensate it on this path and declare that in 'verify.undoes'; if its effect may remain, accept the finding";
     return [{ ...base, severity, message, fix }];
   });
 }

@@ -1,5 +1,6 @@
 import { isCallback } from "../instances/actors/actor-call.ts";
-import { type Defect, quoted } from "./findings.ts";
+import { callLabel } from "./declarations.ts";
+import { type Defect, quoted, stimulusName } from "./findings.ts";
 import type { Model } from "./model.ts";
 import { type Edge, type Node, pathTo, statesOf } from "./search.ts";
 
@@ -85,7 +86,7 @@ function halted({ choices }: Model, edge: Edge): readonly Defect[] {
     path: () => [...pathTo(from), edge],
   };
   if (thrown !== undefined) {
-    const message = `the step for '${stimulus.name}' throws ${thrown}`;
+    const message = `the step for ${stimulusName(edge)} throws ${thrown}`;
     choices.bounds.add(`${message}, so the paths after it were not explored`);
     return [{ ...base, message, fix: "fix the guard, action or delay that throws" }];
   }
@@ -96,14 +97,14 @@ function halted({ choices }: Model, edge: Edge): readonly Defect[] {
     ? [
         {
           ...base,
-          message: `if '${call.ref}' pauses the saga, ${waits}`,
+          message: `if '${callLabel(call)}' pauses the saga, ${waits}`,
           fix: "deploy the fix, then replay the dead letter",
         },
       ]
     : [
         {
           ...base,
-          message: `if '${call.ref}' fails, ${waits}`,
+          message: `if '${callLabel(call)}' fails, ${waits}`,
           fix: "replay the dead letter, or handle the failure with 'onError'",
         },
       ];

@@ -1,3 +1,4 @@
+import { callLabel } from "./declarations.ts";
 import {
   type Finding,
   type FindingKind,
@@ -66,12 +67,14 @@ const RESULTS = {
 function stepOf(edge: Edge): PathStep {
   const { stimulus, guards, interrupted } = edge;
   const deadLetters = edge.letters.map(({ reason }) => reason);
+  const labelOf = (ref: string) =>
+    callLabel(edge.from.world.calls.find((call) => call.ref === ref) ?? { ref, src: ref });
   const parts = [
     stimulusText(edge),
     ...guards.map(({ name, passes }) => `guard '${name}' is ${passes}`),
     ...interrupted.map(
       ({ call, tookEffect }) =>
-        `'${call}' is interrupted ${tookEffect ? "but takes effect" : "without effect"}`,
+        `'${labelOf(call)}' is interrupted ${tookEffect ? "but takes effect" : "without effect"}`,
     ),
     ...deadLetters.map((reason) => `dead letter (${reason})`),
   ];
@@ -81,7 +84,19 @@ function stepOf(edge: Edge): PathStep {
   };
 }
 
-function stimulusText({ stimulus, timer, transitions, letters, isForEach }: Edge): string {
+/** The call, timer or event of a step, for a message. */
+export function stimulusName({ stimulus, call, timer }: Edge): string {
+  if (timer === undefined) return `'${call ? callLabel(call) : stimulus.name}'`;
+  const [, delay] = /(?:^|\/)after\.(.+)$/.exec(timer.label) ?? [];
+  const owner = timer.state ? ` of '${timer.state}'` : "";
+  if (delay === undefined)
+    return `the timer for '${timer.label.replace(/^delayed\./, "")}'${owner}`;
+  return `the ${/^\d+$/.test(delay) ? `${delay} ms` : `'${delay}'`} timer${owner}`;
+}
+
+function stimulusText(edge: Edge): string {
+  const { stimulus, transitions, letters, isForEach } = edge;
+  const name = stimulusName(edge);
   switch (stimulus.kind) {
     case "start":
       return "the instance starts";
@@ -92,10 +107,10 @@ function stimulusText({ stimulus, timer, transitions, letters, isForEach }: Edge
       return `event '${stimulus.name}' arrives${isUnused ? " and causes no transition" : ""}`;
     }
     case "timer":
-      return `timer '${stimulus.name}'${timer?.state ? ` of '${timer.state}'` : ""} fires`;
+      return `${name} fires`;
     case "call":
       return isForEach && stimulus.result !== "success"
-        ? `one item of '${stimulus.name}' succeeds, and the next ${RESULTS[stimulus.result]}`
-        : `'${stimulus.name}' ${RESULTS[stimulus.result]}`;
+        ? `one item of ${name} succeeds, and the next ${RESULTS[stimulus.result]}`
+        : `${name} ${RESULTS[stimulus.result]}`;
   }
 }

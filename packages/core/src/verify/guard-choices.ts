@@ -68,10 +68,11 @@ export class GuardChoices {
     return passes;
   }
 
-  /** Drop the assumptions that depend on these context fields. */
-  assigned(fields: readonly string[]): void {
+  /** Drop the assumptions that depend on these context fields; undefined stands for all fields. */
+  assigned(fields: readonly string[] | undefined): void {
     for (const [key, assumption] of this.#assumptions) {
-      if (assumption.fields.some((field) => fields.includes(field))) this.#assumptions.delete(key);
+      if (assumption.fields.some((field) => fields?.includes(field) ?? true))
+        this.#assumptions.delete(key);
     }
   }
 }

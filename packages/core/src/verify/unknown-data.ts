@@ -1,5 +1,7 @@
 import { engineTimeReads } from "../kernel/engine-time.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { watchAmbientReads } from "./ambient-reads.ts";
+import { shapeOf } from "./code-shape.ts";
 
 /** Marks data that the search cannot know. An object with this key may have any other field; a text that contains it is unknown. */
 export const UNKNOWN = "sagascope$unknown";
@@ -16,8 +18,7 @@ export function unknownValue(): JsonObject {
 export interface Observation {
   /** Its result, with {@link unknownValue} for the unknown parts that it copied. Undefined if it threw on unknown data. */
   readonly result: unknown;
-  readonly hasThrown: boolean;
-  /** `copied`: every unknown value that it read is in its result. `used`: it may have computed with one, or read the time. */
+  /** `copied`: every unknown value that it read is in its result. `used`: it may have computed with one, or read a changing value. */
   readonly unknown: "none" | "copied" | "used";
   /** The top-level context fields that it read. */
   readonly fields: readonly string[];
@@ -25,7 +26,10 @@ export interface Observation {
   readonly spread: readonly string[];
   readonly hasReadEvent: boolean;
   readonly hasReadData: boolean;
-  readonly hasReadTime: boolean;
+  /** It read the time, a random number, the environment or an actor's snapshot. */
+  readonly hasReadChanging: boolean;
+  /** It spawned an actor whose id or logic is unknown. */
+  readonly hasSpawnedUnknown: boolean;
 }
 
 interface Watch {
@@ -50,7 +54,12 @@ export function observe(
   allowsSpread = false,
 ): Observation {
   const watch: Watch = { leaves: new Set(), reads: 0 };
-  const facts = { fields: [] as string[], spread: [] as string[], hasReadEvent: false };
+  const facts = {
+    fields: [] as string[],
+    spread: [] as string[],
+    hasReadEvent: false,
+    hasSpawnedUnknown: false,
+  };
   const seen: Record<string, unknown> = { ...args };
   const onField = (key: string) => facts.fields.push(key);
   const onEvent = () => Object.assign(facts, { hasReadEvent: true });
@@ -60,20 +69,53 @@ export function observe(
   const { input } = seen;
   if ("input" in seen) Object.defineProperty(seen, "input", { get: () => read(input, watch) });
   const timeReads = engineTimeReads();
+  let hasReadAmbient = shapeOf(code).readsOutside;
+  const isChanging = () => hasReadAmbient || engineTimeReads() !== timeReads;
+  const { spawn } = seen;
+  if (typeof spawn === "function") {
+    seen.spawn = (logic: unknown, given: unknown) => {
+      const options = { ...(settle(given) as Record<string, unknown> | undefined) };
+      if (watch.reads > 0 || isChanging()) {
+        const names = [settle(logic), options.id, options.systemId];
+        facts.hasSpawnedUnknown ||= names.some(isUnknown);
+        if (isUnknown(options.id)) options.id = "unknown";
+        const { input: own } = options;
+        if (own !== undefined) options.input = isData(own) ? mapValues(own, forget) : forget(own);
+      }
+      return spawn(logic, options);
+    };
+  }
+  const onAmbient = () => {
+    hasReadAmbient = true;
+  };
   try {
-    const result = settle(code(seen, read(params, watch)), watch.leaves);
-    const hasReadTime = engineTimeReads() !== timeReads;
-    const isUsed = watch.leaves.size > 0 || hasReadTime;
+    const returned = watchAmbientReads(onAmbient, () => code(seen, read(params, watch)));
+    const result = settle(returned, watch.leaves);
+    const hasReadChanging = isChanging();
+    const isUsed = watch.leaves.size > 0 || hasReadChanging;
     const hasReadData = watch.reads > 0;
     const unknown = isUsed ? "used" : hasReadData ? "copied" : "none";
-    return { ...facts, result, unknown, hasReadData, hasReadTime, hasThrown: false };
+    return { ...facts, result, unknown, hasReadData, hasReadChanging };
   } catch (error) {
-    const hasReadTime = engineTimeReads() !== timeReads;
+    const hasReadChanging = isChanging();
     const hasReadData = watch.reads > 0;
-    if (!hasReadData && !hasReadTime) throw error;
-    const failure = { result: undefined, unknown: "used" as const, hasThrown: true };
-    return { ...facts, ...failure, hasReadData, hasReadTime };
+    if (!hasReadData && !hasReadChanging) throw error;
+    return { ...facts, result: undefined, unknown: "used", hasReadData, hasReadChanging };
   }
+}
+
+/** An unknown value in place of this one. Actor references stay, because the machine sends events to them. */
+export function forget(value: unknown, key?: string): unknown {
+  const isActor = typeof value === "object" && value !== null && "sessionId" in value;
+  return isActor || key === UNKNOWN ? value : unknownValue();
+}
+
+/** An object with the same keys. */
+export function mapValues<Value>(
+  record: Readonly<Record<string, unknown>> | undefined,
+  map: (value: unknown, key: string) => Value,
+): Record<string, Value> {
+  return Object.fromEntries(Object.entries(record ?? {}).map(([key, one]) => [key, map(one, key)]));
 }
 
 /** Replace the stand-ins in a value, and remove them from `leaves`. Parts without one keep their identity. */
@@ -132,6 +174,7 @@ function viewOf(
       return key in target;
     },
     ownKeys() {
+      if (spread === undefined && UNKNOWN in target) anything(watch);
       spread?.push(...Object.keys(target));
       for (const key of spread ?? []) spreading.add(key);
       return Reflect.ownKeys(target);
@@ -149,10 +192,15 @@ function anything(watch: Watch): object {
     watch.leaves.delete(self);
     return anything(watch);
   };
+  const convert = (hint: string) => {
+    // The new leaf marks a computation, even if the value is also copied.
+    anything(watch);
+    return hint === "string" ? UNKNOWN : 1;
+  };
   const self: object = new Proxy(() => undefined, {
     get(_target, key) {
       if (key === UNKNOWN) return true;
-      if (key === Symbol.toPrimitive) return (hint: string) => (hint === "string" ? UNKNOWN : 1);
+      if (key === Symbol.toPrimitive) return convert;
       if (key === Symbol.iterator) return () => [anything(watch)].values();
       return typeof key === "symbol" ? undefined : key === "toJSON" ? unknownValue : part();
     },

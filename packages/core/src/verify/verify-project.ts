@@ -3,6 +3,7 @@ import { InvalidConfigError } from "../kernel/errors.ts";
 import { machineIdOf, type Project } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { requestWarningsOf } from "../projects/request-delivery.ts";
+import { callLabel } from "./declarations.ts";
 import { alphabetOf } from "./event-sources.ts";
 import { findEffectDefects, isSuccess } from "./find-effects.ts";
 import { findEventDefects } from "./find-events.ts";
@@ -110,8 +111,13 @@ function notesOf(model: Model, nodes: readonly Node[], findings: readonly Findin
   const notes = Object.keys(declared.settings.accept ?? {})
     .filter((id) => !findings.some((finding) => finding.id === id))
     .map((id) => `'verify.accept' lists '${id}', which was not found`);
-  if (!declared.tracksEffects && nodes.some(({ world }) => world.calls.length > 0))
-    notes.push("effects were not checked: declare which call undoes which in 'verify.undoes'");
+  const calls = nodes.flatMap(({ world }) => world.calls);
+  const unchecked = new Set(calls.filter((call) => !declared.nameOf(call)).map(callLabel));
+  if (unchecked.size > 0) {
+    notes.push(
+      `the effects of ${quoted([...unchecked])} were not checked: declare a call that has one in 'verify.undoes' or 'verify.once'`,
+    );
+  }
   const successes = nodes.filter((node) => hasEnded(node) && isSuccess(model, node));
   const states = [...new Set(successes.flatMap(statesOf))];
   const isAssumed = saga === undefined && declared.settings.successStates === undefined;

@@ -8,6 +8,12 @@ import { CommandFailedError, UsageError } from "../errors.ts";
 
 const THRESHOLDS = ["silent", "warning", "dead-letter"] as const;
 
+const LEGEND: Readonly<Record<Severity, string>> = {
+  silent: "[silent]: in production, no dead letter would report it",
+  warning: "[warning]: no dead letter would report it, but it is often intended",
+  dead_letter: "[dead letter]: a dead letter would report it to an operator",
+};
+
 /** `sagascope verify` */
 export const verify: Command = {
   summary:
@@ -65,6 +71,7 @@ export const verify: Command = {
       },
       [
         ...machines.map((one) => verificationLines(one, hasDetails).join("\n")),
+        ...legendOf(machines),
         summaryOf(machines),
       ].join("\n\n"),
     );
@@ -74,6 +81,15 @@ export const verify: Command = {
 
 function boundedText({ machine }: MachineVerification): string {
   return `the search of '${machine}' was bounded and may have missed findings`;
+}
+
+/** Explains the labels that the output uses. */
+function legendOf(machines: readonly MachineVerification[]): readonly string[] {
+  const open = machines.flatMap((one) => one.findings).filter((one) => one.accepted === undefined);
+  const lines = Object.entries(LEGEND)
+    .filter(([severity]) => open.some((one) => one.severity === severity))
+    .map(([, line]) => line);
+  return lines.length === 0 ? [] : [lines.join("\n")];
 }
 
 function summaryOf(machines: readonly MachineVerification[]): string {

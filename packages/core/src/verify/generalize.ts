@@ -1,0 +1,50 @@
+import { shapeOf } from "./code-shape.ts";
+import {
+  forget,
+  isData,
+  mapValues,
+  type Observation,
+  UNKNOWN,
+  unknownValue,
+} from "./unknown-data.ts";
+
+type Fields = Record<string, unknown>;
+
+/** The result of one run, with every part unknown that other data could have changed. */
+export function generalValue(code: object, seen: Observation): unknown {
+  if (isExact(code, seen)) return seen.result;
+  return generalFields(code, seen) ?? forgetResultOf(code, seen.result);
+}
+
+/** {@link generalValue} for an object; undefined if other data could have given it other keys. */
+export function generalFields(code: object, seen: Observation): Fields | undefined {
+  const { result, unknown } = seen;
+  if (!isData(result)) return undefined;
+  if (isExact(code, seen)) return result;
+  const { fields } = shapeOf(code);
+  if (fields === undefined) return undefined;
+  return mapValues(result, (part, key) => {
+    const shape = fields.get(key) ?? "exact";
+    const isKept = shape === "exact" || (shape === "straight" && unknown === "copied");
+    return isKept ? part : forgetResultOf(code, part);
+  });
+}
+
+/** A context in which any field may have any value. */
+export function openContext(known: Fields): Fields {
+  return { ...mapValues(known, forget), ...unknownValue() };
+}
+
+/** Whether an object got unknown keys from anything but the context. */
+export function hasUnknownKeys(fields: Fields, { spread, unknown }: Observation): boolean {
+  return UNKNOWN in fields && (unknown === "used" || !spread.includes(UNKNOWN));
+}
+
+function isExact(code: object, { unknown }: Observation): boolean {
+  return unknown === "none" || (unknown === "copied" && shapeOf(code).isStraight);
+}
+
+/** A new actor stays. An existing one may have been chosen from several. */
+function forgetResultOf(code: object, value: unknown): unknown {
+  return shapeOf(code).spawn === "none" ? unknownValue() : forget(value);
+}
