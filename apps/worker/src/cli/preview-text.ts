@@ -41,6 +41,9 @@ export function historyText(report: ShownHistory): string {
     steps.afterDifference > 0 && `${steps.afterDifference} after a difference`,
     steps.notEvaluated > 0 && `${steps.notEvaluated} not evaluated`,
   ].filter(Boolean);
+  const timers = report.timersNotCompared.map(
+    ({ machineId, label }) => `    timer '${label}' of '${machineId}'`,
+  );
   const isSaved = groups.every(({ saved }) => saved !== undefined);
   return paragraphs([
     [
@@ -49,7 +52,10 @@ export function historyText(report: ShownHistory): string {
     ],
     ...groups.map(groupLines),
     reasonLines("Steps not evaluated:", report.notEvaluated, NOT_EVALUATED),
-    reasonLines("Steps compared only in part:", report.notCompared, NOT_COMPARED),
+    reasonLines("Steps compared only in part:", report.notCompared, {
+      ...NOT_COMPARED,
+      delay_not_recorded: [NOT_COMPARED.delay_not_recorded, ...timers].join("\n"),
+    }),
     isSaved
       ? HISTORY_SCOPE
       : [
@@ -100,9 +106,9 @@ export function lettersText(report: LettersReport): string {
     "",
   );
   // Not a column, because a cell is cut before an error says what is wrong.
-  const failures = shown.flatMap(({ wouldFail: count, failure }) =>
-    failure === undefined ? [] : [`  ${count}${count > 1 ? ", the first with" : ""}: ${failure}`],
-  );
+  const failures = shown
+    .flatMap((cause) => cause.failures ?? [])
+    .map(({ error, letters }) => `  ${letters}: ${error === "*" ? "other errors" : error}`);
   return paragraphs([
     [
       `${wouldSucceed} of ${plural(open, "open dead letter")} would now succeed, ${wouldFail} would fail again, and ${unpredictable} cannot be predicted`,

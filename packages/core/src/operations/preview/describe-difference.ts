@@ -25,6 +25,8 @@ export interface Difference {
   readonly error?: string;
 }
 
+/** See `sessionIdOf`. It differs between instances, which would put each in a group of its own. */
+const SPAWNED_ID = /x:[\da-f]{24}:(\d+)/g;
 const MASKED = "***";
 const CHANGES_MAX = 10;
 const NAMES_MAX = 3;
@@ -56,7 +58,10 @@ export function describeDifference(
     .filter(({ kind, path }) => kind === "changed" && raw.some((one) => isWithin(one.path, path)))
     .filter(({ path }) => !visible.some((one) => one.path === path))
     .map((change) => ({ ...change, before: MASKED, after: MASKED }));
-  const all = [...visible, ...masked];
+  const all = [...visible, ...masked].map((change) => ({
+    ...change,
+    path: change.path.replace(SPAWNED_ID, "actor $1"),
+  }));
   const kind =
     DIFFERENCE_KINDS.find((one) => raw.some(({ path }) => kindOf(path) === one)) ?? "values";
   const own = all.filter(({ path }) => kindOf(path) === kind);

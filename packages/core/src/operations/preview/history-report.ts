@@ -20,7 +20,7 @@ export const NOT_COMPARED = {
   events_expired: "its published events may have expired",
   events_keyed: "its published events are stored under the topic's 'keyFrom'",
   delay_not_recorded:
-    "it set a timer with a computed delay, which is no longer stored: a shorter delay is not seen",
+    "it set a timer whose delay is computed, such as a retry's backoff, and no longer stored: a shorter delay is not seen",
 } as const;
 export type NotCompared = keyof typeof NOT_COMPARED;
 
@@ -58,4 +58,6 @@ export interface HistoryReport {
   readonly groups: readonly DifferenceGroup[];
   readonly notEvaluated: Readonly<Partial<Record<NotEvaluated, number>>>;
   readonly notCompared: Readonly<Partial<Record<NotCompared, number>>>;
+  /** The timers behind `delay_not_recorded`. */
+  readonly timersNotCompared: readonly { readonly machineId: string; readonly label: string }[];
 }

@@ -37,6 +37,7 @@ interface Totals {
   readonly steps: Record<keyof HistoryReport["steps"], number>;
   readonly notEvaluated: Partial<Record<NotEvaluated, number>>;
   readonly notCompared: Partial<Record<NotCompared, number>>;
+  readonly timersNotCompared: HistoryReport["timersNotCompared"][number][];
   readonly groups: DifferenceGroups;
 }
 
@@ -63,6 +64,7 @@ export async function previewHistory(
     steps: { total: 0, reproduced: 0, different: 0, afterDifference: 0, notEvaluated: 0 },
     notEvaluated: {},
     notCompared: {},
+    timersNotCompared: [],
     groups: createDifferenceGroups(redactor, keepsMembers),
   };
   const byId = new Map(versions.map((version) => [version.id, version]));
@@ -140,8 +142,7 @@ function visit(
     return evaluation.skipped;
   }
   const { difference } = evaluation;
-  for (const reason of evaluation.step ? gapsOf(comparison, step, evaluation.step) : [])
-    totals.notCompared[reason] = (totals.notCompared[reason] ?? 0) + 1;
+  if (evaluation.step !== undefined) countGaps(totals, comparison, step, evaluation.step);
   if (difference === undefined) return "reproduced";
   const isRenamed =
     difference.kind === "states" && step.states.some((state) => !comparison.states.has(state));
@@ -154,18 +155,24 @@ function visit(
   return "different";
 }
 
-function gapsOf(
-  { hasKeyedTopic }: Comparison,
+function countGaps(
+  { notCompared, timersNotCompared }: Totals,
+  { hasKeyedTopic, runtime: { machineId } }: Comparison,
   recorded: RecordedStep,
   { timers }: StepResult,
-): readonly NotCompared[] {
+): void {
   const gaps: NotCompared[] = [];
   if (hasKeyedTopic) gaps.push("events_keyed");
   else if (recorded.published === undefined) gaps.push("events_expired");
   const isRecorded = (ref: string) =>
     RECORDED_DELAY.test(ref) || recorded.timers.some((timer) => timer.ref === ref);
-  if (!timers.every(({ ref }) => isRecorded(ref))) gaps.push("delay_not_recorded");
-  return gaps;
+  const computed = timers.filter(({ ref }) => !isRecorded(ref));
+  if (computed.length > 0) gaps.push("delay_not_recorded");
+  for (const gap of gaps) notCompared[gap] = (notCompared[gap] ?? 0) + 1;
+  for (const { label } of computed) {
+    if (!timersNotCompared.some((one) => one.machineId === machineId && one.label === label))
+      timersNotCompared.push({ machineId, label });
+  }
 }
 
 function count({ steps, notEvaluated }: Totals, outcome: StepOutcome, added = 1): void {

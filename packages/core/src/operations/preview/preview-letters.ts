@@ -31,6 +31,8 @@ const BY_SOURCE: Readonly<Record<LetterCount["source"], Unpredictable>> = {
 /** Further causes share one entry. */
 const CAUSES_MAX = 1_000;
 
+const FAILURES_MAX = 5;
+
 interface Counts {
   open: number;
   wouldSucceed: number;
@@ -44,8 +46,8 @@ export interface CausePreview extends Counts {
   /** Its fingerprint; `*` for the causes that are not listed. */
   readonly cause: string;
   readonly title: string;
-  /** Why the first that would fail would do so. */
-  failure?: string;
+  /** How many would fail with each error; after the first few errors, `*` counts the rest. */
+  failures?: { readonly error: string; letters: number }[];
 }
 
 /** What a replay of each open dead letter would do after the deploy. */
@@ -121,8 +123,7 @@ export async function previewLetters(
         if (report.checks.some(({ forcible }) => forcible)) totals.needForce += 1;
         if (report.transitions.length === 0) totals.withoutEffect += 1;
       } else {
-        const cause = count(letter, "wouldFail");
-        cause.failure ??= redactor.redactText(failureOf(report));
+        addFailure(count(letter, "wouldFail"), redactor.redactText(failureOf(report)));
       }
     }
     onProgress?.(totals.open);
@@ -167,6 +168,16 @@ async function planOne(
     instances.set(machineId, { ...instance, machineId, subject: letter.subject });
   if (receipt !== undefined) receipts.set(`${receipt.scope}\0${receipt.key}`, receipt);
   return report;
+}
+
+function addFailure(cause: CausePreview, text: string): void {
+  cause.failures ??= [];
+  const { failures } = cause;
+  const isListed = failures.length < FAILURES_MAX || failures.some(({ error }) => error === text);
+  const error = isListed ? text : "*";
+  const known = failures.find((one) => one.error === error);
+  if (known === undefined) failures.push({ error, letters: 1 });
+  else known.letters += 1;
 }
 
 function failureOf({ error, refusals }: ReplayReport): string {

@@ -15,6 +15,9 @@ import type { RecordedStep } from "./preview-source.ts";
 /** A pending timer's delay is the difference between two readings of the database's clock. */
 const PENDING_TOLERANCE_MS = 100;
 
+/** In a ref: the id of an actor that was spawned or invoked without one. */
+const GENERATED_ID = /(^|\/)(x:|\d+\.)/;
+
 /** The results of a step in one shape, whether it was recorded or planned. Leaves out the engine's own bookkeeping. */
 export interface StepOutline {
   readonly states: readonly string[];
@@ -60,12 +63,7 @@ export function outlineOf(
         states.some((leaf) => leaf === state || leaf.startsWith(`${state}.`));
   return {
     states,
-    calls: Object.fromEntries(
-      calls.map(({ ref, src, call }) => [
-        ref,
-        { service: src, input: call.input, params: call.params },
-      ]),
-    ),
+    calls: callsOf(calls),
     timers: Object.fromEntries(status === "active" ? afters.filter(([state]) => isSet(state)) : []),
     events,
     phase,
@@ -75,6 +73,28 @@ export function outlineOf(
     children: asTreeSnapshot(snapshot) === undefined ? undefined : children,
     delayed,
   };
+}
+
+/** By ref, or by service where XState generated the ref. */
+function callsOf(
+  calls: readonly Pick<EffectWrite, "ref" | "src" | "call">[],
+): StepOutline["calls"] {
+  const isNamed = ({ ref, call }: (typeof calls)[number]) =>
+    call.actor === undefined || !GENERATED_ID.test(ref);
+  const refs = calls.toSorted((one, other) =>
+    one.ref.localeCompare(other.ref, "en", { numeric: true }),
+  );
+  const counts = new Map(calls.filter(isNamed).map(({ ref }) => [ref, 1]));
+  return Object.fromEntries(
+    refs.map((one) => {
+      const { ref, src, call } = one;
+      const outline = { service: src, input: call.input, params: call.params };
+      if (isNamed(one)) return [ref, outline];
+      const nth = (counts.get(src) ?? 0) + 1;
+      counts.set(src, nth);
+      return [nth === 1 ? src : `${src} (${nth})`, outline];
+    }),
+  );
 }
 
 /** The recorded and the planned delays of the step's pending timers; undefined if they agree. */

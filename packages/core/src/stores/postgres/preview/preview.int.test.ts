@@ -102,6 +102,14 @@ describe("a preview of the history", () => {
     expect(report.notEvaluated).toEqual({ operator_action: 1, error_not_recorded: 1 });
     expect(report.steps).toMatchObject({ total: recorded.steps, reproduced: recorded.steps - 2 });
     expect(Object.keys(report.notCompared)).toEqual(["delay_not_recorded"]);
+    expect(
+      report.timersNotCompared.map(({ machineId, label }) => `${machineId} ${label}`).sort(),
+    ).toEqual([
+      "order after.coolDown",
+      "order after.reminder",
+      "trip after.bookRetryDelay",
+      "trip after.pauseSleep",
+    ]);
     expect(onCall).not.toHaveBeenCalled();
   });
 
@@ -217,7 +225,7 @@ describe("a preview of the dead letters", () => {
     expect(report.unpredictableBy).toEqual({ service_call: 1 });
     expect(report.causes).toMatchObject([
       { title: "TypeError: no total", open: 4, wouldSucceed: 4 },
-      { wouldFail: 1, failure: "RangeError: negative total" },
+      { wouldFail: 1, failures: [{ error: "RangeError: negative total", letters: 1 }] },
       { unpredictable: 1 },
     ]);
     expect(await letters({}, TEST_SEAL_KEYS)).toMatchObject({ wouldSucceed: 0, wouldFail: 5 });
