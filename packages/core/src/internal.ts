@@ -235,6 +235,7 @@ export { findTopicRouting } from "./stores/postgres/projects/find-topic-routing.
 export { listLetterSources } from "./stores/postgres/projects/letter-sources.ts";
 export { listVersionsInUse } from "./stores/postgres/projects/list-versions-in-use.ts";
 export { readDisplayRedaction } from "./stores/postgres/projects/read-redaction.ts";
+export { withSampledInstances } from "./stores/postgres/projects/sample-instances.ts";
 export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";
 export { findSelection, type SelectionView } from "./stores/postgres/replay-jobs/find-selection.ts";
 export {

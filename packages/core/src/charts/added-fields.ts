@@ -37,7 +37,8 @@ export function addedFieldsOf(
   });
 }
 
-function addedPaths(known: readonly (JsonValue | undefined)[], now: JsonValue): string[][] {
+/** The paths that `now` has and none of the known objects. */
+export function addedPaths(known: readonly (JsonValue | undefined)[], now: JsonValue): string[][] {
   const objects = known.filter(isJsonObject);
   if (!isJsonObject(now) || objects.length === 0) return [];
   return Object.entries(now).flatMap(([key, value]) => {

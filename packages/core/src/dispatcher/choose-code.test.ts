@@ -3,6 +3,7 @@ import { assign, createMachine, fromPromise, setup } from "xstate";
 import { chartVersionOf } from "../projects/chart-version.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { MachineDefinition } from "../projects/project.ts";
+import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { keyOf } from "../stores/memory/table.ts";
 import { deploy, objections, sent, started } from "../testing/fixtures/deploy-machine.ts";
@@ -195,6 +196,30 @@ describe("a changed saga", () => {
     });
     expect(objections(saga("1", `${FIRST} survey`), first)).toEqual({});
   });
+
+  it("warns of such a step under compatibleWith", async () => {
+    const next = { ...saga("2", `tax ${FIRST}`), compatibleWith: ["1"] };
+    expect(objections(next, await started(saga("1", FIRST)))).toEqual({
+      warning: expect.stringMatching(/may read the result of 'tax'.*works without it/),
+    });
+  });
+
+  it.each([
+    ["compensate", { compensate: async () => undefined }],
+    ["when", { when: () => false }],
+    ["retry", { retry: new RetryPolicy({ maxAttempts: 3 }) }],
+  ])("warns that an added %s does not reach running instances", async (name, option) => {
+    const paying = (options: object) =>
+      sagaBuilder("m")
+        .waitFor("approval", { event: "APPROVE" })
+        .step("pay", { invoke: async () => undefined, ...options })
+        .step("mail", { invoke: async () => undefined })
+        .machine();
+    expect(objections(paying(option), await started(paying({})))).toEqual({
+      warning: expect.stringContaining(`run without '${name}' of step 'pay':`),
+    });
+    expect(objections(paying(option), await started(paying(option)))).toEqual({});
+  });
 });
 
 describe("guard params", () => {
@@ -250,8 +275,19 @@ describe("an added context field", () => {
 
   it.each([json, xstate])("gets it in a migration", async (job) => {
     const next = deploy(job({ tries: 0 }, "2"), await started(job({})));
-    await operate(next, "m", "s", { kind: "migrate" });
+    expect((await operate(next, "m", "s", { kind: "migrate" })).warnings).toEqual([]);
     expect((await sent(next, "TRY")).context).toEqual({ tries: 1 });
+  });
+
+  it("is named in a migration's warning if a function computes the context", async () => {
+    const first = await started(xstate(() => ({ cents: 1 })));
+    const next = deploy(
+      xstate(() => ({ cents: 1, tries: 0 }), "2"),
+      first,
+    );
+    expect((await operate(next, "m", "s", { kind: "migrate" })).warnings).toEqual([
+      expect.stringContaining("the instance will lack 'tries'"),
+    ]);
   });
 
   it("keeps its type, also in a child machine", async () => {
@@ -326,6 +362,45 @@ describe("inline functions that one wrapper made", () => {
 
     await deploy(signup(make()), first).advance(120_000);
     expect([ran, first.database.charts.rows().length]).toEqual([["mail", "bill"], 2]);
+  });
+
+  class Endpoint {
+    readonly #name: string;
+    constructor(name: string) {
+      this.#name = name;
+    }
+    post(): void {
+      call(this.#name);
+    }
+  }
+  const byClient = (name: string) => {
+    const client = new Endpoint(name);
+    return async () => client.post();
+  };
+  const byStartUpValue = (name: string) => byName(`${name} ${startUp++}`);
+  const invoking = (work: readonly (() => Promise<void>)[]) =>
+    fromXState(createMachine({ id: "m", invoke: work.map((one) => ({ src: fromPromise(one) })) }));
+  const AMBIGUOUS = { unchecked: expect.stringContaining("cannot be distinguished ('inline@") };
+
+  it.each([byClient, byStartUpValue])(
+    "are reported, not held, if they look alike",
+    async (wrap) => {
+      const first = await interrupted(invoking(["bill", "mail"].map(wrap)));
+      expect(objections(invoking(["mail", "bill"].map(wrap)), first)).toEqual(AMBIGUOUS);
+      const previous = [invoking(["bill", "mail"].map(wrap))];
+      const named = fromXState(createMachine({ id: "m", version: "2" }));
+      expect(objections({ ...named, previous }, first)).toEqual({});
+    },
+  );
+
+  it("are reported if actions of one list look alike", async () => {
+    const signup = () =>
+      fromXState(createMachine({ id: "m", entry: ["bill", "mail"].map(byClient) }));
+    expect(objections(signup(), await interrupted(signup()))).toEqual(AMBIGUOUS);
+  });
+
+  it.each(WRAPPERS)("pass the check when promises around %s are unchanged", async (_of, make) => {
+    expect(objections(invoking(make()), await interrupted(invoking(make())))).toEqual({});
   });
 
   it.each(WRAPPERS)("run once each when actions around %s are swapped", async (_of, make) => {

@@ -19,7 +19,11 @@ describe("why the instances of a stored version are held", () => {
   it.each<[string, unknown, MachineDefinition]>([
     ["entry[0]: 'greet' is not in logic.actions", CHART, CURRENT],
     ["it is a JSON chart, and this code is an XState machine", CHART, inline("2")],
-    ["its inline code belongs to that version only", inline("1").chart, inline("2")],
+    [
+      "'version' has changed, and its inline code belongs to that version only, because it is not named in setup()",
+      inline("1").chart,
+      inline("2"),
+    ],
   ])("names the logic and does not call the chart invalid: %s", (cause, chart, definition) => {
     expect(compileVersion(stored(chart), definition)).toEqual({
       kind: "missing",

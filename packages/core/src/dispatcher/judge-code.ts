@@ -1,6 +1,7 @@
 import type { Chart } from "../charts/chart.ts";
 import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
-import { compareInlineCode, hasNewContextKey } from "../charts/xstate/inline-names.ts";
+import { compareInlineCode } from "../charts/xstate/inline-names.ts";
+import { addedOptionsOf } from "../sagas/added-options.ts";
 import { findMissingResult } from "../sagas/missing-results.ts";
 import { type Candidate, type StoredVersion, versionOf } from "./choose-code.ts";
 
@@ -39,14 +40,27 @@ export function judgeCode(
   const judgement =
     candidate.relation === "other"
       ? judgeOtherVersion(stored, candidate)
-      : judgeEdit(stored, candidate, all, fingerprints);
-  if (!inline?.unverified.length) return judgement;
-  const names = inline.unverified.map((name) => `'${name}'`).join(", ");
-  return {
-    ...judgement,
-    warning: `has inline functions that this build has renamed, and that are recognised only by their places (${names}): make sure that none was swapped or replaced`,
-  };
+      : judgeEdit(stored, candidate, all);
+  const names = inline?.unverified.map((name) => `'${name}'`).join(", ");
+  const options = addedOptionsOf(stored.chart, candidate.chart).join(", ");
+  const warnings = [
+    judgement.warning,
+    names &&
+      `has inline functions that this build has renamed, and that are recognised only by their places (${names}): make sure that none was swapped or replaced`,
+    options &&
+      `keeps its own chart, so its instances run without ${options}: if they need that, move them with 'sagascope instances migrate' after the deploy`,
+  ];
+  return { ...judgement, warning: warnings.filter(Boolean).join(". It also ") || undefined };
 }
+
+/** What to do about an edit that does not suit the instances of a chart. */
+export function raiseVersionText(chart: Chart): string {
+  return `raise 'version' and ${choiceText(chart)}`;
+}
+
+/** What to do about a value that instances lack although their version is listed under `compatibleWith`. */
+export const COMPATIBLE_REMEDY =
+  "make sure that the new code works without it, or list the old definition under 'previous' instead of 'compatibleWith'";
 
 function judgeOtherVersion(stored: StoredVersion, candidate: Candidate): Judgement {
   const { chart, definition, isSameShape } = candidate;
@@ -67,12 +81,14 @@ function judgeEdit(
   stored: StoredVersion,
   candidate: Candidate,
   all: readonly Candidate[],
-  fingerprints: Fingerprints = {},
 ): Judgement {
-  const { chart, definition, relation, isCurrent, distance } = candidate;
-  if (relation === "compatible") return {};
-  const remedy = `raise 'version' and ${choiceText(stored.chart)}`;
+  const { chart, relation, isCurrent, distance } = candidate;
+  const remedy = raiseVersionText(stored.chart);
   const missing = missingResultText(stored, chart);
+  if (relation === "compatible") {
+    const code = `the code of version ${versionOf(chart)}`;
+    return { warning: missing && `runs ${code}, ${missing}: ${COMPATIBLE_REMEDY}` };
+  }
   if (missing !== undefined) return { risk: `runs edited code, ${missing}: ${remedy}` };
   if (relation === "upgrade") {
     return {
@@ -89,10 +105,7 @@ function judgeEdit(
       risk: "is listed under 'previous', but the current code has the same version and chart, so its instances run the current code: raise 'version'",
     };
   }
-  const tree = definition.logic.xstate;
-  return tree !== undefined && hasNewContextKey(tree, fingerprints)
-    ? { risk: `has instances that lack a field which its context function now sets: ${remedy}` }
-    : {};
+  return {};
 }
 
 function missingResultText(stored: StoredVersion, chart: Chart): string | undefined {

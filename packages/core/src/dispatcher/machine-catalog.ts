@@ -100,6 +100,7 @@ export function compileVersion(
       if (hold !== undefined || (isRefused && risk !== undefined)) continue;
       return {
         ...{ kind: "found", runtime },
+        ...(relation === "compatible" && { isCompatible: true }),
         ...(risk === undefined ? {} : { risk: `${name} ${risk}` }),
         ...(warning === undefined ? {} : { warning: `${name} ${warning}` }),
       };

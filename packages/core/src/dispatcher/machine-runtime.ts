@@ -37,6 +37,8 @@ export type MachineLookup =
       /** See `Judgement`. */
       readonly risk?: string;
       readonly warning?: string;
+      /** The code lists this version under `compatibleWith`. */
+      readonly isCompatible?: true;
     }
   | { readonly kind: "missing"; readonly why: string };
 

@@ -49,7 +49,9 @@ describe("a deploy with inline code", () => {
       /held because .* list that version under 'previous'/,
     );
     expect(problemsOf(edited)).toEqual([
-      expect.stringContaining("its inline code belongs to that version only"),
+      expect.stringContaining(
+        "state 'waiting' has changed, and its inline code belongs to that version only",
+      ),
     ]);
     expect([ran, await edited.openLetters()]).toEqual([[], []]);
 

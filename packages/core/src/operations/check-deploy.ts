@@ -1,39 +1,73 @@
+import { parseChart } from "../charts/parse-chart.ts";
+import { ambiguousFunctionsOf } from "../charts/xstate/ambiguous-functions.ts";
+import { COMPATIBLE_REMEDY, raiseVersionText } from "../dispatcher/judge-code.ts";
 import { compileVersion } from "../dispatcher/machine-catalog.ts";
+import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
 import type { ChartRecord } from "../ports/records.ts";
 import { machineIdOf, type Project } from "../projects/define-project.ts";
+import { checkContext, type SampledInstance } from "./check-context.ts";
 
 /** A chart version with work left, and some of the subjects that it belongs to. */
 export interface VersionInUse extends ChartRecord {
   /** Running instances, and finished ones with side effects that are still pending. */
   readonly instances: number;
   readonly examples: readonly string[];
+  readonly sample?: readonly SampledInstance[];
 }
 
 /** Whether a project's code could continue the instances of one version. */
 export interface VersionVerdict
-  extends Omit<VersionInUse, "chart" | "structureHash" | "id" | "fingerprints" | "chartAtUpgrade"> {
+  extends Omit<
+    VersionInUse,
+    "chart" | "structureHash" | "id" | "fingerprints" | "chartAtUpgrade" | "sample"
+  > {
   readonly chartId: number;
   /** Why they would be held; undefined if they would continue. */
   readonly problem: string | undefined;
   /** Why they would continue on code that may not be meant for them. It fails `project check`, as a problem does. */
   readonly risk?: string;
   readonly warning?: string;
+  /** What could be wrong without any sign of it. It does not fail `project check`, because unchanged code gets it too. */
+  readonly unchecked?: string;
 }
 
-/** Judge each version exactly as a worker of this project would when one of its instances has work. */
+/** Judge each version as a worker of this project would when one of its instances has work, and look for what a worker would not notice. */
 export function checkDeploy(
   project: Project,
   versions: readonly VersionInUse[],
 ): readonly VersionVerdict[] {
   return versions.map((record) => {
     const { id: chartId, machineId, version, instances, examples } = record;
-    const lookup = compileVersion(
-      record,
-      project.machines.find((one) => machineIdOf(one) === machineId),
-    );
+    const current = project.machines.find((one) => machineIdOf(one) === machineId);
+    const lookup = compileVersion(record, current);
     const verdict = { machineId, version, chartId, instances, examples };
     if (lookup.kind === "missing") return { ...verdict, problem: lookup.why };
-    const { kind: _kind, runtime: _runtime, ...objections } = lookup;
-    return { ...verdict, problem: undefined, ...objections };
+    const { unchecked, ...objections } = objectionsTo(record, lookup);
+    // A definition under `previous` is declared to be the old code, so only evidence counts against it.
+    const isDoubtful = unchecked !== undefined && lookup.runtime.definition === current;
+    return { ...verdict, problem: undefined, ...objections, ...(isDoubtful && { unchecked }) };
   });
+}
+
+function objectionsTo(
+  record: VersionInUse,
+  { runtime: { compiled }, risk, warning, isCompatible }: Extract<MachineLookup, { kind: "found" }>,
+): Pick<VersionVerdict, "risk" | "warning" | "unchecked"> {
+  const { machineId, version, fingerprints, sample } = record;
+  const name = `machine '${machineId}' version ${version}`;
+  const chart = parseChart(record.chart);
+  const { tree } = compiled.internals;
+  const { lacking, unchecked } = checkContext(compiled, fingerprints, sample);
+  const ambiguous = tree === undefined ? [] : ambiguousFunctionsOf(chart, tree, fingerprints);
+  const texts = {
+    risk: [risk, lacking && !isCompatible && `${name} ${lacking}: ${raiseVersionText(chart)}`],
+    warning: [warning, lacking && isCompatible && `${name} ${lacking}: ${COMPATIBLE_REMEDY}`],
+    unchecked: [
+      ambiguous.length > 0 &&
+        `${name} has inline functions that cannot be distinguished (${ambiguous.map((one) => `'${one}'`).join(", ")}), so its instances would run the wrong one if they have swapped places: make sure that they have not, and name them in setup() in the next version`,
+      unchecked && `${name} ${unchecked}`,
+    ],
+  };
+  const joined = Object.entries(texts).map(([key, all]) => [key, all.filter(Boolean).join("; ")]);
+  return Object.fromEntries(joined.filter(([, text]) => text !== ""));
 }

@@ -177,13 +177,13 @@ describe("migrating an instance", () => {
     expect(await next.findInstance("order", "o-1")).toMatchObject({ chartId: 1, revision: 4 });
   });
 
-  it("warns of context that the version expects and the instance has not", async () => {
+  it("fills in context that the version has added, and does not report it as missing", async () => {
     const { first, deploy } = bench();
     await first.handle(orderEvent("PLACE"));
     const next = await deploy(version2({}, { ...ORDER_CHART.context, coupon: null }));
-    expect((await operate(next, { kind: "migrate" }, { dryRun: true })).warnings).toEqual([
-      "the instance's context has no 'coupon', which the version expects",
-    ]);
+    expect((await operate(next, { kind: "migrate" })).warnings).toEqual([]);
+    const history = await next.inspect.history({ machineId: "order", subject: "o-1" });
+    expect(history.at(-1)?.snapshot).toMatchObject({ context: { coupon: null } });
   });
 });
 

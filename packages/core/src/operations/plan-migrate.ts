@@ -1,14 +1,23 @@
 import { addedFieldsOf } from "../charts/added-fields.ts";
 import type { Chart } from "../charts/chart.ts";
+import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { ancestorsOf, indexStates } from "../charts/state-index.ts";
 import { INLINE } from "../charts/xstate/loaded-machine.ts";
 import type { MachineLookup, MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { moveTree } from "../instances/actors/move-tree.ts";
 import { asTreeSnapshot } from "../instances/actors/tree-snapshot.ts";
 import { withAddedContext } from "../instances/added-context.ts";
+import {
+  computedContextsOf,
+  contextsOf,
+  contextText,
+  fieldsAddedIn,
+  fieldsText,
+} from "../instances/computed-context.ts";
 import { declaredIn, moveSnapshot } from "../instances/map-states.ts";
 import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts";
-import type { JsonObject } from "../kernel/json.ts";
+import { startInstance } from "../instances/step.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ChartRecord } from "../ports/records.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { MigrateAction } from "./instance-action.ts";
@@ -80,7 +89,10 @@ export function planMigrate(
     const report = {
       ...base,
       moved: moved.states,
-      warnings: warningsOf(situation, runtime, standing),
+      warnings: [
+        ...computedContextWarnings(runtime.compiled, stored),
+        ...warningsOf(stored, runtime, standing),
+      ],
     };
     const { from, to } = namesOf(own, runtime);
     const detail = { fromVersion: from, toVersion: to };
@@ -178,12 +190,44 @@ function childrenOf({ keeps, starts }: Turnover): JsonObject {
   return Object.fromEntries(entries);
 }
 
+/** A context function needs the input of a start, so a migration cannot take added fields from it. */
+function computedContextWarnings(
+  compiled: CompiledMachine,
+  snapshot: JsonObject,
+): readonly string[] {
+  return computedContextsOf(compiled).flatMap((machine) => {
+    const contexts = contextsOf(snapshot, machine);
+    if (contexts.length === 0) return [];
+    const fields = fieldsAddedIn(trialContexts(compiled, snapshot, machine), contexts);
+    const lacking =
+      fields.length > 0
+        ? `the instance will lack ${fieldsText(fields)}`
+        : "the instance will lack any field that was added";
+    return [
+      `code computes ${contextText(machine)}, and a migration does not apply it, so ${lacking}: migrate only if the new version works without such fields`,
+    ];
+  });
+}
+
+/** The contexts of a start whose input is the instance's context, which usually holds its input. Used only to name fields. */
+function trialContexts(
+  compiled: CompiledMachine,
+  { context }: JsonObject,
+  machine: string,
+): readonly JsonValue[] {
+  try {
+    return contextsOf(startInstance(compiled, context).snapshot, machine);
+  } catch {
+    return [];
+  }
+}
+
 function warningsOf(
-  { instance }: Situation,
+  snapshot: JsonObject,
   { compiled }: MachineRuntime,
   standing: StandingWork,
 ): readonly string[] {
-  const { context = {} } = instance.snapshot as { readonly context?: JsonObject };
+  const { context = {} } = snapshot as { readonly context?: JsonObject };
   const missing = Object.keys(compiled.chart.context).filter(
     (field) => !Object.hasOwn(context, field),
   );

@@ -28,6 +28,7 @@ export const projectCheck: Command = {
       listVersionsInUse,
       projectWarningsOf,
       undeclaredSourcesOf,
+      withSampledInstances,
     } = await import("@sagascope/core/internal");
     const { checkProject } = await import("../../services/worker/check-project.ts");
     const { withDatabase } = await import("../open-database.ts");
@@ -35,7 +36,7 @@ export const projectCheck: Command = {
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
     const { inUse, imports, preview } = await withDatabase(invocation, async (sql) => ({
-      inUse: await listVersionsInUse(sql, project.name),
+      inUse: await withSampledInstances(sql, await listVersionsInUse(sql, project.name)),
       imports: await listOpenImports(sql, project.name),
       preview: request && (await previewDeploy(invocation, sql, project, request)),
     }));
@@ -59,10 +60,11 @@ export const projectCheck: Command = {
       },
       [verdictsText(project.name, versions), ...(preview ? [preview.text] : [])].join("\n\n"),
     );
-    for (const { problem, risk = problem, warning, instances, examples } of versions) {
-      if (warning !== undefined) output.note(`sagascope: warning: ${warning}`);
-      if (risk === undefined) continue;
-      output.note(`${examples.join(", ")}${instances > examples.length ? ", …" : ""}: ${risk}`);
+    for (const { problem, risk = problem, warning, unchecked, instances, examples } of versions) {
+      const subjects = `${examples.join(", ")}${instances > examples.length ? ", …" : ""}`;
+      for (const text of [warning, unchecked])
+        if (text !== undefined) output.note(`sagascope: warning: ${subjects}: ${text}`);
+      if (risk !== undefined) output.note(`${subjects}: ${risk}`);
     }
     if (count === 0 && atRisk > 0) {
       throw new CommandFailedError(
@@ -81,12 +83,19 @@ export const projectCheck: Command = {
   },
 };
 
+function outcomeOf({ problem, risk, unchecked, warning }: Partial<VersionVerdict>): string {
+  if (problem !== undefined) return "held";
+  if (risk !== undefined) return "at risk";
+  if (unchecked !== undefined) return "cannot be checked";
+  return warning === undefined ? "continue" : "see the warning";
+}
+
 function verdictsText(project: string, versions: readonly VersionVerdict[]): string {
   return tableText(
     ["MACHINE", "VERSION", "CHART", "INSTANCES", "AFTER THE DEPLOY"],
-    versions.map(({ machineId, version, chartId, instances, problem, risk }) => [
+    versions.map(({ machineId, version, chartId, instances, ...objections }) => [
       ...[machineId, version, String(chartId), String(instances)],
-      problem !== undefined ? "held" : risk !== undefined ? "at risk" : "continue",
+      outcomeOf(objections),
     ]),
     `project '${project}' has no running instances`,
   );

@@ -1,5 +1,6 @@
 import { createMachine } from "xstate";
-import type { Chart } from "../chart.ts";
+import { canonicalJson } from "../../kernel/canonical-json.ts";
+import type { Chart, ChartState } from "../chart.ts";
 import { InvalidChartError } from "../errors.ts";
 import { structureHashOf } from "../structure-hash.ts";
 import { derivedFactsOf } from "./derived-facts.ts";
@@ -61,12 +62,45 @@ function rebuild(chart: Chart, current: LoadedMachine): LoadedMachine {
   const facts = derivedFactsOf(chart);
   if (facts === undefined)
     throw refusal(chart, "it is a JSON chart, and this code is an XState machine");
-  if (facts.hasInlineCode) throw refusal(chart, "its inline code belongs to that version only");
+  if (facts.hasInlineCode) {
+    const why = "its inline code belongs to that version only, because it is not named in setup()";
+    throw refusal(chart, `${changeText(chart, current)}, and ${why}`);
+  }
   const machine = createMachine(chart as never, current.original.implementations as never);
   const rebuilt = loadMachine(machine, { id: chart.id, classes: current.classes });
   const changed = findChangedChild(chart, rebuilt);
   if (changed !== undefined) throw refusal(chart, `its child machine '${changed}' has changed`);
   return rebuilt;
+}
+
+function changeText(stored: Chart, current: LoadedMachine): string {
+  const [before, after] = [withCurrentNames(stored, current).chart, current.chart].map((chart) =>
+    outlinesOf(mapReferences(chart, ({ type }) => ({ type }))),
+  );
+  const paths = [...(before?.keys() ?? []), ...(after?.keys() ?? [])];
+  const path = paths.find((one) => before?.get(one) !== after?.get(one));
+  if (path === "") return "the top level of the machine has changed";
+  if (path !== undefined) {
+    const verb = !before?.has(path) ? "been added" : after?.has(path) ? "changed" : "been removed";
+    return `state '${path}' has ${verb}`;
+  }
+  const child = findChangedChild(stored, current);
+  if (child !== undefined) return `child machine '${child}' has changed`;
+  return stored.version === current.chart.version
+    ? "its structure has changed"
+    : "'version' has changed";
+}
+
+/** What each state does itself, by path. */
+function outlinesOf(state: ChartState, path = ""): ReadonlyMap<string, string> {
+  const { type, initial, on, after, always, entry, exit, invoke, states = {} } = state;
+  const below = Object.entries(states).flatMap(([key, child]) => [
+    ...outlinesOf(child, path === "" ? key : `${path}.${key}`),
+  ]);
+  const own = canonicalJson(
+    JSON.parse(JSON.stringify({ type, initial, on, after, always, entry, exit, invoke })),
+  );
+  return new Map([[path, own], ...below]);
 }
 
 /** An instance may have spawned any actor of its version. */

@@ -60,6 +60,7 @@ describe("minifying", () => {
     const first = await storedByRelease();
     expect(objections(build(true), first)).toEqual({
       warning: expect.stringContaining("'isSigned'"),
+      unchecked: expect.stringContaining("'inline@sending.invoke[0]', 'inline@sending.invoke[1]'"),
     });
     const next = deploy(build(true), first);
     expect(await sent(next, "SIGN", { signed: true })).toMatchObject({ value: "signed" });

@@ -42,13 +42,16 @@ export function fingerprintsOf(tree: LoadedMachine): Fingerprints {
   return Object.fromEntries(entries);
 }
 
-/** Whether a function that computes a context writes a key that it did not write before. */
-export function hasNewContextKey(tree: LoadedMachine, stored: Fingerprints): boolean {
-  const now = fingerprintsOf(tree);
-  return machinesOf(tree).some(({ name }) => {
-    const [before, after] = [stored, now].map((all) => all[qualified(name, CONTEXT)]?.[0]?.words);
-    return before !== undefined && after?.some((word) => !before.includes(word));
-  });
+/** Whether the function that computes one machine's context writes a key that it did not write before. */
+export function hasNewContextKey(
+  tree: LoadedMachine,
+  machine: string,
+  stored: Fingerprints,
+): boolean {
+  const [before, after] = [stored, fingerprintsOf(tree)].map(
+    (all) => all[qualified(machine, CONTEXT)]?.[0]?.words,
+  );
+  return before !== undefined && after?.some((word) => !before.includes(word)) === true;
 }
 
 /**

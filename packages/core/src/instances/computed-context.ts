@@ -1,0 +1,46 @@
+import { addedPaths } from "../charts/added-fields.ts";
+import type { CompiledMachine } from "../charts/compile-chart.ts";
+import { machinesOf } from "../charts/xstate/loaded-machine.ts";
+import type { JsonValue } from "../kernel/json.ts";
+import type { StoredActor } from "./actors/tree-snapshot.ts";
+
+const FIELDS_SHOWN = 3;
+
+/** The machines (see `LoadedMachine.name`) whose initial context is not in their chart, so that added fields cannot be filled in. */
+export function computedContextsOf({ logic, internals }: CompiledMachine): readonly string[] {
+  if (internals.tree === undefined) return logic.context === undefined ? [] : [""];
+  return machinesOf(internals.tree)
+    .filter(({ original }) => typeof original.config.context === "function")
+    .map(({ name }) => name);
+}
+
+/** The contexts of the active actors that run one machine of an instance. */
+export function contextsOf(snapshot: JsonValue, machine: string): readonly JsonValue[] {
+  const visit = (actor: StoredActor, name: string | undefined): readonly JsonValue[] => [
+    ...(name === machine && actor.status === "active" ? [actor.context ?? {}] : []),
+    ...Object.values(actor.children ?? {}).flatMap((child) => visit(child.snapshot, child.machine)),
+  ];
+  return visit(snapshot as unknown as StoredActor, "");
+}
+
+/** The paths that each new context has and none of the known ones. Pass two new contexts to leave out random keys. */
+export function fieldsAddedIn(
+  fresh: readonly JsonValue[],
+  known: readonly JsonValue[],
+): readonly string[] {
+  const [first = [], ...others] = fresh.map((context) =>
+    addedPaths(known, context).map((path) => path.join(".")),
+  );
+  return first.filter((path) => others.every((paths) => paths.includes(path)));
+}
+
+/** Names a context for an operator. */
+export function contextText(machine: string): string {
+  return machine === "" ? "the context" : `the context of child machine '${machine}'`;
+}
+
+/** The first few fields, quoted. */
+export function fieldsText(fields: readonly string[]): string {
+  const shown = fields.slice(0, FIELDS_SHOWN).map((field) => `'${field}'`);
+  return shown.join(", ") + (fields.length > FIELDS_SHOWN ? " and others" : "");
+}

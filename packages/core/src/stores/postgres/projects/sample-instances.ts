@@ -1,0 +1,41 @@
+import type { SampledInstance } from "../../../operations/check-context.ts";
+import type { VersionInUse } from "../../../operations/check-deploy.ts";
+import { isOnlyCandidate } from "../outbox/event-identity.ts";
+import type { Sql } from "../sql.ts";
+
+/** Instances of one chart may have started on several builds, so both the oldest and the newest are read. */
+const EACH_END = 10;
+
+const endOf = (order: string): string => `
+  SELECT subject FROM sagascope.instance WHERE chart_id = $1 AND status = 'active' ORDER BY started_at ${order} LIMIT ${EACH_END}`;
+
+const LIST = `
+  SELECT i.subject, i.snapshot, (
+    SELECT json_build_object(
+      'event', h.event, 'topic', e.topic, 'envelope', e.envelope::text, 'snapshot', h.snapshot,
+      'timeMs', coalesce(h.time_ms, floor(extract(epoch FROM h.at) * 1000)))
+    FROM sagascope.history h, LATERAL (
+      SELECT topic, envelope FROM sagascope.event e WHERE h.cause_seq IS NOT NULL AND e.seq = h.cause_seq
+      UNION ALL
+      SELECT topic, envelope FROM sagascope.event e
+      WHERE h.cause_seq IS NULL AND e.id = h.cause_id AND ${isOnlyCandidate("e", "h.subject", "h.at")}
+      LIMIT 1) e
+    WHERE h.machine_id = i.machine_id AND h.subject = i.subject AND h.revision = 1 AND h.at >= i.started_at
+    LIMIT 1) AS start
+  FROM ((${endOf("ASC")}) UNION (${endOf("DESC")})) s
+  JOIN sagascope.instance i ON i.machine_id = $2 AND i.subject = s.subject
+  ORDER BY i.started_at`;
+
+/** Add to each version some of its running instances, with their first steps. */
+export async function withSampledInstances(
+  sql: Sql,
+  versions: readonly VersionInUse[],
+): Promise<readonly VersionInUse[]> {
+  const sampled: VersionInUse[] = [];
+  for (const version of versions) {
+    const values = [version.id, version.machineId];
+    const sample = await sql.query<SampledInstance>("list sampled instances", LIST, values);
+    sampled.push({ ...version, sample });
+  }
+  return sampled;
+}
