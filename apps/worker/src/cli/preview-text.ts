@@ -82,9 +82,15 @@ function groupLines(group: ShownHistory["groups"][number]): readonly string[] {
       `saved ${saved.instances < instances ? `the first ${saved.instances} ` : ""}as ${saved.id}: ${saved.url}`,
   ];
   return [
-    `${plural(instances, "instance")} of '${machineId}', on '${event}': ${title}`,
+    `${plural(instances, "instance")} of '${machineId}', on ${triggerText(event)}: ${title}`,
     ...details.filter((line) => typeof line === "string").map((line) => `  ${line}`),
   ];
+}
+
+/** A step's event, or the timer behind a label such as `after.50`. */
+function triggerText(event: string): string {
+  const [, delayMs] = /^after\.(\d+)$/.exec(event) ?? [];
+  return delayMs === undefined ? `'${event}'` : `the ${delayMs} ms timer`;
 }
 
 function changeText({ path, before, after }: ContextChange): string {
