@@ -92,7 +92,7 @@ describe("publishEvents", () => {
       ...publication,
       envelopes: [envelope("order.place")],
     });
-    await expect(wrong).rejects.toThrow(TypeError);
+    await expect(wrong).rejects.toMatchObject({ code: "INVALID_CONFIG" });
     expect(await sinks("commands")).toEqual([]);
   });
 
