@@ -74,6 +74,8 @@ async function startExample(folder: Folder, databaseUrl: string) {
     SAGASCOPE_SEAL_KEYS: await folder.run("npx sagascope seal-keys new"),
   };
   const cli = (args: string) => folder.run(`DATABASE_URL='${databaseUrl}' npx sagascope ${args}`);
+  const sink = `ACCOUNTS_URL=${settings.ACCOUNTS_URL} ACCOUNTS_SECRET=${settings.ACCOUNTS_SECRET}`;
+  expect(await folder.run(`${sink} npx sagascope verify`)).toContain("complete search");
   await cli("migrate");
   const token = await cli("token create --scope ingest | tail -n 1");
   const start = async (command: string, ready: RegExp) => {

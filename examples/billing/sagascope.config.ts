@@ -9,7 +9,17 @@ export default defineProject({
   name: "billing",
   machines: [
     subscription,
-    { ...monthlyBilling, services: { charge: { rate: { limit: 20, perMs: 1_000 } } } },
+    {
+      ...monthlyBilling,
+      services: { charge: { rate: { limit: 20, perMs: 1_000 } } },
+      verify: {
+        accept: {
+          "effect_left:load": "it only reads",
+          "effect_left:charge":
+            "the charges are due even if the run fails, and the next run repeats none",
+        },
+      },
+    },
   ],
   schedules: [{ name: "monthly", cron: "0 0 1 * *", machine: "monthlyBilling", missed: "all" }],
   feeds: [
