@@ -240,6 +240,26 @@ describe("forEach", () => {
     expect(bank.requests).toEqual(["pay a", "pay b"]);
   });
 
+  it("continues its list after a migration, and refuses one that would interrupt it", async () => {
+    const { bank, engine, machine } = await startPayroll("abcd", { concurrency: 1, retry: hourly });
+    bank.beforePay = failFor(["b"]);
+    await engine.advance(1_000);
+    bank.beforePay = failFor([]);
+    const next = payroll(bank, { version: "2" }).machine;
+    const deployed = createMemoryEngine(
+      defineProject({ name: "hr", machines: [{ ...next, previous: [machine] }] }),
+      { clock: engine.clock, database: engine.database },
+    );
+
+    const states = { "steps.pay": "steps.report" };
+    const refused = await operate(deployed, { kind: "migrate", states });
+    expect(refused).toMatchObject({ status: "refused" });
+    expect(JSON.stringify(refused)).toContain("'pay' is a forEach that is still running");
+    expect(await operate(deployed, { kind: "migrate" })).toMatchObject({ status: "done" });
+    expect(await stateOf(deployed, HOUR_MS)).toMatchObject({ results: { report: [..."abcd"] } });
+    expect(bank.paid()).toEqual([..."abcd"]);
+  });
+
   it("is neither run nor compensated if its condition is false", async () => {
     const calls: string[] = [];
     const saga = sagaBuilder("payroll")

@@ -1,5 +1,6 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
+import type { GroupProgress } from "../ports/item-groups.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 
 /** An open dead letter of an instance. Its message was masked when it was captured. */
@@ -22,13 +23,23 @@ export interface InstanceReading {
 /** What an unfinished instance waits for. */
 export interface PendingWork {
   readonly events: number;
-  readonly calls: readonly { readonly src: string; readonly error?: string | null }[];
+  readonly calls: readonly PendingCall[];
   readonly timers: readonly string[];
   /** Its newest open dead letter, blocking or not. */
   readonly letter: LetterSummary | undefined;
   readonly hasWorker: boolean;
   /** Why the worker of its shard cannot run its version. */
   readonly heldBecause: string | undefined;
+}
+
+/** A service call that has not finished. */
+export interface PendingCall {
+  readonly src: string;
+  readonly error?: string | null;
+  /** It is due, and only its service's limits hold it back. */
+  readonly waitsForLimit: boolean;
+  /** It has a `total` if the call stands for the items of a `forEach`. */
+  readonly items?: GroupProgress | null;
 }
 
 /** What a client needs of a database. */

@@ -1,8 +1,10 @@
 import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
+import { progressText } from "../ports/item-groups.ts";
+import { serviceOfGroup } from "../sagas/for-each.ts";
 import type { InstanceState } from "./client.ts";
-import type { InstanceReading, LetterSummary, PendingWork } from "./client-store.ts";
+import type { InstanceReading, LetterSummary, PendingCall, PendingWork } from "./client-store.ts";
 import { NoResultError } from "./errors.ts";
 
 type Instance = NonNullable<InstanceReading["instance"]>;
@@ -60,10 +62,7 @@ export function timeoutOf(
     ...(hasWorker ? [] : ["no worker is running"]),
     ...(heldBecause === undefined ? [] : [`it is held because ${heldBecause}`]),
     ...(events === 0 ? [] : [`${events} ${events === 1 ? "event is" : "events are"} pending`]),
-    ...calls.map(
-      ({ src, error }) =>
-        `'${src}' ${error ? `is being retried after: ${error}` : "has not finished"}`,
-    ),
+    ...callTexts(calls),
     ...timers.map((label) => `timer '${label}' is pending`),
   ];
   if (reasons.length === 0)
@@ -74,6 +73,20 @@ export function timeoutOf(
     ...{ reason: "timeout", states },
     ...(letter === undefined ? {} : { deadLetterId: letter.id }),
   });
+}
+
+/** Each reason once. The progress of a `forEach` stands for its running items. */
+function callTexts(calls: readonly PendingCall[]): readonly string[] {
+  const lists = calls.map(({ src }) => serviceOfGroup(src));
+  const texts = calls.flatMap(({ src, error, waitsForLimit, items }) => {
+    const name = `'${serviceOfGroup(src) ?? src}'`;
+    if (items?.total !== undefined) return `${name} has not finished (${progressText(items)})`;
+    if (waitsForLimit)
+      return `${name} is waiting for a rate or concurrency limit${error ? ` to retry after: ${error}` : ""}`;
+    if (error) return `${name} is being retried after: ${error}`;
+    return lists.includes(src) ? [] : `${name} has not finished`;
+  });
+  return [...new Set(texts)];
 }
 
 /** By the context that `sagaBuilder` gives every saga. */

@@ -6,6 +6,7 @@ import type { PermitReport, QueuedCall } from "../ports/call-limits.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { queueOf, queueRangeOf, type ServiceLimit } from "../projects/service-limits.ts";
+import { isWithdrawn } from "./cancelled-while-queued.ts";
 import { versionOf } from "./find-service.ts";
 
 /** A service that has run for this long is assumed to have reached its destination. */
@@ -86,7 +87,7 @@ export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmiss
         permits.set(permitId, { effectId: id, hasBegun: false, state: "held", reported: "held" });
       }
       const limit = store.queueCalls && findLimit(machines, effect);
-      if (limit === undefined) return true;
+      if (limit === undefined || isWithdrawn(effect)) return true;
       if (permitId !== undefined && !hasGainedKey(limit, effect)) return true;
       unqueued.set(id, { effect, limit });
       onChange();

@@ -1,12 +1,19 @@
 import { isCancelling } from "../instances/cancel-saga.ts";
+import { WITHDRAWN_QUEUE } from "../ports/call-limits.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { sagaOutlineOf } from "../sagas/saga-outline.ts";
 import { versionOf } from "./find-service.ts";
 import type { LateSuccessDependencies } from "./report-late-success.ts";
 
-/** Whether this is the first attempt of a call that waited for a limit. One that has run before must be repeated to learn its outcome. */
-export function hasOnlyWaited({ permitId, errors, deaths }: EffectRecord): boolean {
-  return permitId !== undefined && errors.length === 0 && deaths === 0;
+/** An attempt that a worker's death or stop interrupted is made again to learn its outcome, and so is one that an operator asks for. */
+export function repeatsAttempt({ errors, deaths, commandId, attempts }: EffectRecord): boolean {
+  if (commandId !== undefined && attempts === 1) return true;
+  return errors.length === 0 ? deaths > 0 : errors.at(-1)?.code === "WORKER_STOPPING";
+}
+
+/** Whether a call must end without an attempt, and therefore needs no permit. */
+export function isWithdrawn(effect: EffectRecord): boolean {
+  return effect.queue === WITHDRAWN_QUEUE && !repeatsAttempt(effect);
 }
 
 /** Whether the call is a step of a saga that has been cancelled since, and therefore starts no further step. */

@@ -63,7 +63,7 @@ export class ProgressNotSavedError extends SagascopeError {
   }
 }
 
-/** A saga was cancelled while the call of its step waited for a limit. */
+/** A saga was cancelled while the call of its step waited for a limit or a retry. */
 export class CallNotMadeError extends SagascopeError {
   readonly code = "CALL_NOT_MADE";
   readonly fault = "message";
@@ -72,7 +72,7 @@ export class CallNotMadeError extends SagascopeError {
 
   constructor(service: string) {
     super(
-      `service '${service}' was not called, because the saga was cancelled while the call waited for a limit`,
+      `service '${service}' was not called, because the saga was cancelled while the call waited for a limit or a retry`,
     );
   }
 }

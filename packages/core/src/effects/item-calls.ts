@@ -13,6 +13,7 @@ import type { ItemOfGroup, ItemStore } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { EffectCall } from "../ports/step-commit.ts";
 import type { CallControl } from "./call-control.ts";
+import { isWithdrawn, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { findService, versionOf } from "./find-service.ts";
 import { createGroupContexts } from "./group-contexts.ts";
 import { itemsOfKey, itemsToUndo, outcomeOfGroup, planGroupStart } from "./plan-group.ts";
@@ -60,7 +61,8 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     const { whole, forMasking } = await whenAvailable(control.signal, () =>
       contexts.get(item.groupId),
     );
-    const forEach = { ...item, isStopped: await isStopped(effect, control), context: () => whole };
+    const hasStopped = isWithdrawn(effect) || (await isStopped(effect, control));
+    const forEach = { ...item, isStopped: hasStopped, context: () => whole };
     if (control.reason !== undefined) return undefined;
     const prepared = { ...effect, call: { ...effect.call, context: forMasking, forEach } };
     if (!forEach.isStopped || repeatsAttempt(effect)) return prepared;
@@ -125,12 +127,6 @@ export function argumentsOf(call: EffectCall) {
   const { forEach, ...own } = call;
   const { index, result, context } = forEach;
   return { ...own, context: context?.() ?? call.context, item: call.input, index, result };
-}
-
-/** An attempt that a worker's death or stop interrupted is made again to learn its outcome, and so is one that an operator asks for. */
-function repeatsAttempt({ errors, deaths, commandId, attempts }: EffectRecord): boolean {
-  if (commandId !== undefined && attempts === 1) return true;
-  return errors.length === 0 ? deaths > 0 : errors.at(-1)?.code === "WORKER_STOPPING";
 }
 
 async function selectItems(

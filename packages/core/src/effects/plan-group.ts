@@ -4,7 +4,7 @@ import { ItemsFailedError } from "../dispatcher/errors.ts";
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { withQueue } from "../dispatcher/planning/queue-call.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { type ItemRecord, itemRef } from "../ports/item-groups.ts";
+import { countOfItems, type ItemRecord, itemRef } from "../ports/item-groups.ts";
 import { lateOutputOf } from "../ports/late-output.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { type EffectWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
@@ -134,7 +134,7 @@ export function outcomeOfGroup(
     .map(({ index, lastError }) => `${itemRef(ref, index)}: ${lastError?.message}`);
   const message =
     failed.length === 0
-      ? `stopped after ${done.length} of ${total} items`
-      : `${failed.length} of ${total} items failed: ${named.join("; ")}${failed.length > NAMED_MAX ? "; …" : ""}`;
+      ? `stopped after ${countOfItems(done.length, total)}`
+      : `${countOfItems(failed.length, total)} failed: ${named.join("; ")}${failed.length > NAMED_MAX ? "; …" : ""}`;
   return { kind: "failed", error: new ItemsFailedError(message, failed[0]?.lastError) };
 }

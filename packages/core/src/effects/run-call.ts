@@ -23,7 +23,7 @@ import type { CallControl } from "./call-control.ts";
 import type { CallLog } from "./call-log.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
 import { callService } from "./call-service.ts";
-import { hasOnlyWaited, isStepCancelled } from "./cancelled-while-queued.ts";
+import { isStepCancelled, isWithdrawn, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { createCallHost } from "./create-call-host.ts";
 import {
   CallKillsWorkerError,
@@ -100,9 +100,12 @@ export async function runCall(
     // The try that was counted when it was claimed is not made.
     return deps.onResult({ ...effect, attempts: effect.attempts - 1 }, { kind: "failed", error });
   }
+  // A call that was admitted just before the cancellation does not know that it is withdrawn.
+  const mayBeCancelled = effect.permitId !== undefined && !repeatsAttempt(effect);
   const isCancelled =
-    hasOnlyWaited(effect) &&
-    (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)));
+    (isWithdrawn(effect) && effect.call.forEach === undefined) ||
+    (mayBeCancelled &&
+      (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect))));
   const resumed = continuesStep(effect)
     ? await withEarlierProgress(deps.store, effect, controller)
     : effect;
@@ -141,6 +144,12 @@ async function settleAttempt(
   if (effect.call.forEach !== undefined && (await deps.items.isStopped(effect, controller))) {
     return deps.onResult(withStoppedGroup(effect), outcome);
   }
+  // A repeated attempt left `WITHDRAWN_QUEUE` to get its permit.
+  const isLast =
+    effect.permitId !== undefined &&
+    repeatsAttempt(effect) &&
+    (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)));
+  if (isLast) return deps.onResult(effect, outcome);
   const delayMs = record.retryAfterMs ?? effectBackoffMs(policy, effect.attempts, deps.random);
   await whenAvailable(controller.signal, () =>
     deps.store.rescheduleEffect(effect, delayMs, [...effect.errors, record]),

@@ -19,6 +19,7 @@ import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts
 import { startInstance } from "../instances/step.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ChartRecord } from "../ports/records.ts";
+import { serviceOfGroup } from "../sagas/for-each.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { MigrateAction } from "./instance-action.ts";
 import { planRestoration, type Turnover } from "./plan-restoration.ts";
@@ -77,6 +78,8 @@ export function planMigrate(
       return refusedPlan(command, { ...base, refusals: actors.problems });
     const standing = standingWorkOf(runtime.compiled, actors?.snapshot ?? moved.snapshot);
     const turnover = turnoverOf(situation, own.chart, runtime, standing);
+    const refusals = interruptedLists(turnover);
+    if (refusals.length > 0) return refusedPlan(command, { ...base, refusals });
     const restoration = {
       runtime,
       snapshot: actors?.snapshot ?? { ...moved.snapshot, children: childrenOf(turnover) },
@@ -181,6 +184,16 @@ function turnoverOf(
     endsTimers: work.timers.filter((timer) => !stays(timer)),
     keepsTimers: work.timers.filter(stays),
   };
+}
+
+/** The items that a `forEach` has finished would never be compensated, and a renamed step would repeat them with new keys. */
+function interruptedLists({ ends }: Turnover): readonly string[] {
+  return ends
+    .flatMap(({ src }) => serviceOfGroup(src) ?? [])
+    .map(
+      (name) =>
+        `'${name}' is a forEach that is still running, and would not continue after the migration: wait until it has finished`,
+    );
 }
 
 /** What the new snapshot waits for. */

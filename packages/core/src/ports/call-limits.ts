@@ -5,6 +5,12 @@ import type { ServiceLimit } from "../projects/service-limits.ts";
 export const PAUSED_DUE_AT = "9999-01-01T00:00:00Z";
 
 /**
+ * The queue of calls that start no further attempt, because their saga was cancelled or their `forEach` has stopped. It belongs to no
+ * service, so an ordinary claim takes them without a permit and the worker ends them. An attempt in flight keeps its lease.
+ */
+export const WITHDRAWN_QUEUE = "withdrawn";
+
+/**
  * What a worker knows of an admitted attempt. `held`: the destination may not have received it yet. `sent`: it has, and the attempt
  * is still in flight. A rate window counts an attempt from its admission until `perMs` after it was `sent` or `ended`, so no delay
  * between the claim and the request can bring two windows' calls together.

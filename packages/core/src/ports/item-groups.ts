@@ -53,7 +53,7 @@ export type ItemSettlement =
       readonly outcome: "succeeded" | "failed" | "unstarted";
     })
   | {
-      /** Stops the pending group with this ref. Items that wait for a retry are due at once, so that they can end. */
+      /** Stops the pending group with this ref. Its pending items move to `WITHDRAWN_QUEUE` and are due at once, so that they can end. */
       readonly kind: "items-stopped";
       readonly machineId: string;
       readonly subject: string;
@@ -101,6 +101,18 @@ export function itemRef(groupRef: string, index: number): string {
 /** The inverse of {@link itemRef}. */
 export function groupRefOf(ref: string): string {
   return ref.replace(/\[\d+\]$/, "");
+}
+
+/** `3 of 1,000 items`. */
+export function countOfItems(count: number, total: number): string {
+  const [some, all] = [count, total].map((one) => one.toLocaleString("en-US"));
+  return `${some} of ${all} ${total === 1 ? "item" : "items"}`;
+}
+
+/** The progress of a group, for people. */
+export function progressText({ total = 0, succeeded = 0, failed = 0 }: GroupProgress): string {
+  const failures = failed > 0 ? `, ${failed.toLocaleString("en-US")} failed` : "";
+  return `${countOfItems(succeeded, total)} succeeded${failures}`;
 }
 
 /** The item settlements among others. They are applied in this order, so a stop must precede the admission that it prevents. */

@@ -56,10 +56,15 @@ export type Settlement =
       readonly errors: readonly ErrorRecord[];
     }
   | {
-      /** An operator ends a call from outside, in the status it was found in: what still comes of it moves nothing. */
+      /** An operator ends a call from outside, in the status it was found in: what still comes of it moves nothing. A group's waiting items are deleted. */
       readonly kind: "effect-cut";
       readonly effectId: string;
       readonly status: "pending" | "dead";
+    }
+  | {
+      /** Moves the instance's pending call with this ref, if it has one, to `WITHDRAWN_QUEUE` and makes it due. */
+      readonly kind: "effect-withdrawn";
+      readonly ref: string;
     }
   | { readonly kind: "timer-fired"; readonly ref: string; readonly revision: number }
   | {

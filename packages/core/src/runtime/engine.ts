@@ -23,7 +23,7 @@ import { createCommandPoller } from "./command-poller.ts";
 import { createEngineFeeds } from "./engine-feeds.ts";
 import { createEngineIntakes } from "./engine-intakes.ts";
 import { createEngineParts } from "./engine-parts.ts";
-import { admitsItems, changesLimited, claimLimitedCalls } from "./limited-calls.ts";
+import { changesLimited, claimLimitedCalls, makesCallsDue } from "./limited-calls.ts";
 import { createProjectSinks } from "./project-sinks.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
 import { requireConnections } from "./require-connections.ts";
@@ -149,7 +149,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     },
     onResult(result) {
       if (limits.length > 0 && changesLimited(limits, result)) claims.runIn(0);
-      if (admitsItems(result)) claims.runIn(0);
+      if (makesCallsDue(result)) claims.runIn(0);
       sinks.onResult(result);
     },
   });

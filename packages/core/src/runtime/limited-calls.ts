@@ -38,8 +38,12 @@ export function changesLimited(limits: readonly ServiceLimit[], result: BatchRes
   );
 }
 
-/** Whether a commit may have made an item of a `forEach` due, or its group. */
-export function admitsItems(result: BatchResult): boolean {
+/** Whether a commit may have made a stored call due: a withdrawn one, an item of a `forEach`, or its group. */
+export function makesCallsDue(result: BatchResult): boolean {
   if (result.kind !== "committed") return false;
-  return itemSettlementsOf(result.plan.commit?.settlements ?? []).length > 0;
+  const settlements = result.plan.commit?.settlements ?? [];
+  return (
+    itemSettlementsOf(settlements).length > 0 ||
+    settlements.some(({ kind }) => kind === "effect-withdrawn")
+  );
 }

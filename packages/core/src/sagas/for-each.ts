@@ -58,6 +58,8 @@ export type ForEachOptions<Input, Results, Item, Result> = CommonOptions<
       }
   );
 
+const GROUP_PREFIX = "forEach_";
+
 export type AnyForEachOptions = ForEachOptions<unknown, unknown, unknown, unknown>;
 
 /** What the engine needs to run the items of a saga's `forEach` steps. */
@@ -89,7 +91,7 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
     { ...options, invoke: name, compensate: compensate && undo },
     [],
   );
-  const step = { invoke: `forEach_${name}` };
+  const step = { invoke: groupSrcOf(name) };
   const group: ItemGroup = { src: name, concurrency, select: items };
   const logic: ForEachLogic = {
     services: { [name]: invoke as unknown as Service, [step.invoke]: selectItems(name, items) },
@@ -99,7 +101,7 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
   };
   if (compensate === undefined) return { step, logic };
 
-  const undoAll = `forEach_${undo}`;
+  const undoAll = groupSrcOf(undo);
   const compensation = { src: undo, isOnFailure: compensateOnFailure === true };
   return {
     step: { ...step, compensate: undoAll, compensateOnFailure: true as const },
@@ -118,6 +120,16 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
       },
     }),
   };
+}
+
+/** The `invoke.src` of the group whose items call this service. */
+function groupSrcOf(service: string): string {
+  return `${GROUP_PREFIX}${service}`;
+}
+
+/** The inverse of {@link groupSrcOf}; undefined for any other call. */
+export function serviceOfGroup(src: string): string | undefined {
+  return src.startsWith(GROUP_PREFIX) ? src.slice(GROUP_PREFIX.length) : undefined;
 }
 
 /** Add the logic of a `forEach` to other logic. */

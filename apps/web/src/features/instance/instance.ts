@@ -57,7 +57,7 @@ export function itemsText({ total, succeeded, failed }: NonNullable<Call["items"
   const [all, done, lost] = [total, succeeded, failed].map((count) =>
     count.toLocaleString("en-US"),
   );
-  return `${done} of ${all} items succeeded${failed > 0 ? `, ${lost} failed` : ""}`;
+  return `${done} of ${all} ${total === 1 ? "item" : "items"} succeeded${failed > 0 ? `, ${lost} failed` : ""}`;
 }
 
 /** Whether a call is due, and only its service's limits hold it back. */

@@ -20,12 +20,12 @@ import { phaseOf } from "../phase.ts";
 import { DEPTH_EXTENSION } from "./causation-depth.ts";
 import { idempotencyKeyOf } from "./idempotency-key.ts";
 import type { LetterPosition } from "./instance-letter.ts";
-import { stopsOfStep } from "./item-groups.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
 import { type CallFacts, lineageOf, trackCalls } from "./saga-calls.ts";
 import { type OutgoingEvent, trackRequests, unansweredRequestLetters } from "./saga-requests.ts";
 import { stateLetter } from "./state-letter.ts";
+import { stopsOfStep } from "./stop-steps.ts";
 import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
 import { unusedEventLetters } from "./unused-events.ts";
 

@@ -1,9 +1,7 @@
 import type { ItemGroup } from "../../charts/logic.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
-import { isCancelling } from "../../instances/cancel-saga.ts";
-import type { StepResult } from "../../instances/step-result.ts";
 import { groupRefOf, type ItemSettlement } from "../../ports/item-groups.ts";
-import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
+import type { EffectRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
@@ -34,25 +32,6 @@ export function itemEnded(
 ): Settlement {
   const groupId = call.forEach?.groupId ?? "";
   return { kind: "item-ended", machineId, subject, revision, groupId, outcome };
-}
-
-/** Stops the running `forEach` of a saga that accepts a cancellation in this step. */
-export function stopsOfStep(
-  runtime: MachineRuntime,
-  instance: InstanceRecord | undefined,
-  step: StepResult,
-): readonly Settlement[] {
-  const { compiled, machineId } = runtime;
-  if (instance === undefined || compiled.logic.itemGroups === undefined) return [];
-  if (!isCancelling(compiled, step.snapshot)) return [];
-  return [...(sagaOutlineOf(compiled)?.steps.values() ?? [])]
-    .filter(({ state, src }) => step.states.includes(state) && itemGroupOf(runtime, src))
-    .map(({ name }) => ({
-      kind: "items-stopped",
-      machineId,
-      subject: instance.subject,
-      ref: name,
-    }));
 }
 
 /** The dead letter of an item that may have taken effect. It has no snapshot, which would repeat all items. */

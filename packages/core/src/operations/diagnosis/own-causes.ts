@@ -1,4 +1,4 @@
-import type { GroupProgress } from "../../ports/item-groups.ts";
+import { progressText } from "../../ports/item-groups.ts";
 import { awaitedLimits } from "./awaited-limits.ts";
 import type { DiagnosisStatus } from "./diagnosis.ts";
 import type {
@@ -108,13 +108,6 @@ function callCauses(calls: readonly CallFacts[], letters: readonly LetterFacts[]
   return causes
     .filter(({ status }, at) => causes.findIndex((other) => other.status === status) === at)
     .map((cause) => ({ ...cause, clause: `${progress}, and ${cause.clause}` }));
-}
-
-function progressText({ total = 0, succeeded = 0, failed = 0 }: GroupProgress): string {
-  const [all, done, lost] = [total, succeeded, failed].map((count) =>
-    count.toLocaleString("en-US"),
-  );
-  return `${done} of ${all} items succeeded${failed > 0 ? `, ${lost} failed` : ""}`;
 }
 
 function callCause(call: CallFacts, letters: readonly LetterFacts[]): OwnCause {

@@ -12,8 +12,10 @@ import { createStoreClient } from "../../client/store-client.ts";
 import { START_EVENT } from "../../envelope/event-names.ts";
 import type { Clock } from "../../kernel/clock.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
+import { WITHDRAWN_QUEUE } from "../../ports/call-limits.ts";
 import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
 import { directTopicOf } from "../../projects/direct-topic.ts";
+import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
 import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import type { LetterRow } from "../../stores/memory/rows.ts";
@@ -106,10 +108,16 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
         calls: db.openEffects
           .rows()
           .filter((row) => isOf(key)(row) && row.kind === "invoke" && row.status === "pending")
-          .map(({ src, errors }) => ({ src, error: errors.at(-1)?.message })),
+          .map(({ src, errors, items, queue = WITHDRAWN_QUEUE, dueAtMs, leasedUntilMs = 0 }) => ({
+            src,
+            error: errors.at(-1)?.message,
+            items,
+            waitsForLimit:
+              queue !== WITHDRAWN_QUEUE && Math.max(dueAtMs, leasedUntilMs) <= db.nowMs(),
+          })),
         timers: db.timers
           .rows()
-          .filter(isOf(key))
+          .filter((row) => isOf(key)(row) && row.dueAtMs < PAUSED_DUE_AT_MS)
           .map(({ label }) => label),
         letter: summaryOf(openLetters(key).at(-1)),
         hasWorker: true,

@@ -22,6 +22,20 @@ function wordsOfThePast(timers: Instance["timers"]): string {
 }
 
 describe("TimersCard", () => {
+  it("shows a timeout that is paused for a limit", () => {
+    const chart = parseChart({ id: "fulfil", initial: "reserve", states: { reserve: {} } });
+    const pausedTimers = [{ ref: "t", label: "after.5000", state: "reserve" }];
+    const instance = makeInstance({ revision: 1, timers: [], pausedTimers });
+    const history = { steps: [makeStep(1)] };
+    render(
+      <TimersCard moment={buildMoment(instance, makeDrawnChart({ chart }), history, undefined)} />,
+    );
+
+    const words = screen.getByRole("region", { name: "Timers" }).textContent;
+    expect(words).toContain("reserve, paused while its call waits for a limit");
+    expect(words).not.toContain("No timers");
+  });
+
   it("says of the past when a timer with a named delay was due, where that is recorded", () => {
     const timer = { ref: "t", label: "after.patience", state: "reserve", revision: 1 };
     const words = wordsOfThePast([{ ...timer, scheduledAt: at(10), dueAt: at(47) }]);

@@ -14,16 +14,27 @@ type Timer = Instance["timers"][number];
 /** The timers that run, with what is left of them; of the past, those that ran then. */
 export function TimersCard({ moment }: { readonly moment: Moment }) {
   if (!moment.isLive) return <PastTimersCard moment={moment} />;
-  const { timers, moreTimers, status } = moment.instance;
-  const count = `${timers.length}${moreTimers ? "+" : ""} running`;
+  const { timers, moreTimers, pausedTimers, status } = moment.instance;
+  const counts = [
+    ...(timers.length > 0 ? [`${timers.length}${moreTimers ? "+" : ""} running`] : []),
+    ...(pausedTimers.length > 0 ? [`${pausedTimers.length} paused`] : []),
+  ];
   return (
     <Card label="Timers" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title="Timers" sub={timers.length > 0 ? count : undefined} />
+      <CardHeader title="Timers" sub={counts.join(", ") || undefined} />
       <ScrollArea className="min-h-0 flex-1 overflow-y-auto">
         {timers.map((timer) => (
           <TimerRow key={timer.ref} timer={timer} />
         ))}
-        {timers.length === 0 && (
+        {pausedTimers.map(({ ref, label, state }) => (
+          <div key={ref} className="border-line px-3.5 py-2.5 not-last:border-b">
+            <b className="block truncate font-strong">{eventWords(label)}</b>
+            <div className="text-12 text-ink-3">
+              {state}, paused while its call waits for a limit or a retry
+            </div>
+          </div>
+        ))}
+        {counts.length === 0 && (
           <p className="px-3.5 py-2.5 text-12 text-ink-3">
             {status === "active" ? "No timers in this state." : "None: the instance has finished."}
           </p>

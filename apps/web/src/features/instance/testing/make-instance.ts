@@ -97,6 +97,7 @@ export function makeInstance(more: Partial<Instance> = {}): Instance {
     moreCalls: false,
     timers: [],
     moreTimers: false,
+    pausedTimers: [],
     letters: [],
     moreLetters: false,
     waiting: [],

@@ -190,7 +190,7 @@ describe("listCalls", () => {
     expect(JSON.stringify(rows)).not.toMatch(/hunter2|sk_live/);
   });
 
-  it("shows a call that waits for a limit with its masked progress, and neither as late nor with a timeout", async () => {
+  it("shows a call that waits for a limit with its masked progress, and not as late, with its timeout paused", async () => {
     const { prisma } = database;
     const own = { machineId: "fulfil", subject: "order-limited" };
     await seedInstance(prisma, { ...own, chartId, states: ["charge"] });
@@ -205,6 +205,7 @@ describe("listCalls", () => {
     expect(await getInstance(prisma, own.machineId, own.subject)).toMatchObject({
       attention: undefined,
       timers: [],
+      pausedTimers: [{ label: "after.5000", state: "charge" }],
       calls: [{ isLimited: true, progress: { value: { page: 3, password: "***" } } }],
     });
   });

@@ -55,6 +55,8 @@ export interface InstanceView {
   /** The timers that fall due first; `moreTimers` if there are more. */
   readonly timers: readonly TimerView[];
   readonly moreTimers: boolean;
+  /** The timeouts of steps whose calls wait in the queue of a limited service. */
+  readonly pausedTimers: readonly Pick<TimerView, "ref" | "label" | "state">[];
   /** The first letters of this instance and of its conversation; `moreLetters` if there are more. */
   readonly letters: readonly LetterView[];
   readonly moreLetters: boolean;
@@ -80,7 +82,7 @@ export async function getInstance(
     },
   });
   if (!row) throw new InstanceNotFoundError(machineId, subject);
-  const [redaction, calls, timers, letters, waiting, envelopes, present, graphs] =
+  const [redaction, calls, timers, pausedTimers, letters, waiting, envelopes, present, graphs] =
     await Promise.all([
       readRedaction(prisma),
       listCalls(prisma, machineId, subject),
@@ -96,6 +98,11 @@ export async function getInstance(
         },
         orderBy: { dueAt: "asc" },
         take: TIMERS_MAX + 1,
+      }),
+      prisma.timer.findMany({
+        where: { machineId, subject, dueAt: { gte: PAUSED_DUE_AT } },
+        select: { ref: true, label: true, state: true },
+        orderBy: { ref: "asc" },
       }),
       listLetters(prisma, { machineId, subject, correlationId: row.correlationId }),
       listWaiting(prisma, { machineId, subject }),
@@ -131,6 +138,7 @@ export async function getInstance(
     moreCalls: calls.more,
     timers: timers.slice(0, TIMERS_MAX),
     moreTimers: timers.length > TIMERS_MAX,
+    pausedTimers,
     letters: letters.rows,
     moreLetters: letters.more,
     waiting: waiting.rows,

@@ -10,7 +10,13 @@ import { insertStepEvents } from "../outbox/publish-events.ts";
 import { concludeCommand, finishCommand, noteCommandProgress } from "./finish-commands.ts";
 import { requireAll } from "./require-all.ts";
 import { endDelivery, putDeliveryBack } from "./settle-deliveries.ts";
-import { cancelEffects, cutEffect, endEffect, startEffectAgain } from "./settle-effects.ts";
+import {
+  cancelEffects,
+  cutEffect,
+  endEffect,
+  startEffectAgain,
+  withdrawEffects,
+} from "./settle-effects.ts";
 import { settleItems } from "./settle-items.ts";
 import { writeEffects } from "./write-effects.ts";
 import { writeHistory, writeInstance } from "./write-instance.ts";
@@ -75,6 +81,7 @@ function writeStep(
   const projects = insertStepEvents(db, commit.events);
   cancelEffects(db, commit, commit.cancelledEffects);
   const effects = writeEffects(db, worker, commit);
+  withdrawEffects(db, commit);
   settleItems(db, commit);
   writeTimers(db, worker, commit);
   for (const letter of commit.deadLetters) writeLetter(db, letter);

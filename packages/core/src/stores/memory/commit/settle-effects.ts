@@ -1,7 +1,8 @@
-import type { Settlement } from "../../../ports/step-commit.ts";
+import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
+import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { putEffect } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
-import type { EffectStatus } from "../rows.ts";
+import type { EffectRow, EffectStatus } from "../rows.ts";
 import { concludeCommand } from "./finish-commands.ts";
 
 type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
@@ -50,7 +51,33 @@ export function cutEffect(db: MemoryDatabase, cut: Of<"effect-cut">): boolean {
   const row = db.effects.get(cut.effectId);
   if (row?.status !== cut.status) return false;
   putEffect(db, { ...row, status: "cancelled", leasedBy: undefined, leasedUntilMs: undefined });
+  if (row.items?.total !== undefined) dropWaitingItems(db, row);
   return true;
+}
+
+/** Delete the items that a group has not admitted. */
+export function dropWaitingItems(db: MemoryDatabase, group: EffectRow): void {
+  const nextOf = (row: EffectRow) => db.effects.get(String(row.items?.next));
+  for (let row = nextOf(group); row !== undefined; row = nextOf(row)) {
+    db.effects.remove(String(row.id));
+  }
+}
+
+/** Runs after the commit's calls are written. */
+export function withdrawEffects(db: MemoryDatabase, commit: StepCommit): void {
+  for (const settlement of commit.settlements) {
+    if (settlement.kind !== "effect-withdrawn") continue;
+    for (const row of db.openEffects.rows()) {
+      const isOwn = row.machineId === commit.machineId && row.subject === commit.subject;
+      if (isOwn && row.kind === "invoke" && row.ref === settlement.ref) withdrawEffect(db, row);
+    }
+  }
+}
+
+/** A call that has a dead letter stays in its queue, for its replay. */
+export function withdrawEffect(db: MemoryDatabase, row: EffectRow): void {
+  if (row.status !== "pending") return;
+  putEffect(db, { ...row, queue: WITHDRAWN_QUEUE, dueAtMs: Math.min(row.dueAtMs, db.nowMs()) });
 }
 
 /** End the open calls of states that were left; a call already on its way comes back as a late result. */

@@ -5,6 +5,7 @@ import { putEffect } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow } from "../rows.ts";
 import { requireAll } from "./require-all.ts";
+import { dropWaitingItems, withdrawEffect } from "./settle-effects.ts";
 
 type Of<Kind> = Extract<ItemSettlement, { readonly kind: Kind }>;
 
@@ -38,6 +39,7 @@ function startItems(db: MemoryDatabase, started: Of<"items-started">): boolean {
     leasedUntilMs: undefined,
     alone: false,
   });
+  if (group.items?.isStopped) for (const row of openItemsOf(db, group)) withdrawEffect(db, row);
   return true;
 }
 
@@ -45,8 +47,7 @@ function endItem(db: MemoryDatabase, { groupId, outcome }: Of<"item-ended">): vo
   const group = db.effects.get(groupId);
   if (group?.status !== "pending") return;
   const { open = 0, succeeded = 0, failed = 0, isStopped } = group.items ?? {};
-  const nextOf = (row: EffectRow) => db.effects.get(String(row.items?.next));
-  const admitted = isStopped ? undefined : nextOf(group);
+  const admitted = isStopped ? undefined : db.effects.get(String(group.items?.next));
   const items = {
     ...group.items,
     succeeded: succeeded + Number(outcome === "succeeded"),
@@ -56,10 +57,7 @@ function endItem(db: MemoryDatabase, { groupId, outcome }: Of<"item-ended">): vo
   if (admitted !== undefined)
     putEffect(db, { ...admitted, status: "pending", dueAtMs: db.nowMs() });
   putEffect(db, { ...group, items, dueAtMs: items.open === 0 ? db.nowMs() : group.dueAtMs });
-  if (items.open > 0) return;
-  for (let row = nextOf(group); row !== undefined; row = nextOf(row)) {
-    db.effects.remove(String(row.id));
-  }
+  if (items.open === 0) dropWaitingItems(db, group);
 }
 
 function stopItems(db: MemoryDatabase, { machineId, subject, ref }: Of<"items-stopped">): void {
@@ -68,9 +66,7 @@ function stopItems(db: MemoryDatabase, { machineId, subject, ref }: Of<"items-st
     .find((row) => row.machineId === machineId && row.subject === subject && row.ref === ref);
   if (group === undefined) return;
   putEffect(db, { ...group, items: { ...group.items, isStopped: true } });
-  for (const row of openItemsOf(db, group)) {
-    putEffect(db, { ...row, dueAtMs: Math.min(row.dueAtMs, db.nowMs()) });
-  }
+  for (const row of openItemsOf(db, group)) withdrawEffect(db, row);
 }
 
 function supplyResult(db: MemoryDatabase, { effectId, output }: Of<"item-supplied">): void {

@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../../kernel/json.ts";
+import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore, LaneChoice } from "../../../ports/engine-store.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import { queueRangeOf, type ServiceLimit } from "../../../projects/service-limits.ts";
@@ -129,7 +130,8 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
       db.transaction(() => {
         const row = pending(effect.id);
         if (row === undefined || String(row.token) !== effect.token) return;
-        putEffect(db, { ...freed(row), dueAtMs: db.nowMs() + delayMs, errors });
+        const dueAtMs = db.nowMs() + (row.queue === WITHDRAWN_QUEUE ? 0 : delayMs);
+        putEffect(db, { ...freed(row), dueAtMs, errors });
         addCounts(db, row.machineId, { callsRetried: 1 });
       }),
 

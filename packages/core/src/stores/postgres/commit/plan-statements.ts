@@ -4,7 +4,13 @@ import { writeStepEvents } from "../outbox/write-step-events.ts";
 import type { Statement } from "../statement.ts";
 import { concludeCommands, finishCommands, noteCommandProgress } from "./finish-commands.ts";
 import { endDeliveries, putDeliveriesBack } from "./settle-deliveries.ts";
-import { cancelEffects, cutEffects, endEffects, startEffectsAgain } from "./settle-effects.ts";
+import {
+  cancelEffects,
+  cutEffects,
+  endEffects,
+  startEffectsAgain,
+  withdrawEffects,
+} from "./settle-effects.ts";
 import { settleItems } from "./settle-items.ts";
 import { createSharedTexts } from "./shared-texts.ts";
 import { writeCounts } from "./write-counts.ts";
@@ -71,6 +77,7 @@ function writeWaits(committer: Committer, commits: readonly StepCommit[]): reado
   return [
     ...cancelEffects(cancelledEffectsOf(commits)),
     ...writeEffects({ project, workerId, leaseMs }, askedEffects(commits)),
+    ...withdrawEffects(commits),
     ...cancelTimers(commits),
     ...writeTimers(project, commits),
   ];

@@ -1,4 +1,6 @@
-import type { Settlement } from "../../../ports/step-commit.ts";
+import { gather } from "../../../kernel/gather.ts";
+import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
+import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
@@ -51,6 +53,19 @@ const CUT_EFFECTS = checked(
   WHERE e.id = s.id AND e.status = s.status`,
   3,
 );
+
+const DROP_WAITING_ITEMS = `
+  WITH groups AS MATERIALIZED (
+    SELECT machine_id, subject, revision FROM sagascope.effect WHERE id = ANY ($1::bigint[]) AND items ? 'total'
+  )
+  DELETE FROM sagascope.effect e USING groups g
+  WHERE e.machine_id = g.machine_id AND e.subject = g.subject AND e.revision = g.revision AND e.status = 'waiting'`;
+
+const WITHDRAW_EFFECTS = `
+  UPDATE sagascope.effect e
+  SET queue = '${WITHDRAWN_QUEUE}', due_at = least(e.due_at, clock_timestamp())
+  FROM unnest($1::text[], $2::text[], $3::text[]) AS s (machine_id, subject, ref)
+  WHERE e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref AND e.kind = 'invoke' AND e.finished_at IS NULL`;
 
 /** A replay that had such a call tried again is over with it. */
 const CANCEL_EFFECTS = `
@@ -113,7 +128,26 @@ export function cutEffects(cut: readonly Cut[]): readonly Statement[] {
     cut.map((settlement) => settlement.status),
     cut.length,
   ];
-  return [{ operation: "cut service calls", text: CUT_EFFECTS, values }];
+  return [
+    { operation: "cut service calls", text: CUT_EFFECTS, values },
+    { operation: "cut service calls", text: DROP_WAITING_ITEMS, values: values.slice(0, 1) },
+  ];
+}
+
+/** Runs after the commits' calls are written. */
+export function withdrawEffects(commits: readonly StepCommit[]): readonly Statement[] {
+  const calls = gather(commits, ({ machineId, subject, settlements }) =>
+    settlements
+      .filter((settlement) => settlement.kind === "effect-withdrawn")
+      .map(({ ref }) => ({ machineId, subject, ref })),
+  );
+  if (calls.length === 0) return [];
+  const values = [
+    calls.map((call) => call.machineId),
+    calls.map((call) => call.subject),
+    calls.map((call) => call.ref),
+  ];
+  return [{ operation: "withdraw service calls", text: WITHDRAW_EFFECTS, values }];
 }
 
 /** End the open calls of states that were left; a call already on its way comes back as a late result. */

@@ -1,5 +1,5 @@
 import { gather } from "../../../kernel/gather.ts";
-import { PAUSED_DUE_AT } from "../../../ports/call-limits.ts";
+import { PAUSED_DUE_AT, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import { type ItemSettlement, itemSettlementsOf } from "../../../ports/item-groups.ts";
 import type { StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
@@ -21,6 +21,7 @@ const OF_REVISION = "machine_id = $1 AND subject = $2 AND revision = $3";
 const HOLD_ITEMS = `
   UPDATE sagascope.effect
   SET status = CASE WHEN $5::jsonb ? ref THEN 'waiting' ELSE status END,
+      queue = CASE WHEN (SELECT g.items ? 'isStopped' FROM sagascope.effect g WHERE g.id = $4) THEN '${WITHDRAWN_QUEUE}' ELSE queue END,
       items = jsonb_build_object('isItem', true, 'next', $5::jsonb -> ref)
   WHERE ${OF_REVISION} AND kind = 'invoke' AND id > $4`;
 
@@ -50,18 +51,24 @@ const ADMIT_ITEM = `
       due_at = CASE WHEN own.next IS NULL THEN clock_timestamp() ELSE e.due_at END
   FROM own WHERE e.id = $4 AND (own.next IS NOT NULL OR own.open = 0)`;
 
+const OPEN_GROUP =
+  "machine_id = $1 AND subject = $2 AND ref = $3 AND (finished_at IS NULL OR status = 'dead')";
+
+/** A statement of its own, so that the stop sees an item that another worker has just admitted. */
+const LOCK_GROUP = `SELECT FROM sagascope.effect WHERE ${OPEN_GROUP} FOR NO KEY UPDATE`;
+
+/** The commit of an item locks it before its group, so waiting for a locked item could deadlock. */
 const STOP_GROUP = `
   WITH stopped AS (
     UPDATE sagascope.effect SET items = coalesce(items, '{}') || '{"isStopped": true}'
-    WHERE machine_id = $1 AND subject = $2 AND ref = $3 AND (finished_at IS NULL OR status = 'dead')
-      AND NOT coalesce(items, '{}') ? 'isStopped'
+    WHERE ${OPEN_GROUP} AND NOT coalesce(items, '{}') ? 'isStopped'
     RETURNING revision
   )
-  UPDATE sagascope.effect SET due_at = clock_timestamp()
+  UPDATE sagascope.effect SET queue = '${WITHDRAWN_QUEUE}', due_at = least(due_at, clock_timestamp())
   WHERE id = ANY (ARRAY(
     SELECT id FROM sagascope.effect
     WHERE machine_id = $1 AND subject = $2 AND revision = (SELECT max(revision) FROM stopped) AND starts_with(ref, $3 || '[')
-      AND finished_at IS NULL AND due_at > clock_timestamp()
+      AND finished_at IS NULL AND status <> 'waiting'
     FOR NO KEY UPDATE SKIP LOCKED))`;
 
 const SUPPLY_RESULT =
@@ -98,7 +105,8 @@ function statementsOf(settlement: ItemSettlement): readonly Statement[] {
     }
     case "items-stopped": {
       const { machineId, subject, ref } = settlement;
-      return [{ operation: "stop items", text: STOP_GROUP, values: [machineId, subject, ref] }];
+      const values = [machineId, subject, ref];
+      return [LOCK_GROUP, STOP_GROUP].map((text) => ({ operation: "stop items", text, values }));
     }
     case "item-supplied": {
       const values = [settlement.effectId, JSON.stringify(settlement.output)];

@@ -1,3 +1,4 @@
+import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore } from "../../../ports/engine-store.ts";
 import { queueRangeOf } from "../../../projects/service-limits.ts";
 import { NOW } from "../now.ts";
@@ -8,7 +9,7 @@ import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
 import { postgresLimitedCalls } from "./limited-calls.ts";
 import { postgresItemStore } from "./postgres-item-store.ts";
 
-/** Calls without a limit, and then those in the queues from $6 to $7, whose limit was removed or changed. */
+/** Calls without a limit, and then those in the queues from $6 to $7, which are withdrawn or whose limit was removed or changed. */
 const CLAIM_EFFECTS = `
   WITH unlimited AS MATERIALIZED (
     SELECT id FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '' AND shard = ANY ($4::smallint[])
@@ -57,8 +58,8 @@ const RENEW_EFFECTS = `
 const RESCHEDULE_EFFECT = `
   WITH again AS (
   UPDATE sagascope.effect
-  SET due_at = clock_timestamp() + $1::double precision * interval '1 millisecond', errors = $2::json,
-      leased_by = NULL, leased_until = NULL, alone = false
+  SET due_at = clock_timestamp() + CASE WHEN queue = '${WITHDRAWN_QUEUE}' THEN 0 ELSE $1::double precision END * interval '1 millisecond',
+      errors = $2::json, leased_by = NULL, leased_until = NULL, alone = false
   WHERE id = $3 AND token = $4 AND status = 'pending'
   RETURNING project, machine_id, subject
   ), counted AS (

@@ -1,0 +1,24 @@
+import { isCancelling } from "../../instances/cancel-saga.ts";
+import type { StepResult } from "../../instances/step-result.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import type { Settlement } from "../../ports/step-commit.ts";
+import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
+import type { MachineRuntime } from "../machine-runtime.ts";
+import { itemGroupOf } from "./item-groups.ts";
+
+/** Keeps the active steps of a cancelled saga from starting another attempt or item. */
+export function stopsOfStep(
+  runtime: MachineRuntime,
+  instance: InstanceRecord | undefined,
+  step: StepResult,
+): readonly Settlement[] {
+  const { compiled, machineId } = runtime;
+  if (instance === undefined || !isCancelling(compiled, step.snapshot)) return [];
+  return [...(sagaOutlineOf(compiled)?.steps.values() ?? [])]
+    .filter(({ state }) => step.states.includes(state))
+    .map(({ name: ref, src }) =>
+      itemGroupOf(runtime, src) === undefined
+        ? { kind: "effect-withdrawn", ref }
+        : { kind: "items-stopped", machineId, subject: instance.subject, ref },
+    );
+}
