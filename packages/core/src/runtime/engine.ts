@@ -113,6 +113,7 @@ export const DEFAULT_STOP_MS = 10_000;
 export function createEngine(options: EngineOptions): MonitoredEngine {
   const { logger, stallMs = DEFAULT_STALL_MS } = options;
   const timings = { ...DEFAULT_TIMINGS, ...options.timings };
+  const feeds = createEngineFeeds(options);
   const watch = watchStore(options.stores.lanes, options.stores.name ?? "store", logger);
   const lost = createLostCalls({ ...options.stores, lanes: watch.lanes }, () =>
     claims.runIn(DOUBT_WAIT_MS),
@@ -168,7 +169,6 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     onLimited: () => claims.runIn(0),
   });
   const effects = lost.startThrough(runner);
-  const feeds = createEngineFeeds(options);
   const sealGuard = createSealGuard(options, env.capture);
   const intakes = createEngineIntakes({
     ...{ project: options.project, stores, capture: sealGuard.capture, logger },
