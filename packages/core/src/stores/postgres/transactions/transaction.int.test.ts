@@ -24,7 +24,7 @@ import { cancelTimers, setTimers } from "../outbox/table/set-timers.ts";
 import { requeueDeadLetters, resolveDeadLetters } from "../outbox/table/settle-dead-letters.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPg, fromPgPool, type Sql } from "../sql.ts";
-import type { Transaction } from "./transaction.ts";
+import { joinTransaction, type Transaction } from "./transaction.ts";
 
 /** Placeholders, array syntax and escapes, none of which may be interpreted. */
 const TEXT = `a_b ? ?? \\? $1 $2::json :name 'q' "d" \\ {x,NULL} \\n 😀`;
@@ -286,11 +286,39 @@ describe.each(Object.entries(LIBRARIES))("%s", (_name, open) => {
     expect(await committed()).toEqual(EVERYTHING);
   });
 
+  it("says that a transaction is read-only", async () => {
+    const run = library.run(async (transaction) => {
+      await joinTransaction(transaction).query(
+        "test",
+        "SELECT set_config('transaction_read_only', 'on', true)",
+      );
+      await client.start("order", "o-1", {}, { transaction });
+    });
+    await expect(run).rejects.toMatchObject({
+      sqlState: "25006",
+      message: expect.stringContaining("publish events: the transaction is read-only"),
+    });
+  });
+
+  it.each([
+    ["40001", "serialization failure"],
+    ["40P01", "deadlock"],
+  ])("reports SQLSTATE %s", async (sqlState, problem) => {
+    const raise = `DO $$ BEGIN RAISE SQLSTATE '${sqlState}'; END $$`;
+    const run = library.run((transaction) => joinTransaction(transaction).query("test", raise));
+    await expect(run).rejects.toMatchObject({
+      code: "STORE_UNAVAILABLE",
+      sqlState,
+      cause: { code: sqlState },
+      message: expect.stringContaining(problem),
+    });
+  });
+
   it("refuses a pool, a root client and a transaction that has ended", async () => {
     const ended: Transaction[] = [];
     await library.run(async (transaction) => ended.push(transaction));
     for (const transaction of [...library.roots, ...ended]) {
-      const refusal = /transaction (must be an open|is not open|is already committed)/i;
+      const refusal = /^transaction (must be an open|is not open)/;
       await expect(client.start("order", "o-1", {}, { transaction })).rejects.toThrow(refusal);
       await expect(publish(transaction)).rejects.toThrow(refusal);
       await expect(publishMessages(transaction, outbox, [message])).rejects.toThrow(refusal);
@@ -333,4 +361,32 @@ it("does not make serializable transactions conflict", async () => {
     for (const transaction of connections) transaction.release(true);
   }
   expect((await committed()).events).toHaveLength(5);
+});
+
+it.each([[false, "the transaction is on a database without Sagascope's tables"]])(
+  "recognizes a transaction on another database (migrated: %s)",
+  async (migrated, message) => {
+    const other = await createTestDatabase({ migrated });
+    const library = overPg(other.url, (connection) => connection);
+    try {
+      await expect(
+        library.run((transaction) => client.start("order", "o-1", {}, { transaction })),
+      ).rejects.toThrow(message);
+    } finally {
+      await library.close();
+      await other.drop();
+    }
+  },
+);
+
+it("names a missing direction", async () => {
+  const sql = fromPg(database.pool);
+  const direction = undefined as never;
+  const refusal = { code: "INVALID_CONFIG", setting: "direction" };
+  await expect(
+    publishEvents(sql, { topic: "t", envelopes: [envelope()], direction }),
+  ).rejects.toMatchObject(refusal);
+  await expect(
+    scheduleEvents(sql, [{ topic: "t", envelope: envelope(), delayMs: 1 }], direction),
+  ).rejects.toMatchObject(refusal);
 });
