@@ -57,6 +57,9 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         return admitted.map(({ row, permitId }) => ({ ...lease(row), permitId }));
       }),
 
+    hasQueuedCalls: async (service) =>
+      db.transaction(() => claimable(db, worker.project).some(inQueuesOf([service]))),
+
     queueCalls: async (calls) =>
       db.transaction(() => {
         for (const { id, token, queue, timerRef = "" } of calls) {

@@ -62,7 +62,13 @@ export function postgresClientStore(sql: Sql): ClientStore {
 
   const findMachine = async (machineId: string, on: Sql = sql): Promise<void> => {
     const rows = await on.query("find machine", FIND_MACHINE, [machineId]);
-    if (rows.length === 0) throw new UnknownMachineError(machineId);
+    if (rows.length > 0) return;
+    if (on === sql) throw new UnknownMachineError(machineId);
+    await findMachine(machineId);
+    throw new UnknownMachineError(
+      machineId,
+      "is registered in the client's database, but the transaction does not see it; the transaction is on another database, or began before the registration",
+    );
   };
 
   return {

@@ -363,21 +363,21 @@ it("does not make serializable transactions conflict", async () => {
   expect((await committed()).events).toHaveLength(5);
 });
 
-it.each([[false, "the transaction is on a database without Sagascope's tables"]])(
-  "recognizes a transaction on another database (migrated: %s)",
-  async (migrated, message) => {
-    const other = await createTestDatabase({ migrated });
-    const library = overPg(other.url, (connection) => connection);
-    try {
-      await expect(
-        library.run((transaction) => client.start("order", "o-1", {}, { transaction })),
-      ).rejects.toThrow(message);
-    } finally {
-      await library.close();
-      await other.drop();
-    }
-  },
-);
+it.each([
+  [true, "the transaction is on another database"],
+  [false, "the transaction is on a database without Sagascope's tables"],
+])("recognizes a transaction on another database (migrated: %s)", async (migrated, message) => {
+  const other = await createTestDatabase({ migrated });
+  const library = overPg(other.url, (connection) => connection);
+  try {
+    await expect(
+      library.run((transaction) => client.start("order", "o-1", {}, { transaction })),
+    ).rejects.toThrow(message);
+  } finally {
+    await library.close();
+    await other.drop();
+  }
+});
 
 it("names a missing direction", async () => {
   const sql = fromPg(database.pool);
