@@ -1,4 +1,5 @@
 import { createEnvelope } from "../envelope/create-envelope.ts";
+import { keepingNumbers } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import { directTopicOf } from "../projects/direct-topic.ts";
@@ -109,7 +110,10 @@ function start(
     subject,
   });
   const run = { kind, scheduledFor, subject, ...("machine" in target ? target : {}) };
-  return { ...record(plan, run), events: [...plan.events, { topic, envelope }] };
+  return {
+    ...record(plan, run),
+    events: [...plan.events, { topic, envelope: keepingNumbers(envelope) }],
+  };
 }
 
 function record(plan: SchedulePlan, run: ScheduleRun): SchedulePlan {

@@ -125,6 +125,13 @@ describe("a recurring schedule", () => {
     expect(planDueRuns(state() as never, facts).events).toEqual([]);
   });
 
+  it("passes a large number of its input as a number", async () => {
+    const engine = deployment("2027-01-01T00:00Z").deploy({ input: { limit: 1e16 } });
+    await engine.advance(HOUR_MS);
+    const run = await engine.findInstance("billing", "run-2027-01-01T01:00:00Z");
+    expect(run?.context.input).toMatchObject({ limit: 1e16 });
+  });
+
   it("publishes an event with its input to a topic", async () => {
     const seen: unknown[] = [];
     const engine = createMemoryEngine(
