@@ -120,7 +120,7 @@ function fromPgClient(given: Members): Sql {
 function whileOpen(sql: Sql): Sql {
   return {
     async query(operation, text, values) {
-      if ((await sql.query("check transaction", CHECK_OPEN)).length === 0) notOpen();
+      if ((await sql.query("read transaction status", CHECK_OPEN)).length === 0) notOpen();
       return sql.query(operation, text, values);
     },
   };
