@@ -1,6 +1,6 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { stringifyDoubles } from "../kernel/json-text.ts";
+import { stringifyDoubles } from "../kernel/scan-json.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, WriteOptions } from "./client.ts";
 import { ClientRequestError, type NoResult, NoResultError, UnknownMachineError } from "./errors.ts";

@@ -1,5 +1,6 @@
 import { type JsonValue, MAX_JSON_DEPTH, someJson } from "../kernel/json.ts";
-import { hasLongNumber, stringifyDoubles, textDepth } from "../kernel/json-text.ts";
+import { hasLongNumber, textDepth } from "../kernel/json-text.ts";
+import { stringifyDoubles } from "../kernel/scan-json.ts";
 import { buildEnvelope, originOf } from "./build-envelope.ts";
 import type { Envelope } from "./envelope.ts";
 

@@ -3,6 +3,7 @@
  * parser: the scanner here runs only on text that it has accepted. Also runs in a browser.
  */
 import type { JsonValue } from "./json.ts";
+import { rewrite, scan } from "./scan-json.ts";
 
 const NUMBER_TAG = "$sagascope.number";
 const NUMBER = String.raw`-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?`;
@@ -33,17 +34,6 @@ export function hasLongNumber(text: string): boolean {
 export function parseExact(text: string, parsed: JsonValue = JSON.parse(text)): JsonValue {
   if (!hasLongNumber(text)) return parsed;
   return reparse(text, parsed, (number) => (isUnsafe(number) ? `"${number}"` : undefined));
-}
-
-/**
- * `JSON.stringify` whose numbers {@link parseExact} reads as numbers: those beyond ±(2^53 − 1) are written in exponent notation.
- *
- * @internal
- */
-export function stringifyDoubles(value: unknown): string {
-  const text = JSON.stringify(value);
-  if (!hasLongNumber(text)) return text;
-  return rewrite(text, (number) => (isUnsafe(number) ? Number(number).toExponential() : undefined));
 }
 
 /**
@@ -166,30 +156,4 @@ function reparse(
 ): JsonValue {
   const rewritten = rewrite(text, replace);
   return rewritten === text ? parsed : JSON.parse(rewritten);
-}
-
-function rewrite(text: string, replace: (number: string) => string | undefined): string {
-  let rewritten = "";
-  let from = 0;
-  scan(text, /"|-?\d[\d.eE+-]*/g, (number, at) => {
-    const replacement = replace(number);
-    if (replacement === undefined) return;
-    rewritten += text.slice(from, at) + replacement;
-    from = at + number.length;
-  });
-  return rewritten + text.slice(from);
-}
-
-/** Visit each match outside strings. `tokens` must also match a quote. */
-function scan(text: string, tokens: RegExp, visit: (token: string, at: number) => void): void {
-  for (let match = tokens.exec(text); match !== null; match = tokens.exec(text)) {
-    if (match[0] === '"') tokens.lastIndex = endOfString(text, match.index);
-    else visit(match[0], match.index);
-  }
-}
-
-function endOfString(text: string, start: number): number {
-  let at = start + 1;
-  while (at < text.length && text[at] !== '"') at += text[at] === "\\" ? 2 : 1;
-  return at + 1;
 }

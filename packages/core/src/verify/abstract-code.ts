@@ -4,13 +4,13 @@ import { shapeOf } from "./code-shape.ts";
 import { generalFields, generalValue, hasUnknownKeys, openContext } from "./generalize.ts";
 import type { GuardChoices } from "./guard-choices.ts";
 import {
-  forget,
   isData,
   isUnknown,
   mapValues,
   type Observation,
   observe,
   settle,
+  toUnknown,
   UNKNOWN,
   unknownValue,
 } from "./unknown-data.ts";
@@ -147,7 +147,7 @@ export function abstractCode(
     return mapValues(change, (part, key) => {
       const isCounter = typeof part === "number" && unknown === "copied";
       const isSame = seen.spread.includes(key) && part === args.context[key];
-      return isCounter || isSame ? part : forget(part, key);
+      return isCounter || isSame ? part : toUnknown(part, key);
     });
   }
 

@@ -1,9 +1,9 @@
 import { shapeOf } from "./code-shape.ts";
 import {
-  forget,
   isData,
   mapValues,
   type Observation,
+  toUnknown,
   UNKNOWN,
   unknownValue,
 } from "./unknown-data.ts";
@@ -32,7 +32,7 @@ export function generalFields(code: object, seen: Observation): Fields | undefin
 
 /** A context in which any field may have any value. */
 export function openContext(known: Fields): Fields {
-  return { ...mapValues(known, forget), ...unknownValue() };
+  return { ...mapValues(known, toUnknown), ...unknownValue() };
 }
 
 /** Whether an object got unknown keys from anything but the context. */
@@ -46,5 +46,5 @@ function isExact(code: object, { unknown }: Observation): boolean {
 
 /** A new actor stays. An existing one may have been chosen from several. */
 function forgetResultOf(code: object, value: unknown): unknown {
-  return shapeOf(code).spawn === "none" ? unknownValue() : forget(value);
+  return shapeOf(code).spawn === "none" ? unknownValue() : toUnknown(value);
 }

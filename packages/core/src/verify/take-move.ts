@@ -69,8 +69,15 @@ function workOf({ runtime }: Model, { stimulus, call, timer, requestId }: Move):
   if (timer !== undefined)
     return { work: { kind: "timer", timer: { ...timer, ...lane, deliveries: 1, attempts: 0 } } };
   if (call !== undefined && stimulus.kind === "call") {
-    const tries = { attempts: 1, deaths: 0, errors: [] };
-    const effect: EffectRecord = { ...call, ...lane, ...tries, id: "call", token: "1", chartId: 1 };
+    const counters = { attempts: 1, deaths: 0, errors: [] };
+    const effect: EffectRecord = {
+      ...call,
+      ...lane,
+      ...counters,
+      id: "call",
+      token: "1",
+      chartId: 1,
+    };
     const outcome: EffectOutcome =
       stimulus.result === "success"
         ? { kind: "answered", output: unknownValue() }

@@ -80,7 +80,8 @@ export function observe(
         facts.hasSpawnedUnknown ||= names.some(isUnknown);
         if (isUnknown(options.id)) options.id = "unknown";
         const { input: own } = options;
-        if (own !== undefined) options.input = isData(own) ? mapValues(own, forget) : forget(own);
+        if (own !== undefined)
+          options.input = isData(own) ? mapValues(own, toUnknown) : toUnknown(own);
       }
       return spawn(logic, options);
     };
@@ -105,7 +106,7 @@ export function observe(
 }
 
 /** An unknown value in place of this one. Actor references stay, because the machine sends events to them. */
-export function forget(value: unknown, key?: string): unknown {
+export function toUnknown(value: unknown, key?: string): unknown {
   const isActor = typeof value === "object" && value !== null && "sessionId" in value;
   return isActor || key === UNKNOWN ? value : unknownValue();
 }

@@ -1,4 +1,5 @@
 import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
@@ -22,8 +23,9 @@ describe("takeLock", () => {
     expect(readFileSync(file, "utf8")).toBe(String(process.pid));
   });
 
-  it("names the holder of a lock that is taken", () => {
-    const other = spawn(process.execPath, ["-e", "setInterval(() => {}, 1e6)"]);
+  it("names the holder of a lock that is taken", async () => {
+    const other = spawn(process.execPath, ["-e", "console.log(); setInterval(() => {}, 1e6)"]);
+    await once(other.stdout, "data"); // while a program is being loaded, its command line is empty
     writeFileSync(file, String(other.pid));
 
     expect(takeLock(file)).toEqual({ holder: other.pid });

@@ -126,32 +126,43 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect(await commands.findLetter("none")).toBeUndefined();
     });
 
-    it("of a chart state carry the errors of the instance's failed calls, oldest first [SAG-24]", async () => {
-      const {
-        effects: [first, second],
-      } = await bench().stores.lanes.commit([
-        commitOf("o-1", [], { effects: [effectWrite("charge"), effectWrite("undo")] }),
-        commitOf("o-2", [], { effects: [effectWrite("charge")] }),
-      ]);
-      const fail = (effect: typeof first, message: string) => ({
-        kind: "effect-failed" as const,
-        effectId: effect?.id ?? "",
-        token: effect?.token ?? "",
-        errors: [error(message)],
-      });
-      await bench().stores.lanes.commit([commitOf("o-1", [fail(first, "card declined")])]);
-      const state = letterOf("l-1", { source: "state", errors: [error("the last one")] });
-      await bench().stores.lanes.commit([
-        commitOf("o-1", [fail(second, "warehouse down")], { deadLetters: [state] }),
-      ]);
+    it.each([
+      ["error.platform.undo", []],
+      ["after.500", ["the last one"]],
+    ])(
+      "of a chart state entered on %s carry the errors of the instance's failed calls, oldest first, then %j [SAG-24]",
+      async (eventType, own) => {
+        const {
+          effects: [first, second],
+        } = await bench().stores.lanes.commit([
+          commitOf("o-1", [], { effects: [effectWrite("charge"), effectWrite("undo")] }),
+          commitOf("o-2", [], { effects: [effectWrite("charge")] }),
+        ]);
+        const fail = (effect: typeof first, message: string) => ({
+          kind: "effect-failed" as const,
+          effectId: effect?.id ?? "",
+          token: effect?.token ?? "",
+          errors: [error(message)],
+        });
+        await bench().stores.lanes.commit([commitOf("o-1", [fail(first, "card declined")])]);
+        const state = letterOf("l-1", {
+          source: "state",
+          eventType,
+          errors: [error("the last one")],
+        });
+        await bench().stores.lanes.commit([
+          commitOf("o-1", [fail(second, "warehouse down")], { deadLetters: [state] }),
+        ]);
 
-      const [letter] = await letters();
+        const [letter] = await letters();
 
-      expect(letter?.errors.map(({ message }) => message)).toEqual([
-        "card declined",
-        "warehouse down",
-      ]);
-    });
+        expect(letter?.errors.map(({ message }) => message)).toEqual([
+          "card declined",
+          "warehouse down",
+          ...own,
+        ]);
+      },
+    );
 
     it("of a chart state without failed calls carry their own errors", async () => {
       await write(letterOf("l-1", { source: "state", errors: [error("own")] }));
