@@ -7,7 +7,7 @@ test("the machine page lists the worker's findings, and draws the chosen path", 
   const findings = page.getByRole("region", { name: "Failure paths" });
   await expect(findings).toContainText("complete search");
 
-  await findings.getByRole("button", { name: /the effect of 'charge' is not compensated/ }).click();
+  await findings.getByRole("button", { name: /The effect of 'charge' is not compensated/ }).click();
   await expect(findings).toContainText("'charge' times out but takes effect");
   await page.reload();
 

@@ -51,6 +51,7 @@ describe("a saga that pauses on programming errors", () => {
 
   it("stays paused when the replay meets the same bug", async () => {
     const bench = await run([bug(), bug()]);
+    expect(JSON.stringify(await bench.replay({ dryRun: true }))).toContain("pauses again");
     await bench.replay();
     expect([await bench.reasons(), bench.world.reserved]).toEqual([["paused"], true]);
   });

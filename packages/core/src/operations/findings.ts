@@ -28,6 +28,14 @@ export function repeatedSuccessFindings(
   return [finding("Repeated call", "warning", detail)];
 }
 
+/** For a dead letter that paused its saga, the chart's failure branch alone would mislead. */
+export function pauseFindings(letter: LetterRecord): readonly Finding[] {
+  if (letter.reason !== "paused") return [];
+  const detail =
+    "if the same error recurs, a saga that is not cancelled pauses again instead of failing";
+  return [finding("Pause", "fine", detail)];
+}
+
 /** Sort what was found into what refuses and what warns. */
 export function sumUp(findings: readonly Finding[], force: boolean): Findings {
   const refused = ({ weight }: Finding) =>
