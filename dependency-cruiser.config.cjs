@@ -41,8 +41,6 @@ for (const [at, slice] of SLICES.entries()) MAY_IMPORT[slice] = SLICES.slice(0, 
 
 const PACKAGES = "(?:apps|packages|examples)/[^/]+|prisma";
 const CORE = "^packages/core/src";
-// Pages that show the console's pieces to their developers; never part of a build.
-const SPECIMEN = "^apps/web/src/app/specimen/";
 /** What tests of the console share; `no-test-code-in-production` keeps it out of pages. */
 const WEB_TESTING = "^apps/web/src/.*testing/";
 const TESTS = "\\.(test|contract)\\.(tsx?|mjs)$";
@@ -121,7 +119,7 @@ module.exports = {
       // packages/sagascope belongs to the root package, where a workspace import counts as local.
       from: {
         path: `^(${PACKAGES})/`,
-        pathNot: `${TESTS}|${SPECIMEN}|${WEB_TESTING}|^packages/sagascope/|^examples/billing/`,
+        pathNot: `${TESTS}|${WEB_TESTING}|^packages/sagascope/|^examples/billing/`,
       },
       to: { path: `^(${PACKAGES})/`, pathNot: "^$1/", dependencyTypes: ["local"] },
     },
@@ -163,7 +161,7 @@ module.exports = {
       comment: "only files directly in features/<name>/ may be imported from outside",
       from: {
         path: "^apps/web/src/",
-        pathNot: `^apps/web/src/features/|${SPECIMEN}|^apps/web/src/app/.*${TESTS}`,
+        pathNot: `^apps/web/src/features/|^apps/web/src/app/.*${TESTS}`,
       },
       to: { path: "^apps/web/src/features/[^/]+/[^/]+/" },
     },

@@ -29,8 +29,6 @@ const config = (phase: string): NextConfig => ({
           turbopackMinify: { server: false, client: true },
         },
   turbopack: { root: path.resolve(import.meta.dirname, "../..") },
-  // `page.dev.tsx` is a page only while developing: the specimens of states and charts.
-  pageExtensions: phase === PHASE_DEVELOPMENT_SERVER ? ["dev.tsx", "tsx", "ts"] : ["tsx", "ts"],
   // The types are checked by `npm run check`; a build at the first `npm start` should not pay for it again.
   typescript: { ignoreBuildErrors: true },
   headers: async () => [

@@ -26,9 +26,7 @@ export function proxy(request: NextRequest): NextResponse {
 
 /** Pages only: assets carry no script of a page; the API, the public pages and the viewer's frame answer for themselves. */
 export const config = {
-  matcher: [
-    "/((?!api/|_next/static|_next/image|icon.svg|specimen|public/asyncapi/|asyncapi-viewer/).*)",
-  ],
+  matcher: ["/((?!api/|_next/static|_next/image|icon.svg|public/asyncapi/|asyncapi-viewer/).*)"],
 };
 
 function contentSecurityPolicy(nonce: string): string {

@@ -25,7 +25,7 @@ export interface StateNodeProps {
   readonly difference?: Difference;
 }
 
-/** One state: glyph and name, services, one line of fact. The same drawing stands in charts, letters and specimens. */
+/** One state: glyph and name, services, one line of fact. */
 export function StateNode({ node, mark, difference }: StateNodeProps) {
   const name = mark?.mark ?? "rest";
   const look = lookOf(name);
