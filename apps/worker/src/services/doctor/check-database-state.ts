@@ -5,6 +5,7 @@ import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
 import { plural } from "../plural.ts";
 import { checkDatabase } from "../up/check-database.ts";
+import { describeDistributed, findCitusTables, UNDISTRIBUTE } from "../worker/citus-tables.ts";
 import { checkConnections } from "./check-connections.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
@@ -30,6 +31,9 @@ export async function checkDatabaseState(
   const found = [ok("database", "reachable")];
   try {
     found.push(...(await checkConnections(databaseUrl, directUrl)));
+    const citus = await checkCitus(pool);
+    found.push(...citus);
+    if (citus.some(({ state }) => state === "problem")) return found;
     const schema = await checkTables(pool);
     found.push(await checkClock(pool), schema);
     if (schema.state === "problem") return found;
@@ -84,6 +88,15 @@ async function checkProgress(pool: pg.Pool): Promise<readonly Finding[]> {
         : "fix the project's held instances (below), whose work stays due; then run 'sagascope doctor' again",
     ),
   );
+}
+
+async function checkCitus(pool: pg.Pool): Promise<readonly Finding[]> {
+  const { distributed, local } = await findCitusTables(pool);
+  if (distributed !== undefined)
+    return [problem("Citus", describeDistributed(distributed), UNDISTRIBUTE)];
+  if (local === undefined) return [];
+  const found = `Citus manages ${local} on the coordinator, which is untested; its planner may refuse statements`;
+  return [warning("Citus", found, UNDISTRIBUTE)];
 }
 
 async function checkClock(pool: pg.Pool): Promise<Finding> {

@@ -2,6 +2,8 @@ import { type Logger, SagascopeError } from "@sagascope/core";
 import { openPool } from "@sagascope/core/postgres";
 import { hasMigrationFiles, listPendingMigrations, migrate } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
+import type pg from "pg";
+import { describeDistributed, findCitusTables, UNDISTRIBUTE } from "./citus-tables.ts";
 
 const BUNDLED_ADVICE =
   "A bundled worker has no migration files, so it cannot migrate; alternatively, mark 'sagascope' as external in the bundler";
@@ -17,10 +19,21 @@ class NotMigratedError extends SagascopeError {
   }
 }
 
+/** Citus keeps some of the engine's tables on other nodes. */
+class DistributedTablesError extends SagascopeError {
+  readonly code = "DISTRIBUTED_TABLES";
+  readonly fault = "caller";
+
+  constructor(names: string) {
+    super(`${describeDistributed(names)}: ${UNDISTRIBUTE}`);
+  }
+}
+
 /**
  * Apply pending migrations, or check that there are none. Without the migration files, tables and columns are checked instead.
  *
  * @throws {NotMigratedError | MigrationError} if the schema is not this version's afterwards
+ * @throws {DistributedTablesError} if Citus distributes any of the tables
  */
 export async function prepareSchema(
   databaseUrl: string,
@@ -28,13 +41,15 @@ export async function prepareSchema(
   logger: Logger,
 ): Promise<void> {
   const hasFiles = hasMigrationFiles();
-  if (mayMigrate && hasFiles) {
-    const onWait = (reason: string) => logger.warn("waiting to migrate", { reason });
-    await migrate(databaseUrl, undefined, { onWait });
-    return;
-  }
   const pool = openPool(databaseUrl, { max: 1, name: "sagascope-migrate" });
   try {
+    await refuseDistributedTables(pool);
+    if (mayMigrate && hasFiles) {
+      const onWait = (reason: string) => logger.warn("waiting to migrate", { reason });
+      await migrate(databaseUrl, undefined, { onWait });
+      await refuseDistributedTables(pool); // schema-based sharding distributes tables as they are created
+      return;
+    }
     const missing = hasFiles
       ? (await listPendingMigrations(pool)).map((name) => `migration '${name}'`)
       : (await checkSchema(pool))
@@ -48,4 +63,9 @@ export async function prepareSchema(
   } finally {
     await pool.end();
   }
+}
+
+async function refuseDistributedTables(pool: pg.Pool): Promise<void> {
+  const { distributed } = await findCitusTables(pool);
+  if (distributed !== undefined) throw new DistributedTablesError(distributed);
 }
