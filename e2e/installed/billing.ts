@@ -61,8 +61,7 @@ function install(folder: Folder, project: Folder): Promise<string> {
 type Example = Awaited<ReturnType<typeof startExample>>;
 
 async function startExample(folder: Folder, databaseUrl: string) {
-  const ports = new Set<string>();
-  while (ports.size < 4) ports.add(await freePort());
+  const ports = await Promise.all(Array.from({ length: 4 }, () => freePort()));
   const [appPort, consolePort, bankPort, accountsPort] = ports;
   const settings = {
     DATABASE_URL: databaseUrl,

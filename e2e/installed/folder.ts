@@ -1,11 +1,11 @@
 import { execFile, type SpawnOptions, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { type AddressInfo, createServer } from "node:net";
 import os from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
 import { expect } from "@playwright/test";
+import { freePort as reservePort } from "../../packages/core/src/testing/fixtures/free-port.ts";
 
 /** Variables of this test run that a user's shell would not have. */
 const TEST_VARIABLE =
@@ -74,11 +74,7 @@ export type Folder = ReturnType<typeof createFolder>;
 
 /** A port that nothing listens on. */
 export async function freePort(): Promise<string> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return String(port);
+  return String(await reservePort());
 }
 
 function start(command: string, options: SpawnOptions): Running {

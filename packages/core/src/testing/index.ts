@@ -43,6 +43,7 @@ export {
 } from "./fixtures/doomed-consumer.ts";
 export { type FaultProxy, faultsOf, startFaultProxy } from "./fixtures/fault-proxy.ts";
 export type { FeedContractOptions, FeedStoresUnderTest } from "./fixtures/feed-contract-stores.ts";
+export { freePort } from "./fixtures/free-port.ts";
 export { readGolden } from "./fixtures/golden.ts";
 export {
   type HostileKind,
@@ -66,7 +67,6 @@ export type {
   StoredMessage,
 } from "./fixtures/outbox-contract-bench.ts";
 export { hasPgBouncer, startPgBouncer } from "./fixtures/own-pgbouncer.ts";
-export { freePort } from "./fixtures/own-server.ts";
 export { openPostgresContracts } from "./fixtures/postgres-contract-stores.ts";
 export { postgresInspection } from "./fixtures/postgres-inspection.ts";
 export {
