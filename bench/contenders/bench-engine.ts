@@ -3,6 +3,7 @@ import {
   type BatchResult,
   createEngine,
   createEnvelope,
+  type EngineOptions,
   type Envelope,
   type JsonObject,
   type Project,
@@ -39,6 +40,8 @@ export interface BenchEngine {
   readonly pool: pg.Pool;
   start(): Promise<void>;
   publish(topic: string, messages: readonly Outgoing[]): Promise<void>;
+  /** The number of commits so far. */
+  commits(): number;
   /** Settles after so many further commits. */
   committed(count: number): Promise<void>;
   /** Settles when the instance of this subject has ended. */
@@ -46,17 +49,24 @@ export interface BenchEngine {
   close(): Promise<void>;
 }
 
+/** Housekeeping that differs from the engine's defaults. */
+interface Housekeeping extends Pick<EngineOptions, "timings"> {
+  readonly retentionOf?: (pool: pg.Pool) => EngineOptions["retention"];
+}
+
 /** Migrate the database and register the project; nothing works before `start`. */
 export async function openBenchEngine(
   databaseUrl: string,
   project: Project,
   keys?: SealKeyRing,
+  { timings, retentionOf }: Housekeeping = {},
 ): Promise<BenchEngine> {
   await migrate(databaseUrl);
   const pool = new pg.Pool({ connectionString: databaseUrl, max: PUBLISHER_CONNECTIONS_MAX });
   const pools = openEnginePools(databaseUrl, console.error);
   const ends = createArrivals();
   const watchers = new Set<() => void>();
+  let commitCount = 0;
   const engine = createEngine({
     project,
     charts: await registerProject(fromPgPool(pool), project),
@@ -70,6 +80,8 @@ export async function openBenchEngine(
       logger,
     }),
     keys,
+    timings,
+    retention: retentionOf?.(pools.work),
     logger,
     host: "bench",
     pid: process.pid,
@@ -77,6 +89,7 @@ export async function openBenchEngine(
     onResult(result) {
       const commit = commitOf(result);
       if (commit === undefined) return;
+      commitCount += 1;
       for (const watcher of watchers) watcher();
       if (commit.instance?.status === "done") ends.arrived(commit.subject);
     },
@@ -86,6 +99,7 @@ export async function openBenchEngine(
     pool,
     start: () => engine.start(),
     publish: (topic, messages) => publish(pool, topic, messages),
+    commits: () => commitCount,
     async committed(count) {
       const commits = createCountdown(count);
       watchers.add(commits.count);

@@ -85,6 +85,19 @@ export const CASES: readonly Case[] = [
     ],
   },
   {
+    name: "fan-out",
+    size: 100,
+    unit: "children",
+    workRatio: 10,
+    runs: [
+      {
+        name: "XState promises",
+        prepare: (engine, size) => publish(engine, "fan-out", 1, () => "only", { size }),
+        work: (engine) => Promise.all([engine.ended("only"), engine.start()]),
+      },
+    ],
+  },
+  {
     name: "hot-subject",
     size: 2_000,
     unit: "pending events",

@@ -1,6 +1,14 @@
 import { createHash } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
-import { assign, defineProject, type JsonObject, type Project, sagaBuilder } from "@sagascope/core";
+import {
+  assign,
+  defineProject,
+  fromXState,
+  type JsonObject,
+  type Project,
+  sagaBuilder,
+} from "@sagascope/core";
+import { fromPromise, setup, assign as xstateAssign } from "xstate";
 import { COMMANDS } from "../contenders/bench-project.ts";
 
 const CONTEXT_LINES = 100;
@@ -60,8 +68,50 @@ function saga(id: string, service: () => Promise<string>) {
   return { chart: builder.build(), logic: { ...builder.logic(), services: { service } } };
 }
 
+const actors = { item: fromPromise(async ({ input }) => input) };
+
+const timedCall = (target: string) =>
+  ({ invoke: { src: "item", onDone: target }, after: { 60000: "late" } }) as const;
+
+/** Three calls, each with a timeout. */
+const timed = setup({ actors }).createMachine({
+  id: "timed",
+  initial: "idle",
+  states: {
+    idle: { on: { GO: "reserve" } },
+    reserve: timedCall("charge"),
+    charge: timedCall("ship"),
+    ship: timedCall("done"),
+    late: { type: "final" },
+    done: { type: "final" },
+  },
+});
+
+/** Spawns `size` promises and counts their results. */
+const fanOut = setup({ actors }).createMachine({
+  id: "fan-out",
+  context: { size: 0, done: 0 },
+  initial: "idle",
+  states: {
+    idle: { on: { GO: "running" } },
+    running: {
+      entry: xstateAssign(({ event, spawn }) => {
+        for (let n = 0; n < event.size; n += 1) spawn("item", { id: `item-${n}`, input: n });
+        return { size: event.size };
+      }),
+      on: {
+        "xstate.done.actor.*": {
+          actions: xstateAssign({ done: ({ context }) => context.done + 1 }),
+        },
+      },
+      always: { guard: ({ context }) => context.done === context.size, target: "finished" },
+    },
+    finished: { type: "final" },
+  },
+});
+
 /** The machines of all cases. Each takes the event type that is its id. */
-export function growthProject(): Project {
+export function growthProject(receiptTtlMs?: number): Project {
   const machines = [
     counter("counter", { total: 0 }, ["count"]),
     counter("constant", { total: 0, lines }, ["count"]),
@@ -70,16 +120,20 @@ export function growthProject(): Project {
     { chart: sleeper, logic: {} },
     saga("quick", async () => "ok"),
     saga("slow", () => setTimeout(SERVICE_MS, "ok")),
+    fromXState(timed),
+    fromXState(fanOut),
   ];
   return defineProject({
     name: "growth",
     topics: [COMMANDS, { name: "events", onUnknown: "ignore" }],
-    routes: machines.map(({ chart: { id } }) => ({
-      topic: COMMANDS,
-      type: String(id),
-      machine: String(id),
-      event: "GO",
-    })),
-    machines,
+    routes: machines
+      .map(({ chart }) => (chart as { id: string }).id)
+      .map((id) => ({
+        topic: COMMANDS,
+        type: id,
+        machine: id,
+        event: "GO",
+      })),
+    machines: machines.map((machine) => ({ ...machine, receiptTtlMs })),
   });
 }

@@ -1,0 +1,41 @@
+/** The worker of the soak benchmark, in a process of its own. It answers each message with its readings. Argument: database URL. */
+import { fromPgPool } from "@sagascope/core/postgres";
+import { openBenchEngine } from "../contenders/bench-engine.ts";
+import { growthProject } from "./growth-project.ts";
+import { KEEP_MS, PURGE_MS, shortRetention } from "./short-retention.ts";
+
+/** Memory is read after a full collection. Steps and CPU time are totals, without the time of those collections. */
+export interface SoakReadings {
+  readonly heapBytes: number;
+  readonly rssBytes: number;
+  readonly steps: number;
+  readonly cpuMicros: number;
+}
+
+function cpuMicros(): number {
+  const { user, system } = process.cpuUsage();
+  return user + system;
+}
+
+process.once("disconnect", () => process.exit());
+const engine = await openBenchEngine(process.argv[2] ?? "", growthProject(KEEP_MS), undefined, {
+  timings: { upkeepMs: PURGE_MS },
+  retentionOf: (pool) => shortRetention(fromPgPool(pool)),
+});
+await engine.start();
+
+let collectingMicros = 0;
+process.on("message", () => {
+  const before = cpuMicros();
+  globalThis.gc?.();
+  const { heapUsed, rss } = process.memoryUsage();
+  const readings: SoakReadings = {
+    heapBytes: heapUsed,
+    rssBytes: rss,
+    steps: engine.commits(),
+    cpuMicros: before - collectingMicros,
+  };
+  collectingMicros += cpuMicros() - before;
+  process.send?.(readings);
+});
+process.send?.("started");
