@@ -1,0 +1,82 @@
+import type { UseQueryResult } from "@tanstack/react-query";
+import { useState } from "react";
+
+/** What `<HeldList>` needs to hold a list still and to offer its pending changes. */
+export interface Hold {
+  /** Rows of the latest read that are not shown yet. */
+  readonly newCount: number;
+  /** Whether a whole page is new, so that `newCount` is a lower bound. */
+  readonly hasMoreNew: boolean;
+  /** Shown rows that no longer belong to the list. */
+  readonly removedIds: ReadonlySet<string>;
+  /** Show the latest read. Selected rows that it pushed off the page stay, at the end. */
+  readonly refresh: () => void;
+  /** Report whether the pointer or the focus is in the list. */
+  readonly setInUse: (isInUse: boolean) => void;
+}
+
+/** How to read the rows of a list from its query. */
+export interface HeldListOptions<Data, Row> {
+  readonly rowsOf: (data: Data) => readonly Row[];
+  /** The same id as the row's `data-row` attribute. */
+  readonly idOf: (row: Row) => string;
+  /** Whether more rows follow this page. */
+  readonly hasMore: (data: Data) => boolean;
+  readonly isSelected?: (id: string) => boolean;
+}
+
+type ListQuery<Data> = Pick<
+  UseQueryResult<Data, unknown>,
+  "data" | "isPlaceholderData" | "isFetchedAfterMount"
+>;
+
+/**
+ * The rows to show for a live list. While it is pointed at, focused or has a selection, rows keep their positions and only
+ * their contents update. Another filter or page is never held back, nor is the read that replaces cached rows.
+ * Render the rows inside `<HeldList hold={hold}>`.
+ */
+export function useHeldList<Data, Row>(
+  query: ListQuery<Data>,
+  { rowsOf, idOf, hasMore, isSelected = () => false }: HeldListOptions<Data, Row>,
+): { readonly rows: readonly Row[]; readonly hold: Hold } {
+  const { data } = query;
+  const isCurrent = query.isFetchedAfterMount && !query.isPlaceholderData;
+  const latest = data === undefined ? [] : rowsOf(data);
+  const [isInUse, setInUse] = useState(false);
+  const [shown, setShown] = useState({ data, isCurrent, isHeld: false, rows: latest });
+  const isHeld =
+    isCurrent &&
+    shown.isCurrent &&
+    shown.rows.length > 0 &&
+    (isInUse || shown.rows.some((row) => isSelected(idOf(row))));
+  const latestById = new Map(latest.map((row) => [idOf(row), row]));
+  const rows = isHeld ? shown.rows.map((row) => latestById.get(idOf(row)) ?? row) : latest;
+  if (shown.data !== data || shown.isCurrent !== isCurrent || shown.isHeld !== isHeld) {
+    setShown({ data, isCurrent, isHeld, rows });
+  }
+  const ids = new Set(rows.map(idOf));
+  const latestIds = [...latestById.keys()];
+  const isCut = data !== undefined && hasMore(data);
+  const newCount = latestIds.filter((id) => !ids.has(id)).length;
+  const removedIds = findRemoved([...ids], latestIds, isCut);
+  const isPushedOff = (id: string): boolean => !latestById.has(id) && !removedIds.has(id);
+  const refresh = (): void => {
+    const kept = rows.filter((row) => isSelected(idOf(row)) && isPushedOff(idOf(row)));
+    setShown({ data, isCurrent, isHeld, rows: [...latest, ...kept] });
+  };
+  const hasMoreNew = isCut && newCount === latest.length;
+  return { rows, hold: { newCount, hasMoreNew, removedIds, refresh, setInUse } };
+}
+
+/** The shown rows that left the list, as opposed to those that new rows may have pushed to the next page. */
+function findRemoved(
+  shown: readonly string[],
+  latest: readonly string[],
+  isCut: boolean,
+): ReadonlySet<string> {
+  const present = new Set(latest);
+  const covered = isCut ? shown.indexOf(latest.at(-1) ?? "") : shown.length;
+  // A page that ends in an unknown row has either moved up from below or been replaced from above.
+  const end = covered >= 0 ? covered : shown.findLastIndex((id) => present.has(id)) + 1;
+  return new Set(shown.slice(0, end).filter((id) => !present.has(id)));
+}

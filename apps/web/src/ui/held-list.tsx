@@ -1,0 +1,68 @@
+"use client";
+
+import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from "react";
+import { cx } from "../lib/cx.ts";
+import { formatKnownCount } from "../lib/format-number.ts";
+import type { Hold } from "../lib/use-held-list.ts";
+
+/**
+ * Wraps the scrolling part of a list from `useHeldList`. It offers pending changes in a button that takes no space, so that
+ * nothing shifts, and strikes through the rows (by `data-row`) that left the list.
+ */
+export function HeldList(props: {
+  readonly hold: Hold;
+  readonly children: ReactNode;
+  readonly className?: string;
+}) {
+  const { newCount, hasMoreNew, removedIds, refresh, setInUse } = props.hold;
+  const ref = useRef<HTMLDivElement>(null);
+  const isPointedAt = useRef(false);
+  const report = (focused: EventTarget | null = document.activeElement): void =>
+    setInUse(isPointedAt.current || (focused instanceof Node && !!ref.current?.contains(focused)));
+  const point = (isInside: boolean) => (): void => {
+    isPointedAt.current = isInside;
+    report();
+  };
+  useLayoutEffect(() => {
+    report(); // a focused element that is removed sends no blur event
+    for (const row of ref.current?.querySelectorAll<HTMLElement>("[data-row]") ?? []) {
+      row.toggleAttribute("data-removed", removedIds.has(row.dataset.row ?? ""));
+    }
+  });
+  useEffect(() => () => setInUse(false), [setInUse]);
+  const onRefresh = (event: MouseEvent): void => {
+    if (event.detail === 0) ref.current?.focus(); // the button disappears; a keyboard user keeps their place
+    refresh();
+  };
+  const changes = [
+    newCount > 0 && `${formatKnownCount(newCount, hasMoreNew)} new`,
+    removedIds.size > 0 && `${removedIds.size} removed`,
+  ].filter(Boolean);
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the pointer and the focus
+    <div
+      ref={ref}
+      tabIndex={-1}
+      className={cx(
+        "relative flex min-h-0 flex-1 flex-col outline-none **:data-removed:line-through",
+        props.className,
+      )}
+      onPointerEnter={point(true)}
+      onPointerLeave={point(false)}
+      onFocus={() => report()}
+      onBlur={(event) => report(event.relatedTarget)}
+    >
+      {changes.length > 0 && (
+        <button
+          type="button"
+          title="The list is held still while you use it. Show the changes."
+          className="absolute -top-3 left-1/2 z-3 h-6 -translate-x-1/2 rounded-full bg-solid px-3 text-12 font-medium whitespace-nowrap text-on-solid shadow-1 hover:opacity-90"
+          onClick={onRefresh}
+        >
+          {changes.join(", ")}
+        </button>
+      )}
+      {props.children}
+    </div>
+  );
+}
