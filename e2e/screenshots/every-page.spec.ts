@@ -31,6 +31,7 @@ const PAGES = {
   conversation: "/conversations/till-order-43",
   "conversation-sequence": "/conversations/till-order-43?view=sequence",
   "conversation-time": "/conversations/till-order-43?view=time",
+  machines: "/machines",
   choreography: "/choreography",
   "dead-letters": "/dead-letters",
   search: "/search?q=42",

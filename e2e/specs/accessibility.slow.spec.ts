@@ -54,6 +54,7 @@ const ADDRESSES = [
   `/conversations/till-${ORDER}?view=time`,
   `/conversations/till-${ORDER}?event=${ORDER}`,
   "/conversations/no-such-conversation",
+  "/machines",
   "/choreography",
   "/choreography?at=machine:payment",
   "/choreography?view=table",

@@ -7,6 +7,7 @@ export const paths = {
   instance: (machineId: string, subject: string, query: Query = {}) =>
     withQuery(`/instances/${segment(machineId)}/${segment(subject)}`, query),
   subject: (subject: string) => `/subjects/${segment(subject)}`,
+  machines: (query: Query = {}) => withQuery("/machines", query),
   machine: (machineId: string, query: Query = {}) =>
     withQuery(`/machines/${segment(machineId)}`, query),
   /** A download, not a page. */

@@ -84,6 +84,12 @@ export const GLYPH_SHAPES = {
       <rect x="2.5" y="10.5" width="4.5" height="3" rx="1" />
     </>
   ),
+  machine: (
+    <>
+      <rect x="2" y="2.5" width="12" height="11" rx="2" />
+      <path d="M2 6h12M5 9.75h6m-1.75-1.5L11 9.75l-1.75 1.5" />
+    </>
+  ),
   instances: (
     <>
       <rect x="2" y="3" width="5" height="4.5" rx="1.25" />

@@ -5,9 +5,10 @@ import { paths } from "@/lib/paths.ts";
 export function navEntries(counts: {
   readonly instancesActive?: number;
   readonly lettersOpen?: number;
+  readonly hasOnlySources?: boolean;
 }): readonly NavEntry[] {
-  return [
-    { href: paths.overview(), label: "Overview", glyph: "overview", key: "o" },
+  const ofMachines: readonly NavEntry[] = [
+    { href: paths.machines(), label: "Machines", glyph: "machine", key: "h" },
     {
       href: paths.instances(),
       label: "Instances",
@@ -17,6 +18,10 @@ export function navEntries(counts: {
     },
     { href: paths.conversations(), label: "Conversations", glyph: "conversation", key: "c" },
     { href: paths.choreography(), label: "Choreography", glyph: "map", key: "m" },
+  ];
+  return [
+    { href: paths.overview(), label: "Overview", glyph: "overview", key: "o" },
+    ...(counts.hasOnlySources ? [] : ofMachines),
     {
       href: paths.deadLetters(),
       label: "Dead letters",

@@ -10,7 +10,12 @@ import { StateGlyph } from "@/ui/chip.tsx";
 import type { Overview } from "../overview.ts";
 
 /** How the pipes stand now: what waits, who works, what is due. */
-export function PipesCard({ overview }: { readonly overview: Overview }) {
+export function PipesCard(props: {
+  readonly overview: Overview;
+  /** Leaves out timers and service calls, which only machines have. */
+  readonly hasOnlySources?: boolean;
+}) {
+  const { overview, hasOnlySources } = props;
   const { queue, workersAlive } = overview;
   return (
     <Card label="Queues and workers" className="flex flex-col">
@@ -38,22 +43,26 @@ export function PipesCard({ overview }: { readonly overview: Overview }) {
           tone={workersAlive === 0 ? "text-red" : undefined}
           detail={workersAlive === 0 ? "events and commands wait" : "last heartbeat within 15 s"}
         />
-        <Fact
-          href={`${paths.pipes()}#timers`}
-          label="Timers due in 5 min"
-          value={formatCount(queue.timersDueSoon)}
-          detail="by the database's clock"
-        />
-        <Fact
-          href={`${paths.pipes()}#dispatchers`}
-          label="Service calls in flight"
-          value={formatCount(queue.callsUnderWay)}
-          detail={
-            queue.retrying === 0
-              ? "no deliveries awaiting retry"
-              : `${formatPlural(queue.retrying, "delivery", "deliveries")} awaiting retry`
-          }
-        />
+        {!hasOnlySources && (
+          <>
+            <Fact
+              href={`${paths.pipes()}#timers`}
+              label="Timers due in 5 min"
+              value={formatCount(queue.timersDueSoon)}
+              detail="by the database's clock"
+            />
+            <Fact
+              href={`${paths.pipes()}#dispatchers`}
+              label="Service calls in flight"
+              value={formatCount(queue.callsUnderWay)}
+              detail={
+                queue.retrying === 0
+                  ? "no deliveries awaiting retry"
+                  : `${formatPlural(queue.retrying, "delivery", "deliveries")} awaiting retry`
+              }
+            />
+          </>
+        )}
       </div>
     </Card>
   );

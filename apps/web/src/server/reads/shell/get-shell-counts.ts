@@ -3,6 +3,7 @@ import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { countWorkersAlive } from "../workers/count-workers-alive.ts";
+import { hasOnlySources } from "./has-only-sources.ts";
 
 const PROJECTS = `
   SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.letter_source
@@ -16,6 +17,7 @@ export interface ShellCounts {
   readonly instancesActive: number;
   readonly lettersOpen: number;
   readonly workersAlive: number;
+  readonly hasOnlySources: boolean;
 }
 
 /** Read what the frame around every page shows. */
@@ -41,5 +43,6 @@ export async function getShellCounts(
     instancesActive,
     lettersOpen,
     workersAlive,
+    hasOnlySources: await hasOnlySources(pool, isLimitedRole),
   };
 }

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { fittingRange } from "../../reads/overview/fitting-range.ts";
 import { getOverview } from "../../reads/overview/get-overview.ts";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
+import { hasOnlySources } from "../../reads/shell/has-only-sources.ts";
 import { readProcedure, router } from "../init.ts";
 
 export const overviewRouter = router({
@@ -11,6 +12,10 @@ export const overviewRouter = router({
       const now = new Date();
       const range = input.range ?? (await fittingRange(ctx.prisma, now));
       const isLimitedRole = ctx.actor.machines !== undefined;
-      return { ...(await getOverview(ctx.prisma, range, now, { isLimitedRole })), range };
+      return {
+        ...(await getOverview(ctx.prisma, range, now, { isLimitedRole })),
+        range,
+        hasOnlySources: await hasOnlySources(ctx.pool, isLimitedRole),
+      };
     }),
 });

@@ -13,7 +13,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function Machine({ params }: Props) {
   const machineId = decodeSegment((await params).machine);
   return (
-    <Page crumbs={[{ label: "Overview", href: paths.overview() }, { label: machineId }]}>
+    <Page crumbs={[{ label: "Machines", href: paths.machines() }, { label: machineId }]}>
       <MachineView machineId={machineId} />
     </Page>
   );

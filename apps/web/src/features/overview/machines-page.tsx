@@ -1,0 +1,19 @@
+"use client";
+
+import { QueryView } from "@/trpc/query-view.tsx";
+import { PageTitle } from "@/ui/page-title.tsx";
+import { MachinesCard } from "./components/machines-card.tsx";
+import { useOverview } from "./use-overview.tsx";
+
+/** Every registered machine, with the same counts as on the overview. */
+export function MachinesPage() {
+  const { query, rangeChoice } = useOverview();
+  return (
+    <>
+      <PageTitle title="Machines" actions={rangeChoice} />
+      <QueryView query={query} what="the machines" consequence="They may still be running.">
+        {(overview) => <MachinesCard overview={overview} range={overview.range} />}
+      </QueryView>
+    </>
+  );
+}

@@ -1,0 +1,24 @@
+import { chartRangeOf } from "@/lib/chart-range.ts";
+import { useUrlParams } from "@/lib/use-url-params.ts";
+import { useTRPC } from "@/trpc/react.tsx";
+import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { RangeChoice } from "@/ui/range-choice.tsx";
+
+const REFRESH_MS = 1_000; // the query sums whole tables
+
+/** The live overview for the time range in the URL, and the control that changes the range. */
+export function useOverview() {
+  const trpc = useTRPC();
+  const url = useUrlParams();
+  const chosen = chartRangeOf(url.get("range"), undefined);
+  const query = useLiveQuery(
+    trpc.overview.get.queryOptions({ range: chosen }, { placeholderData: (old) => old }),
+    { anyInstance: true, deadLetters: true, workers: true },
+    // No notification announces a change in a source's status.
+    { intervalMs: REFRESH_MS, pollWhile: ({ inputs }) => inputs.length > 0 },
+  );
+  const rangeChoice = (
+    <RangeChoice value={chosen ?? query.data?.range} onChange={(range) => url.set({ range })} />
+  );
+  return { query, rangeChoice };
+}

@@ -1,0 +1,18 @@
+import { fromPg } from "@sagascope/core/postgres";
+import type pg from "pg";
+
+const ONLY_SOURCES = `
+  SELECT EXISTS (SELECT 1 FROM sagascope.letter_source)
+     AND NOT EXISTS (SELECT 1 FROM sagascope.machine_version)
+     AND NOT EXISTS (SELECT 1 FROM sagascope.subscription)`;
+/** A limited role may not read this table. */
+const NO_FEEDS = "AND NOT EXISTS (SELECT 1 FROM sagascope.feed)";
+
+/** Whether the user sees dead-letter sources, and no machines, relays or feeds. The console then hides its pages for those. */
+export async function hasOnlySources(pool: pg.Pool, isLimitedRole: boolean): Promise<boolean> {
+  const [row] = await fromPg(pool).query<{ answer: boolean }>(
+    "check for only sources",
+    `${ONLY_SOURCES} ${isLimitedRole ? "" : NO_FEEDS} AS answer`,
+  );
+  return row?.answer ?? false;
+}
