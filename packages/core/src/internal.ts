@@ -202,11 +202,14 @@ export { type FeedHolder, listFeedHolders } from "./stores/postgres/feeds/list-f
 export { type FeedView, listFeeds } from "./stores/postgres/feeds/list-feeds.ts";
 export { type MovedFeed, moveFeedCursor } from "./stores/postgres/feeds/move-feed-cursor.ts";
 export { restoreSnapshots } from "./stores/postgres/history/restore-snapshots.ts";
+export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
+export { displayStatusSql, STORED_AS } from "./stores/postgres/instances/display-status-sql.ts";
 export {
   type InstanceSummary,
   listInstances,
   listInstancesOfSubject,
 } from "./stores/postgres/instances/list-instances.ts";
+export { withDisplayStatus } from "./stores/postgres/instances/read-statuses.ts";
 export { listenOn } from "./stores/postgres/listen-on.ts";
 export { findCommand } from "./stores/postgres/operations/find-command.ts";
 export {

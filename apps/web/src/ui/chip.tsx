@@ -41,10 +41,12 @@ export function ToneChip(props: {
   readonly tone: Tone;
   readonly glyph?: GlyphName;
   readonly children: ReactNode;
+  readonly title?: string;
   readonly className?: string;
 }) {
   return (
     <span
+      title={props.title}
       className={cx(
         "inline-flex h-5.5 items-center gap-1.5 rounded-1 pr-2 pl-1.5 text-12 font-strong whitespace-nowrap inset-ring",
         TONE_CHIP[props.tone],

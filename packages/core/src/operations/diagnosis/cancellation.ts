@@ -22,7 +22,8 @@ export function hasAcceptedCancellation(graph: ChartGraph, snapshot: unknown): b
   return typeof stored?.context?.cancellation?.step === "string" && hasSagaShape(graph);
 }
 
-function hasSagaShape({ states }: ChartGraph): boolean {
+/** Whether a chart has the states that the saga builder generates. */
+export function hasSagaShape({ states }: ChartGraph): boolean {
   return (
     states.some(({ path }) => path === "steps") &&
     states.some(({ path, kind }) => path === "failed" && kind === "final")

@@ -81,6 +81,7 @@ export function makeInstance(more: Partial<Instance> = {}): Instance {
     structureHash: "sha256:1",
     newerVersion: undefined,
     revision: 1,
+    displayStatus: "active",
     status: "active",
     phase: "running",
     states: ["reserve"],

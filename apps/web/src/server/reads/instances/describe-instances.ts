@@ -1,4 +1,6 @@
-import { PAUSED_DUE_AT } from "@sagascope/core/internal";
+import { PAUSED_DUE_AT, withDisplayStatus } from "@sagascope/core/internal";
+import type { DisplayStatus } from "@sagascope/core/internal/status";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
@@ -28,6 +30,7 @@ export interface InstanceRow {
   readonly subject: string;
   readonly version: string;
   readonly revision: number;
+  readonly displayStatus: DisplayStatus;
   readonly status: string;
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;
@@ -57,7 +60,7 @@ export async function describeInstances(
     }),
   };
   const rowsMax = ROWS_MAX + rows.length * ROWS_EACH;
-  const [effects, timers, letters, graphs] = await Promise.all([
+  const [effects, timers, letters, graphs, rated] = await Promise.all([
     prisma.effect.findMany({
       where: { ...own, status: { in: ["pending", "dead"] } },
       select: {
@@ -90,9 +93,10 @@ export async function describeInstances(
       prisma,
       rows.map(({ chartId }) => chartId),
     ),
+    withDisplayStatus(fromPrisma(prisma), rows),
   ]);
   const now = new Date();
-  return rows.map((row) => {
+  return rated.map((row) => {
     const isOwn = (other: { machineId: string | null; subject: string }) =>
       other.machineId === row.machineId && other.subject === row.subject;
     const ownEffects = effects

@@ -1,5 +1,12 @@
 import type { JsonValue } from "@sagascope/core";
-import { deferredEventsOf, heldBecause, PAUSED_DUE_AT } from "@sagascope/core/internal";
+import {
+  deferredEventsOf,
+  heldBecause,
+  PAUSED_DUE_AT,
+  withDisplayStatus,
+} from "@sagascope/core/internal";
+import type { DisplayStatus } from "@sagascope/core/internal/status";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
@@ -34,6 +41,7 @@ export interface InstanceView {
   /** The machine's present chart, if instances that start now run on another one. */
   readonly newerVersion: { readonly version: string; readonly sameStructure: boolean } | undefined;
   readonly revision: number;
+  readonly displayStatus: DisplayStatus;
   readonly status: string;
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;
@@ -75,12 +83,13 @@ export async function getInstance(
   machineId: string,
   subject: string,
 ): Promise<InstanceView> {
-  const row = await prisma.instance.findUnique({
+  const found = await prisma.instance.findUnique({
     where: { machineId_subject: { machineId, subject } },
     include: {
       machineVersion: { select: { version: true, structureHash: true, timeBudgetMs: true } },
     },
   });
+  const [row] = await withDisplayStatus(fromPrisma(prisma), found ? [found] : []);
   if (!row) throw new InstanceNotFoundError(machineId, subject);
   const [redaction, calls, timers, pausedTimers, letters, waiting, envelopes, present, graphs] =
     await Promise.all([

@@ -1,0 +1,32 @@
+import { type DisplayStatus, STATUS_TEXTS } from "@sagascope/core/internal/status";
+import { ToneChip } from "./chip.tsx";
+import type { GlyphName } from "./glyph-shapes.tsx";
+import type { Tone } from "./state-table.ts";
+
+/** The colour and glyph of each status. Only success is green. */
+export const STATUS_LOOKS = {
+  held: { tone: "amber", glyph: "lock" },
+  stuck: { tone: "amber", glyph: "st-stuck" },
+  outcome_unknown: { tone: "red", glyph: "st-dead" },
+  failed: { tone: "red", glyph: "st-failed" },
+  overdue: { tone: "amber", glyph: "st-overdue" },
+  compensating: { tone: "violet", glyph: "st-compensating" },
+  active: { tone: "blue", glyph: "st-active" },
+  terminated: { tone: "faint", glyph: "st-unreachable" },
+  compensated: { tone: "violet", glyph: "st-compensated" },
+  cancelled: { tone: "violet", glyph: "st-compensated" },
+  completed: { tone: "green", glyph: "st-done" },
+} as const satisfies Record<DisplayStatus, { readonly tone: Tone; readonly glyph: GlyphName }>;
+
+/** The status of an instance, a subject or a conversation, with its meaning as a tooltip. */
+export function StatusBadge(props: {
+  readonly status: DisplayStatus;
+  readonly className?: string;
+}) {
+  const { label, meaning } = STATUS_TEXTS[props.status];
+  return (
+    <ToneChip {...STATUS_LOOKS[props.status]} title={meaning} className={props.className}>
+      {label}
+    </ToneChip>
+  );
+}

@@ -1,0 +1,63 @@
+import { type ChartGraph, chartGraph } from "../../../charts/graph.ts";
+import { parseChart } from "../../../charts/parse-chart.ts";
+import { hasSagaShape } from "../../../operations/diagnosis/cancellation.ts";
+import type { Sql } from "../sql.ts";
+
+/** Traits matter only for active and cancelled instances. Each test reads one entry of `instance_list_idx`. */
+const VERSIONS_IN_USE = `
+  SELECT v.id, v.content_hash AS hash FROM sagascope.machine_version v
+  CROSS JOIN LATERAL (
+    SELECT FROM sagascope.instance i WHERE i.chart_id = v.id AND i.status < 'done' ORDER BY i.status LIMIT 1) AS used`;
+
+const CHARTS =
+  "SELECT content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY($1::int[])";
+
+interface Traits {
+  readonly isSaga: boolean;
+  /** The states in which no event has a transition. Undefined if the root has one. */
+  readonly deadEnds: readonly string[] | undefined;
+}
+
+const CACHED_MAX = 5_000;
+const traitsByHash = new Map<string, Traits>();
+
+/** What `displayStatusSql` needs to know about charts, as JSON text. */
+export async function readChartTraits(sql: Sql): Promise<string> {
+  const versions = await sql.query<{ id: number; hash: string }>(
+    "list charts in use",
+    VERSIONS_IN_USE,
+  );
+  const known = new Map(versions.map(({ hash }) => [hash, traitsByHash.get(hash)]));
+  const missing = versions.filter(({ hash }) => !known.get(hash)).map(({ id }) => id);
+  if (missing.length > 0) {
+    const rows = await sql.query<{ hash: string; chart: unknown }>("read charts in use", CHARTS, [
+      missing,
+    ]);
+    if (traitsByHash.size > CACHED_MAX) traitsByHash.clear();
+    for (const { hash, chart } of rows) {
+      const traits = traitsOf(chartGraph(parseChart(chart)));
+      traitsByHash.set(hash, traits);
+      known.set(hash, traits);
+    }
+  }
+  return JSON.stringify({
+    sagas: versions.filter(({ hash }) => known.get(hash)?.isSaga).map(({ id }) => id),
+    deadEnds: Object.fromEntries(versions.map(({ id, hash }) => [id, known.get(hash)?.deadEnds])),
+  });
+}
+
+/** Wildcards count as events. Guards are assumed to pass. */
+function traitsOf(graph: ChartGraph): Traits {
+  const parents = new Map(graph.states.map(({ path, parent }) => [path, parent]));
+  const sources = new Set(
+    graph.transitions.filter(({ kind }) => kind === "event").map(({ from }) => from),
+  );
+  const takesEvents = (path: string | undefined): boolean =>
+    path !== undefined && (sources.has(path) || takesEvents(parents.get(path)));
+  return {
+    isSaga: hasSagaShape(graph),
+    deadEnds: sources.has("")
+      ? undefined
+      : [...parents.keys()].filter((path) => !takesEvents(path)),
+  };
+}

@@ -1,0 +1,95 @@
+import { LATE_MS } from "../../../alerts/raised-within.ts";
+import type { DisplayStatus } from "../../../kernel/display-status.ts";
+import { heldBecause } from "../workers/missing-versions.ts";
+
+const OWN = (row: string): string =>
+  `${row}.machine_id = i.machine_id AND ${row}.subject = i.subject`;
+const LATE = `statement_timestamp() - ${LATE_MS} * interval '1 ms'`;
+
+/** The first test spares the lookup of each instance's worker while no version is missing. */
+const IS_HELD = `
+  i.chart_id IN (SELECT json_object_keys(w.missing_versions)::int FROM sagascope.worker w WHERE w.stopped_at IS NULL)
+  AND ${heldBecause("i")} IS NOT NULL`;
+
+/** A queued delivery may be the result of the call that has just finished. */
+const isStuck = (traits: string): string => `
+  NOT EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'pending')
+  AND NOT EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")})
+  AND (
+    EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'dead')
+    OR EXISTS (
+      SELECT FROM sagascope.dead_letter l
+      WHERE ${OWN("l")} AND l.revision = i.revision AND l.resolved_at IS NULL AND l.reason = 'max_attempts'
+        AND l.source IN ('envelope', 'state'))
+    OR ((${traits} -> 'deadEnds' -> i.chart_id::text) @> to_jsonb(i.states) AND NOT EXISTS (
+      SELECT FROM sagascope.delivery d
+      WHERE hashtext(d.subject) = hashtext(i.subject) AND d.subject = i.subject AND d.sink = i.machine_id)))`;
+
+/** A call that waits for a service's limit is not late, and the time budget does not cover compensation. */
+const IS_OVERDUE = `
+  EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")} AND t.due_at < ${LATE})
+  OR EXISTS (
+    SELECT FROM sagascope.effect e
+    WHERE ${OWN("e")} AND e.status = 'pending' AND e.queue = '' AND e.due_at < ${LATE}
+      AND (e.leased_until IS NULL OR e.leased_until < statement_timestamp()))
+  OR (i.phase = 'running' AND i.started_at < ${LATE} - (
+    SELECT v.time_budget_ms FROM sagascope.machine_version v WHERE v.id = i.chart_id) * interval '1 ms')`;
+
+const HAS_UNKNOWN_OUTCOME = `
+  EXISTS (SELECT FROM sagascope.dead_letter l WHERE ${OWN("l")} AND l.resolved_at IS NULL AND l.reason = 'unknown_outcome')`;
+
+/** Both are stored as `cancelled`. A cancelled saga has compensated, so it is in its state `failed`. */
+const isTerminated = (traits: string): string => `
+  i.status = 'cancelled' AND NOT (i.states = '{failed}' AND (${traits} -> 'sagas') @> to_jsonb(i.chart_id))`;
+
+/**
+ * The only definition of an instance's {@link DisplayStatus}: a SQL expression over a row `i` of `sagascope.instance`.
+ *
+ * @param traits - a `jsonb` expression for the result of `readChartTraits`
+ */
+export function displayStatusSql(traits: string): string {
+  const whileActive = firstOf(
+    [
+      ["held", IS_HELD],
+      ["failed", "i.phase = 'failed'"],
+      ["stuck", isStuck(traits)],
+      ["overdue", IS_OVERDUE],
+      ["compensating", "i.phase = 'compensating'"],
+    ],
+    "active",
+  );
+  const afterEnd = firstOf(
+    [
+      ["completed", "i.phase = 'completed'"],
+      ["failed", "i.phase = 'failed'"],
+      ["terminated", isTerminated(traits)],
+      ["outcome_unknown", HAS_UNKNOWN_OUTCOME],
+      ["cancelled", "i.status = 'cancelled'"],
+    ],
+    "compensated",
+  );
+  return `(CASE WHEN i.status = 'active' THEN ${whileActive} ELSE ${afterEnd} END)`;
+}
+
+function firstOf(
+  rules: readonly (readonly [DisplayStatus, string])[],
+  otherwise: DisplayStatus,
+): string {
+  const branches = rules.map(([status, condition]) => `WHEN ${condition} THEN '${status}'`);
+  return `CASE ${branches.join("\n")} ELSE '${otherwise}' END`;
+}
+
+/** The stored values that an instance with each status can have, so that a filter can use `instance_list_idx`. */
+export const STORED_AS = {
+  held: { statuses: ["active"], phases: ["running", "compensating", "failed"] },
+  stuck: { statuses: ["active"], phases: ["running", "compensating"] },
+  outcome_unknown: { statuses: ["done", "cancelled"], phases: ["compensated", "cancelled"] },
+  failed: { statuses: ["active", "done"], phases: ["failed"] },
+  overdue: { statuses: ["active"], phases: ["running", "compensating"] },
+  compensating: { statuses: ["active"], phases: ["compensating"] },
+  active: { statuses: ["active"], phases: ["running"] },
+  terminated: { statuses: ["cancelled"], phases: ["cancelled"] },
+  compensated: { statuses: ["done"], phases: ["compensated"] },
+  cancelled: { statuses: ["cancelled"], phases: ["cancelled"] },
+  completed: { statuses: ["done"], phases: ["completed"] },
+} as const satisfies Record<DisplayStatus, { statuses: string[]; phases: string[] }>;
