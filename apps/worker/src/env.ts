@@ -265,7 +265,10 @@ export const SECRET_SETTINGS = [
 ] as const;
 
 /** Secrets that only a console reads, and the doctor looks after. */
-export const CONSOLE_SECRET_SETTINGS = ["SAGASCOPE_OIDC_CLIENT_SECRET"] as const;
+export const CONSOLE_SECRET_SETTINGS = [
+  "SAGASCOPE_OIDC_CLIENT_SECRET",
+  "SAGASCOPE_SIBLING_TOKENS",
+] as const;
 
 function withFiles(
   variables: Readonly<Record<string, string | undefined>>,

@@ -23,6 +23,22 @@ describe("parseEnv", () => {
     },
   );
 
+  it.each([
+    ["eu=https://eu.test", "", "needs a token for each name"],
+    ["https://eu.test", "eu=sgs_secret", "must be comma-separated pairs"],
+    ["eu=https://eu.test", "sgs_secret", "must be comma-separated pairs"],
+    ["eu=https://a.test,eu=https://b.test", "eu=sgs_secret", "lists a name twice"],
+    ["eu=eu.test", "eu=sgs_secret", "must list https:// URLs"],
+    ["eu=http://eu.test", "eu=sgs_secret", "must list https:// URLs"],
+    ["eu=https://eu.test/console", "eu=sgs_secret", "without a path"],
+    ["eu=https://sgs_secret@eu.test", "eu=sgs_secret", "or credentials"],
+  ])("refuses the siblings %j with the tokens %j, and shows no token", (urls, tokens, message) => {
+    const parse = () =>
+      parseEnv({ ...NEEDED, SAGASCOPE_SIBLINGS: urls, SAGASCOPE_SIBLING_TOKENS: tokens });
+    expect(parse).toThrow(message);
+    expect(parse).not.toThrow("sgs_secret");
+  });
+
   const ISSUER = { SAGASCOPE_OIDC_ISSUER: "https://id.test", SAGASCOPE_OIDC_CLIENT_ID: "console" };
 
   it.each([

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { z } from "zod";
 import { SECOND_FACTOR_RULES } from "./auth/second-factor-rule.ts";
 import { flag, groupRoles, sessionLength } from "./auth/sign-in-settings.ts";
+import { siblingsOf, siblingTokens, siblingUrls } from "./siblings/sibling-settings.ts";
 
 const optionalText = z
   .string()
@@ -70,6 +71,9 @@ const schema = z
       emptyIsUnset,
       z.coerce.number().int().min(1).max(100_000_000).default(60_000),
     ),
+    /** Consoles of other deployments that searches include, and an API token of each. */
+    SAGASCOPE_SIBLINGS: siblingUrls,
+    SAGASCOPE_SIBLING_TOKENS: siblingTokens,
     /** Proxies in front of the console that each add an address to `X-Forwarded-For`. */
     SAGASCOPE_PROXIES: z.preprocess(
       emptyIsUnset,
@@ -90,6 +94,11 @@ const schema = z
     if (all.SAGASCOPE_OIDC_ONLY && all.SAGASCOPE_SIGN_UP_ROLE) {
       refuse("SAGASCOPE_SIGN_UP_ROLE", "needs passwords, which SAGASCOPE_OIDC_ONLY turns off");
     }
+  })
+  .refine((all) => siblingsOf(all).every(({ token }) => token !== ""), {
+    path: ["SAGASCOPE_SIBLING_TOKENS"],
+    message: "needs a token for each name in SAGASCOPE_SIBLINGS, except this console's own",
+    when: ({ issues }) => issues.length === 0,
   });
 
 /** What the console is told by its environment. */
@@ -102,6 +111,7 @@ const SECRETS = [
   "BETTER_AUTH_SECRET",
   "SAGASCOPE_SEAL_KEYS",
   "SAGASCOPE_OIDC_CLIENT_SECRET",
+  "SAGASCOPE_SIBLING_TOKENS",
 ] as const;
 
 type Variables = Readonly<Record<string, string | undefined>>;

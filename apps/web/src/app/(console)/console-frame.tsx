@@ -6,6 +6,7 @@ import { HitPreview } from "@/features/search/hit-preview.tsx";
 import { usePalettePins } from "@/features/search/use-palette-pins.ts";
 import { usePaletteSearch } from "@/features/search/use-palette-search.ts";
 import { useRememberPlaces } from "@/features/search/use-places.ts";
+import { useSiblingSearch } from "@/features/search/use-sibling-search.ts";
 import { ReviewBanner } from "@/features/settings-access/review-notice.tsx";
 import { AppShell, type AppShellProps } from "@/features/shell/app-shell.tsx";
 import type { ShellUser } from "@/features/shell/nav-entry.ts";
@@ -47,6 +48,7 @@ export function ConsoleFrame(props: {
       search={search}
       renderPreview={renderPreview}
       usePins={usePalettePins}
+      useSiblings={useSiblingSearch}
       banner={
         props.needsReview ? (
           <>

@@ -11,11 +11,14 @@ import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { type AnswerGroup, type AnswerItem, toGroups } from "./palette-answer.ts";
+import { useSiblingSearch } from "./use-sibling-search.ts";
 
 /** Everything that a text may mean; the same answers as the palette, on a page that can be linked to. */
 export function SearchPage({ text }: { readonly text: string }) {
   const trpc = useTRPC();
   const query = useQuery(trpc.search.all.queryOptions({ text }));
+  const siblings = useSiblingSearch(text);
+  const isAlone = siblings.groups.length + siblings.notes.length === 0;
   return (
     <>
       <PageTitle title="Search" sub={text === "" ? "No search term." : `for “${text}”`} />
@@ -29,7 +32,10 @@ export function SearchPage({ text }: { readonly text: string }) {
                   Older instances may be missing from the results.
                 </Note>
               )}
-              {groups.length === 0 && <NothingFound text={text} />}
+              {groups.length === 0 && isAlone && <NothingFound text={text} />}
+              {groups.length === 0 && !isAlone && (
+                <Note kind="info">No results on this console.</Note>
+              )}
               {groups.map((group) => (
                 <Hits key={group.title} group={group} />
               ))}
@@ -37,6 +43,14 @@ export function SearchPage({ text }: { readonly text: string }) {
           );
         }}
       </QueryView>
+      {siblings.groups.map((group) => (
+        <Hits key={group.title} group={group} />
+      ))}
+      {siblings.notes.map((note) => (
+        <Note key={note.text} kind={note.isWarning ? "warn" : "info"}>
+          {note.text}
+        </Note>
+      ))}
     </>
   );
 }

@@ -20,6 +20,7 @@ export interface AppShellProps extends Omit<RailProps, "onKeys"> {
   readonly search: PaletteProps["search"];
   readonly renderPreview?: PaletteProps["renderPreview"];
   readonly usePins?: PaletteProps["usePins"];
+  readonly useSiblings?: PaletteProps["useSiblings"];
   /** Banners that every page shows: no worker alive, stream broken. */
   readonly banner?: ReactNode;
   readonly children: ReactNode;
@@ -27,8 +28,18 @@ export interface AppShellProps extends Omit<RailProps, "onKeys"> {
 
 /** The frame around every signed-in page: rail, keys, palette. Pages stand inside as {@link Page}. */
 export function AppShell(props: AppShellProps) {
-  const { live, onToggleLive, waiting, search, renderPreview, usePins, banner, children, ...rail } =
-    props;
+  const {
+    live,
+    onToggleLive,
+    waiting,
+    search,
+    renderPreview,
+    usePins,
+    useSiblings,
+    banner,
+    children,
+    ...rail
+  } = props;
   const [open, setOpen] = useState<"palette" | "keys">();
   const close = () => setOpen(undefined);
   useThemeSync();
@@ -61,6 +72,7 @@ export function AppShell(props: AppShellProps) {
         places={props.nav}
         renderPreview={renderPreview}
         usePins={usePins}
+        useSiblings={useSiblings}
       />
       <KeysDialog open={open === "keys"} onClose={close} />
     </ShellContext>

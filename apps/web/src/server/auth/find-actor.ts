@@ -1,3 +1,4 @@
+import type { PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 import { findRole } from "../access/find-role.ts";
 import { database } from "../database/database.ts";
@@ -9,11 +10,24 @@ import { mustEnrol } from "./second-factor-rule.ts";
 export async function findActor(headers: Headers): Promise<Actor | undefined> {
   const session = await findSession(headers);
   if (!session) return undefined;
-  const { id, name, email, role, banned, twoFactorEnabled } = session.user;
-  const { prisma } = database();
+  const actor = await findUserActor(database().prisma, session.user);
+  return actor && { ...actor, sessionId: session.session.id };
+}
+
+interface StoredUser extends Pick<Actor, "id" | "name" | "email"> {
+  readonly role?: string | null;
+  readonly banned?: boolean | null;
+  readonly twoFactorEnabled?: boolean | null;
+}
+
+/** What a user may do now; undefined if they are disabled or their role does not exist. */
+export async function findUserActor(
+  prisma: PrismaClient,
+  { id, name, email, role, banned, twoFactorEnabled }: StoredUser,
+): Promise<Actor | undefined> {
   const grant = banned ? undefined : await findRole(prisma, role);
   if (grant === undefined) return undefined;
-  const actor: Actor = { id, name, email, ...grant, sessionId: session.session.id };
+  const actor: Actor = { id, name, email, ...grant };
   if (env().SAGASCOPE_OIDC_ONLY) return actor; // the issuer checks second factors
   const isOwed = await mustEnrol(prisma, env().SAGASCOPE_REQUIRE_TOTP, {
     ...actor,

@@ -43,6 +43,14 @@ export interface PalettePins {
   readonly toggle: (item: PaletteItem) => void;
 }
 
+/** What other consoles found. It arrives after this console's results, and is listed below them. */
+export interface PaletteSiblings {
+  readonly groups: readonly PaletteGroup[];
+  /** Which of them are pending, failed or found nothing. */
+  readonly notes: readonly { readonly text: string; readonly isWarning: boolean }[];
+  readonly busy: boolean;
+}
+
 /** Nothing was asked yet. */
 export const NO_RESULTS: PaletteResults = { groups: [], found: 0 };
 

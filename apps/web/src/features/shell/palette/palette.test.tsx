@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { Palette } from "./palette.tsx";
-import type { PalettePins, PaletteResults } from "./palette-results.ts";
+import type { PalettePins, PaletteResults, PaletteSiblings } from "./palette-results.ts";
 
 const push = vi.fn();
 vi.mock("next/navigation", () => ({ useRouter: () => ({ push }) }));
@@ -149,5 +149,35 @@ describe("Palette", () => {
     fireEvent.change(box, { target: { value: "y" } });
     await screen.findByText(/The search failed/);
     expect(screen.queryByText(/0 found/)).toBeNull();
+  });
+
+  it("waits with Enter for a sibling console only if this one found nothing", async () => {
+    const href = "https://eu.test/o";
+    const pending = {
+      groups: [],
+      notes: [{ text: "Searching eu…", isWarning: false }],
+      busy: true,
+    };
+    const answered = {
+      groups: [{ title: "On eu", items: [{ id: "s", title: "order-7", glyph: "send", href }] }],
+      notes: [],
+      busy: false,
+    } as const;
+    const search = async (query: string) => (query === "42" ? RESULTS : { groups: [], found: 0 });
+    const palette = (siblings: PaletteSiblings) => (
+      <Palette open onClose={() => {}} search={search} places={[]} useSiblings={() => siblings} />
+    );
+    const { rerender } = render(palette(pending));
+    const enter = (value: string) => {
+      fireEvent.change(screen.getByRole("combobox"), { target: { value } });
+      fireEvent.keyDown(screen.getByRole("combobox"), { key: "Enter" });
+    };
+    enter("42");
+    await waitFor(() => expect(push.mock.calls).toEqual([["/o"]]));
+
+    enter("7");
+    await screen.findByText("No results for “7” on this console.");
+    rerender(palette(answered));
+    await waitFor(() => expect(push.mock.calls).toEqual([["/o"], [href]]));
   });
 });

@@ -14,6 +14,7 @@ import {
   type PaletteItem,
   type PalettePins,
   type PaletteResults,
+  type PaletteSiblings,
   visibleGroups,
 } from "./palette-results.ts";
 import {
@@ -34,10 +35,13 @@ export interface PaletteProps {
   readonly renderPreview?: (item: PaletteItem) => ReactNode;
   /** A hook: what the person keeps at hand, asked for while the palette is open. */
   readonly usePins?: () => PalettePins;
+  /** A hook: what sibling consoles find for a query, or nothing for an empty one. */
+  readonly useSiblings?: (query: string) => PaletteSiblings;
 }
 
 const NO_PINS: PalettePins = { groups: [], isPinned: () => undefined, toggle: () => {} };
 const useNoPins = () => NO_PINS;
+const useNoSiblings = (): PaletteSiblings => ({ groups: [], notes: [], busy: false });
 
 /** One box for everything: orders, envelopes, correlations, letters, machines. Opens with ⌘K or `/`. */
 export function Palette(props: PaletteProps) {
@@ -54,7 +58,14 @@ export function Palette(props: PaletteProps) {
 }
 
 function PaletteBody(props: PaletteProps) {
-  const { onClose, search, places, renderPreview, usePins = useNoPins } = props;
+  const {
+    onClose,
+    search,
+    places,
+    renderPreview,
+    usePins = useNoPins,
+    useSiblings = useNoSiblings,
+  } = props;
   const pins = usePins();
   const id = useId();
   const router = useRouter();
@@ -62,12 +73,15 @@ function PaletteBody(props: PaletteProps) {
   const [only, setOnly] = useState<string>();
   const [chosen, setChosen] = useState<string>();
   const state = usePaletteSearch(query, search);
-  const shown = query.trim() === "" ? homeResults(pins, places) : state.results;
+  const isSearching = query.trim() !== "" && (state.busy || state.of !== query.trim());
+  const siblings = useSiblings(isSearching ? "" : query.trim());
+  const shown =
+    query.trim() === "" ? homeResults(pins, places) : withSiblings(state.results, siblings);
   const groups = visibleGroups(shown, only);
   const items = groups.flatMap((group) => group.items);
   const current = items.find((item) => item.id === chosen) ?? items[0];
 
-  const isBehind = query.trim() !== "" && (state.busy || state.of !== query.trim());
+  const isBehind = isSearching || (siblings.busy && items.length === 0);
   const [awaited, setAwaited] = useState<{ readonly inNewTab: boolean }>();
 
   const open = (item: PaletteItem, inNewTab: boolean) => {
@@ -136,7 +150,10 @@ function PaletteBody(props: PaletteProps) {
           }}
           className="min-w-0 flex-1 bg-transparent text-[17px] font-book tracking-[-.01em] outline-none"
         />
-        <SearchNote query={query} state={state} />
+        <SearchNote
+          query={query}
+          state={{ ...state, results: shown, busy: state.busy || isBehind }}
+        />
         <span className="max-narrow:hidden">
           <Kbd keys="Escape" />
         </span>
@@ -155,7 +172,7 @@ function PaletteBody(props: PaletteProps) {
           current={current?.id}
           onHover={(item) => setChosen(item.id)}
           onOpen={open}
-          empty={emptyWords(query, state)}
+          empty={emptyWords(query, state, siblings)}
           isPinned={pins.isPinned}
         />
         {renderPreview && current && query !== "" && (
@@ -164,6 +181,7 @@ function PaletteBody(props: PaletteProps) {
           </div>
         )}
       </div>
+      <SiblingNotes siblings={siblings} failed={items.length > 0 ? state.failed : undefined} />
       {pins.failed && (
         <p role="alert" className="flex-none border-t border-line px-4.5 py-2 text-12 text-red">
           Pinned and recent items could not be loaded: {pins.failed}.
@@ -185,10 +203,40 @@ function homeResults(pins: PalettePins, places: readonly NavEntry[]): PaletteRes
   return { groups: [...pins.groups, { title: "Go to", items }], found: items.length };
 }
 
-function emptyWords(query: string, state: PaletteSearchState): string | undefined {
+function withSiblings(results: PaletteResults, { groups }: PaletteSiblings): PaletteResults {
+  const found = groups.reduce((sum, { items }) => sum + items.length, results.found);
+  return { ...results, groups: [...results.groups, ...groups], found };
+}
+
+/** @param props.failed - why this console's own search failed, when the list shows only siblings' results */
+function SiblingNotes(props: { readonly siblings: PaletteSiblings; readonly failed?: string }) {
+  const own = `This console was not searched: ${props.failed}. There may be matches.`;
+  const notes = [
+    ...(props.failed ? [{ text: own, isWarning: true }] : []),
+    ...props.siblings.notes,
+  ];
+  return (
+    <div
+      aria-live="polite"
+      className="flex-none text-12 not-empty:border-t not-empty:border-line not-empty:px-4.5 not-empty:py-2"
+    >
+      {notes.map(({ text, isWarning }) => (
+        <p key={text} className={isWarning ? "text-amber" : "text-ink-2"}>
+          {text}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function emptyWords(
+  query: string,
+  state: PaletteSearchState,
+  siblings: PaletteSiblings,
+): string | undefined {
   if (state.failed) return `The search failed: ${state.failed}. There may be matches.`;
   if (query.trim() === "" || state.busy) return undefined;
-  return `No results for “${query.trim()}”.`;
+  return `No results for “${query.trim()}”${siblings.notes.length > 0 ? " on this console" : ""}.`;
 }
 
 function SearchNote(props: { readonly query: string; readonly state: PaletteSearchState }) {

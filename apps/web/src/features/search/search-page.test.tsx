@@ -1,0 +1,52 @@
+import { cleanup, screen } from "@testing-library/react";
+import { afterEach, describe, expect, it } from "vitest";
+import { drawWithAnswers, SILENCE } from "@/trpc/testing/draw-with-answers.tsx";
+import { SearchPage } from "./search-page.tsx";
+
+const found = (href: string) => ({
+  groups: [
+    {
+      kind: "subject",
+      more: false,
+      hits: [{ kind: "subject", id: "o", title: "order-42", subtitle: "", href }],
+    },
+  ],
+});
+const SIBLINGS: Record<string, unknown> = {
+  eu: found("https://eu.test/subjects/order-42"),
+  us: { failed: "it could not be reached" },
+  asia: { groups: [] },
+  slow: SILENCE,
+};
+
+function draw(local: unknown, siblings: readonly string[]): void {
+  drawWithAnswers(<SearchPage text="42" />, {
+    "search.all": () => local,
+    "search.siblings": () => siblings,
+    "search.sibling": ({ name }: { name: string }) => SIBLINGS[name],
+  });
+}
+
+afterEach(cleanup);
+
+describe("SearchPage", () => {
+  it("shows each console's results without waiting for the others, and accounts for every sibling", async () => {
+    draw(found("/subjects/order-42"), Object.keys(SIBLINGS));
+    await screen.findByRole("region", { name: "On eu" });
+    expect(screen.getAllByRole("link").map((link) => link.getAttribute("href"))).toEqual([
+      "/subjects/order-42",
+      "https://eu.test/subjects/order-42",
+    ]);
+    expect((await screen.findByRole("alert")).textContent).toBe(
+      "us was not searched: it could not be reached. There may be matches.",
+    );
+    await screen.findByText("No results on asia.");
+    await screen.findByText("Searching slow…");
+  });
+
+  it("does not claim that there are no results while a sibling has not answered", async () => {
+    draw({ groups: [] }, ["us"]);
+    await screen.findByText("No results on this console.");
+    expect(screen.queryByText("No results for “42”.")).toBeNull();
+  });
+});

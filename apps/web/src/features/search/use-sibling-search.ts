@@ -1,0 +1,74 @@
+import { useQueries, useQuery } from "@tanstack/react-query";
+import { messageOf } from "@/trpc/query-view.tsx";
+import { ASKED_ALONE, type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { type AnswerGroup, toGroups } from "./palette-answer.ts";
+
+/** The search of the sibling consoles so far. */
+export interface SiblingSearch {
+  /** The hits of each sibling that has any. */
+  readonly groups: readonly AnswerGroup[];
+  /** What the groups do not show: siblings that are pending, failed or found nothing. */
+  readonly notes: readonly SiblingNote[];
+  readonly busy: boolean;
+}
+
+interface SiblingNote {
+  readonly text: string;
+  /** Matches may be missing. */
+  readonly isWarning: boolean;
+}
+
+const FRESH_MS = 2_000;
+/** Each sibling has its own request, so that a slow one delays neither the local results nor another sibling's. */
+const ALONE = { ...ASKED_ALONE, abortOnUnmount: true } as const;
+
+/** Search every sibling console for a text; an empty text searches none. */
+export function useSiblingSearch(text: string): SiblingSearch {
+  const trpc = useTRPC();
+  const listed = useQuery(trpc.search.siblings.queryOptions());
+  const isAsked = text.trim() !== "";
+  const names = isAsked ? (listed.data ?? []) : [];
+  const queries = useQueries({
+    queries: names.map((name) =>
+      trpc.search.sibling.queryOptions(
+        { name, text },
+        { trpc: ALONE, staleTime: FRESH_MS, retry: false },
+      ),
+    ),
+  });
+  const groups: AnswerGroup[] = [];
+  const notes: SiblingNote[] = [];
+  const pending: string[] = [];
+  const empty: string[] = [];
+  const warn = (warning: string): void => void notes.push({ text: warning, isWarning: true });
+  if (isAsked && listed.isError && listed.data === undefined)
+    warn(`Sibling consoles, if any, were not searched: ${messageOf(listed.error)}.`);
+  names.forEach((name, at) => {
+    const { data, error } = queries[at] ?? {};
+    const answer = error ? { failed: messageOf(error) } : data;
+    if (answer === undefined) pending.push(name);
+    else if ("failed" in answer)
+      warn(`${name} was not searched: ${answer.failed}. There may be matches.`);
+    else {
+      if (answer.groups.length === 0) empty.push(name);
+      else groups.push(toSiblingGroup(name, answer));
+      if (answer.indexing) warn(`${name} is still indexing ${answer.indexing.join(", ")}.`);
+    }
+  });
+  if (empty.length > 0)
+    notes.push({ text: `No results on ${empty.join(", ")}.`, isWarning: false });
+  if (pending.length > 0)
+    notes.push({ text: `Searching ${pending.join(", ")}…`, isWarning: false });
+  return { groups, notes, busy: pending.length > 0 || (isAsked && listed.isPending) };
+}
+
+/** The ids begin with `sibling`, so that an item is never previewed or pinned as this console's own. */
+function toSiblingGroup(name: string, answer: RouterOutputs["search"]["all"]): AnswerGroup {
+  const items = toGroups(answer).flatMap((group) => group.items);
+  const isCut = answer.groups.some(({ more }) => more);
+  return {
+    title: `On ${name}`,
+    note: isCut ? "sibling console, first matches" : "sibling console",
+    items: items.map((item) => ({ ...item, id: `sibling ${name} ${item.id}` })),
+  };
+}

@@ -1,0 +1,75 @@
+import { z } from "zod";
+import { wire } from "@/trpc/wire.ts";
+import { readBody } from "../http/read-body.ts";
+import type { SearchKind } from "../reads/search/parse-query.ts";
+import type { SearchAnswer } from "../reads/search/search.ts";
+import type { SearchHit } from "../reads/search/search-hit.ts";
+import type { UserSearch } from "./search-for-user.ts";
+import type { Sibling } from "./sibling-settings.ts";
+
+const TIMEOUT_MS = 5_000;
+const ANSWER_BYTES_MAX = 1_048_576;
+
+/** A sibling's results with absolute links, or why it was not searched. The reason is never the sibling's own text. */
+export type SiblingAnswer = SearchAnswer | { readonly failed: string };
+
+const KINDS = {
+  ...{ subject: "subject", instance: "instance", conversation: "conversation", letter: "letter" },
+  ...{ envelope: "envelope", type: "type", machine: "machine" },
+} as const satisfies { [Kind in SearchKind]: Kind };
+
+const hit = z.object({
+  kind: z.enum(KINDS),
+  id: z.string(),
+  title: z.string(),
+  subtitle: z.string(),
+  href: z.string().startsWith("/"),
+  exact: z.boolean(),
+  phase: z.string().optional(),
+  attention: z.enum(["letters", "stuck", "overdue"]).optional().catch(undefined),
+} satisfies Record<Exclude<keyof SearchHit, "at">, z.ZodType>);
+const group = z.object({ kind: z.enum(KINDS), hits: z.array(hit), more: z.boolean() });
+const answer = z.object({ groups: z.array(group), indexing: z.array(z.string()).optional() });
+/** Only the plain half of the wire format is read: nothing that a sibling sends is revived as an object. */
+const response = z.object({ result: z.object({ data: z.object({ json: answer.nullable() }) }) });
+
+/** Search a sibling for a user. It never throws, and follows no redirect, so the token goes to the configured origin only. */
+export async function askSibling(
+  { origin, token }: Sibling,
+  request: UserSearch,
+  timeoutMs: number = TIMEOUT_MS,
+): Promise<SiblingAnswer> {
+  const signal = AbortSignal.timeout(timeoutMs);
+  const input = encodeURIComponent(wire.stringify(request));
+  let reply: Response | undefined;
+  try {
+    reply = await fetch(`${origin}/api/trpc/search.forUser?input=${input}`, {
+      headers: { authorization: `Bearer ${token}` },
+      redirect: "manual",
+      cache: "no-store",
+      signal,
+    });
+    if (reply.status !== 200) {
+      await reply.body?.cancel();
+      return { failed: describeStatus(reply.status) };
+    }
+    const body = new TextDecoder().decode(await readBody(reply, ANSWER_BYTES_MAX));
+    const found = response.parse(JSON.parse(body)).result.data.json;
+    if (found === null) return { failed: "your account has no access there" };
+    const groups = found.groups.map((one) => ({
+      ...one,
+      hits: one.hits.map((each) => ({ ...each, href: origin + each.href, at: undefined })),
+    }));
+    return { ...found, groups };
+  } catch {
+    if (signal.aborted) return { failed: `it did not answer within ${timeoutMs / 1_000} s` };
+    return { failed: reply ? "its response could not be read" : "it could not be reached" };
+  }
+}
+
+function describeStatus(status: number): string {
+  if (status === 401) return "it rejected the token in SAGASCOPE_SIBLING_TOKENS";
+  if (status === 404) return "it answered HTTP 404, so it may need an upgrade";
+  if (status >= 300 && status < 400) return "it answered with a redirect, which is not followed";
+  return `it answered HTTP ${status}`;
+}

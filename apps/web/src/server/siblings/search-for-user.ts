@@ -1,0 +1,36 @@
+import { type Actor, mayDo } from "../access/actor.ts";
+import { type Doors, narrowDoors } from "../access/narrow-doors.ts";
+import { findUserActor } from "../auth/find-actor.ts";
+import { type SearchAnswer, search } from "../reads/search/search.ts";
+
+/** A search that another console runs for one of its users. */
+export interface UserSearch {
+  readonly text: string;
+  /** The user's verified address, which identifies their account here. */
+  readonly email: string;
+  /** The limit of their role on the other console; absent for all machines. */
+  readonly machines?: readonly string[];
+}
+
+/**
+ * Search this console's database within three limits: the token's, the user's role here, and their role on the other console.
+ * Naming a user can therefore only narrow what the token could read anyway. It never asks this console's own siblings.
+ *
+ * @param doors - not narrowed yet
+ * @returns null if the user has no account here or may not view anything, without saying which
+ */
+export async function searchForUser(
+  doors: Doors,
+  token: Actor,
+  { text, email, machines }: UserSearch,
+): Promise<SearchAnswer | null> {
+  const account = await doors.prisma.user.findUnique({ where: { email: email.toLowerCase() } });
+  const user = account === null ? undefined : await findUserActor(doors.prisma, account);
+  if (!mayDo(user, "view")) return null;
+  const [first, ...others] = [token.machines, user?.machines, machines].filter(
+    (limit) => limit !== undefined,
+  );
+  if (first === undefined) return search(doors.prisma, text);
+  const common = first.filter((machine) => others.every((limit) => limit.includes(machine)));
+  return common.length === 0 ? null : search(narrowDoors(doors.pool, common).prisma, text);
+}

@@ -1,0 +1,70 @@
+import { z } from "zod";
+
+/** The console of another deployment, which this one includes in searches. */
+export interface Sibling {
+  readonly name: string;
+  /** Where both this server and browsers reach it. */
+  readonly origin: string;
+  /** An API token of that console. It never leaves this server, except to that origin. */
+  readonly token: string;
+}
+
+const SIBLINGS_MAX = 16;
+const PAIR = /^([A-Za-z0-9][\w.-]{0,39})=([!-~]+)$/;
+const LOOPBACK = new Set(["localhost", "127.0.0.1", "[::1]"]);
+
+/** `name=value,name=value`. Errors never quote the text, which may hold a token. */
+function namedValues(example: string) {
+  const split = (text: string): string[] => text.split(/[,\n]/).flatMap((one) => one.trim() || []);
+  return z
+    .string()
+    .default("")
+    .refine(
+      (text) => split(text).every((pair) => PAIR.test(pair)),
+      `must be comma-separated pairs, such as ${example}`,
+    )
+    .transform((text) =>
+      split(text).map((pair) => {
+        const [, name = "", value = ""] = PAIR.exec(pair) ?? [];
+        return { name, value };
+      }),
+    )
+    .refine(
+      (pairs) => new Set(pairs.map(({ name }) => name)).size === pairs.length,
+      "lists a name twice",
+    );
+}
+
+/** `SAGASCOPE_SIBLINGS` */
+export const siblingUrls = namedValues("eu=https://eu.sagas.example.com")
+  .refine((pairs) => pairs.length <= SIBLINGS_MAX, `must list at most ${SIBLINGS_MAX} consoles`)
+  .refine(
+    (pairs) => pairs.every(({ value }) => isSafeOrigin(value)),
+    "must list https:// URLs (http:// only for localhost) without a path, query or credentials",
+  );
+
+/** `SAGASCOPE_SIBLING_TOKENS` */
+export const siblingTokens = namedValues("eu=sgs_TOKEN");
+
+function isSafeOrigin(text: string): boolean {
+  if (!URL.canParse(text)) return false;
+  const { href, origin, protocol, hostname } = new URL(text);
+  const isPrivate = protocol === "https:" || (protocol === "http:" && LOOPBACK.has(hostname));
+  return isPrivate && href === `${origin}/`;
+}
+
+interface SiblingSettings {
+  readonly SAGASCOPE_SIBLINGS: z.infer<typeof siblingUrls>;
+  readonly SAGASCOPE_SIBLING_TOKENS: z.infer<typeof siblingTokens>;
+  readonly SAGASCOPE_PUBLIC_URL?: string;
+}
+
+/** The listed consoles except this one, so that all of them can share one list. A missing token is empty. */
+export function siblingsOf(settings: SiblingSettings): readonly Sibling[] {
+  const own = settings.SAGASCOPE_PUBLIC_URL && new URL(settings.SAGASCOPE_PUBLIC_URL).origin;
+  return settings.SAGASCOPE_SIBLINGS.map(({ name, value }) => ({
+    name,
+    origin: new URL(value).origin,
+    token: settings.SAGASCOPE_SIBLING_TOKENS.find((token) => token.name === name)?.value ?? "",
+  })).filter(({ origin }) => origin !== own);
+}
