@@ -6,7 +6,7 @@ import { InvalidConfigError } from "../kernel/errors.ts";
  * | Broker | Input | Output |
  * |---|---|---|
  * | RabbitMQ | `queue`, or `exchange` and `routingKey` | the same |
- * | NATS | `stream`, optionally `subject` | `subject` |
+ * | NATS | `stream`, optionally `subject` | `subject`; also `stream` if the server maps the subject |
  * | Redis | `stream`, optionally `field` | the same |
  * | Kafka | `topic` | the same |
  * | SQS | `queue` | the same |

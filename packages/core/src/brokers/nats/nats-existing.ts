@@ -75,15 +75,18 @@ export function natsExisting(
       };
     },
     output(address) {
-      checkAddress(NAME, address, [[["subject"]]]);
-      const { subject: template = "" } = address;
+      checkAddress(NAME, address, [[["subject"], ["stream"]]]);
+      const { subject: template = "", stream } = address;
       // A type may have several tokens, so everything from there on is left open.
       const pattern = template
         .replace(/[^.]*\{type\}.*$/, ">")
         .replace(/[^.]*\{subject\}[^.]*/g, "*");
       return {
+        // If the server maps the subject, no stream lists it, and only the named stream can be checked.
         check: async () =>
-          void (await requireStreamFor(pattern, `a stream for subject '${template}'`)),
+          void (await (stream === undefined
+            ? requireStreamFor(pattern, `a stream for subject '${template}'`)
+            : nats.streamInfo(stream))),
         async publish(message) {
           const type = message.type.split(".").map(tokenOf).join(".");
           const subject = fillTemplate(template, { type, subject: tokenOf(message.subject) });

@@ -55,6 +55,15 @@ describe.skipIf(isMissing)(
       expect(await broker.findNamesake?.("free")).toBeUndefined();
     });
 
+    it("checks the named stream of an output whose subject no stream lists", async () => {
+      await manager.streams.add({ name: "MAPPED", subjects: ["mapped.*.*"] });
+      const check = (stream?: string) =>
+        open().output?.({ subject: "mapped.{subject}", stream }).check();
+      await check("MAPPED");
+      await expect(check()).rejects.toThrow("a stream for subject 'mapped.{subject}'");
+      await expect(check("MISSING")).rejects.toThrow("stream 'MISSING'");
+    });
+
     it("blames a message over the size limit of the server or the stream", async () => {
       const broker = open();
       const refused = { fault: "message" };
