@@ -39,7 +39,9 @@ beforeAll(async () => {
     const chartId = await seedChart(prisma, { machineId, chart });
     await seedInstance(prisma, { machineId, subject: "order-42", chartId });
   }
-  await prisma.user.create({ data: { id: "user-ada", name: "Ada", email: SEARCH.email } });
+  await prisma.user.create({
+    data: { id: "user-ada", name: "Ada", email: SEARCH.email, role: "admin" },
+  });
   await prisma.role.createMany({
     data: [
       { name: "finance", permissions: ["view"], machines: ["credit", "refund"], createdBy: "test" },
