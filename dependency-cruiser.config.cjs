@@ -119,18 +119,19 @@ module.exports = {
       // packages/sagascope belongs to the root package, where a workspace import counts as local.
       from: {
         path: `^(${PACKAGES})/`,
-        pathNot: `${TESTS}|${WEB_TESTING}|^packages/sagascope/|^examples/billing/`,
+        pathNot: `${TESTS}|${WEB_TESTING}|^packages/sagascope/|^examples/(billing|partitioned)/`,
       },
       to: { path: `^(${PACKAGES})/`, pathNot: "^$1/", dependencyTypes: ["local"] },
     },
     {
-      name: "billing-example-stands-alone",
+      name: "copied-examples-stand-alone",
       severity: "error",
-      comment: "it is copied out of the repository, so it imports the product only as `sagascope`",
-      from: { path: "^examples/billing/" },
+      comment:
+        "they are copied out of the repository, so they import the product only as `sagascope`",
+      from: { path: "^(examples/(?:billing|partitioned))/" },
       to: {
         path: `^(${PACKAGES})/`,
-        pathNot: "^examples/billing/",
+        pathNot: "^$1/",
         dependencyTypesNot: ["aliased-tsconfig-paths"],
       },
     },

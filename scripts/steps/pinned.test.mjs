@@ -11,7 +11,7 @@ const root = read(fromRoot("package.json"));
 /** Folders with an install of their own, apart from the workspaces'. */
 const apart = ["bench/peers", "scripts/kafka"];
 /** Installed outside the checkout, but type-checked against the versions of the root lock file. */
-const copied = ["examples/billing"];
+const copied = ["examples/billing", "examples/partitioned"];
 const folders = [".", ...root.workspaces, ...apart, ...copied];
 
 /** Folders with a manifest, but for those of packages and of what was built. */
