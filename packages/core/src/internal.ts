@@ -203,9 +203,15 @@ export { type FeedView, listFeeds } from "./stores/postgres/feeds/list-feeds.ts"
 export { type MovedFeed, moveFeedCursor } from "./stores/postgres/feeds/move-feed-cursor.ts";
 export { restoreSnapshots } from "./stores/postgres/history/restore-snapshots.ts";
 export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
-export { displayStatusSql, STORED_AS } from "./stores/postgres/instances/display-status-sql.ts";
+export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
+export {
+  displayStatusSql,
+  STORED_AS,
+  UNKNOWN_OUTCOME_KEYS,
+} from "./stores/postgres/instances/display-status-sql.ts";
 export {
   type InstanceSummary,
+  type ListedInstance,
   listInstances,
   listInstancesOfSubject,
 } from "./stores/postgres/instances/list-instances.ts";
@@ -271,7 +277,10 @@ export { actOnSchedule, type ScheduleAction } from "./stores/postgres/schedules/
 export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/list-schedules.ts";
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
-export { diagnoseSubject } from "./stores/postgres/subjects/diagnose-subject.ts";
+export {
+  diagnoseSubject,
+  type SubjectReport,
+} from "./stores/postgres/subjects/diagnose-subject.ts";
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
 export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";
 export { endAbandonedSessions } from "./stores/postgres/workers/end-abandoned-sessions.ts";

@@ -28,6 +28,23 @@ function afterWords(event: string): string {
   return `after ${/^\d+$/.test(delay) ? formatDuration(Number(delay)) : delay}`;
 }
 
+const SAGA_GUARDS: ReadonlyMap<string, string> = new Map([
+  ["sagaWasSkipped", "the step was skipped"],
+  ["sagaAnyFailed", "a parallel step has failed"],
+  ["sagaHasResult", "the step has a result"],
+  ["sagaHasNoWakeTime", "there is no time to wait for"],
+]);
+
+/** A guard after "if". Those that the saga builder generates are described; others keep their name. */
+export function guardWords(guard: string): string {
+  return SAGA_GUARDS.get(guard) ?? guard;
+}
+
+/** The name of a service. The one call that stands for all items of a `forEach` is stored as `forEach_pay`. */
+export function serviceWords(src: string): string {
+  return src.replace(/^forEach_(.+)$/, "$1 for each item");
+}
+
 /** Several things in one sentence: `a`, `a or b`, `a, b or c`. */
 export function joinOr(words: readonly string[]): string {
   if (words.length <= 1) return words[0] ?? "";

@@ -3,7 +3,6 @@ import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
 import { ButtonLink } from "@/ui/button.tsx";
-import { ToneChip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
@@ -12,27 +11,15 @@ const RED = "border-red-line bg-red-tint";
 const AMBER = "border-amber-line bg-amber-tint";
 const PLAIN = "border-line bg-surface";
 
+/** How urgent the explanation looks. It has no word: the page shows the one status above it. */
 const LOOKS = {
-  blocked: { label: "Blocked", tone: "red", glyph: "alert", box: RED },
-  retrying: { label: "Retrying", tone: "amber", glyph: "replay", box: AMBER },
-  unknown: { label: "Cause unknown", tone: "amber", glyph: "st-stuck", box: AMBER },
-  running: { label: "In progress", tone: "blue", glyph: "st-active", box: PLAIN },
-  waiting: { label: "Waiting", tone: "teal", glyph: "st-waiting", box: PLAIN },
-  finished: { label: "Finished", tone: "plain", glyph: "st-visited", box: PLAIN },
-} as const satisfies Record<
-  Diagnosis["status"],
-  { label: string; tone: Tone; glyph: GlyphName; box: string }
->;
-
-/** The status of a diagnosis. */
-export function DiagnosisChip({ status }: Pick<Diagnosis, "status">) {
-  const { label, tone, glyph } = LOOKS[status];
-  return (
-    <ToneChip tone={tone} glyph={glyph}>
-      {label}
-    </ToneChip>
-  );
-}
+  blocked: { tone: "red", glyph: "alert", box: RED },
+  retrying: { tone: "amber", glyph: "replay", box: AMBER },
+  unknown: { tone: "amber", glyph: "st-stuck", box: AMBER },
+  running: { tone: "blue", glyph: "st-active", box: PLAIN },
+  waiting: { tone: "teal", glyph: "st-waiting", box: PLAIN },
+  finished: { tone: "plain", glyph: "st-visited", box: PLAIN },
+} as const satisfies Record<Diagnosis["status"], { tone: Tone; glyph: GlyphName; box: string }>;
 
 /** A diagnosis in full. A cause with a dead letter links to its dry run, another failure to its instance. */
 export function DiagnosisBanner(props: {
@@ -42,7 +29,7 @@ export function DiagnosisBanner(props: {
   readonly action?: ReactNode;
 }) {
   const { status, isAmbiguous, causes } = props.diagnosis;
-  const { label, tone, glyph, box } = LOOKS[status];
+  const { tone, glyph, box } = LOOKS[status];
   return (
     <section
       aria-label="Diagnosis"
@@ -51,16 +38,11 @@ export function DiagnosisBanner(props: {
       <Glyph name={glyph} className={cx("mt-[7px] max-narrow:hidden", TONE_TEXT[tone])} />
       <div className="grid max-h-[60dvh] min-w-0 flex-1 gap-1.5 overflow-y-auto drawer:max-h-40">
         {isAmbiguous && (
-          <b className="pt-1.5 font-strong">
-            {label}. There are {causes.length} possible causes.
-          </b>
+          <b className="pt-1.5 font-strong">There are {causes.length} possible causes.</b>
         )}
         {causes.map(({ root, text, letterId, machineId, subject }, at) => (
           <div key={root} className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2 p-px">
-            <p className="min-w-0 flex-[1_1_20rem] text-14 wrap-anywhere">
-              {!isAmbiguous && <b className="font-strong">{label}. </b>}
-              {text}
-            </p>
+            <p className="min-w-0 flex-[1_1_20rem] text-14 wrap-anywhere">{text}</p>
             {letterId !== undefined ? (
               <ButtonLink kind="solid" glyph="flask" href={paths.deadLetter(letterId)}>
                 Open dry run

@@ -388,7 +388,7 @@ describe("the chart version of an instance", () => {
       ]),
     );
     const { stdout } = await run("list", "--machine", "parcel");
-    expect(stdout).toMatch(/^MACHINE +SUBJECT +STATE +STATUS +PHASE +REVISION +STARTED +VERSION$/m);
+    expect(stdout).toMatch(/^MACHINE +SUBJECT +STATE +STATUS +REVISION +STARTED +VERSION$/m);
     expect(stdout).toMatch(/^parcel +r-1 .* 1\.0$/m);
     expect(stdout).toMatch(/^parcel +m-1 .* 2\.0$/m);
   });

@@ -12,7 +12,14 @@ const CONVERSATION: Conversation = {
   letters: [],
   letterCount: 0,
   participants: [
-    { machineId: "order", subject: "order-7", version: "1", phase: "running", states: [] },
+    {
+      machineId: "order",
+      subject: "order-7",
+      version: "1",
+      displayStatus: "active",
+      phase: "running",
+      states: [],
+    },
   ],
   participantCount: 1,
 };

@@ -8,10 +8,10 @@ import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card } from "@/ui/card.tsx";
-import { StateChip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 
@@ -104,7 +104,7 @@ function ConversationCells({ row }: { readonly row: Row }) {
       </Td>
       <Td>{row.machines.join(", ")}</Td>
       <Td>
-        <ConversationChip row={row} />
+        <StatusBadge status={row.displayStatus} />
       </Td>
       <Td end>{formatCount(row.envelopes)}</Td>
       <Td className="text-red">
@@ -117,15 +117,5 @@ function ConversationCells({ row }: { readonly row: Row }) {
         <Time at={row.updatedAt} show="age" />
       </Td>
     </>
-  );
-}
-
-/** One instance that nothing will move holds up its conversation, whatever the others do. */
-function ConversationChip({ row }: { readonly row: Row }) {
-  if (row.stuck > 0) return <StateChip state="stuck" />;
-  return row.active > 0 ? (
-    <StateChip state="active" />
-  ) : (
-    <StateChip state="done">Finished</StateChip>
   );
 }

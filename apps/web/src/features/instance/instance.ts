@@ -1,5 +1,6 @@
 import type { Chart } from "@sagascope/core/charts";
 import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
+import { serviceWords } from "@/lib/event-words.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import type { DrawnChart } from "@/trpc/use-charts.ts";
@@ -49,7 +50,7 @@ export function callStateOf(call: Call, now: Date): CallState {
 
 /** The service of a call, with the index if it is an item of a `forEach`: `charge[17]`. */
 export function callNameOf({ src, ref }: Call): string {
-  return ref.startsWith(`${src}[`) ? ref : src;
+  return ref.startsWith(`${src}[`) ? ref : serviceWords(src);
 }
 
 /** The progress of a `forEach`. */

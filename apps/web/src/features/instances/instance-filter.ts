@@ -1,3 +1,4 @@
+import { DISPLAY_STATUSES, STATUS_TEXTS } from "@sagascope/core/internal/status";
 import { exactRangeOf, exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
@@ -15,20 +16,26 @@ export type Order = NonNullable<ListInput["order"]>;
 
 type Choice<Value extends string> = readonly { readonly value: Value; readonly label: string }[];
 
-/** The phases that can be asked for, with their words. */
+/** The choices of the filter `is`. */
+export const STATUS_CHOICES = DISPLAY_STATUSES.map((value) => ({
+  value,
+  label: STATUS_TEXTS[value].label,
+}));
+
+/** The stored phases, which released links and saved views filter by. */
 export const PHASES = [
-  { value: "running", label: "Active" },
-  { value: "compensating", label: "Compensating" },
-  { value: "completed", label: "Completed" },
-  { value: "compensated", label: "Compensated" },
-  { value: "failed", label: "Failed" },
-  { value: "cancelled", label: "Cancelled or terminated" },
+  { value: "running", label: "Phase: running" },
+  { value: "compensating", label: "Phase: compensating" },
+  { value: "completed", label: "Phase: completed" },
+  { value: "compensated", label: "Phase: compensated" },
+  { value: "failed", label: "Phase: failed" },
+  { value: "cancelled", label: "Phase: cancelled" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["phase"]>>;
 
-/** How instances may stand, with their words. */
+/** The stored `status` column, whose values each cover several statuses. */
 export const STATUSES = [
   { value: "active", label: "In flight" },
-  { value: "done", label: "Finished" },
+  { value: "done", label: "Reached a final state" },
   { value: "cancelled", label: "Cancelled or terminated" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["status"]>>;
 
@@ -45,13 +52,18 @@ export const AGES = [
 
 /** When they ended, with the words for it. */
 export const ENDED = [
-  { value: "15m", label: "Finished in the last 15 minutes" },
-  { value: "1h", label: "Finished in the last hour" },
-  { value: "24h", label: "Finished in the last 24 hours" },
-  { value: "7d", label: "Finished in the last 7 days" },
+  { value: "15m", label: "Ended in the last 15 minutes" },
+  { value: "1h", label: "Ended in the last hour" },
+  { value: "24h", label: "Ended in the last 24 hours" },
+  { value: "7d", label: "Ended in the last 7 days" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["ended"]>>;
 
-const ATTENTIONS = ["stuck", "overdue", "letters"] as const;
+/** The filter `attention`. The list offers only `letters`; links and saved views may have the others. */
+export const ATTENTIONS = [
+  { value: "stuck", label: "Stuck" },
+  { value: "overdue", label: "With late work" },
+  { value: "letters", label: "With dead letters" },
+] as const satisfies Choice<NonNullable<InstanceFilter["attention"]>>;
 
 /** The parameters of the URL that narrow the list. */
 export const FILTER_PARAMS = [
@@ -61,6 +73,7 @@ export const FILTER_PARAMS = [
   "machine",
   "version",
   "state",
+  "is",
   "status",
   "phase",
   "age",
@@ -81,12 +94,13 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
     q: url.get("q"),
     field: url.get("field"),
     value: url.get("value"),
+    is: choiceOf(STATUS_CHOICES, url.get("is")),
     phase: choiceOf(PHASES, url.get("phase")),
     status: choiceOf(STATUSES, url.get("status")),
     age: choiceOf(AGES, url.get("age")),
     ...exactRangeOf(url),
     ended: choiceOf(ENDED, url.get("ended")),
-    attention: ATTENTIONS.find((value) => value === url.get("attention")),
+    attention: choiceOf(ATTENTIONS, url.get("attention")),
     preview: url.get("preview"),
   };
 }
@@ -113,7 +127,9 @@ export function filterWords(filter: InstanceFilter): string {
     if (name === "age" || name === "ended") return wordsOf([...AGES, ...ENDED], value);
     if (name === "from" || name === "before")
       return `started ${exactRangeWords({ [name]: value })}`;
-    if (name === "attention") return [value === "letters" ? "with dead letters" : value];
+    if (name === "attention") return wordsOf(ATTENTIONS, value);
+    if (name === "status") return wordsOf(STATUSES, value);
+    if (name === "is") return `status ${wordsOf(STATUS_CHOICES, value)}`;
     return [`${name} ${value}`];
   }).join(", ");
 }

@@ -27,7 +27,7 @@ const COUNTS_MS = 2_000;
 const DURATIONS_MS = 10_000;
 
 const HEAT_LEGEND =
-  "Blue: active instances; the stronger the tint, the more. Grey: finished instances. Red: open dead letters. Medians count only completed stays, not instances still in the state.";
+  "Blue: instances in flight; the stronger the tint, the more. Grey: ended instances. Red: open dead letters. An occupied state shows the longest wait since an instance's last step, an empty one the median of past stays.";
 const PATH_LEGEND =
   "A possible path, not a recorded instance. Red: a failed call, and the state in which the path ends.";
 

@@ -17,6 +17,7 @@ export interface StateRow {
   readonly active: number;
   readonly ended: number;
   readonly letters: number;
+  readonly longestWaitMs: number | undefined;
   readonly duration: Duration | undefined;
 }
 
@@ -32,9 +33,9 @@ export function stateRowsOf(
     .filter((path) => path !== "" && drawn.get(path) !== "history")
     .map((path) => {
       const kind = drawn.get(path);
-      const { active = 0, ended = 0, letters = 0 } = counted.get(path) ?? {};
+      const { active = 0, ended = 0, letters = 0, longestWaitMs } = counted.get(path) ?? {};
       return {
-        ...{ path, active, ended, letters },
+        ...{ path, active, ended, letters, longestWaitMs },
         isDrawn: kind !== undefined,
         isFinal: kind === "final",
         isContainer: kind === "compound" || kind === "parallel",
@@ -46,6 +47,12 @@ export function stateRowsOf(
 /** Whether a state is shown with its finished instances: a final one that holds no active instance. */
 export function showsEnded({ isFinal, active }: StateRow): boolean {
   return isFinal && active === 0;
+}
+
+/** An occupied state shows its present instances: during an outage, the median of past stays says nothing about them. */
+function timeTextOf({ longestWaitMs, duration }: StateRow): string | undefined {
+  if (longestWaitMs !== undefined) return `oldest ${formatDuration(longestWaitMs)}`;
+  return duration && `median ${formatDuration(duration.medianMs)}`;
 }
 
 /** The rows as marks on the chart. The tint follows the square root of the share, so that small counts stay visible. */
@@ -63,11 +70,10 @@ export function heatMarksOf(rows: readonly StateRow[], atLeast: Machine["isLower
       share: Math.min(1, Math.sqrt(row.active / fullest)),
       instances: count > 0 ? instances : undefined,
       letters: row.letters > 0 ? letters : undefined,
-      words: `${isEnded ? "finished" : "active"} instances: ${instances}, open dead letters: ${letters}`,
+      words: `${isEnded ? "ended" : "in-flight"} instances: ${instances}, open dead letters: ${letters}`,
     };
-    const fact =
-      row.duration &&
-      ({ kind: "text", text: `median ${formatDuration(row.duration.medianMs)}` } as const);
+    const text = timeTextOf(row);
+    const fact = text === undefined ? undefined : ({ kind: "text", text } as const);
     return [row.path, { mark: "rest", heat, fact }] as const;
   });
   return { states: Object.fromEntries(states), transitions: {}, tokens: [] };

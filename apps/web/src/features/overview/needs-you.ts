@@ -102,7 +102,7 @@ function stuckNeeds({ stuckGroups }: Overview): Need[] {
     since: group.oldestAt,
     action: {
       label: "List",
-      href: paths.instances({ attention: "stuck", machine: group.machineId }),
+      href: paths.instances({ is: "stuck", machine: group.machineId }),
     },
   }));
 }
@@ -114,6 +114,6 @@ function overdueNeeds({ overdueByMachine, at }: Overview): Need[] {
     what: `${formatPlural(count, "instance")} of ${machineId}`,
     detail: `${count === 1 ? "is" : "are"} past due by up to ${formatDuration(byMs)}`,
     since: new Date(at.getTime() - byMs),
-    action: { label: "List", href: paths.instances({ attention: "overdue", machine: machineId }) },
+    action: { label: "List", href: paths.instances({ is: "overdue", machine: machineId }) },
   }));
 }

@@ -6,11 +6,11 @@ type Hit = Answer["groups"][number]["hits"][number];
 
 const HIT = { id: "a", title: "a", subtitle: "", href: "/", exact: true, at: undefined };
 
-it.each<[Pick<Hit, "kind" | "phase" | "attention">, string | undefined]>([
-  [{ kind: "instance", phase: "running" }, "active"],
-  [{ kind: "instance", phase: "compensated" }, "compensated"],
-  [{ kind: "instance", phase: "running", attention: "letters" }, "needs attention"],
-  [{ kind: "subject", phase: "completed" }, undefined],
+it.each<[Pick<Hit, "kind" | "displayStatus" | "attention">, string | undefined]>([
+  [{ kind: "instance", displayStatus: "active" }, "Active"],
+  [{ kind: "instance", displayStatus: "outcome_unknown" }, "Outcome unknown"],
+  [{ kind: "subject", displayStatus: "stuck", attention: "letters" }, "Stuck"],
+  [{ kind: "subject", displayStatus: "completed", attention: "letters" }, "Completed"],
   [{ kind: "machine" }, undefined],
 ])("shows the status of %j, never how well it matched", (hit, status) => {
   const group = { kind: hit.kind, hits: [{ ...HIT, ...hit }], more: false };

@@ -1,7 +1,8 @@
-import { stateOfPhase, wordOfPhase } from "@/lib/phase-state.ts";
+import { type DisplayStatus, STATUS_TEXTS } from "@sagascope/core/internal/status";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
-import { lookOf, type Tone } from "@/ui/state-table.ts";
+import type { Tone } from "@/ui/state-table.ts";
+import { STATUS_LOOKS } from "@/ui/status-badge.tsx";
 
 type Answer = RouterOutputs["search"]["all"];
 type Group = Answer["groups"][number];
@@ -57,31 +58,17 @@ function toItem(hit: Hit): AnswerItem {
     subtitle,
     href,
     ...lookOfHit(hit),
-    aside: statusOfHit(hit),
+    aside: hit.displayStatus && STATUS_TEXTS[hit.displayStatus].label,
   };
 }
 
-/** A subject's instances can differ, so only a single instance is described by its phase. */
-function statusOfHit({ kind, phase, attention }: Hit): string | undefined {
-  if (attention) return "needs attention";
-  if (kind !== "instance" || phase === undefined) return undefined;
-  return (wordOfPhase(phase) ?? lookOf(stateOfPhase(phase)).label).toLowerCase();
-}
-
-function lookOfHit({ kind, phase, attention }: Hit): {
-  readonly glyph: GlyphName;
-  readonly tone?: Tone;
-} {
-  if (attention === "letters") return lookOfKind("letter");
-  if (phase !== undefined) {
-    const { glyph, tone } = lookOf(stateOfPhase(phase, attention));
-    return { glyph, tone };
-  }
-  return lookOfKind(kind);
-}
-
-/** How a thing is drawn of which nothing but its kind is known. */
-export function lookOfKind(kind: Hit["kind"]): { readonly glyph: GlyphName; readonly tone?: Tone } {
+/** The glyph and colour of a result: those of its status if it has one, or else of its kind. */
+export function lookOfHit(hit: {
+  readonly kind: Hit["kind"];
+  readonly displayStatus?: DisplayStatus;
+}): { readonly glyph: GlyphName; readonly tone?: Tone } {
+  const { kind, displayStatus } = hit;
+  if (displayStatus !== undefined) return STATUS_LOOKS[displayStatus];
   return kind === "letter"
     ? { glyph: GROUPS.letter.glyph, tone: "red" }
     : { glyph: GROUPS[kind].glyph };

@@ -1,8 +1,6 @@
-import { stateOfPhase } from "@/lib/phase-state.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { lookOf } from "@/ui/state-table.ts";
-import { type AnswerGroup, type AnswerItem, lookOfKind } from "./palette-answer.ts";
+import { type AnswerGroup, type AnswerItem, lookOfHit } from "./palette-answer.ts";
 import type { PlaceKey } from "./place-of-path.ts";
 import { usePlaces } from "./use-places.ts";
 
@@ -52,7 +50,6 @@ function groupOf(title: string, places: readonly Place[]): AnswerGroup {
 }
 
 function toItem(place: Place): AnswerItem {
-  const { title, subtitle, href, kind, phase } = place;
-  const look = phase === undefined ? lookOfKind(kind) : lookOf(stateOfPhase(phase));
-  return { id: idOf(place), title, subtitle, href, glyph: look.glyph, tone: look.tone };
+  const { title, subtitle, href } = place;
+  return { id: idOf(place), title, subtitle, href, ...lookOfHit(place) };
 }

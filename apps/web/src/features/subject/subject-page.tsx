@@ -1,12 +1,15 @@
 "use client";
 
+import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { DiagnosisBanner } from "@/trpc/diagnosis-banner.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { ButtonLink } from "@/ui/button.tsx";
+import { StateChip } from "@/ui/chip.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 import { OpenLettersCard } from "./components/open-letters-card.tsx";
 import { PositionsCard } from "./components/positions-card.tsx";
 import { TimelineCard } from "./components/timeline-card.tsx";
@@ -14,6 +17,7 @@ import { TimelineCard } from "./components/timeline-card.tsx";
 /** One business key: the root cause, every machine's position, and one timeline. */
 export function SubjectPage({ subject }: { readonly subject: string }) {
   const query = useDiagnosis(subject);
+  const openLetters = query.data?.letters.length ?? 0;
   const correlationId = query.data?.instances[0]?.correlationId;
   return (
     <>
@@ -27,7 +31,12 @@ export function SubjectPage({ subject }: { readonly subject: string }) {
             </ButtonLink>
           )
         }
-      />
+      >
+        {query.data?.displayStatus && <StatusBadge status={query.data.displayStatus} />}
+        {openLetters > 0 && (
+          <StateChip state="dead">{formatPlural(openLetters, "open dead letter")}</StateChip>
+        )}
+      </PageTitle>
       <QueryView
         query={query}
         what="the subject"

@@ -45,6 +45,7 @@ const COLUMNS = {
   updated_at: ({ updatedAt }) => updatedAt,
   finished_at: ({ finishedAt }) => finishedAt,
   correlation_id: ({ correlationId }) => correlationId,
+  display_status: ({ displayStatus }) => displayStatus, // last, so that released columns keep their positions
 } as const satisfies Record<string, (row: InstanceRow) => CsvValue>;
 
 /**

@@ -1,4 +1,5 @@
 import { WORKER_ALIVE_MS } from "@sagascope/core/internal";
+import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { Counter, Gauge, Registry } from "prom-client";
 import { COUNTERS } from "./counters.ts";
 import type { MetricFacts } from "./read-metric-facts.ts";
@@ -47,6 +48,7 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
   });
   const running = workers.filter(({ stoppedAt }) => stoppedAt === null);
   return [
+    statusGauge(facts),
     ...inputGauges(facts.inputs, ageOf),
     {
       name: "sagascope_deliveries_waiting",
@@ -157,6 +159,23 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
       values: openAlerts.map(({ signal: name, alerts }) => [{ signal: name }, alerts]),
     },
   ];
+}
+
+/** Every machine reports every status, so that a series returns to 0 instead of disappearing. */
+function statusGauge({ totals, statuses }: MetricFacts): GaugeValues {
+  const reported = DISPLAY_STATUSES.filter((one) => one !== "completed" && one !== "compensated");
+  const zeros = totals.flatMap((total) =>
+    reported.map((status) => ({ ...total, status, count: 0 })),
+  );
+  return {
+    name: "sagascope_instances",
+    help: "Stored instances by status, except completed and compensated ones",
+    labels: ["project", "machine", "status"],
+    values: [...zeros, ...statuses].map(({ project, machineId, status, count }) => [
+      { project, machine: machineId, status },
+      count,
+    ]),
+  };
 }
 
 /** A value that is not known is left out, never reported as 0. */

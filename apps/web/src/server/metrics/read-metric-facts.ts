@@ -2,6 +2,7 @@ import {
   type Backlog,
   type CountedSpan,
   countDueTimers,
+  countStatuses,
   type DueTimers,
   type FeedView,
   type InputStatus,
@@ -13,6 +14,7 @@ import {
   postgresAlertStore,
   readTotals,
   type StalledWork,
+  type StatusCount,
   type WorkerView,
 } from "@sagascope/core/internal";
 import type { SqlPool } from "@sagascope/core/postgres";
@@ -20,6 +22,7 @@ import type { SqlPool } from "@sagascope/core/postgres";
 /** Everything metrics are made of. */
 export interface MetricFacts {
   readonly totals: readonly CountedSpan[];
+  readonly statuses: readonly StatusCount[];
   readonly backlog: Backlog;
   readonly workers: readonly WorkerView[];
   readonly feeds: readonly FeedView[];
@@ -57,6 +60,7 @@ export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
       sql.query<MetricFacts["leasedCalls"][number]>("count calls", LEASED_CALLS),
     ]);
   return {
+    statuses: await countStatuses(sql),
     inputs,
     stalled,
     totals,

@@ -1,3 +1,4 @@
+import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { z } from "zod";
 import { wire } from "@/trpc/wire.ts";
 import { readBody } from "../http/read-body.ts";
@@ -25,6 +26,7 @@ const hit = z.object({
   subtitle: z.string(),
   href: z.string().startsWith("/"),
   exact: z.boolean(),
+  displayStatus: z.enum(DISPLAY_STATUSES).optional().catch(undefined),
   phase: z.string().optional(),
   attention: z.enum(["letters", "stuck", "overdue"]).optional().catch(undefined),
 } satisfies Record<Exclude<keyof SearchHit, "at">, z.ZodType>);

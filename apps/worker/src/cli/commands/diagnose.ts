@@ -1,4 +1,5 @@
-import type { Diagnosis, SubjectDiagnosis } from "@sagascope/core/internal";
+import type { Diagnosis, SubjectReport } from "@sagascope/core/internal";
+import type { DisplayStatus } from "@sagascope/core/internal/status";
 import { argumentsOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
@@ -17,28 +18,39 @@ export const diagnose: Command = {
     if (found.diagnosis === undefined) {
       throw new NotFoundError(`subject '${subject}' has no instance and no open dead letter`);
     }
-    invocation.output.result(found, `${diagnosisText(found.diagnosis)}\n\n${positionsText(found)}`);
+    const headline = found.displayStatus ? `${subject}: ${found.displayStatus}\n` : "";
+    invocation.output.result(
+      found,
+      `${headline}${diagnosisText(found.diagnosis)}\n\n${positionsText(found)}`,
+    );
   },
 };
 
-/** A diagnosis, after its status unless it states that itself, and the command that shows each dead letter that it names. */
-export function diagnosisText({ status, summary, causes }: Diagnosis): string {
+/** An instance's status. The console of an earlier release sends only its phase. */
+export function statusText(instance: {
+  readonly displayStatus?: DisplayStatus | undefined;
+  readonly phase: string;
+}): string {
+  return instance.displayStatus ?? instance.phase;
+}
+
+/** A diagnosis, and the command that shows each dead letter that it names. */
+export function diagnosisText({ summary, causes }: Diagnosis): string {
   const commands = causes.flatMap(({ letterId }) =>
     letterId === undefined ? [] : `dead letter: sagascope dlq show ${letterId}`,
   );
-  const namesStatus = status === "finished" || summary.includes(` is ${status}`);
-  return [namesStatus ? summary : `${status}: ${summary}`, ...commands].join("\n");
+  return [summary, ...commands].join("\n");
 }
 
-function positionsText({ instances }: SubjectDiagnosis): string {
+function positionsText({ instances }: SubjectReport): string {
   return tableText(
     ["MACHINE", "VERSION", "STATE", "STATUS", "LAST ACTIVITY"],
-    instances.map(({ machineId, version, states, diagnosis, updatedAt }) => [
-      machineId,
-      version,
-      states.join(", "),
-      diagnosis.status,
-      timeText(updatedAt),
+    instances.map((instance) => [
+      instance.machineId,
+      instance.version,
+      instance.states.join(", "),
+      statusText(instance),
+      timeText(instance.updatedAt),
     ]),
     "no instances",
   );

@@ -1,12 +1,13 @@
-import type { InstanceSummary } from "@sagascope/core/internal";
+import type { ListedInstance } from "@sagascope/core/internal";
+import { DISPLAY_STATUSES, type DisplayStatus } from "@sagascope/core/internal/status";
 import { argumentsOf, limitOf, oneOf, textOf } from "../arguments.ts";
 import type { Command } from "../command.ts";
 import type { ShownInstance } from "../door/engine-door.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
-import { NotFoundError } from "../errors.ts";
+import { NotFoundError, UsageError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
-import { diagnosisText } from "./diagnose.ts";
+import { diagnosisText, statusText } from "./diagnose.ts";
 
 const LIST_LIMIT = 50;
 /** The values of `--phase`. */
@@ -37,13 +38,10 @@ export const instancesShow: Command = {
         throw new NotFoundError(`machine '${machineId}' has no instance '${subject}'`);
       }
       const { instances } = await door.diagnoseSubject(subject);
-      return {
-        instance,
-        diagnosis: instances.find((one) => one.machineId === machineId)?.diagnosis,
-      };
+      return { instance, own: instances.find((one) => one.machineId === machineId) };
     });
-    const { diagnosis } = found;
-    const shown = toShown(found.instance);
+    const diagnosis = found.own?.diagnosis;
+    const shown = toShown(found.instance, found.own?.displayStatus);
     const why = diagnosis === undefined ? "" : `\n${diagnosisText(diagnosis)}`;
     invocation.output.result({ ...shown, diagnosis }, `${instanceText(shown)}${why}`);
   },
@@ -52,29 +50,36 @@ export const instancesShow: Command = {
 /** `sagascope instances list` */
 export const instancesList: Command = {
   summary: "List instances, most recently started first.",
-  usage: "[--machine ID] [--phase PHASE] [--limit N]",
+  usage: "[--machine ID] [--status STATUS] [--phase PHASE] [--limit N]",
   options: {
     ...DOOR_OPTIONS,
     machine: { type: "string" },
+    status: { type: "string" },
     phase: { type: "string" },
     limit: { type: "string" },
   },
   help: {
     ...DOOR_HELP,
     machine: "filter by machine",
-    phase: PHASES.join(", "),
+    status: DISPLAY_STATUSES.join(", "),
+    phase: `the stored phase: ${PHASES.join(", ")}`,
     limit: `maximum number of rows (default: ${LIST_LIMIT})`,
   },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
     argumentsOf(positionals, []);
     const phase = textOf(options, "phase");
+    const status = textOf(options, "status");
     const filter = {
       machineId: textOf(options, "machine"),
+      is: status === undefined ? undefined : oneOf("--status", status, DISPLAY_STATUSES),
       phase: phase === undefined ? undefined : oneOf("--phase", phase, PHASES),
       limit: limitOf(options, LIST_LIMIT),
     };
     const found = await withDoor(invocation, (door) => door.listInstances(filter));
+    if (filter.is !== undefined && found.some(({ displayStatus }) => displayStatus === undefined)) {
+      throw new UsageError("this console is too old for --status: upgrade it, or use --phase");
+    }
     const instances = found.map(toSummary);
     output.result({ count: instances.length, instances }, listText(found));
   },
@@ -90,13 +95,14 @@ export function stateOf(states: readonly string[]): string | readonly string[] {
   return only !== undefined && others.length === 0 ? only : states;
 }
 
-function toSummary(instance: InstanceSummary) {
+function toSummary(instance: ListedInstance) {
   const { machineId, subject, status, phase, revision, startedAt, updatedAt } = instance;
   const state = stateOf(instance.states);
   return {
     machine: machineId,
     subject,
     state,
+    displayStatus: instance.displayStatus,
     status,
     phase,
     revision,
@@ -107,11 +113,12 @@ function toSummary(instance: InstanceSummary) {
   };
 }
 
-function toShown(instance: ShownInstance) {
+function toShown(instance: ShownInstance, displayStatus: DisplayStatus | undefined) {
   return {
     machine: instance.machineId,
     subject: instance.subject,
     state: stateOf(instance.states),
+    displayStatus,
     status: instance.status,
     revision: instance.revision,
     context: instance.context,
@@ -131,8 +138,7 @@ function instanceText(shown: ReturnType<typeof toShown>): string {
     ["version", `${versionText(shown.version)} (chart ${shown.chartId})`],
     ["subject", shown.subject],
     ["state", [shown.state].flat().join(", ")],
-    ["status", shown.status],
-    ["phase", shown.phase],
+    ["status", statusText(shown)],
     ["revision", String(shown.revision)],
     ["conversation", shown.correlationId],
     ["started", timeText(shown.startedAt)],
@@ -147,15 +153,14 @@ function versionText(version: string | undefined): string {
   return version ?? "-";
 }
 
-function listText(instances: readonly InstanceSummary[]): string {
+function listText(instances: readonly ListedInstance[]): string {
   return tableText(
-    ["MACHINE", "SUBJECT", "STATE", "STATUS", "PHASE", "REVISION", "STARTED", "VERSION"],
+    ["MACHINE", "SUBJECT", "STATE", "STATUS", "REVISION", "STARTED", "VERSION"],
     instances.map((instance) => [
       instance.machineId,
       instance.subject,
       instance.states.join(", "),
-      instance.status,
-      instance.phase,
+      statusText(instance),
       String(instance.revision),
       timeText(instance.startedAt),
       versionText(instance.version),

@@ -83,6 +83,7 @@ function schedulesText(schedules: readonly ScheduleView[]): string {
 function lastRunText({ runs: [last] }: ScheduleView): string {
   if (last === undefined) return "none";
   if (last.kind === "skipped") return `skipped ${last.until} (${last.reason})`;
-  const status = last.openLetters > 0 ? plural(last.openLetters, "open dead letter") : last.phase;
-  return status === null ? last.subject : `${last.subject} (${status})`;
+  const letters = last.openLetters > 0 && plural(last.openLetters, "open dead letter");
+  const details = [last.displayStatus, letters].filter(Boolean).join(", ");
+  return details === "" ? last.subject : `${last.subject} (${details})`;
 }

@@ -3,9 +3,11 @@ import type {
   FeedHolder,
   FeedView,
   InstanceSummary,
+  ListedInstance,
   MovedFeed,
-  SubjectDiagnosis,
+  SubjectReport,
 } from "@sagascope/core/internal";
+import type { DisplayStatus } from "@sagascope/core/internal/status";
 import type { InstanceView } from "@sagascope/core/postgres";
 
 /** What is asked of one instance. */
@@ -34,11 +36,12 @@ export interface EngineDoor {
   listInstances(filter: {
     readonly machineId?: string;
     readonly phase?: InstanceSummary["phase"];
+    readonly is?: DisplayStatus;
     readonly limit: number;
-  }): Promise<readonly InstanceSummary[]>;
+  }): Promise<readonly ListedInstance[]>;
   listInstancesOfSubject(subject: string): Promise<readonly InstanceSummary[]>;
   findInstance(machineId: string, subject: string): Promise<ShownInstance | undefined>;
-  diagnoseSubject(subject: string): Promise<SubjectDiagnosis>;
+  diagnoseSubject(subject: string): Promise<SubjectReport>;
   /** @throws {CommandFailedError} if no worker answered in time */
   actOnInstance(act: InstanceAct): Promise<InstanceReport>;
   listFeeds(project?: string): Promise<readonly FeedView[]>;

@@ -1,14 +1,13 @@
 import { useState } from "react";
-import { stateOfPhase, wordOfPhase } from "@/lib/phase-state.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { StateChip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { type InstanceName, writeName } from "../compare-params.ts";
@@ -74,11 +73,7 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
                           </button>
                         </Td>
                         <Td>
-                          <StateChip
-                            state={stateOfPhase(row.phaseDetail ?? row.phase, row.attention?.kind)}
-                          >
-                            {wordOfPhase(row.phaseDetail ?? row.phase, row.attention?.kind)}
-                          </StateChip>
+                          <StatusBadge status={row.displayStatus} />
                         </Td>
                         <Td className="mono">{row.states.join(", ")}</Td>
                         <Td>{row.version}</Td>

@@ -97,11 +97,12 @@ describe("layoutConversation", () => {
       ...many(9, "placed"),
       envelope("bad", "placed", {
         ...{ type: "stock.level.changed", status: "dead-letter", error: "no sku" },
+        consumers: ["stock"],
       }),
     ]).layout.items.find(({ item }) => item.kind === "stack");
     expect(stack).toMatchObject({
       item: { status: "dead-letter", deadCount: 1 },
-      captions: ["1 dead letter", "no sku"],
+      captions: ["stock: 1 dead letter", "no sku"],
     });
   });
 

@@ -86,7 +86,12 @@ function captionsOf({ kind, deadCount, dead, status }: GraphItem): readonly stri
   if (status !== "dead-letter") return [];
   const count = kind === "stack" ? formatPlural(deadCount, "dead letter") : "dead letter";
   const attempts = kind === "envelope" && dead?.attempts ? `, ${dead.attempts} attempts` : "";
-  return [`${count}${attempts}`, ...(dead?.error ? [dead.error] : [])];
+  // The box is in its producer's lane, so the caption names the consumer that failed.
+  const consumer = dead?.consumers?.[0];
+  return [
+    `${consumer ? `${consumer}: ` : ""}${count}${attempts}`,
+    ...(dead?.error ? [dead.error] : []),
+  ];
 }
 
 function boxWidth(described: readonly Omit<PlacedItem, "item" | "box">[]): number {

@@ -19,6 +19,7 @@ export function itemWords(item: GraphItem, written: string, beside = item.lane):
     status !== "recorded" && status,
     status !== "dead-letter" && attempts > 1 && `${attempts} attempts`,
     kind === "stack" && deadCount > 0 && formatPlural(deadCount, "dead letter"),
+    dead?.consumers?.[0] && `consumer ${dead.consumers[0]}`,
     dead?.error,
     isShut && `${formatPlural(after, "envelope")} after it not shown`,
   ]

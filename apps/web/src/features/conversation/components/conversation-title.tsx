@@ -1,3 +1,4 @@
+import { mostUrgentStatus } from "@sagascope/core/internal/status";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -5,6 +6,7 @@ import { ButtonLink } from "@/ui/button.tsx";
 import { StateChip, ToneChip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 import type { Conversation, Summary } from "../conversation.ts";
 
 const PARTICIPANTS_SHOWN = 4;
@@ -17,6 +19,11 @@ export function ConversationTitle(props: {
   const { conversation, summary } = props;
   const { envelopes, services, tookMs, gaps } = summary;
   const { waitingCount, letterCount, participants, participantCount } = conversation;
+  // An instance that was not loaded could have a more urgent one.
+  const status =
+    participantCount === participants.length ? mostUrgentStatus(participants) : undefined;
+  const consumers = [...new Set(conversation.letters.map(({ consumer }) => consumer))];
+  const owner = consumers.length === 1 ? consumers[0] : formatPlural(consumers.length, "consumer");
   const shown = participants.slice(0, PARTICIPANTS_SHOWN);
   return (
     <PageTitle
@@ -41,13 +48,16 @@ export function ConversationTitle(props: {
         </>
       }
     >
+      {status && <StatusBadge status={status} />}
       <IdText id={conversation.correlationId} className="text-12 text-ink-2" />
       <span className="text-13 text-ink-2">
         {formatPlural(envelopes, "envelope")},{" "}
         {services === undefined ? "…" : formatPlural(services, "service")}, {formatDuration(tookMs)}
       </span>
       {letterCount > 0 && (
-        <StateChip state="dead">{formatPlural(letterCount, "dead letter")}</StateChip>
+        <StateChip state="dead">
+          {formatPlural(letterCount, "dead letter")} in {owner}
+        </StateChip>
       )}
       {waitingCount > 0 && (
         <StateChip state="waiting">{formatCount(waitingCount)} in flight</StateChip>

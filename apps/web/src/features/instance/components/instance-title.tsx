@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
 import { paths } from "@/lib/paths.ts";
-import { stateOfPhase, wordOfPhase } from "@/lib/phase-state.ts";
 import { useCopy } from "@/lib/use-copy.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
-import { Chip, StateChip } from "@/ui/chip.tsx";
+import { Chip } from "@/ui/chip.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { ActionPreview } from "../action-preview.ts";
 import { ActButton } from "../actions/act-button.tsx";
@@ -19,8 +19,7 @@ export function InstanceTitle(props: {
 }) {
   const { moment, now, renderPreview } = props;
   const { instance } = moment;
-  const { machineId, subject, version, phase, phaseDetail, attention, startedAt, correlationId } =
-    instance;
+  const { machineId, subject, version, displayStatus, startedAt, correlationId } = instance;
   return (
     <PageTitle
       title={subject}
@@ -50,9 +49,7 @@ export function InstanceTitle(props: {
       <Chip mono>
         {machineId} v{version}
       </Chip>
-      <StateChip state={stateOfPhase(phaseDetail ?? phase, attention?.kind)}>
-        {wordOfPhase(phaseDetail ?? phase, attention?.kind)}
-      </StateChip>
+      <StatusBadge status={displayStatus} />
     </PageTitle>
   );
 }

@@ -1,4 +1,4 @@
-import { eventWords } from "@/lib/event-words.ts";
+import { eventWords, guardWords } from "@/lib/event-words.ts";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import { Button } from "@/ui/button.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
@@ -86,7 +86,7 @@ function Next({ entries }: { readonly entries: readonly NextEntry[] }) {
               </div>
               {(guard || dueAt) && (
                 <div className="truncate text-12 text-ink-3">
-                  {guard && <>if {guard} </>}
+                  {guard && <>if {guardWords(guard)} </>}
                   {dueAt && (
                     <>
                       in <Countdown dueAt={dueAt} />

@@ -1,17 +1,20 @@
+import { STATUS_TEXTS } from "@sagascope/core/internal/status";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
-import { Segmented } from "@/ui/segmented.tsx";
+import { STATUS_LOOKS } from "@/ui/status-badge.tsx";
 import { TimeFilter } from "@/ui/time-filter.tsx";
 import {
   AGES,
+  ATTENTIONS,
   ENDED,
   type InstanceFilter,
   isNarrowed,
   orderOf,
   PHASES,
+  STATUS_CHOICES,
   STATUSES,
 } from "../instance-filter.ts";
 import { countOf, FacetSelect } from "./facet-select.tsx";
@@ -72,20 +75,42 @@ export function FilterBar(props: {
       <FacetSelect
         label="Status"
         any="Any status"
-        value={filter.status}
-        facets={facets?.statuses}
-        choices={choices?.statuses}
-        words={STATUSES}
-        onChange={(status) => change({ status })}
+        value={filter.is}
+        facets={facets?.displayStatuses}
+        choices={choices?.displayStatuses}
+        words={STATUS_CHOICES}
+        onChange={(is) => change({ is })}
       />
+      {filter.status && (
+        <FacetSelect
+          label="In flight or ended"
+          any="In flight or ended"
+          value={filter.status}
+          facets={facets?.statuses}
+          choices={choices?.statuses}
+          words={STATUSES}
+          onChange={(status) => change({ status })}
+        />
+      )}
+      {filter.phase && (
+        <FacetSelect
+          label="Phase"
+          any="Any phase"
+          value={filter.phase}
+          facets={facets?.phases}
+          choices={choices?.phases}
+          words={PHASES}
+          onChange={(phase) => change({ phase })}
+        />
+      )}
       <FacetSelect
-        label="Phase"
-        any="Any phase"
-        value={filter.phase}
-        facets={facets?.phases}
-        choices={choices?.phases}
-        words={PHASES}
-        onChange={(phase) => change({ phase })}
+        label="Dead letters"
+        any="With or without dead letters"
+        value={filter.attention}
+        facets={facets?.attention}
+        choices={undefined}
+        words={ATTENTIONS.filter(({ value }) => value === "letters" || value === filter.attention)}
+        onChange={(attention) => change({ attention })}
       />
       <TimeFilter
         label="Age"
@@ -96,7 +121,7 @@ export function FilterBar(props: {
       />
       <SpanSelect
         label="End"
-        any="Any finish time"
+        any="Any end time"
         value={filter.ended}
         choices={ENDED}
         onChange={(ended) => change({ ended })}
@@ -111,7 +136,7 @@ export function FilterBar(props: {
         <option value="newest">Newest first</option>
         <option value="oldest">Oldest first</option>
       </Select>
-      <Shown filter={filter} facets={facets} onChange={change} />
+      <UrgentStatuses filter={filter} facets={facets} choices={choices} onChange={change} />
       {isNarrowed(filter) && (
         <Button kind="ghost" size="sm" onClick={onClear}>
           Clear filters
@@ -145,39 +170,31 @@ function SpanSelect(props: {
   );
 }
 
-type ShownChoice = "all" | "compensating" | "stuck" | "overdue" | "letters";
+/** The statuses that need an operator. */
+const URGENT = ["held", "stuck", "outcome_unknown", "failed", "overdue"] as const;
 
-/** What an operator looks for first, in one step. */
-function Shown(props: {
+/** A shortcut to each urgent status that has instances, or is selected. */
+function UrgentStatuses(props: {
   readonly filter: InstanceFilter;
   readonly facets: Facets | undefined;
+  readonly choices: Facets | undefined;
   readonly onChange: (to: Readonly<Record<string, string | undefined>>) => void;
 }) {
-  const { filter, facets, onChange } = props;
-  const label = (words: string, of: "phases" | "attention", value: string) =>
-    facets ? `${words} ${countOf(facets[of], value)}` : words;
-  return (
-    <Segmented<ShownChoice>
-      label="Quick filter"
-      value={filter.attention ?? (filter.phase === "compensating" ? "compensating" : "all")}
-      options={[
-        { value: "all", label: "All" },
-        { value: "compensating", label: label("Compensating", "phases", "compensating") },
-        { value: "stuck", label: label("Stuck", "attention", "stuck") },
-        { value: "overdue", label: label("Overdue", "attention", "overdue") },
-        { value: "letters", label: label("Dead letters", "attention", "letters") },
-      ]}
-      onChange={(shown) =>
-        onChange({
-          attention: shown === "all" || shown === "compensating" ? undefined : shown,
-          phase:
-            shown === "compensating"
-              ? shown
-              : filter.phase === "compensating"
-                ? undefined
-                : filter.phase,
-        })
-      }
-    />
+  const { filter, facets, choices, onChange } = props;
+  const offered = URGENT.filter(
+    (status) =>
+      status === filter.is || choices?.displayStatuses.some(({ value }) => value === status),
   );
+  return offered.map((status) => (
+    <Button
+      key={status}
+      size="sm"
+      glyph={STATUS_LOOKS[status].glyph}
+      kind={status === filter.is ? "solid" : undefined}
+      aria-pressed={status === filter.is}
+      onClick={() => onChange({ is: status === filter.is ? undefined : status })}
+    >
+      {STATUS_TEXTS[status].label} {facets && countOf(facets.displayStatuses, status)}
+    </Button>
+  ));
 }

@@ -6,11 +6,10 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
-import { stateOfPhase, wordOfPhase } from "@/lib/phase-state.ts";
 import { useReturnPlace } from "@/lib/use-return-place.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { StateChip } from "@/ui/chip.tsx";
 import { Checkbox } from "@/ui/field.tsx";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
 import { Countdown, Time } from "@/ui/time.tsx";
 import { COLUMNS, type ColumnId, givesWay } from "../columns.ts";
@@ -102,7 +101,7 @@ function InstanceCell(props: {
   readonly className: string | undefined;
 }): ReactNode {
   const { id, row, className } = props;
-  const { phase, phaseDetail, attention, states } = row;
+  const { attention, states } = row;
   switch (id) {
     case "machine":
       return (
@@ -113,9 +112,7 @@ function InstanceCell(props: {
     case "is":
       return (
         <Td>
-          <StateChip state={stateOfPhase(phaseDetail ?? phase, attention?.kind)}>
-            {wordOfPhase(phaseDetail ?? phase, attention?.kind)}
-          </StateChip>
+          <StatusBadge status={row.displayStatus} />
         </Td>
       );
     case "state":

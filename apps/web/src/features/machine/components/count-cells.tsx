@@ -9,8 +9,8 @@ import type { Machine, StateRow } from "../state-rows.ts";
 export function CountHeads() {
   return (
     <>
-      <Th end>Active</Th>
-      <Th end>Finished</Th>
+      <Th end>In flight</Th>
+      <Th end>Ended</Th>
       <Th end>Dead letters</Th>
     </>
   );

@@ -20,7 +20,7 @@ export function StatesCard(props: {
   const sample =
     sampled === undefined
       ? undefined
-      : `time in state: completed stays of ${formatPlural(sampled, "recent instance")}`;
+      : `past times: completed stays of ${formatPlural(sampled, "recent instance")}`;
   return (
     <Card label="States" className="overflow-hidden">
       <CardHeader title="States" sub={hasFailed ? "time in state could not be loaded" : sample} />
@@ -30,14 +30,15 @@ export function StatesCard(props: {
             <tr>
               <Th>State</Th>
               <CountHeads />
-              <Th end>Median</Th>
-              <Th end>p95</Th>
+              <Th end>Longest wait now</Th>
+              <Th end>Past median</Th>
+              <Th end>Past p95</Th>
               <Th end>Stays</Th>
             </tr>
           </thead>
           <tbody>
             {rows.map((row) => {
-              const { path, isDrawn, duration } = row;
+              const { path, isDrawn, longestWaitMs, duration } = row;
               const filter = { machine: machine.machineId, version, state: path };
               return (
                 <Tr key={path}>
@@ -52,6 +53,7 @@ export function StatesCard(props: {
                     {!isDrawn && <span className="ml-2 text-ink-3">other version</span>}
                   </Td>
                   <CountCells counts={row} atLeast={machine.isLowerBound} filter={filter} />
+                  <Td end>{longestWaitMs === undefined ? "–" : formatDuration(longestWaitMs)}</Td>
                   <Td end>{duration ? formatDuration(duration.medianMs) : "–"}</Td>
                   <Td end>{duration ? formatDuration(duration.p95Ms) : "–"}</Td>
                   <Td end className="text-ink-3">

@@ -91,13 +91,13 @@ function MachineRow({ machine, range }: { readonly machine: Machine; readonly ra
       <Td end>
         <CountLink
           count={completed}
-          href={paths.instances({ machine: machineId, phase: "completed", ended: range })}
+          href={paths.instances({ machine: machineId, is: "completed", ended: range })}
         />
       </Td>
       <Td end>
         <CountLink
           count={compensated}
-          href={paths.instances({ machine: machineId, phase: "compensated", ended: range })}
+          href={paths.instances({ machine: machineId, is: "compensated", ended: range })}
         />
       </Td>
       <Td end className={letters > 0 ? "font-strong text-red" : undefined}>

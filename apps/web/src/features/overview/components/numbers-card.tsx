@@ -1,3 +1,4 @@
+import { STATUS_TEXTS } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { type ChartRange, RANGE_WORDS } from "@/lib/chart-range.ts";
 import { formatAge, formatDuration } from "@/lib/format-duration.ts";
@@ -39,7 +40,7 @@ export function NumbersCard({
         label="Completed"
         value={formatCount(completed.count)}
         detail={`in ${span}`}
-        href={paths.instances({ phase: "completed", ended: range })}
+        href={paths.instances({ is: "completed", ended: range })}
         trend={trendOf("visited", completed.trend)}
       />
       <Stat
@@ -51,27 +52,27 @@ export function NumbersCard({
             ? `none finished in ${span}`
             : `in ${span}, ${formatPercent(share)} of finished`
         }
-        href={paths.instances({ phase: "compensated", ended: range })}
+        href={paths.instances({ is: "compensated", ended: range })}
         trend={trendOf("compensated", compensated.trend)}
       />
       <Stat
         state="stuck"
         label="Stuck"
-        definition="No way forward in the chart, or a call failed permanently"
+        definition={STATUS_TEXTS.stuck.meaning}
         value={formatCount(stuck.count)}
         detail={
           stuck.oldestAt
             ? `oldest ${formatAge(at.getTime() - stuck.oldestAt.getTime())}`
             : "none stuck"
         }
-        href={paths.instances({ attention: "stuck" })}
+        href={paths.instances({ is: "stuck" })}
       />
       <Stat
         state="overdue"
         label="Overdue"
         value={formatCount(overdue.count)}
         detail={overdue.count > 0 ? `by up to ${formatDuration(overdue.byMs)}` : "none overdue"}
-        href={paths.instances({ attention: "overdue" })}
+        href={paths.instances({ is: "overdue" })}
       />
       <Stat
         state="dead"

@@ -45,10 +45,10 @@ describe("the numbers of the overview", () => {
         <MachinesCard overview={overview} range={range} />
       </>,
     );
-    expect(hrefOf(/^Completed/)).toBe(`/instances?phase=completed&ended=${range}`);
-    expect(hrefOf(/^Compensated/)).toBe(`/instances?phase=compensated&ended=${range}`);
-    expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&phase=completed&ended=${range}`);
-    expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&phase=compensated&ended=${range}`);
+    expect(hrefOf(/^Completed/)).toBe(`/instances?is=completed&ended=${range}`);
+    expect(hrefOf(/^Compensated/)).toBe(`/instances?is=compensated&ended=${range}`);
+    expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&is=completed&ended=${range}`);
+    expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&is=compensated&ended=${range}`);
     expect(hrefOf(/ per second$/)).toBe(`/pipes?range=${range}#dispatchers`);
     expect(hrefOf(/% completed$/)).toBe(`/instances?status=done&ended=${range}`);
     expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);

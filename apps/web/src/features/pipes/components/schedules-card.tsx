@@ -2,10 +2,10 @@ import Link from "next/link";
 import { useState } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
-import { stateOfPhase, wordOfPhase } from "@/lib/phase-state.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateChip } from "@/ui/chip.tsx";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
 import { localWords, nextRunOf, type Schedule, skipWords, targetWords } from "../schedules.ts";
 import { type ScheduleChoice, ScheduleDialog } from "./schedule-dialog.tsx";
@@ -105,12 +105,21 @@ function Run({ run }: { readonly run: Schedule["runs"][number] }) {
   );
 }
 
-/** Open dead letters come first, because they can contradict a phase such as "compensated". */
-function RunStatus({ run: { phase, openLetters } }: { readonly run: Schedule["runs"][number] }) {
-  if (openLetters > 0)
-    return <StateChip state="dead">{formatPlural(openLetters, "dead letter")}</StateChip>;
-  if (phase === null) return <span className="text-ink-2">published</span>;
-  return <StateChip state={stateOfPhase(phase)}>{wordOfPhase(phase)}</StateChip>;
+function RunStatus({
+  run: { displayStatus, openLetters },
+}: {
+  readonly run: Schedule["runs"][number];
+}) {
+  if (displayStatus === null && openLetters === 0)
+    return <span className="text-ink-2">published</span>;
+  return (
+    <>
+      {displayStatus && <StatusBadge status={displayStatus} />}
+      {openLetters > 0 && (
+        <StateChip state="dead">{formatPlural(openLetters, "dead letter")}</StateChip>
+      )}
+    </>
+  );
 }
 
 function Actions(props: {

@@ -2,11 +2,11 @@ import { useQuery } from "@tanstack/react-query";
 import { cx } from "@/lib/cx.ts";
 import { eventWords } from "@/lib/event-words.ts";
 import { formatPlural } from "@/lib/format-number.ts";
-import { stateOfPhase, wordOfPhase } from "@/lib/phase-state.ts";
 import { messageOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { KeyValues } from "@/ui/card.tsx";
-import { StateChip, StateGlyph } from "@/ui/chip.tsx";
+import { StateGlyph } from "@/ui/chip.tsx";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Countdown, Time } from "@/ui/time.tsx";
 
 type Instance = RouterOutputs["instances"]["get"];
@@ -42,7 +42,7 @@ export function InstancePreview(key: { readonly machineId: string; readonly subj
 }
 
 function Head({ instance }: { readonly instance: Instance }) {
-  const { subject, machineId, version, phase, phaseDetail, attention, startedAt } = instance;
+  const { subject, machineId, version, displayStatus, startedAt } = instance;
   return (
     <div className="flex items-start gap-2">
       <div className="min-w-0 flex-1">
@@ -51,9 +51,7 @@ function Head({ instance }: { readonly instance: Instance }) {
           {machineId} v{version}, started <Time at={startedAt} />
         </span>
       </div>
-      <StateChip state={stateOfPhase(phaseDetail ?? phase, attention?.kind)}>
-        {wordOfPhase(phaseDetail ?? phase, attention?.kind)}
-      </StateChip>
+      <StatusBadge status={displayStatus} />
     </div>
   );
 }

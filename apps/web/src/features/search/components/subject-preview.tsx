@@ -1,8 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
-import { DiagnosisChip } from "@/trpc/diagnosis-banner.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { KeyValues } from "@/ui/card.tsx";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 
 /** A subject's diagnosis and each machine's state, beside the search results. */
 export function SubjectPreview({ subject }: { readonly subject: string }) {
@@ -10,11 +10,11 @@ export function SubjectPreview({ subject }: { readonly subject: string }) {
   const query = useQuery(trpc.subjects.diagnosis.queryOptions({ subject }));
   return (
     <QueryView query={query} what="the subject" consequence="It may still exist." rows={4}>
-      {({ diagnosis, instances }) => (
+      {({ diagnosis, displayStatus, instances }) => (
         <>
           <div className="flex items-start gap-2">
             <b className="mono min-w-0 flex-1 truncate text-16 font-semibold">{subject}</b>
-            {diagnosis && <DiagnosisChip status={diagnosis.status} />}
+            {displayStatus && <StatusBadge status={displayStatus} />}
           </div>
           <p className="mt-2 text-12 wrap-anywhere">{diagnosis?.summary}</p>
           <KeyValues

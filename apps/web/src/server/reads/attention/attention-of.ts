@@ -1,11 +1,10 @@
-import type { ChartGraph } from "@sagascope/core/internal/charts";
-import { canEventMove } from "./can-event-move.ts";
+import type { DisplayStatus } from "@sagascope/core/internal/status";
 
 /** What is known of one instance when it is asked whether it needs a person. */
 export interface AttentionFacts {
+  readonly displayStatus: DisplayStatus;
   readonly status: string;
   readonly phase: string;
-  readonly states: readonly string[];
   readonly startedAt: Date;
   /** What the timeouts of its machine add up to; null if they have no sum. */
   readonly timeBudgetMs: number | null;
@@ -28,20 +27,13 @@ export type Attention =
 export const LATE_MS = 5_000;
 
 /**
- * Judge one instance. Stuck: active, no call and no timer under way, and no event of its chart can move it or one of its
- * calls gave up. Overdue: a timer or a waiting call is past due, or an instance that does not undo is older than its timeouts.
+ * The released `attention` field. `overdue` adds since when work has been late, and is also set for an instance with a more urgent
+ * status, such as `held`. Show `displayStatus` as the status.
  */
-export function attentionOf(
-  facts: AttentionFacts,
-  graph: ChartGraph,
-  now: Date,
-): Attention | undefined {
+export function attentionOf(facts: AttentionFacts, now: Date): Attention | undefined {
   if (facts.status !== "active") return undefined;
+  if (facts.displayStatus === "stuck") return { kind: "stuck" };
   const pending = facts.effects.filter(({ status }) => status === "pending");
-  if (pending.length === 0 && facts.timers.length === 0) {
-    const gaveUp = facts.effects.some(({ status }) => status === "dead");
-    if (gaveUp || !canEventMove(graph, facts.states)) return { kind: "stuck" };
-  }
   const due = [
     ...facts.timers.map(({ dueAt }) => dueAt),
     ...pending

@@ -1,4 +1,6 @@
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
+import { readStatusSql } from "../instances/status-sql.ts";
 
 /** Active instances of one machine that something should have moved already. */
 export interface OverdueCount {
@@ -12,7 +14,7 @@ export interface OverdueCount {
 const LATE_SECONDS = 5;
 
 /**
- * Every instance that is overdue and when it was due: its timer, or a call that waits to be tried, or, unless it undoes, the time that
+ * Every instance with late work, which includes all with the status `overdue`, and when it was due: its timer, or a call that waits to be tried, or, unless it undoes, the time that
  * its timeouts add up to. By the database's clock, and across tables that no relation ties, hence SQL. Ages are compared with a time
  * that is read once, so that an index finds the few that are too old.
  */
@@ -34,9 +36,10 @@ export const OVERDUE_INSTANCES = Prisma.sql`
 /** Count the overdue instances by machine, the worst machine first. */
 export async function countOverdue(prisma: PrismaClient): Promise<OverdueCount[]> {
   return prisma.$queryRaw<OverdueCount[]>`
-    SELECT machine_id AS "machineId", count(*)::int AS count,
+    SELECT i.machine_id AS "machineId", count(*)::int AS count,
       (extract(epoch FROM clock_timestamp() - min(due_at)) * 1000)::float8 AS "byMs"
-    FROM (${OVERDUE_INSTANCES}) AS overdue
+    FROM (${OVERDUE_INSTANCES}) AS k ${INSTANCE_OF_KEY}
+    WHERE ${await readStatusSql(prisma)} = 'overdue'
     GROUP BY 1
     ORDER BY 3 DESC`;
 }

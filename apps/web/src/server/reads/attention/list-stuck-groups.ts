@@ -1,17 +1,44 @@
-import type { PrismaClient } from "@sagascope/database";
-import { getChartGraphs } from "../charts/chart-graphs.ts";
-import { canEventMove } from "./can-event-move.ts";
-import { type IdleGroup, listIdleGroups } from "./list-idle-groups.ts";
+import { Prisma, type PrismaClient } from "@sagascope/database";
+import { readStatusSql } from "../instances/status-sql.ts";
 
-/** The groups of resting instances that nothing will move: no call, no timer, and no event or a call that gave up. */
-export async function listStuckGroups(prisma: PrismaClient): Promise<IdleGroup[]> {
-  const groups = await listIdleGroups(prisma);
-  const graphs = await getChartGraphs(
-    prisma,
-    groups.map(({ chartId }) => chartId),
-  );
-  return groups.filter(({ chartId, states, gaveUp }) => {
-    const graph = graphs.get(chartId);
-    return gaveUp || (graph !== undefined && !canEventMove(graph, states));
-  });
+/** Stuck instances in the same states of the same chart. */
+export interface StuckGroup {
+  readonly machineId: string;
+  readonly chartId: number;
+  readonly states: readonly string[];
+  /** Whether a service call of theirs was dead-lettered. */
+  readonly gaveUp: boolean;
+  readonly count: number;
+  readonly oldestAt: Date;
+}
+
+/**
+ * The `FROM` and `WHERE` clauses of a query for the stuck instances `i`. The status implies the two anti-joins, which let the
+ * planner discard most active instances in one pass.
+ */
+export async function fromStuckInstances(prisma: PrismaClient): Promise<Prisma.Sql> {
+  return Prisma.sql`
+    FROM (
+      SELECT i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at, i.updated_at
+      FROM sagascope.instance i
+      WHERE i.status = 'active'
+        AND NOT EXISTS (
+          SELECT FROM sagascope.effect e
+          WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status = 'pending')
+        AND NOT EXISTS (SELECT FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject)
+      OFFSET 0) AS i
+    WHERE ${await readStatusSql(prisma)} = 'stuck'`;
+}
+
+/** The stuck instances by state, the longest stuck first. */
+export async function listStuckGroups(prisma: PrismaClient): Promise<StuckGroup[]> {
+  return prisma.$queryRaw<StuckGroup[]>`
+    SELECT i.machine_id AS "machineId", i.chart_id AS "chartId", i.states,
+      EXISTS (
+        SELECT FROM sagascope.effect e
+        WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status = 'dead') AS "gaveUp",
+      count(*)::int AS count, min(i.updated_at) AS "oldestAt"
+    ${await fromStuckInstances(prisma)}
+    GROUP BY 1, 2, 3, 4
+    ORDER BY min(i.updated_at)`;
 }

@@ -1,4 +1,6 @@
-import { isEventOfLetter } from "@sagascope/core/internal";
+import { isEventOfLetter, withDisplayStatus } from "@sagascope/core/internal";
+import type { DisplayStatus } from "@sagascope/core/internal/status";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";
@@ -27,6 +29,7 @@ export interface Participant {
   readonly machineId: string;
   readonly subject: string;
   readonly version: string;
+  readonly displayStatus: DisplayStatus;
   readonly phase: string;
   readonly states: readonly string[];
 }
@@ -170,5 +173,8 @@ async function listParticipants(
     orderBy: { startedAt: "asc" },
     take: PARTICIPANTS_MAX,
   });
-  return rows.map(({ machineVersion, ...row }) => ({ ...row, version: machineVersion.version }));
+  return withDisplayStatus(
+    fromPrisma(prisma),
+    rows.map(({ machineVersion, ...row }) => ({ ...row, version: machineVersion.version })),
+  );
 }

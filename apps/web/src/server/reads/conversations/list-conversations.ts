@@ -1,10 +1,15 @@
+import { withDisplayStatus } from "@sagascope/core/internal";
+import { type DisplayStatus, mostUrgentStatus } from "@sagascope/core/internal/status";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
-import { describeInstances, rowSelect } from "../instances/describe-instances.ts";
+import { rowSelect } from "../instances/describe-instances.ts";
 
 /** A conversation as the list shows it. */
 export interface ConversationRow {
   readonly correlationId: string;
   readonly subject: string;
+  /** The most urgent status among its instances. */
+  readonly displayStatus: DisplayStatus;
   readonly machines: readonly string[];
   readonly envelopes: number;
   readonly openLetters: number;
@@ -18,16 +23,23 @@ export interface ConversationRow {
 /** The page says this number. */
 const INSTANCES_LOOKED_AT = 300;
 
-/** The conversations of the newest 300 instances. */
+const RELATED_MAX = 10_000;
+
+/** The conversations of the newest 300 instances, each described by all its instances. */
 export async function listConversations(prisma: PrismaClient): Promise<ConversationRow[]> {
-  const instances = await prisma.instance.findMany({
-    select: rowSelect,
+  const newest = await prisma.instance.findMany({
+    select: { correlationId: true },
     orderBy: { startedAt: "desc" },
     take: INSTANCES_LOOKED_AT,
   });
-  const ids = [...new Set(instances.map(({ correlationId }) => correlationId))];
-  const active = instances.filter(({ status }) => status === "active");
-  const [envelopes, letters, described] = await Promise.all([
+  const ids = [...new Set(newest.map(({ correlationId }) => correlationId))];
+  const related = await prisma.instance.findMany({
+    where: { correlationId: { in: ids } },
+    select: rowSelect,
+    orderBy: { startedAt: "desc" },
+    take: RELATED_MAX,
+  });
+  const [envelopes, letters, instances] = await Promise.all([
     prisma.event.groupBy({
       by: ["correlationId"],
       where: { correlationId: { in: ids } },
@@ -38,9 +50,8 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
       where: { correlationId: { in: ids }, resolvedAt: null },
       _count: { _all: true },
     }),
-    describeInstances(prisma, active),
+    withDisplayStatus(fromPrisma(prisma), related),
   ]);
-  const stuck = described.filter(({ attention }) => attention?.kind === "stuck");
   const countOf = (rows: typeof letters | typeof envelopes, id: string) =>
     rows.find((row) => row.correlationId === id)?._count._all ?? 0;
   return ids.flatMap((correlationId) => {
@@ -50,11 +61,12 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
     return {
       correlationId,
       subject: first.subject,
+      displayStatus: mostUrgentStatus(own) ?? first.displayStatus,
       machines: [...new Set(own.map(({ machineId }) => machineId))],
       envelopes: countOf(envelopes, correlationId),
       openLetters: countOf(letters, correlationId),
       active: own.filter(({ status }) => status === "active").length,
-      stuck: stuck.filter((instance) => instance.correlationId === correlationId).length,
+      stuck: own.filter(({ displayStatus }) => displayStatus === "stuck").length,
       startedAt: first.startedAt,
       updatedAt: new Date(Math.max(...own.map(({ updatedAt }) => updatedAt.getTime()))),
     };

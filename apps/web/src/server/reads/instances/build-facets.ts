@@ -15,6 +15,8 @@ export interface InstanceFacets {
   readonly versions: readonly Facet[];
   /** Of the chosen machine; the most frequent first. */
   readonly states: readonly Facet[];
+  /** The choices of the filter `is`. */
+  readonly displayStatuses: readonly Facet[];
   readonly statuses: readonly Facet[];
   readonly phases: readonly Facet[];
   /** `stuck`, `overdue` and `letters`. */
@@ -24,13 +26,14 @@ export interface InstanceFacets {
 /** Instances of one chart version that stand alike. */
 export interface StandingCount {
   readonly chartId: number;
+  readonly displayStatus: string;
   readonly status: string;
   readonly phase: string;
   readonly count: number;
   readonly atLeast: boolean;
 }
 
-type Dimension = "machine" | "version" | "status" | "phase";
+type Dimension = "machine" | "version" | "is" | "status" | "phase";
 type Named = StandingCount & Omit<ChartName, "chartId">;
 
 /** Count the choices of machine, version, status and phase: each under all filters but its own. */
@@ -38,7 +41,7 @@ export function standingFacets(
   counts: readonly StandingCount[],
   charts: readonly ChartName[],
   filter: InstanceFilter,
-): Pick<InstanceFacets, "machines" | "versions" | "statuses" | "phases"> {
+): Pick<InstanceFacets, "machines" | "versions" | "displayStatuses" | "statuses" | "phases"> {
   const rows = nameRows(counts, charts);
   const without = (dimension: Dimension) => rows.filter((row) => fits(row, filter, dimension));
   // A version is one of a machine, so another machine would be chosen without it.
@@ -49,6 +52,7 @@ export function standingFacets(
       (row) => row.machineId,
     ),
     versions: filter.machine ? sumBy(without("version"), (row) => row.version) : [],
+    displayStatuses: sumBy(without("is"), (row) => row.displayStatus),
     statuses: sumBy(without("status"), (row) => row.status),
     phases: sumBy(without("phase"), (row) => row.phase),
   };
@@ -81,6 +85,7 @@ function fits(row: Named, filter: InstanceFilter, except: Dimension | undefined)
   return (
     is("machine", row.machineId) &&
     is("version", row.version) &&
+    is("is", row.displayStatus) &&
     is("status", row.status) &&
     is("phase", row.phase)
   );

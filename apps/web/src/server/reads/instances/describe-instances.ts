@@ -113,7 +113,7 @@ export async function describeInstances(
       ...shown,
       version: machineVersion.version,
       finishedAt: finishedAt ?? undefined,
-      attention: graph && attentionOf(facts, graph, now),
+      attention: attentionOf(facts, now),
       phaseDetail: phaseDetailOf(row, graph, hasUnknownOutcome),
       openLetters: ownLetters.reduce((sum, { _count }) => sum + _count._all, 0),
       nextDueAt: earliest([

@@ -139,7 +139,7 @@ export async function getInstance(
     newerVersion: newerVersion(row, present),
     context: shownContext(snapshot, redaction.of(machineId)),
     phaseDetail: phaseDetailOf(row, graph, await hasUnknownOutcome(prisma, row)),
-    attention: graph && attentionOf(facts, graph, readAt),
+    attention: attentionOf(facts, readAt),
     heldBecause: await findHeldBecause(prisma, row),
     deferred: deferredEventsOf(snapshot as JsonValue).map(({ type }) => type),
     children: listChildMachines(snapshot, redaction.of(machineId)),

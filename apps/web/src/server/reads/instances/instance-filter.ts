@@ -1,3 +1,5 @@
+import { STORED_AS } from "@sagascope/core/internal";
+import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { Prisma } from "@sagascope/database";
 import { z } from "zod";
 import { instantSchema } from "../instant-schema.ts";
@@ -34,6 +36,8 @@ export const instanceFilterSchema = z.object({
   version: z.string().max(200).optional(),
   /** A state that the instance is in, or ended in. With a machine, a state includes the states inside it. */
   state: z.string().max(1_000).optional(),
+  /** Its status, as every page shows it. `phase` and `status` match the stored columns. */
+  is: z.enum(DISPLAY_STATUSES).optional(),
   phase: z.enum(PHASES).optional(),
   status: z.enum(STATUSES).optional(),
   /** How long ago it started. */
@@ -143,14 +147,17 @@ export interface Place {
 
 /** Where the rows of a filter stand; `undefined` if it narrows none of that. */
 export function placeOf(filter: InstanceFilter, charts: readonly ChartName[]): Place | undefined {
-  const { machine, version, status, phase } = filter;
-  if (machine === undefined && version === undefined && !status && !phase) return undefined;
+  const { machine, version, status, phase, is } = filter;
+  if (machine === undefined && version === undefined && !status && !phase && !is) return undefined;
+  const stored: Omit<Place, "chartIds"> = is
+    ? STORED_AS[is]
+    : { statuses: STATUSES, phases: PHASES };
   return {
     chartIds: charts
       .filter((chart) => machine === undefined || chart.machineId === machine)
       .filter((chart) => version === undefined || chart.version === version)
       .map(({ chartId }) => chartId),
-    statuses: status ? [status] : STATUSES,
-    phases: phase ? [phase] : PHASES,
+    statuses: stored.statuses.filter((each) => !status || each === status),
+    phases: stored.phases.filter((each) => !phase || each === phase),
   };
 }

@@ -1,5 +1,8 @@
+import { UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { attentionKeys, KEYS_MAX } from "../attention/attention-keys.ts";
+import { OVERDUE_INSTANCES } from "../attention/count-overdue.ts";
+import { fromStuckInstances } from "../attention/list-stuck-groups.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
 import { rowsEndingIn } from "../search/subject-endings.ts";
 import { readSubjectPatterns, type SubjectPatterns } from "../search/subject-patterns.ts";
@@ -13,6 +16,7 @@ import {
   previewKeys,
 } from "./instance-filter.ts";
 import { fieldKeys } from "./searchable-fields.ts";
+import { readStatusSql } from "./status-sql.ts";
 
 /**
  * How the rows of a filter are found. What is rare is found by its own index and sorted; what is common is met soon by
@@ -24,7 +28,7 @@ export interface InstanceSource {
   /** See `attentionKeys`. */
   readonly keys?: Prisma.Sql;
   readonly place: Place | undefined;
-  /** See `fieldKeys` and `previewKeys`. */
+  /** See `fieldKeys`, `previewKeys` and `candidateKeys`. */
   readonly fieldKeys?: Prisma.Sql;
   /** The state that is asked for and those inside it, part of the condition too. */
   readonly states: readonly string[] | undefined;
@@ -58,11 +62,19 @@ export async function chooseSource(
   const patterns = filter.q ? await readSubjectPatterns(prisma, filter.q) : undefined;
   const place = placeOf(filter, charts);
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
-  const source = { place, states, condition: conditionOf(filter, patterns, states) };
+  const others = conditionOf(filter, patterns, states);
+  // The place alone decides `completed`, so that counting it reads only the index.
+  const condition =
+    filter.is && filter.is !== "completed"
+      ? Prisma.sql`${others} AND ${await readStatusSql(prisma)} = ${filter.is}`
+      : others;
+  const source = { place, states, condition };
   if (filter.attention) {
     return { ...source, by: "keys", keys: await attentionKeys(prisma, filter.attention) };
   }
   if (filter.preview) return { ...source, by: "field", fieldKeys: previewKeys(filter.preview) };
+  const candidates = await candidateKeys(prisma, filter);
+  if (candidates) return { ...source, by: "field", fieldKeys: candidates };
   if (filter.value) {
     const keys = fieldKeys(filter.field, filter.value);
     const count = await countUpTo(prisma, Prisma.sql`${keys} LIMIT ${RARE_MAX + 1}`);
@@ -78,6 +90,18 @@ export async function chooseSource(
     return { ...source, by: "state" };
   }
   return { ...source, by: place ? "place" : "order" };
+}
+
+/** The keys of all instances that may have a status which is rare among the rows of its place. */
+async function candidateKeys(
+  prisma: PrismaClient,
+  { is }: InstanceFilter,
+): Promise<Prisma.Sql | undefined> {
+  if (is === "overdue") return OVERDUE_INSTANCES;
+  if (is === "outcome_unknown") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
+  if (is === "stuck")
+    return Prisma.sql`SELECT i.machine_id, i.subject ${await fromStuckInstances(prisma)}`;
+  return undefined;
 }
 
 /** An instance stores only its innermost states. */

@@ -11,6 +11,7 @@ import {
 import { type ChartName, type InstanceFilter, PHASES, STATUSES } from "./instance-filter.ts";
 import { chooseSource, type InstanceSource, listChartNames } from "./instance-source.ts";
 import { INSTANCE_OF_KEY, matchingInstances } from "./matching-instances.ts";
+import { readStatusSql } from "./status-sql.ts";
 
 const EACH_MAX = 10_000; // of one version, status and phase; counting further costs more than it tells
 const LOOKED_AT_MAX = 10_000; // rows that are read one by one
@@ -35,7 +36,7 @@ export async function listFacets(
 /** Where an instance stands is asked of the counts afterwards, so that they serve every choice of it. */
 function anywhere(filter: InstanceFilter): InstanceFilter {
   const none = undefined;
-  return { ...filter, machine: none, version: none, status: none, phase: none };
+  return { ...filter, machine: none, version: none, is: none, status: none, phase: none };
 }
 
 async function countStanding(
@@ -52,35 +53,37 @@ async function countStanding(
   return groupRows(prisma, source);
 }
 
+/** Completed instances are counted from the index alone. Of the others, the oldest are read: that is where stuck ones are. */
 async function countRanges(
   prisma: PrismaClient,
   condition: Prisma.Sql,
   charts: readonly ChartName[],
 ): Promise<StandingCount[]> {
-  const rows = await prisma.$queryRaw<Omit<StandingCount, "atLeast">[]>`
-    SELECT c.chart_id AS "chartId", s.status, p.phase, n.count
+  const range = Prisma.sql`
+    FROM sagascope.instance i
+    WHERE i.chart_id = c.chart_id AND i.status = s.status AND i.phase = p.phase AND ${condition}
+    ORDER BY i.started_at LIMIT ${EACH_MAX + 1}`;
+  const rows = await prisma.$queryRaw<StandingCount[]>`
+    SELECT c.chart_id AS "chartId", s.status, p.phase, n.*
     FROM unnest(${charts.map(({ chartId }) => chartId)}::int[]) AS c (chart_id)
     CROSS JOIN unnest(${[...STATUSES]}::text[]) AS s (status)
     CROSS JOIN unnest(${[...PHASES]}::text[]) AS p (phase)
     CROSS JOIN LATERAL (
-      SELECT count(*)::int AS count FROM (
-        SELECT FROM sagascope.instance i
-        WHERE i.chart_id = c.chart_id AND i.status = s.status AND i.phase = p.phase AND ${condition}
-        ORDER BY i.started_at DESC LIMIT ${EACH_MAX + 1}) AS counted) AS n
-    WHERE n.count > 0`;
-  return rows.map((row) => ({
-    ...row,
-    count: Math.min(row.count, EACH_MAX),
-    atLeast: row.count > EACH_MAX,
-  }));
+      SELECT shown AS "displayStatus", count(*)::int AS count, sum(count(*)) OVER () > ${EACH_MAX} AS "atLeast"
+      FROM (
+        SELECT 'completed' AS shown FROM (SELECT ${range}) AS i WHERE p.phase = 'completed'
+        UNION ALL
+        SELECT shown FROM (SELECT ${await readStatusSql(prisma)} AS shown ${range}) AS i WHERE p.phase <> 'completed') AS counted
+      GROUP BY 1) AS n`;
+  return rows.map((row) => ({ ...row, count: Math.min(row.count, EACH_MAX) }));
 }
 
 async function groupRows(prisma: PrismaClient, source: InstanceSource): Promise<StandingCount[]> {
-  const columns = Prisma.sql`i.chart_id, i.status, i.phase`;
+  const columns = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at`;
   const found = matchingInstances(source, { columns, ...LOOK });
   const rows = await prisma.$queryRaw<Omit<StandingCount, "atLeast">[]>`
-    SELECT chart_id AS "chartId", status, phase, count(*)::int AS count
-    FROM (${found}) AS found GROUP BY 1, 2, 3`;
+    SELECT chart_id AS "chartId", status, phase, ${await readStatusSql(prisma)} AS "displayStatus", count(*)::int AS count
+    FROM (${found}) AS i GROUP BY 1, 2, 3, 4`;
   const looked = rows.reduce((sum, { count }) => sum + count, 0);
   const atLeast = looked >= LOOKED_AT_MAX;
   return rows.map((row) => ({ ...row, atLeast }));
@@ -94,12 +97,12 @@ async function groupKeys(
 ): Promise<StandingCount[]> {
   return prisma.$queryRaw<StandingCount[]>`
     WITH k AS MATERIALIZED (${keys}), found AS (
-      SELECT i.chart_id, i.status, i.phase, count(*)::int AS count
+      SELECT i.chart_id, i.status, i.phase, ${await readStatusSql(prisma)} AS shown, count(*)::int AS count
       FROM k ${INSTANCE_OF_KEY}
       WHERE ${condition}
-      GROUP BY 1, 2, 3)
+      GROUP BY 1, 2, 3, 4)
     SELECT coalesce(chart_id, 0) AS "chartId", coalesce(status, '') AS status, coalesce(phase, '') AS phase,
-      coalesce(count, 0) AS count, n.looked_at > ${KEYS_MAX} AS "atLeast"
+      coalesce(shown, '') AS "displayStatus", coalesce(count, 0) AS count, n.looked_at > ${KEYS_MAX} AS "atLeast"
     FROM (SELECT coalesce(max(looked_at), 0) AS looked_at FROM k) AS n LEFT JOIN found ON true`;
 }
 

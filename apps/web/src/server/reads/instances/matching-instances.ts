@@ -17,7 +17,7 @@ export interface Wanted {
 }
 
 /** What is carried along until the rows that are wanted are known: everything but the snapshot. */
-const NARROW = Prisma.sql`i.machine_id, i.subject, i.chart_id, i.revision, i.status, i.phase, i.states, i.correlation_id, i.started_at,
+const NARROW = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.correlation_id, i.started_at,
   i.updated_at, i.finished_at`;
 
 /**

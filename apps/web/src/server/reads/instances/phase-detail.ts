@@ -1,7 +1,7 @@
 import { hasAcceptedCancellation, isTerminated } from "@sagascope/core/internal";
 import type { ChartGraph } from "@sagascope/core/internal/charts";
 
-/** Shown in place of a phase that would mislead. */
+/** A released field that refines the phase. Pages show `displayStatus`, and use this only to explain a cancellation. */
 export type PhaseDetail = "cancelling" | "terminated" | "outcomeUnknown";
 
 interface PhaseFacts {

@@ -24,7 +24,11 @@ export interface MachineView {
     readonly isCurrent: boolean;
   })[];
   /** Of the selected version or all. A state includes those inside it; a dead letter counts where its instance is now. */
-  readonly states: readonly (MachineCounts & { readonly path: string })[];
+  readonly states: readonly (MachineCounts & {
+    readonly path: string;
+    /** The longest time since the last step among the active instances that are in it now. */
+    readonly longestWaitMs: number | undefined;
+  })[];
   /** Open dead letters whose instance does not exist, which are in no state and no version. */
   readonly lettersWithoutInstance: number;
   /** Counting stopped at a limit, so these counts are lower bounds. */
@@ -85,6 +89,7 @@ export async function getMachine(
     states: [...paths].map((path) => ({
       path,
       ...counts((group) => pathsOf.get(group)?.has(path) ?? false),
+      longestWaitMs: longestWait(active.filter((group) => pathsOf.get(group)?.has(path))),
     })),
     lettersWithoutInstance: sum(letters.filter(({ chartId }) => chartId === null)),
     isLowerBound: { ended: ended.some(({ isCut }) => isCut), letters: sum(letters) >= LETTERS_MAX },
@@ -95,10 +100,17 @@ function sum(groups: readonly Group[]): number {
   return groups.reduce((total, { count }) => total + count, 0);
 }
 
+function longestWait(groups: readonly { readonly waitMs: number }[]): number | undefined {
+  return groups.length === 0
+    ? undefined
+    : groups.reduce((most, { waitMs }) => Math.max(most, waitMs), 0);
+}
+
 function groupActive(prisma: PrismaClient, machineId: string) {
-  return prisma.$queryRaw<Group[]>`
-    SELECT chart_id AS "chartId", states, count(*)::int AS count FROM sagascope.instance
-    WHERE machine_id = ${machineId} AND status = 'active' GROUP BY 1, 2`;
+  return prisma.$queryRaw<(Group & { waitMs: number })[]>`
+    SELECT chart_id AS "chartId", states, count(*)::int AS count,
+      (extract(epoch FROM clock_timestamp() - min(updated_at)) * 1000)::float8 AS "waitMs"
+    FROM sagascope.instance WHERE machine_id = ${machineId} AND status = 'active' GROUP BY 1, 2`;
 }
 
 /** Each version, status and phase is one range of `instance_list_idx`. */

@@ -9,8 +9,9 @@ import type {
 } from "@sagascope/core/internal";
 import type { WorkCounted } from "@sagascope/core/postgres";
 import type { OverdueCount } from "../attention/count-overdue.ts";
-import type { IdleGroup } from "../attention/list-idle-groups.ts";
+import type { StuckGroup } from "../attention/list-stuck-groups.ts";
 import type { ActiveCount } from "./count-active-instances.ts";
+import type { EndedCount } from "./count-ended.ts";
 import type { Durations } from "./measure-durations.ts";
 import type { QueueState } from "./measure-queue.ts";
 import { type Buckets, spreadOverBuckets } from "./overview-range.ts";
@@ -21,8 +22,9 @@ export interface OverviewFacts {
   readonly active: readonly ActiveCount[];
   /** What the engine counted in each bucket. */
   readonly counted: readonly CountedSpan[];
+  readonly ended: readonly EndedCount[];
   readonly durations: readonly Durations[];
-  readonly stuck: readonly IdleGroup[];
+  readonly stuck: readonly StuckGroup[];
   readonly overdue: readonly OverdueCount[];
   readonly letters: OpenLetters;
   /** How many spans of time letters were counted in. */
@@ -101,7 +103,7 @@ export interface Overview {
   /** How many causes there are in all. */
   readonly causeCount: number;
   /** The first of them, the longest resting first. */
-  readonly stuckGroups: readonly IdleGroup[];
+  readonly stuckGroups: readonly StuckGroup[];
   readonly overdueByMachine: readonly OverdueCount[];
   readonly queue: QueueState;
   readonly workersAlive: number;
@@ -131,9 +133,9 @@ export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview 
       trend: started.trend,
       started: started.count,
     },
-    completed: trendOf("completed"),
-    compensated: trendOf("compensated"),
-    failed: trendOf("failed"),
+    completed: { ...trendOf("completed"), count: countOf(facts.ended, "completed") },
+    compensated: { ...trendOf("compensated"), count: countOf(facts.ended, "compensated") },
+    failed: { ...trendOf("failed"), count: countOf(facts.ended, "failed") },
     charts: {
       sinceMs: buckets.sinceMs,
       bucketMs: buckets.bucketMs,
@@ -181,25 +183,29 @@ function machineLine(
   facts: OverviewFacts,
 ): MachineLine {
   const active = facts.active.find((row) => row.machineId === machineId);
-  const counted = facts.counted.filter((row) => row.machineId === machineId);
+  const ended = facts.ended.filter((row) => row.machineId === machineId);
   const durations = facts.durations.find((row) => row.machineId === machineId);
   return {
     machineId,
     version,
     inFlight: active?.inFlight ?? 0,
     where: whereTheyAre(active, attentionOf(machineId, facts)),
-    completed: sum(counted, (row) => row.completed),
-    compensated: sum(counted, (row) => row.compensated),
-    failed: sum(counted, (row) => row.failed),
+    completed: countOf(ended, "completed"),
+    compensated: countOf(ended, "compensated"),
+    failed: countOf(ended, "failed"),
     letters: facts.letters.byConsumer.find((row) => row.consumer === machineId)?.letters ?? 0,
     medianMs: durations?.medianMs,
     p95Ms: durations?.p95Ms,
   };
 }
 
-function attentionOf(machineId: string, { stuck, overdue }: OverviewFacts): number {
+function countOf(ended: readonly EndedCount[], status: EndedCount["status"]): number {
+  return sum(ended, (row) => (row.status === status ? row.count : 0));
+}
+
+function attentionOf(machineId: string, { held, stuck, overdue }: OverviewFacts): number {
   const own = (row: { readonly machineId: string }) => row.machineId === machineId;
-  return sum(stuck.filter(own), (row) => row.count) + sum(overdue.filter(own), (row) => row.count);
+  return sum([...held, ...stuck, ...overdue].filter(own), (row) => row.count);
 }
 
 /** The counts were read one after the other, so each share is held to what is left. */

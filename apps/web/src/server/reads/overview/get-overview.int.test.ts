@@ -144,7 +144,7 @@ afterAll(() => database.drop());
 describe("getOverview", () => {
   it("counts what is in flight and what ended in the span", () => {
     expect(overview.inFlight).toMatchObject({ count: 6, started: 9 });
-    expect(overview.completed.count).toBe(3);
+    expect(overview.completed.count).toBe(2); // instances, as the list counts them; the trend counts endings
     expect(overview.compensated.count).toBe(1);
     expect(overview.completed.trend).toHaveLength(24);
     expect(sum(overview.completed.trend)).toBe(3);

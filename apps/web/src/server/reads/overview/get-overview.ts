@@ -13,6 +13,7 @@ import { readRedaction } from "../redacted.ts";
 import { countWorkersAlive } from "../workers/count-workers-alive.ts";
 import { buildOverview, type Overview } from "./build-overview.ts";
 import { countActiveInstances } from "./count-active-instances.ts";
+import { countEnded } from "./count-ended.ts";
 import { measureDurations } from "./measure-durations.ts";
 import { measureQueue } from "./measure-queue.ts";
 import { bucketsOf, letterBucketsOf, type OverviewRange } from "./overview-range.ts";
@@ -79,6 +80,7 @@ export async function getOverview(
     })),
     active,
     counted,
+    ended: await countEnded(prisma, new Date(buckets.sinceMs), counted),
     durations,
     stuck,
     overdue,

@@ -1,3 +1,6 @@
+import { withDisplayStatus } from "@sagascope/core/internal";
+import type { DisplayStatus } from "@sagascope/core/internal/status";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { z } from "zod";
 import { paths } from "@/lib/paths.ts";
@@ -21,6 +24,7 @@ export interface RememberedPlace extends PlaceKey {
   readonly subtitle: string;
   readonly href: string;
   /** Of an instance, as it stands now. */
+  readonly displayStatus?: DisplayStatus;
   readonly phase?: string;
 }
 
@@ -79,16 +83,19 @@ async function findInstances(
     select: { machineId: true, subject: true, phase: true, states: true },
   });
   return new Map(
-    rows.map(({ machineId, subject, phase, states }) => [
-      `${machineId}/${subject}`,
-      {
-        kind: "instance",
-        title: subject,
-        subtitle: `${machineId}, ${states.join(", ")}`,
-        href: paths.instance(machineId, subject),
-        phase,
-      },
-    ]),
+    (await withDisplayStatus(fromPrisma(prisma), rows)).map(
+      ({ machineId, subject, displayStatus, phase, states }) => [
+        `${machineId}/${subject}`,
+        {
+          kind: "instance",
+          title: subject,
+          subtitle: `${machineId}, ${states.join(", ")}`,
+          href: paths.instance(machineId, subject),
+          displayStatus,
+          phase,
+        },
+      ],
+    ),
   );
 }
 

@@ -1,3 +1,4 @@
+import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { describeInstances, type InstanceRow, rowSelect } from "../instances/describe-instances.ts";
 import type { FieldMatch } from "./find-by-field.ts";
@@ -85,13 +86,11 @@ export async function findSubjects(
     .slice(0, limit);
 }
 
-const URGENCY_MAX = 4;
+const URGENCY_MAX = DISPLAY_STATUSES.indexOf("active") + 2;
 
-function urgencyOf({ openLetters, attention, phase, status }: InstanceRow): number {
-  if (openLetters > 0) return 0;
-  if (attention !== undefined) return 1;
-  if (phase === "failed") return 2;
-  return status === "active" ? 3 : URGENCY_MAX;
+/** Open dead letters first, then the order of the statuses; all that ended normally rank alike. */
+function urgencyOf({ openLetters, displayStatus }: InstanceRow): number {
+  return openLetters > 0 ? 0 : Math.min(URGENCY_MAX, DISPLAY_STATUSES.indexOf(displayStatus) + 1);
 }
 
 function byAttention(a: InstanceRow, b: InstanceRow): number {

@@ -1,3 +1,4 @@
+import type { DisplayStatus } from "@sagascope/core/internal/status";
 import type { SearchKind } from "./parse-query.ts";
 
 /** One thing that was found. */
@@ -11,7 +12,9 @@ export interface SearchHit {
   /** Exactly what was typed, or what was meant by it. */
   readonly exact: boolean;
   readonly at: Date | undefined;
-  /** An instance's phase or `PhaseDetail`, which decides its glyph. */
+  /** Of a subject or an instance. */
+  readonly displayStatus?: DisplayStatus;
+  /** An instance's phase or `PhaseDetail`. */
   readonly phase?: string;
   /** Why a subject or an instance needs attention. */
   readonly attention?: "letters" | "stuck" | "overdue";

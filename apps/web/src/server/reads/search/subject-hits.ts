@@ -1,3 +1,4 @@
+import { mostUrgentStatus } from "@sagascope/core/internal/status";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import type { InstanceRow } from "../instances/describe-instances.ts";
@@ -26,6 +27,7 @@ export function subjectHit({
     href: paths.subject(subject),
     exact,
     at: first?.startedAt,
+    displayStatus: mostUrgentStatus(instances),
     phase: first?.phaseDetail ?? first?.phase,
     attention: openLetters > 0 ? "letters" : first?.attention?.kind,
   };
@@ -41,6 +43,7 @@ export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
     href: paths.instance(row.machineId, row.subject),
     exact,
     at: row.startedAt,
+    displayStatus: row.displayStatus,
     phase: row.phaseDetail ?? row.phase,
     attention: row.openLetters > 0 ? "letters" : row.attention?.kind,
   }));

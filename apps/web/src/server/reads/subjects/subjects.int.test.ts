@@ -49,7 +49,9 @@ describe("a subject that a running engine got stuck on", () => {
   it("gets the same diagnosis from the command line", async () => {
     const { diagnosis, instances } = await viewer().subjects.diagnosis({ subject });
     const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
-    expect((await cli("diagnose", subject)).stdout).toContain(`blocked: ${diagnosis?.summary}`);
+    expect((await cli("diagnose", subject)).stdout).toContain(
+      `order-42: stuck\n${diagnosis?.summary}`,
+    );
     const shown = JSON.parse((await cli("instances", "show", "payment", subject, "--json")).stdout);
     expect(shown.diagnosis).toEqual(instances[1]?.diagnosis);
     expect((await cli("diagnose", "order-0")).stderr).toContain("has no instance");
@@ -94,13 +96,20 @@ describe("a subject that a running engine got stuck on", () => {
 
   it("is counted in its machines' states, and each count leads to its instances", async () => {
     const order = await viewer().machines.get({ machineId: "order" });
+    const longestWaitMs = expect.any(Number);
     expect(order?.states.toSorted((a, b) => a.path.localeCompare(b.path))).toEqual([
-      { path: "open", active: 1, ended: 0, letters: 0 },
-      { path: "open.paying", active: 1, ended: 0, letters: 0 },
+      { path: "open", active: 1, ended: 0, letters: 0, longestWaitMs },
+      { path: "open.paying", active: 1, ended: 0, letters: 0, longestWaitMs },
       { path: "paid", active: 0, ended: 1, letters: 0 },
     ]);
     const payment = await viewer().machines.get({ machineId: "payment", version: "1" });
-    expect(payment?.states).toContainEqual({ path: "capturing", active: 1, ended: 0, letters: 1 });
+    expect(payment?.states).toContainEqual({
+      path: "capturing",
+      active: 1,
+      ended: 0,
+      letters: 1,
+      longestWaitMs,
+    });
     expect(payment?.versions).toEqual([
       { version: "1", isCurrent: true, active: 1, ended: 1, letters: 1 },
     ]);

@@ -8,6 +8,7 @@ import {
   moveFeedCursor,
   readDisplayRedaction,
 } from "@sagascope/core/internal";
+import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { findInstance, fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
@@ -37,6 +38,7 @@ export const commandLineRouter = router({
     .input(
       z.object({
         machineId: name.optional(),
+        is: z.enum(DISPLAY_STATUSES).optional(),
         phase: z.enum(PHASES).optional(),
         limit: z.int().min(1).max(ROWS_MAX),
       }),

@@ -38,6 +38,10 @@ const IS_OVERDUE = `
 const HAS_UNKNOWN_OUTCOME = `
   EXISTS (SELECT FROM sagascope.dead_letter l WHERE ${OWN("l")} AND l.resolved_at IS NULL AND l.reason = 'unknown_outcome')`;
 
+/** A query for `machine_id` and `subject` of every instance that may have the status `outcome_unknown`. */
+export const UNKNOWN_OUTCOME_KEYS = `
+  SELECT DISTINCT machine_id, subject FROM sagascope.dead_letter WHERE resolved_at IS NULL AND reason = 'unknown_outcome'`;
+
 /** Both are stored as `cancelled`. A cancelled saga has compensated, so it is in its state `failed`. */
 const isTerminated = (traits: string): string => `
   i.status = 'cancelled' AND NOT (i.states = '{failed}' AND (${traits} -> 'sagas') @> to_jsonb(i.chart_id))`;

@@ -1,15 +1,21 @@
+import type { DisplayStatus } from "../../../kernel/display-status.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
 import type { Sql } from "../sql.ts";
+import { readChartTraits } from "./chart-traits.ts";
+import { displayStatusSql, STORED_AS } from "./display-status-sql.ts";
 
 const COLUMNS = `
   machine_id AS "machineId", subject, project, status, phase, states, revision, started_at AS "startedAt",
   updated_at AS "updatedAt", finished_at AS "finishedAt", chart_id AS "chartId",
   (SELECT v.version FROM sagascope.machine_version v WHERE v.id = chart_id) AS version`;
 
+const DISPLAY_STATUS = displayStatusSql("$6::jsonb");
+
 const LIST_INSTANCES = `
-  SELECT ${COLUMNS}
-  FROM sagascope.instance
+  SELECT ${COLUMNS}, ${DISPLAY_STATUS} AS "displayStatus"
+  FROM sagascope.instance i
   WHERE ($1::text IS NULL OR machine_id = $1) AND ($2::text IS NULL OR phase = $2)
+    AND ($4::text IS NULL OR (phase = ANY ($5::text[]) AND ${DISPLAY_STATUS} = $4))
   ORDER BY started_at DESC, machine_id, subject LIMIT $3`;
 
 const LIST_OF_SUBJECT = `SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
@@ -32,15 +38,28 @@ export interface InstanceSummary {
   readonly finishedAt: Date | null;
 }
 
+/** A row of {@link listInstances}. */
+export interface ListedInstance extends InstanceSummary {
+  readonly displayStatus: DisplayStatus;
+}
+
 /** Instances, most recently started first. */
-export function listInstances(
+export async function listInstances(
   sql: Sql,
-  filter: { readonly machineId?: string; readonly phase?: InstancePhase; readonly limit: number },
-): Promise<readonly InstanceSummary[]> {
-  return sql.query<InstanceSummary>("list instances", LIST_INSTANCES, [
+  filter: {
+    readonly machineId?: string;
+    readonly phase?: InstancePhase;
+    readonly is?: DisplayStatus;
+    readonly limit: number;
+  },
+): Promise<readonly ListedInstance[]> {
+  return sql.query<ListedInstance>("list instances", LIST_INSTANCES, [
     filter.machineId ?? null,
     filter.phase ?? null,
     filter.limit,
+    filter.is ?? null,
+    filter.is ? STORED_AS[filter.is].phases : [],
+    await readChartTraits(sql),
   ]);
 }
 

@@ -1,11 +1,17 @@
+import type { DisplayStatus } from "../../../kernel/display-status.ts";
 import type { Schedule } from "../../../projects/schedule.ts";
 import { localTime, type ScheduleRun } from "../../../schedules/schedule-state.ts";
+import { readChartTraits } from "../instances/chart-traits.ts";
+import { displayStatusSql } from "../instances/display-status-sql.ts";
 import type { Sql } from "../sql.ts";
 
 const LIST = `
   SELECT s.project, s.definition, s.is_paused AS "isPaused", s.next_at AS "nextAt", clock_timestamp() AS now, (
     SELECT coalesce(json_agg(r.run || jsonb_build_object('phase', (
       SELECT phase FROM sagascope.instance WHERE machine_id = r.run ->> 'machine' AND subject = r.run ->> 'subject'
+    ), 'displayStatus', (
+      SELECT ${displayStatusSql("$1::jsonb")} FROM sagascope.instance i
+      WHERE i.machine_id = r.run ->> 'machine' AND i.subject = r.run ->> 'subject'
     ), 'openLetters', (
       SELECT count(*) FROM sagascope.dead_letter
       WHERE machine_id = r.run ->> 'machine' AND subject = r.run ->> 'subject' AND resolved_at IS NULL
@@ -23,8 +29,9 @@ export interface ScheduleView extends Omit<Schedule, "input"> {
   readonly nextLocal: string;
   /** The database's time, which decides when it is due. */
   readonly now: Date;
-  /** Newest first. `phase` is null unless the run has an instance. */
+  /** Newest first. `displayStatus` and `phase` are null unless the run has an instance. */
   readonly runs: readonly (ScheduleRun & {
+    readonly displayStatus: DisplayStatus | null;
     readonly phase: string | null;
     readonly openLetters: number;
   })[];
@@ -34,7 +41,7 @@ type Row = Omit<ScheduleView, keyof Schedule | "nextLocal"> & { readonly definit
 
 /** The schedules that the projects declare. */
 export async function listSchedules(sql: Sql): Promise<readonly ScheduleView[]> {
-  const rows = await sql.query<Row>("list schedules", LIST);
+  const rows = await sql.query<Row>("list schedules", LIST, [await readChartTraits(sql)]);
   return rows.map(({ definition: { input: _input, ...schedule }, ...row }) => ({
     ...schedule,
     ...row,

@@ -1,8 +1,19 @@
+import { type DisplayStatus, mostUrgentStatus } from "../../../kernel/display-status.ts";
 import { diagnose, type SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
 import { awaitedRequest } from "../../../operations/diagnosis/saga-waits.ts";
+import { withDisplayStatus } from "../instances/read-statuses.ts";
 import type { Sql } from "../sql.ts";
 import { readCommandFacts } from "./read-command-facts.ts";
 import { readSubjectFacts } from "./read-subject-facts.ts";
+
+/** A subject's diagnosis, with its status and that of each instance. */
+export interface SubjectReport extends SubjectDiagnosis {
+  /** Undefined if the subject has no instance. */
+  readonly displayStatus: DisplayStatus | undefined;
+  readonly instances: readonly (SubjectDiagnosis["instances"][number] & {
+    readonly displayStatus: DisplayStatus;
+  })[];
+}
 
 /**
  * Where a subject is in every machine, with the root cause followed across machines. Error texts are masked.
@@ -13,10 +24,12 @@ export async function diagnoseSubject(
   sql: Sql,
   subject: string,
   { isPartial = false }: { readonly isPartial?: boolean } = {},
-): Promise<SubjectDiagnosis> {
+): Promise<SubjectReport> {
   const facts = await readSubjectFacts(sql, subject);
   const requesting = new Set(facts.instances.filter(awaitedRequest).map((one) => one.subject));
   const commands =
     isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
-  return diagnose({ ...facts, ...commands, isPartial });
+  const found = diagnose({ ...facts, ...commands, isPartial });
+  const instances = await withDisplayStatus(sql, found.instances);
+  return { ...found, instances, displayStatus: mostUrgentStatus(instances) };
 }

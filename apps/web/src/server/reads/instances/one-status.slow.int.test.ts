@@ -1,0 +1,409 @@
+import { sagaBuilder } from "@sagascope/core";
+import { listSchedules } from "@sagascope/core/internal";
+import { DISPLAY_STATUSES, type DisplayStatus } from "@sagascope/core/internal/status";
+import { fromPgPool } from "@sagascope/core/postgres";
+import type { Prisma } from "@sagascope/database";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
+import { exportInstances } from "../../export/export-instances.ts";
+import { metricsText } from "../../metrics/metrics-text.ts";
+import { readMetricFacts } from "../../metrics/read-metric-facts.ts";
+import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
+import {
+  seedChart,
+  seedDelivery,
+  seedEffect,
+  seedEvent,
+  seedInstance,
+  seedLetter,
+  seedTimer,
+  seedWorker,
+} from "../../testing/seed-rows.ts";
+import { createCallerFactory } from "../../trpc/init.ts";
+import { appRouter } from "../../trpc/router.ts";
+import { actorAs, callerAs, contextAs } from "../../trpc/testing/caller-as.ts";
+import { getOverview } from "../overview/get-overview.ts";
+import type { InstanceFilter } from "./instance-filter.ts";
+
+type Key = { readonly machineId: string; readonly subject: string };
+type Seed = (key: Key) => Promise<unknown>;
+
+interface Situation {
+  readonly is: DisplayStatus;
+  readonly machine?: keyof typeof CHARTS;
+  readonly row?: Partial<Prisma.InstanceUncheckedCreateInput>;
+  readonly has?: readonly Seed[];
+}
+
+const PLAIN = {
+  initial: "idle",
+  states: {
+    idle: { on: { GO: "nested" } },
+    nested: { initial: "inner", on: { GO: "end" }, states: { inner: {} } },
+    parked: { after: { 100: "end" } },
+    failed: {},
+    end: { type: "final" },
+  },
+};
+const CHARTS = {
+  plain: { id: "plain", ...PLAIN },
+  wild: { id: "wild", ...PLAIN, on: { "*": ".end" } },
+  removed: { id: "removed", ...PLAIN },
+  saga: sagaBuilder("saga").step("charge", { invoke: "charge", compensate: "refund" }).build(),
+};
+
+let database: WebTestDatabase;
+const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000);
+
+const call =
+  (row: Partial<Prisma.EffectUncheckedCreateInput>): Seed =>
+  (key) =>
+    seedEffect(database.prisma, { ...key, src: "charge", ...row });
+const timer =
+  (minutes: number): Seed =>
+  (key) =>
+    seedTimer(database.prisma, {
+      ...key,
+      label: "after.1",
+      state: "idle",
+      dueAt: inMinutes(minutes),
+    });
+const letter =
+  (row: Partial<Prisma.DeadLetterUncheckedCreateInput>): Seed =>
+  ({ machineId, subject }) =>
+    seedLetter(database.prisma, {
+      id: subject,
+      consumer: machineId,
+      subject,
+      eventType: "GO",
+      ...row,
+    });
+const queuedEvent: Seed = async ({ machineId, subject }) => {
+  const eventSeq = await seedEvent(database.prisma, { id: subject, type: "GO", subject });
+  await seedDelivery(database.prisma, { sink: machineId, subject, eventSeq });
+};
+const ended = (status: string, phase: string, state: string) => ({
+  ...{ status, phase, states: [state] },
+  finishedAt: new Date(),
+});
+
+const PARKED = { states: ["parked"] };
+const UNDOING = { phase: "compensating", states: ["compensating.charge"] };
+const COMPENSATED = ended("done", "compensated", "failed");
+const CANCELLED = ended("cancelled", "cancelled", "failed");
+const UNKNOWN = { reason: "unknown_outcome", source: "effect" };
+const LATER = { dueAt: inMinutes(60) };
+const LATE = { dueAt: inMinutes(-1) };
+
+/** By subject. */
+const SITUATIONS: Readonly<Record<string, Situation>> = {
+  "awaits-an-event": { is: "active" },
+  "parent-takes-an-event": { is: "active", row: { states: ["nested.inner"] } },
+  "root-takes-any-event": { is: "active", machine: "wild", row: PARKED },
+  "awaits-a-timer": { is: "active", row: PARKED, has: [timer(60)] },
+  "awaits-a-retry": { is: "active", row: PARKED, has: [call(LATER)] },
+  "call-in-flight": { is: "active", has: [call({ ...LATE, leasedUntil: inMinutes(60) })] },
+  "call-is-rate-limited": { is: "active", has: [call({ ...LATE, queue: "card" })] },
+  "result-is-queued": { is: "active", row: PARKED, has: [queuedEvent] },
+  "moved-on-after-a-dead-letter": {
+    is: "active",
+    row: { revision: 2 },
+    has: [letter({ revision: 1 })],
+  },
+  "no-event-moves-it": { is: "stuck", row: PARKED },
+  "call-was-dead-lettered": { is: "stuck", has: [call({ status: "dead" })] },
+  "event-was-dead-lettered": { is: "stuck", has: [letter({ revision: 1 })] },
+  "stuck-beyond-its-budget": { is: "stuck", row: { ...PARKED, startedAt: inMinutes(-120) } },
+  "compensation-is-paused": {
+    is: "stuck",
+    machine: "saga",
+    row: UNDOING,
+    has: [call({ status: "dead" })],
+  },
+  "timer-is-late": { is: "overdue", has: [timer(-1)] },
+  "call-is-late": { is: "overdue", has: [call({ ...LATE, leasedUntil: inMinutes(-1) })] },
+  "beyond-its-budget": { is: "overdue", row: { startedAt: inMinutes(-120) } },
+  "version-is-missing": { is: "held", machine: "removed" },
+  "held-with-a-late-timer": { is: "held", machine: "removed", has: [timer(-1)] },
+  "held-in-a-dead-end": { is: "held", machine: "removed", row: PARKED },
+  "undoes-its-steps": { is: "compensating", machine: "saga", row: UNDOING, has: [call(LATER)] },
+  "in-a-dead-letter-state": { is: "failed", row: { ...PARKED, phase: "failed" } },
+  "compensation-failed": {
+    is: "failed",
+    machine: "saga",
+    row: ended("done", "failed", "compensationFailed"),
+  },
+  "step-failed": { is: "compensated", machine: "saga", row: COMPENSATED },
+  "outcome-was-settled": {
+    is: "compensated",
+    machine: "saga",
+    row: COMPENSATED,
+    has: [letter({ ...UNKNOWN, resolvedAt: new Date(), resolution: "resolved" })],
+  },
+  "call-timed-out": {
+    is: "outcome_unknown",
+    machine: "saga",
+    row: COMPENSATED,
+    has: [letter(UNKNOWN)],
+  },
+  "cancelled-during-a-call": {
+    is: "outcome_unknown",
+    machine: "saga",
+    row: CANCELLED,
+    has: [letter(UNKNOWN)],
+  },
+  "customer-cancelled": { is: "cancelled", machine: "saga", row: CANCELLED },
+  "operator-terminated": {
+    is: "terminated",
+    machine: "saga",
+    row: { ...CANCELLED, states: ["steps.charge"] },
+  },
+  "terminated-in-failed": { is: "terminated", row: CANCELLED },
+  "all-went-well": { is: "completed", row: ended("done", "completed", "end") },
+  "event-came-late": {
+    is: "completed",
+    row: ended("done", "completed", "end"),
+    has: [letter({ reason: "instance_done" })],
+  },
+};
+
+const ALL = Object.entries(SITUATIONS).map(([subject, situation]) => ({
+  ...situation,
+  key: { machineId: situation.machine ?? "plain", subject },
+}));
+const EXPECTED = Object.fromEntries(ALL.map(({ key, is }) => [key.subject, is]));
+const subjectsThatAre = (status: DisplayStatus) =>
+  Object.keys(EXPECTED)
+    .filter((subject) => EXPECTED[subject] === status)
+    .sort();
+const bySubject = (rows: readonly { subject: string; displayStatus?: unknown }[]) =>
+  Object.fromEntries(rows.map(({ subject, displayStatus }) => [subject, displayStatus]));
+
+const chartIds: Record<string, number> = {};
+
+beforeAll(async () => {
+  database = await openTestDatabase();
+  const { prisma, pool } = database;
+  for (const [machineId, chart] of Object.entries(CHARTS)) {
+    chartIds[machineId] = await seedChart(prisma, {
+      machineId,
+      chart: chart as Prisma.InputJsonObject,
+    });
+  }
+  await prisma.machineVersion.updateMany({ data: { timeBudgetMs: 3_600_000 } });
+  await seedWorker(prisma, {
+    missingVersions: { [`${chartIds.removed}`]: "its code was removed" },
+  });
+  await pool.query(
+    `INSERT INTO sagascope.lane_shard (project, shard, owner)
+     SELECT DISTINCT 'shop', sagascope.shard_of(subject), 'worker-1' FROM unnest($1::text[]) AS subject`,
+    [Object.keys(SITUATIONS)],
+  );
+  for (const { key, row, has = [] } of ALL) {
+    await seedInstance(prisma, { ...key, chartId: chartIds[key.machineId] ?? 0, ...row });
+    for (const seed of has) await seed(key);
+  }
+});
+afterAll(() => database.drop());
+
+const api = () => callerAs("viewer", database);
+const list = (filter: InstanceFilter) => api().instances.list({ filter });
+const cli = async (...argv: string[]) =>
+  (await runHere({ DATABASE_URL: database.url }, argv)).stdout;
+
+describe("the status of every situation", () => {
+  it("covers every status", () => {
+    expect(new Set(Object.values(EXPECTED))).toEqual(new Set(DISPLAY_STATUSES));
+  });
+
+  it.each(ALL)("is $is on every page for $key.subject", async ({ key, is }) => {
+    const { subject } = key;
+    const diagnosed = await api().subjects.diagnosis({ subject });
+    const { groups } = await api().search.all({ text: subject });
+    const hits = groups.flatMap(({ hits }) => hits).filter(({ title }) => title === subject);
+    const conversation = await api().conversations.get({ correlationId: `c-${subject}` });
+    expect({
+      instance: (await api().instances.get(key)).displayStatus,
+      subject: diagnosed.displayStatus,
+      machineOfSubject: diagnosed.instances[0]?.displayStatus,
+      hit: hits.find(({ kind }) => kind === "subject")?.displayStatus,
+      participant: conversation.participants[0]?.displayStatus,
+    }).toEqual({ instance: is, subject: is, machineOfSubject: is, hit: is, participant: is });
+  });
+
+  it("is the same in the lists of instances and conversations", async () => {
+    expect(bySubject((await list({})).rows)).toEqual(EXPECTED);
+    expect(bySubject(await api().conversations.list())).toEqual(EXPECTED);
+  });
+
+  it("is the same in both exports", async () => {
+    const read = async (format: "csv" | "json") => {
+      let text = "";
+      for await (const piece of exportInstances(database.prisma, {
+        filter: {},
+        order: "newest",
+        format,
+      }))
+        text += piece;
+      return text;
+    };
+    expect(bySubject(JSON.parse(await read("json")))).toEqual(EXPECTED);
+    const lines = (await read("csv"))
+      .trim()
+      .split(/\r?\n/)
+      .map((line) => line.split(","));
+    expect(Object.fromEntries(lines.map((cells) => [cells[0], cells.at(-1)]))).toEqual({
+      ...EXPECTED,
+      subject: "display_status",
+    });
+  });
+
+  it("is the same in the CLI's table and JSON", async () => {
+    expect(bySubject(JSON.parse(await cli("instances", "list", "--json")).instances)).toEqual(
+      EXPECTED,
+    );
+    const lines = (await cli("instances", "list"))
+      .trim()
+      .split("\n")
+      .map((line) => line.split(/ +/));
+    expect(Object.fromEntries(lines.map((cells) => [cells[1], cells[3]]))).toEqual({
+      ...EXPECTED,
+      SUBJECT: "STATUS",
+    });
+    expect(await cli("instances", "show", "saga", "call-timed-out")).toMatch(
+      /^status +outcome_unknown$/m,
+    );
+    expect(await cli("diagnose", "event-came-late")).toMatch(
+      /^event-came-late: completed\n.*open dead letter/,
+    );
+  });
+
+  it("is the same for the runs of a schedule", async () => {
+    const runs = ALL.map(({ key }) => ({
+      kind: "manual",
+      machine: key.machineId,
+      subject: key.subject,
+    }));
+    await database.prisma.schedule.create({
+      data: {
+        project: "shop",
+        name: "daily",
+        definition: { name: "daily", timeZone: "UTC" },
+        nextAt: inMinutes(60),
+        floorAt: new Date(),
+        isPaused: false,
+        runs,
+      },
+    });
+    const [schedule] = await listSchedules(fromPgPool(database.pool));
+    expect(bySubject((schedule?.runs ?? []).filter((run) => run.kind !== "skipped"))).toEqual(
+      EXPECTED,
+    );
+  });
+
+  it("is the same for a role that is limited to one machine", async () => {
+    const limited = createCallerFactory(appRouter)(
+      contextAs("viewer", { ...database, actor: { ...actorAs("viewer"), machines: ["removed"] } }),
+    );
+    const { rows } = await limited.instances.list({ filter: { is: "held" } });
+    expect(rows.map(({ subject }) => subject).sort()).toEqual(subjectsThatAre("held"));
+    const { displayStatuses } = await limited.instances.facets({ filter: {} });
+    expect(displayStatuses).toEqual([{ value: "held", count: rows.length, atLeast: false }]);
+  });
+});
+
+describe("each count equals its list", () => {
+  it.each(DISPLAY_STATUSES)(
+    "for the filter, its choices, the CLI and the metric of %s",
+    async (is) => {
+      const subjects = subjectsThatAre(is);
+      const { rows, count } = await list({ is });
+      expect([count, rows.map(({ subject }) => subject).sort()]).toEqual([
+        subjects.length,
+        subjects,
+      ]);
+      const { instances } = JSON.parse(await cli("instances", "list", "--status", is, "--json"));
+      expect(Object.keys(bySubject(instances)).sort()).toEqual(subjects);
+      const text = await metricsText(await readMetricFacts(fromPgPool(database.pool)));
+      const series = [
+        ...text.matchAll(new RegExp(`^sagascope_instances\\{.*status="${is}"\\} (\\d+)$`, "gm")),
+      ];
+      const isReported = is !== "completed" && is !== "compensated";
+      expect(series.reduce((sum, [, value]) => sum + Number(value), 0)).toBe(
+        isReported ? subjects.length : 0,
+      );
+    },
+  );
+
+  it.each<InstanceFilter>([
+    {},
+    { is: "stuck" },
+    { machine: "saga" },
+    { attention: "letters" },
+    { ended: "1h" },
+    { q: "call" },
+  ])("for the choices of status under %o", async (filter) => {
+    const { displayStatuses } = await api().instances.facets({ filter });
+    for (const is of DISPLAY_STATUSES) {
+      const count = displayStatuses.find(({ value }) => value === is)?.count ?? 0;
+      expect([is, count]).toEqual([is, (await list({ ...filter, is })).rows.length]);
+    }
+  });
+
+  it("on the Overview, although the engine counted a resumed instance's two endings", async () => {
+    const counted = { project: "shop", machineId: "saga", compensated: 3, failed: 2, completed: 2 };
+    await database.prisma.workCount.create({
+      data: { grain: "minute", at: inMinutes(-2), ...counted },
+    });
+    const overview = await getOverview(database.prisma, "1h", new Date());
+    const listed = async (filter: InstanceFilter) => (await list(filter)).rows.length;
+    expect({
+      inFlight: overview.inFlight.count,
+      stuck: overview.stuck.count,
+      overdue: overview.overdue.count,
+      held: overview.held.reduce((sum, { count }) => sum + count, 0),
+      completed: overview.completed.count,
+      compensated: overview.compensated.count,
+      failed: overview.failed.count,
+      compensatedSagas: overview.machines.find(({ machineId }) => machineId === "saga")
+        ?.compensated,
+    }).toEqual({
+      inFlight: await listed({ status: "active" }),
+      stuck: await listed({ is: "stuck" }),
+      overdue: await listed({ is: "overdue" }),
+      held: await listed({ is: "held" }),
+      completed: await listed({ is: "completed", ended: "1h" }),
+      compensated: await listed({ is: "compensated", ended: "1h" }),
+      failed: await listed({ is: "failed", ended: "1h" }),
+      compensatedSagas: await listed({ machine: "saga", is: "compensated", ended: "1h" }),
+    });
+  });
+
+  it("leaves unknown outcomes out of the compensated when there are too many instances to read", async () => {
+    await database.prisma.workCount.updateMany({ data: { completed: 1_000_000 } });
+    const { completed, compensated } = await getOverview(database.prisma, "1h", new Date());
+    expect([completed.count, compensated.count]).toEqual([
+      1_000_000,
+      subjectsThatAre("compensated").length,
+    ]);
+  });
+});
+
+it("shows how long the instances that are in a state now have waited", async () => {
+  const where = { subject: "parent-takes-an-event" };
+  await database.prisma.instance.updateMany({ where, data: { updatedAt: inMinutes(-90) } });
+  const machine = await api().machines.get({ machineId: "plain" });
+  const waitOf = (state: string) =>
+    machine?.states.find(({ path }) => path === state)?.longestWaitMs;
+  expect(waitOf("nested")).toBeGreaterThan(89 * 60_000);
+  expect(waitOf("idle")).toBeLessThan(60 * 60_000);
+  expect(waitOf("end")).toBeUndefined();
+});
+
+it("gives a subject and its conversation the most urgent status of their instances", async () => {
+  const subject = "step-failed";
+  const row = { machineId: "plain", chartId: chartIds.plain ?? 0, subject };
+  await seedInstance(database.prisma, { ...row, ...ended("done", "completed", "end") });
+  expect((await api().subjects.diagnosis({ subject })).displayStatus).toBe("compensated");
+  expect(bySubject(await api().conversations.list())[subject]).toBe("compensated");
+});

@@ -1,0 +1,52 @@
+import { type CountedSpan, UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
+import type { DisplayStatus } from "@sagascope/core/internal/status";
+import { Prisma, type PrismaClient } from "@sagascope/database";
+import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
+import { readStatusSql } from "../instances/status-sql.ts";
+
+/** Instances of one machine that ended in a span and now have one status. */
+export interface EndedCount {
+  readonly machineId: string;
+  readonly status: DisplayStatus;
+  readonly count: number;
+}
+
+/** Twice the limit at which the instance list stops counting. */
+const READ_MAX = 20_000;
+
+/**
+ * Count the instances that ended since an instant, as the instance list does. The engine's counters count endings instead: an
+ * instance that failed and was resumed has two. They stand in only when there are too many instances to read.
+ */
+export async function countEnded(
+  prisma: PrismaClient,
+  since: Date,
+  counted: readonly CountedSpan[],
+): Promise<EndedCount[]> {
+  const status = await readStatusSql(prisma);
+  const countIn = (from: Prisma.Sql) => prisma.$queryRaw<EndedCount[]>`
+    SELECT i.machine_id AS "machineId", ${status} AS status, count(*)::int AS count
+    FROM ${from} WHERE i.finished_at >= ${since}::timestamptz GROUP BY 1, 2`;
+  const fromCounters = counted.flatMap((row) =>
+    (["completed", "compensated", "failed"] as const).map((outcome) => ({
+      machineId: row.machineId,
+      status: outcome,
+      count: row[outcome],
+    })),
+  );
+  const endings = fromCounters.reduce((sum, { count }) => sum + count, 0);
+  if (endings <= READ_MAX) {
+    return countIn(Prisma.sql`(
+      SELECT * FROM sagascope.instance WHERE finished_at >= ${since}::timestamptz
+      ORDER BY finished_at DESC LIMIT ${2 * READ_MAX}) AS i`);
+  }
+  const unknown = await countIn(Prisma.sql`(
+    SELECT i.* FROM (${Prisma.raw(UNKNOWN_OUTCOME_KEYS)}) AS k ${INSTANCE_OF_KEY} WHERE i.phase = 'compensated') AS i`);
+  return [
+    ...fromCounters,
+    ...unknown.flatMap((row) => [
+      row,
+      { ...row, status: "compensated" as const, count: -row.count },
+    ]),
+  ];
+}
