@@ -25,7 +25,13 @@ function project({
 }: NonNullable<TestProjectInlineConfiguration["test"]>): TestProjectInlineConfiguration {
   const files = selectTier(include, TIER);
   return {
-    resolve: { alias: { "@": path.resolve("apps/web/src") } },
+    resolve: {
+      alias: [
+        { find: "@", replacement: path.resolve("apps/web/src") },
+        // Templates import the published package by its name.
+        { find: /^sagascope$/, replacement: path.resolve("packages/sagascope/src/index.ts") },
+      ],
+    },
     test: {
       isolate: false,
       maxConcurrency: 12, // concurrent tests mostly wait for a broker

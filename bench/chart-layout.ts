@@ -7,8 +7,12 @@ import { loadavg } from "node:os";
 import path from "node:path";
 import { chromium, type Page } from "@playwright/test";
 import pg from "pg";
+import { buildDrawing } from "../apps/web/src/features/chart-drawing/build/build-drawing.ts";
+import { elkGraph } from "../apps/web/src/features/chart-drawing/layout/elk-graph.ts";
 import { layoutChart } from "../apps/web/src/features/chart-drawing/layout/layout-chart.ts";
+import { layoutInTracks } from "../apps/web/src/features/chart-drawing/layout/layout-in-tracks.ts";
 import { largeCharts } from "../apps/web/src/features/chart-drawing/layout/testing/large-charts.ts";
+import { runElk } from "../apps/web/src/lib/elk/elk-engine.ts";
 import { currentHouse } from "../e2e/fixtures/house.ts";
 import { ADMIN } from "../e2e/fixtures/people.ts";
 import setUp from "../e2e/global-setup.ts";
@@ -35,6 +39,19 @@ async function measure(shape: string, states: number, chart: object) {
   }
   const [first = 0] = times;
   return { shape, states, firstMs: rounded(first), p50Ms: quantile(times, 0.5), ...size };
+}
+
+/** CPU time of both engines for one chart: the reason why large charts are not laid out by ELK. */
+async function compareEngines(shape: string, chart: object) {
+  const drawing = buildDrawing(chartGraph(parseChart(chart)));
+  const cpuMs = async (run: () => unknown) => {
+    const before = process.cpuUsage();
+    await run();
+    const { user, system } = process.cpuUsage(before);
+    return rounded((user + system) / 1_000);
+  };
+  const tracksMs = await cpuMs(() => layoutInTracks(drawing));
+  return { shape, tracksMs, elkMs: await cpuMs(() => runElk(elkGraph(drawing))) };
 }
 
 /** One instance a shape, in the first state of its chart. */
@@ -89,6 +106,10 @@ async function draw(page: Page, shape: string) {
     openings.push(await page.evaluate<Opening>(UNTIL_DRAWN));
   }
   openings.shift(); // the scripts of the page are known from then on, as they are to whoever uses the console
+  await page
+    .locator("[data-state]")
+    .nth(DRAWN - 1)
+    .waitFor({ state: "attached" }); // those out of view follow the first frame
   const drawn = openings.map(({ pageMs, readMs }) => pageMs - readMs);
   const pages = openings.map(({ pageMs }) => pageMs);
   return {
@@ -121,6 +142,12 @@ for (const states of SIZES) {
     console.info(JSON.stringify(layouts.at(-1)));
   }
 }
+// ELK needs far longer for the other shapes.
+const engines = [];
+for (const shape of ["tree", "nested"]) {
+  engines.push(await compareEngines(shape, largeCharts(DRAWN)[shape] ?? {}));
+  console.info(JSON.stringify(engines.at(-1)));
+}
 const tearDown = await setUp();
 try {
   const house = currentHouse();
@@ -150,6 +177,7 @@ try {
     load: loadavg()[0],
     browser: browser.version(),
     layouts,
+    engines,
     drawings,
   };
   await browser.close();

@@ -82,9 +82,15 @@ const FIT_MAX = 1.1;
  * The whole chart in the middle of its place. If that would be smaller than `zoomMin`, the part around `box` at that
  * zoom, and never beyond the chart's ends.
  */
-export function fittingViewport(layout: Size, place: Place, zoomMin: number, box?: Box): Viewport {
+export function fittingViewport(
+  layout: Size,
+  place: Place,
+  zoomMin: number,
+  box?: Box,
+  zoomMax = FIT_MAX,
+): Viewport {
   const { clientWidth: width, clientHeight: height } = place;
-  const whole = Math.min(width / layout.width, height / layout.height, FIT_MAX);
+  const whole = Math.min(width / layout.width, height / layout.height, zoomMax);
   const zoom = Math.max(whole, zoomMin);
   const focus = box ? centreOf(box) : { x: 0, y: 0 };
   return {

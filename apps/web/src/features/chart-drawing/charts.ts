@@ -1,5 +1,5 @@
 /** What the rest of the console may use of this feature. */
-export { prepareLayouts } from "./layout/layout-in-worker.ts";
+export { prepareElk as prepareLayouts } from "../../lib/elk/elk-engine.ts";
 export { NO_MARKS } from "./marks/chart-marks.ts";
 export { marksOf } from "./marks/marks-of.ts";
 export { onlyHere } from "./marks/only-here.ts";

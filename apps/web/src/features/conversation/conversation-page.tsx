@@ -1,13 +1,15 @@
 "use client";
 
 import type { UseQueryResult } from "@tanstack/react-query";
+import { useRouter } from "next/navigation";
 import { type ReactNode, useMemo, useState } from "react";
 import { formatCount } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { Card } from "@/ui/card.tsx";
+import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ConversationTitle } from "./components/conversation-title.tsx";
@@ -53,8 +55,7 @@ interface ConversationPageProps {
 
 const REFRESH_MS = 500; // the graph is laid out anew each time
 
-/** The chain of envelopes that one correlation id ties together, and the one that is looked at. */
-export function ConversationPage({ correlationId, renderGraph }: ConversationPageProps) {
+function useConversation(correlationId: string) {
   const trpc = useTRPC();
   const query = useLiveQuery(
     trpc.conversations.get.queryOptions({ correlationId }),
@@ -62,7 +63,12 @@ export function ConversationPage({ correlationId, renderGraph }: ConversationPag
     { intervalMs: REFRESH_MS },
   );
   // Read beside the first answer, not after it.
-  const skeleton = useSkeleton(correlationId, query.data?.recorded);
+  return { query, skeleton: useSkeleton(correlationId, query.data?.recorded) };
+}
+
+/** The chain of envelopes that one correlation id ties together, and the one that is looked at. */
+export function ConversationPage({ correlationId, renderGraph }: ConversationPageProps) {
+  const { query, skeleton } = useConversation(correlationId);
   if (isNotFound(query.error)) {
     return (
       <Card>
@@ -101,16 +107,64 @@ interface ChainProps {
 
 const NO_SEQS: readonly string[] = [];
 
-function Chain({ conversation, skeleton, readAt, renderGraph }: ChainProps) {
-  const { correlationId } = conversation;
-  const url = useUrlParams();
+function useGraph({ conversation, skeleton, readAt }: ChainProps) {
   const [drawn, setDrawn] = useState<DrawnEnvelopes>();
-  const deeds = useDeeds(correlationId, drawn?.seqs ?? NO_SEQS, readAt);
+  const deeds = useDeeds(conversation.correlationId, drawn?.seqs ?? NO_SEQS, readAt);
   const marks = useMarks(conversation);
   const source = useMemo(
     () => (skeleton.data ? { pages: skeleton.data, marks } : undefined),
     [skeleton.data, marks],
   );
+  return { drawn, setDrawn, deeds, source };
+}
+
+/** A conversation's live graph on another page. Selecting an envelope opens it on the conversation's own page. */
+export function CausationCard({ correlationId, renderGraph }: ConversationPageProps) {
+  const { query, skeleton } = useConversation(correlationId);
+  if (isNotFound(query.error)) return null;
+  return (
+    <Card label="Causation chain" className="flex h-110 flex-col overflow-hidden">
+      <CardHeader title="Causation chain" sub="select an event for its details" />
+      <QueryView
+        query={query}
+        what="the conversation"
+        consequence="There may be envelopes."
+        rows={8}
+      >
+        {(conversation) => (
+          <LinkedGraph {...{ conversation, skeleton, renderGraph }} readAt={query.dataUpdatedAt} />
+        )}
+      </QueryView>
+    </Card>
+  );
+}
+
+function LinkedGraph(props: ChainProps) {
+  const { conversation, skeleton, renderGraph } = props;
+  const router = useRouter();
+  const { setDrawn, deeds, source } = useGraph(props);
+  const onSelect = (event: string) =>
+    router.push(paths.conversation(conversation.correlationId, { event }));
+  return (
+    <QueryView
+      query={skeleton}
+      what="the envelopes"
+      consequence="There are envelopes."
+      rows={8}
+      grows
+    >
+      {() =>
+        source && renderGraph({ source, deeds, selected: undefined, onSelect, onDrawn: setDrawn })
+      }
+    </QueryView>
+  );
+}
+
+function Chain(props: ChainProps) {
+  const { conversation, skeleton, renderGraph } = props;
+  const { correlationId } = conversation;
+  const url = useUrlParams();
+  const { drawn, setDrawn, deeds, source } = useGraph(props);
   const selected = url.get("event") ?? skeleton.data?.[0]?.ids[0];
   const onSelect = (id: string) => url.set({ event: id });
   return (

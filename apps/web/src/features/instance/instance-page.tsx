@@ -164,33 +164,31 @@ function Story(props: StoryProps) {
       )}
       <InstanceNotices instance={instance} />
       <Answers label="Summary" answers={answersOf(moment, instance.readAt)} />
-      <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_384px]">
-        <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
-          <ChildChoice
-            instance={instance}
-            chosen={child}
-            onChoose={(actor) => url.set({ actor, state: undefined })}
-          />
-          {renderChart({
-            facts,
-            attention: moment.isLive ? instance.attention : undefined,
-            version: drawn.version,
-            structureHash: drawn.structureHash,
-            presentVersion: drawn === present ? undefined : instance.version,
-            instance,
-            selected: url.get("state"),
-            onSelect: (path) => url.set({ state: path === url.get("state") ? undefined : path }),
-            name: `${instance.machineId} ${instance.subject} step ${moment.step?.revision ?? 0}`,
-            slider: <StepSlider moment={moment} moreSteps={story.more} onSelect={select} />,
-            ...ofChild,
-          })}
-          <div className="grid flex-none gap-3.5 narrow:grid-cols-3 drawer:h-40">
-            <TimersCard moment={moment} />
-            <ChainCard moment={moment} />
-            <LettersCard instance={instance} />
-          </div>
-        </div>
+      <ChildChoice
+        instance={instance}
+        chosen={child}
+        onChoose={(actor) => url.set({ actor, state: undefined })}
+      />
+      {renderChart({
+        facts,
+        attention: moment.isLive ? instance.attention : undefined,
+        version: drawn.version,
+        structureHash: drawn.structureHash,
+        presentVersion: drawn === present ? undefined : instance.version,
+        instance,
+        selected: url.get("state"),
+        onSelect: (path) => url.set({ state: path === url.get("state") ? undefined : path }),
+        name: `${instance.machineId} ${instance.subject} step ${moment.step?.revision ?? 0}`,
+        slider: <StepSlider moment={moment} moreSteps={story.more} onSelect={select} />,
+        ...ofChild,
+      })}
+      <div className="grid grid-cols-1 gap-3.5 drawer:h-125 drawer:grid-cols-[minmax(0,1fr)_384px] drawer:grid-rows-1">
         <StoryTabs moment={moment} story={story} onSelect={select} />
+        <div className="grid min-h-0 grid-cols-1 gap-3.5 narrow:max-drawer:grid-cols-3 drawer:grid-rows-3">
+          <TimersCard moment={moment} />
+          <ChainCard moment={moment} />
+          <LettersCard instance={instance} />
+        </div>
       </div>
     </>
   );

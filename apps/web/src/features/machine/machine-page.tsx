@@ -172,10 +172,7 @@ function Figures(props: {
           These are not counted in any state or version.
         </Note>
       )}
-      <Card
-        label={drawn ? "Failure path" : "Heat map"}
-        className="flex h-125 flex-col overflow-hidden"
-      >
+      <Card label={drawn ? "Failure path" : "Heat map"} className="flex flex-col overflow-hidden">
         {drawn ? (
           <CardHeader title="Failure path" sub={drawn.message}>
             <Button size="sm" onClick={() => select(undefined)}>

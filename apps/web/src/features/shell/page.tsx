@@ -17,11 +17,11 @@ export interface Crumb {
 
 /**
  * A page inside the shell: the bar with the way here, search and live dot, and under it the content.
- * `fit` keeps the page to one screen so that its panels scroll inside (from 1100 px up); `tall` leaves more room for a chart; `flow` lets it grow.
+ * `fit` keeps the page to one screen so that its panels scroll inside (from 1100 px up); `flow` lets it grow.
  */
 export function Page(props: {
   readonly crumbs: readonly Crumb[];
-  readonly layout?: "fit" | "tall" | "flow";
+  readonly layout?: "fit" | "flow";
   readonly children: ReactNode;
 }) {
   return (
@@ -35,8 +35,6 @@ export function Page(props: {
         id="content"
         className={cx(
           "flex flex-none flex-col gap-3.5 px-5 pt-4 pb-5 max-narrow:px-2.5",
-          props.layout === "tall" &&
-            "drawer:h-[1040px] drawer:min-h-0 drawer:flex-[1_0_1040px] drawer:overflow-hidden",
           props.layout === "fit" &&
             "drawer:h-[852px] drawer:min-h-0 drawer:flex-[1_0_852px] drawer:overflow-hidden",
         )}

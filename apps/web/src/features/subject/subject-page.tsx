@@ -1,5 +1,6 @@
 "use client";
 
+import type { ReactNode } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { DiagnosisBanner } from "@/trpc/diagnosis-banner.tsx";
@@ -12,10 +13,17 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import { OpenLettersCard } from "./components/open-letters-card.tsx";
 import { PositionsCard } from "./components/positions-card.tsx";
+import { type RenderChart, SubjectChartCard } from "./components/subject-chart-card.tsx";
 import { TimelineCard } from "./components/timeline-card.tsx";
 
-/** One business key: the root cause, every machine's position, and one timeline. */
-export function SubjectPage({ subject }: { readonly subject: string }) {
+interface SubjectPageProps {
+  readonly subject: string;
+  readonly renderChart: RenderChart;
+  readonly renderChain: (correlationId: string) => ReactNode;
+}
+
+/** One business key: the root cause, its machine's chart, the causation chain, every machine's position, and one timeline. */
+export function SubjectPage({ subject, renderChart, renderChain }: SubjectPageProps) {
   const query = useDiagnosis(subject);
   const openLetters = query.data?.letters.length ?? 0;
   const correlationId = query.data?.instances[0]?.correlationId;
@@ -58,6 +66,8 @@ export function SubjectPage({ subject }: { readonly subject: string }) {
                 }
               />
             )}
+            <SubjectChartCard {...{ diagnosis, instances, renderChart }} />
+            {correlationId !== undefined && renderChain(correlationId)}
             <div className="grid grid-cols-1 items-start gap-3.5 drawer:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
               <div className="grid grid-cols-1 gap-3.5 empty:hidden">
                 {instances.length > 0 && <PositionsCard instances={instances} />}

@@ -14,6 +14,11 @@ export const runElk: RunElk = async (graph) => {
   return (await engine).layout(graph);
 };
 
+/** Starts loading ELK while a page still reads its chart: loading takes longer than most layouts do. */
+export function prepareElk(): void {
+  engine ??= loadEngine();
+}
+
 async function loadEngine(): Promise<ELK> {
   if (typeof window === "undefined" || typeof Worker === "undefined") return inPlace();
   try {

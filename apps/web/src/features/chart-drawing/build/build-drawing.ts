@@ -1,18 +1,27 @@
 import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
 import type { Drawing, DrawingEdge, DrawingNode, DrawingStart } from "./drawing.ts";
 import { LABEL_LINE, labelWidth, nodeSize } from "./node-size.ts";
-import { joinedWords, transitionWords, wholeWords } from "./transition-label.ts";
+import { isSaga, SAGA_LANES, sagaCourses, sagaStateName } from "./saga-parts.ts";
+import { joinedWords, serviceWords, transitionWords, wholeWords } from "./transition-label.ts";
 
 /** Reduces a chart to boxes and arrows. Pure: the same chart always gives the same drawing. */
 export function buildDrawing(graph: ChartGraph): Drawing {
-  const drawn = graph.states.filter((state) => state.path !== "" || rootIsDrawn(graph));
+  const saga = isSaga(graph);
+  const hidden = new Set([...(rootIsDrawn(graph) ? [] : [""]), ...(saga ? SAGA_LANES : [])]);
   const byPath = new Map(graph.states.map((state) => [state.path, state]));
   const edges = buildEdges(graph, byPath);
+  const courseOf = saga ? sagaCourses(graph) : undefined;
+  const shown = (paths: readonly string[]) => paths.filter((path) => !hidden.has(path));
   return {
     id: graph.id,
-    nodes: drawn.map((state) => buildNode(state, graph)),
-    edges,
-    starts: buildStarts(graph, byPath, edges),
+    nodes: graph.states
+      .filter(({ path }) => !hidden.has(path))
+      .map((state) => buildNode(state, graph, hidden, saga)),
+    edges: edges.map((edge) => ({ ...edge, enters: shown(edge.enters), course: courseOf?.(edge) })),
+    starts: buildStarts(graph, byPath, edges).map((start) => ({
+      ...start,
+      enters: shown(start.enters),
+    })),
   };
 }
 
@@ -27,28 +36,35 @@ function rootIsDrawn(graph: ChartGraph): boolean {
   );
 }
 
-function buildNode(state: GraphState, graph: ChartGraph): DrawingNode {
+function buildNode(
+  state: GraphState,
+  graph: ChartGraph,
+  hidden: ReadonlySet<string>,
+  saga: boolean,
+): DrawingNode {
   const children = graph.states.filter((other) => other.parent === state.path);
   const parent = graph.states.find((other) => other.path === state.parent);
   const isContainer = children.length > 0;
+  const name = saga ? sagaStateName(state, graph) : state.name;
+  const services = state.invokes.flatMap(({ src }) => serviceWords(src, state.name) ?? []);
   return {
     path: state.path,
-    name: state.name,
+    name,
     kind: state.kind,
     history: state.history,
-    parent: state.parent === "" && !rootIsDrawn(graph) ? undefined : state.parent,
+    parent: hidden.has(state.parent ?? "") ? undefined : state.parent,
     children: children.map((child) => child.path),
     isContainer,
     isRegion: isContainer && parent?.kind === "parallel",
     invokes: state.invokes,
     hasTimer: state.afters.length > 0,
-    isDeadLetter: state.tags.includes("dead-letter"),
-    ...nodeSize(state),
+    services,
+    ...nodeSize({ ...state, name }, services),
   };
 }
 
 /** The leaf, or parallel state, that is active first when `path` is entered, and the containers entered on the way. */
-export function defaultEntry(
+function defaultEntry(
   path: string,
   byPath: ReadonlyMap<string, Pick<GraphState, "kind" | "initial">>,
 ): { readonly leaf: string; readonly entered: readonly string[] } {

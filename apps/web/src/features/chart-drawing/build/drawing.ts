@@ -3,6 +3,7 @@ import type { GraphInvoke, GraphState } from "@sagascope/core/internal/charts";
 /** A state with the room it needs. */
 export interface DrawingNode {
   readonly path: string;
+  /** What the box is called; for states that the saga builder generates, in terms of their step. */
   readonly name: string;
   readonly kind: GraphState["kind"];
   readonly history: GraphState["history"];
@@ -13,8 +14,9 @@ export interface DrawingNode {
   /** A child of a parallel state: it has no box of its own, only a dashed line to its neighbour. */
   readonly isRegion: boolean;
   readonly invokes: readonly GraphInvoke[];
+  /** The lines under its name: the services that it calls, unless they only repeat the name. */
+  readonly services: readonly string[];
   readonly hasTimer: boolean;
-  readonly isDeadLetter: boolean;
   readonly width: number;
   readonly height: number;
 }
@@ -27,6 +29,8 @@ export interface DrawingEdge {
   readonly to: string;
   /** Containers whose default entry this is; a dot marks where the arrow crosses their outline. */
   readonly enters: readonly string[];
+  /** Its role in a saga, which decides where it attaches. */
+  readonly course?: "step" | "undo" | "fail" | "wait" | "retry" | "exhausted" | "undoFail";
   readonly transitions: readonly string[];
   /** What its label says; long names are cut, and many transitions counted. */
   readonly lines: readonly string[];

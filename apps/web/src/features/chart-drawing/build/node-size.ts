@@ -5,22 +5,27 @@ import { textWidth } from "../../../lib/text-width.ts";
 export const LABEL_LINE = 14;
 
 /** Where the words of a node begin, after its glyph. */
-export const TEXT_LEFT = 29;
+const TEXT_LEFT = 29;
 
-const NAME_PX = 13;
+const NAME_PX = 12;
 const MONO_PX = 11;
 const LABEL_PX = 11;
-const RIGHT = 10;
-const COUNT_CHIP = 34;
-const WIDTH_MIN = 120;
+const RIGHT = 9;
+/** Wide enough for `since 12:31:05`. */
+const WIDTH_MIN = 92;
+/** Wide enough for `attempt 2 of 3` or the start of an error message. */
+const CALLING_WIDTH_MIN = 104;
 const WIDTH_MAX = 260;
-const FINAL_WIDTH_MIN = 86;
-const FINAL_RIGHT = 16;
+const FINAL_WIDTH_MIN = 80;
+const FINAL_RIGHT = 12;
 const INVOKE_LINE = 16;
 const INVOKES_SHOWN = 2;
 
 /** The room that a state's name, services and one line of fact need. Containers get theirs from what is inside. */
-export function nodeSize(state: Pick<GraphState, "kind" | "name" | "invokes" | "afters">): {
+export function nodeSize(
+  state: Pick<GraphState, "kind" | "name" | "invokes" | "afters">,
+  services: readonly string[],
+): {
   readonly width: number;
   readonly height: number;
 } {
@@ -29,14 +34,14 @@ export function nodeSize(state: Pick<GraphState, "kind" | "name" | "invokes" | "
   if (state.kind === "final") {
     return { width: even(Math.max(FINAL_WIDTH_MIN, TEXT_LEFT + name + FINAL_RIGHT)), height: 40 };
   }
-  const services = state.invokes.map((invoke) => textWidth(invoke.src, "mono", MONO_PX));
-  const text = Math.max(name + COUNT_CHIP, ...services);
-  const width = even(Math.min(WIDTH_MAX, Math.max(WIDTH_MIN, TEXT_LEFT + text + RIGHT)));
-  const lines = Math.min(INVOKES_SHOWN, state.invokes.length);
+  const text = Math.max(name, ...services.map((line) => textWidth(line, "mono", MONO_PX)));
+  const least = state.invokes.length > 0 ? CALLING_WIDTH_MIN : WIDTH_MIN;
+  const width = even(Math.min(WIDTH_MAX, Math.max(least, TEXT_LEFT + text + RIGHT)));
+  const lines = Math.min(INVOKES_SHOWN, services.length);
   const pill = state.afters.length > 0;
   return {
     width,
-    height: lines === 0 ? (pill ? 56 : 44) : 48 + lines * INVOKE_LINE + (pill ? 8 : 0),
+    height: 44 + lines * INVOKE_LINE + (pill ? 12 : 0),
   };
 }
 

@@ -1,20 +1,28 @@
 import type { GraphTransition } from "@sagascope/core/internal/charts";
 import { formatDuration } from "../../../lib/format-duration.ts";
 
-/** The engine's events as people say them: `done`, `error`, `after 5 s`, `always`; other names stay what they are. */
-export function eventWords(transition: Pick<GraphTransition, "kind" | "event">): string {
-  const { kind, event } = transition;
+/** The engine's events in plain words: `done`, `error`, `after 5 s`. Other names are unchanged. */
+function eventWords({ kind, event, publishes }: GraphTransition): string {
   if (kind === "done" || kind === "stateDone") return "done";
   if (kind === "error") return "error";
-  if (kind === "always") return "always";
-  if (kind === "after") return afterWords(event);
-  return event;
+  if (kind === "always") return publishes?.dataFrom ? `send ${publishes.type}` : "immediately";
+  return kind === "after" ? afterWords(event) : event;
 }
 
-/** `after.5000` as `after 5 s`, `after.retryDelay` as `after retryDelay`. */
+/** `after.5000` as `after 5 s`, the saga builder's delays by their purpose, and other named delays as `after gracePeriod`. */
 export function afterWords(label: string): string {
   const delay = label.replace(/^after\./, "");
+  if (/.RetryDelay$/.test(delay)) return "after backoff";
+  if (/.Sleep$/.test(delay)) return "after sleeping";
   return `after ${/^\d+$/.test(delay) ? formatDuration(Number(delay)) : delay}`;
+}
+
+/** A service as a state names it; `undefined` for an inline function, which is named after its step. */
+export function serviceWords(src: string, step: string): string | undefined {
+  const service = src.replace(/^forEach_/, "");
+  const isInline = service === step || service === `compensate_${step}`;
+  if (service === src) return isInline ? undefined : src;
+  return isInline ? "for each item" : `${service} for each item`;
 }
 
 /** The words of one transition among those of its source: the event, and the guard that decides it. */
@@ -22,11 +30,29 @@ export function transitionWords(
   transition: GraphTransition,
   siblings: readonly GraphTransition[],
 ): string {
-  const retry = retryWords(transition, siblings);
-  if (retry) return retry;
+  const { from, event, guard, kind } = transition;
+  const deciding =
+    guard ?? siblings.find((it) => it.from === from && it.event === event && it.guard)?.guard;
   const words = eventWords(transition);
-  if (transition.guard) return `${words} [${transition.guard}]`;
-  return isElse(transition, siblings) ? `${words} [else]` : words;
+  if (deciding === undefined) return words;
+  const generated = generatedGuardWords(deciding, transition);
+  if (generated) return guard ? generated[0] : (generated[1] ?? words);
+  const condition = guard ? `if ${guard}` : "otherwise";
+  return kind === "always" ? condition : `${words} ${condition}`;
+}
+
+/** For a guard that the saga builder generates: the words for when it holds, and for when it does not. */
+function generatedGuardWords(
+  guard: string,
+  { kind, from }: GraphTransition,
+): readonly [string, string?] | undefined {
+  if (guard === "sagaWasSkipped") return ["was skipped"];
+  if (guard === "sagaHasNoWakeTime") return ["invalid time"];
+  if (guard === "sagaAnyFailed")
+    return kind === "always" ? ["had failed"] : ["any failed", "all done"];
+  if (kind === "after" && guard.endsWith("RetryCanRetry")) return ["retry", "retries exhausted"];
+  const isChoice = kind === "always" && /^steps\..*(If|\.deciding)$/.test(from);
+  return isChoice && guard.endsWith("When") ? ["yes", "no"] : undefined;
 }
 
 /** The transitions of one arrow: `error, or after 5 s`, on several lines when that would be long. */
@@ -59,36 +85,24 @@ const LINES_MAX = 3;
 /** Longer lines are cut in the middle; the whole name is said with the arrow, in the table and in search. */
 const LINE_MAX = 26;
 
-/** A name longer than this is broken at a dot, since the width of a chart is made of its labels. */
-const ONE_LINE_MAX = 14;
+/** Longer words are broken into lines, since labels make up much of a chart's width. */
+const ONE_LINE_MAX = 11;
 
+/** Breaks before a condition, and otherwise at the dot or space nearest to the middle. */
 function brokenName(words: string): readonly string[] {
-  const dot = words.lastIndexOf(".");
-  if (words.length <= ONE_LINE_MAX || dot <= 0) return [cutLine(words)];
-  return [cutLine(words.slice(0, dot + 1)), cutLine(words.slice(dot + 1))];
+  if (words.length <= ONE_LINE_MAX) return [words];
+  const [, event, condition] = /^(.+?) (if .+|otherwise)$/.exec(words) ?? [];
+  if (event && condition) return [...brokenName(event), cutLine(condition)];
+  const middle = words.length / 2;
+  const [at] = [...words.matchAll(/[. ](?=.)/g)]
+    .map(({ index }) => index + 1)
+    .sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle));
+  const lines = at === undefined ? [words] : [words.slice(0, at).trimEnd(), words.slice(at)];
+  return lines.map(cutLine);
 }
 
 function cutLine(line: string): string {
   if (line.length <= LINE_MAX) return line;
   const half = LINE_MAX / 2 - 1;
   return `${line.slice(0, half)}…${line.slice(-half)}`;
-}
-
-/** The retry that the saga builder writes: a state of its own that waits, then goes back or gives up. */
-function retryWords(transition: GraphTransition, siblings: readonly GraphTransition[]) {
-  if (transition.kind !== "after" || !transition.from.endsWith("Retrying")) return undefined;
-  if (transition.guard?.endsWith("CanRetry")) return "retry";
-  return isElse(transition, siblings) ? "retries exhausted" : undefined;
-}
-
-function isElse(transition: GraphTransition, siblings: readonly GraphTransition[]): boolean {
-  return (
-    transition.guard === undefined &&
-    siblings.some(
-      (other) =>
-        other.from === transition.from &&
-        other.event === transition.event &&
-        other.guard !== undefined,
-    )
-  );
 }

@@ -159,20 +159,7 @@ function round(value: number): number {
   return Math.round(value * 1_000) / 1_000;
 }
 
-const KEPT = [
-  "d",
-  "x",
-  "y",
-  "cx",
-  "cy",
-  "r",
-  "rx",
-  "width",
-  "height",
-  "transform",
-  "text-anchor",
-  "dominant-baseline",
-];
+const KEPT = ["d", "x", "y", "cx", "cy", "r", "rx", "width", "height", "transform", "pathLength"];
 
 function styled(element: Element): Element[] {
   if (element.tagName === "title") return [element.cloneNode(true) as Element];
@@ -183,15 +170,14 @@ function styled(element: Element): Element[] {
     if (value !== null) copy.setAttribute(name, value);
   }
   paint(copy, style);
-  const isText = element.tagName === "text";
-  if (isText || element.tagName === "tspan") {
+  if (element.tagName === "text" || element.tagName === "tspan") {
     for (const [name, value] of Object.entries(fontOf(style))) copy.setAttribute(name, value);
   }
   for (const child of element.childNodes) {
     if (child instanceof Element) copy.append(...styled(child));
     else if (child instanceof Text) copy.append(child.data);
   }
-  return isText ? withHalo(copy) : [copy];
+  return [copy];
 }
 
 function paint(copy: Element, style: CSSStyleDeclaration): void {
@@ -206,13 +192,4 @@ function paint(copy: Element, style: CSSStyleDeclaration): void {
   copy.setAttribute("stroke-linejoin", style.strokeLinejoin);
   if (style.strokeDasharray !== "none")
     copy.setAttribute("stroke-dasharray", style.strokeDasharray);
-}
-
-/** The line around letters goes under them by a second copy: not every viewer knows `paint-order`. */
-function withHalo(text: Element): Element[] {
-  if (text.getAttribute("stroke") === "none") return [text];
-  const halo = text.cloneNode(true) as Element;
-  const all = [text, ...text.querySelectorAll("*")];
-  for (const part of all) part.setAttribute("stroke", "none");
-  return [halo, text];
 }

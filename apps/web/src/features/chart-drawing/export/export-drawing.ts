@@ -6,7 +6,7 @@ const SVG = "http://www.w3.org/2000/svg";
 const PNG_SCALE = 2;
 const PNG_SIDE_MAX = 8_192;
 /** In the order in which they lie on each other. */
-const LAYERS = [".placed-container", "svg.chart-arrows", ".placed-leaf", ".token"];
+const LAYERS = [".placed-container", ".react-flow__edges > svg", ".placed-leaf", ".token"];
 
 /** A drawing that can be written to a file. */
 export interface DrawnChart {
@@ -23,11 +23,11 @@ export interface DrawnChart {
  */
 export async function drawingAsSvg({ root, title }: DrawnChart): Promise<string> {
   const viewport = root.querySelector<HTMLElement>(".react-flow__viewport");
-  const arrows = root.querySelector<SVGSVGElement>("svg.chart-arrows");
-  if (!viewport || !arrows) throw new Error("nothing is drawn yet");
+  const size = root.querySelector<HTMLElement>(".chart-drawing")?.dataset;
+  if (!viewport || !size) throw new Error("nothing is drawn yet");
   const { left, top } = viewport.getBoundingClientRect();
   const zoom = new DOMMatrixReadOnly(getComputedStyle(viewport).transform).a || 1;
-  const [width, height] = [arrows.width.baseVal.value, arrows.height.baseVal.value];
+  const [width, height] = [Number(size.width), Number(size.height)];
   const svg = document.createElementNS(SVG, "svg");
   svg.setAttribute("xmlns", SVG);
   svg.setAttribute("viewBox", `0 0 ${width} ${height}`);

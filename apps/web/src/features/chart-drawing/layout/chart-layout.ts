@@ -39,12 +39,8 @@ export interface ChartLayout {
   readonly nodes: readonly PlacedNode[];
   readonly edges: readonly PlacedEdge[];
   readonly starts: readonly PlacedStart[];
-  /** The dashed lines between regions. */
-  readonly separators: readonly (readonly [Point, Point])[];
-  /** Quiet words in the drawing: "ship has no compensation". */
-  readonly notes: readonly { readonly text: string; readonly at: Point }[];
-  /** How it was laid out, for people who wonder and for tests. */
-  readonly by: "saga" | "elk" | "tracks";
+  /** Which engine laid it out. */
+  readonly by: "elk" | "tracks";
   /** The same chart from top to bottom, for canvases that it fits better. */
   readonly vertical?: ChartLayout;
 }

@@ -1,13 +1,16 @@
-import type { ElkExtendedEdge, ElkNode, LayoutOptions } from "elkjs/lib/elk-api.js";
-import type { Drawing, DrawingEdge, DrawingNode } from "../build/drawing.ts";
+import type { ElkExtendedEdge, ElkNode, ElkPort, LayoutOptions } from "elkjs/lib/elk-api.js";
+import type { Drawing, DrawingEdge, DrawingNode, DrawingStart } from "../build/drawing.ts";
 import { TITLE_LEFT, titleWidth } from "./fixed-words.ts";
+import { portOf } from "./saga-ports.ts";
 
-/** Half of the filled dot where a chart starts. */
+/** The diameter of the filled dot where a chart starts. */
 export const START_SIZE = 9;
+/** Room after the dot for its arrow's head, since layers are closer than that. */
+const START_ROOM = 5;
 
 /** Room for a container's name over its children, and around them. */
 const CONTAINER_TOP = 38;
-const CONTAINER_SIDE = 16;
+const CONTAINER_SIDE = 10;
 const REGION_TOP = 30;
 
 const ROOT_OPTIONS: LayoutOptions = {
@@ -17,28 +20,37 @@ const ROOT_OPTIONS: LayoutOptions = {
   "elk.edgeRouting": "ORTHOGONAL",
   "elk.json.edgeCoords": "ROOT",
   "elk.json.shapeCoords": "ROOT",
-  "elk.padding": "[top=14,left=14,bottom=14,right=14]",
+  "elk.padding": "[top=14,left=6,bottom=14,right=11]",
 };
 
 const CARE: LayoutOptions = {
   "elk.layered.nodePlacement.strategy": "NETWORK_SIMPLEX",
   "elk.layered.nodePlacement.favorStraightEdges": "true",
   "elk.layered.thoroughness": "10",
-  "elk.layered.spacing.nodeNodeBetweenLayers": "18",
+  "elk.layered.spacing.nodeNodeBetweenLayers": "5",
 };
 
-/** Gaps as LOOK asks: 34 px between nodes, 44 px between lanes, arrows in gutters of their own. */
+/** Gaps between states, arrows and labels, in pixels. */
 const SPACING: LayoutOptions = {
-  "elk.spacing.nodeNode": "34",
+  "elk.spacing.nodeNode": "28",
   "elk.spacing.edgeNode": "18",
   "elk.spacing.edgeEdge": "14",
   "elk.spacing.edgeLabel": "5",
   "elk.spacing.labelLabel": "6",
   "elk.spacing.labelNode": "8",
-  "elk.layered.spacing.edgeNodeBetweenLayers": "14",
-  "elk.layered.spacing.edgeEdgeBetweenLayers": "10",
+  "elk.layered.spacing.edgeNodeBetweenLayers": "8",
+  "elk.layered.spacing.edgeEdgeBetweenLayers": "6",
   "elk.layered.cycleBreaking.strategy": "DEPTH_FIRST",
   "elk.layered.edgeLabels.sideSelection": "ALWAYS_UP",
+};
+
+/** Placing each state as early as possible gives the narrowest chart. */
+const NARROWEST: LayoutOptions = { "elk.layered.layering.strategy": "LONGEST_PATH_SOURCE" };
+
+/** A saga's compensations stay near their steps, and its short labels leave room for wider gaps. */
+const SAGA: LayoutOptions = {
+  "elk.layered.layering.strategy": "NETWORK_SIMPLEX",
+  "elk.layered.spacing.nodeNodeBetweenLayers": "14",
 };
 
 /** Which way a chart flows. */
@@ -73,24 +85,45 @@ export function elkGraph(drawing: Drawing, direction: Direction = "RIGHT"): ElkN
       ...CARE,
       ...BY_DIRECTION[direction],
       "elk.direction": direction,
+      ...(drawing.edges.some(({ course }) => course) ? SAGA : NARROWEST),
     },
     children: childrenOf(drawing, undefined, direction),
-    edges: [...drawing.starts.map(startEdge), ...drawing.edges.map(elkEdge)],
+    edges: [
+      ...drawing.starts.map((start) => startEdge(start, drawing, direction)),
+      ...drawing.edges.map((edge) => elkEdge(edge, drawing, direction)),
+    ],
   };
 }
 
 function childrenOf(drawing: Drawing, parent: string | undefined, direction: Direction): ElkNode[] {
   const starts = drawing.starts
     .filter((start) => start.parent === parent)
-    .map((start) => ({ id: startId(start.parent), width: START_SIZE, height: START_SIZE }));
+    .map((start) => ({
+      id: startId(start.parent),
+      width: START_SIZE + (direction === "RIGHT" ? START_ROOM : 0),
+      height: START_SIZE,
+    }));
   const nodes = drawing.nodes
     .filter((node) => node.parent === parent)
-    .map((node) => (node.isContainer ? container(drawing, node, direction) : leaf(node)));
+    .map((node) =>
+      node.isContainer ? container(drawing, node, direction) : leaf(drawing, node, direction),
+    );
   return [...starts, ...nodes];
 }
 
-function leaf({ path, width, height }: DrawingNode): ElkNode {
-  return { id: nodeId(path), width, height };
+function leaf(drawing: Drawing, node: DrawingNode, direction: Direction): ElkNode {
+  const box = { id: nodeId(node.path), width: node.width, height: node.height };
+  const ports = portsOf(drawing, node, direction);
+  if (ports.length === 0) return box;
+  return { ...box, ports, layoutOptions: { "elk.portConstraints": "FIXED_POS" } };
+}
+
+/** The ports of a saga's state, first the one at which a step or the start arrives. */
+function portsOf(drawing: Drawing, node: DrawingNode, direction: Direction): ElkPort[] {
+  const ports = drawing.edges.flatMap((edge) => portOf(node, edge) ?? []);
+  const entry = portOf(node, { from: "", to: node.path, course: "step" });
+  if (direction === "DOWN" || ports.length === 0 || !entry) return [];
+  return [...new Map([entry, ...ports].map((port) => [port.id, port])).values()];
 }
 
 function container(drawing: Drawing, node: DrawingNode, direction: Direction): ElkNode {
@@ -108,7 +141,7 @@ function container(drawing: Drawing, node: DrawingNode, direction: Direction): E
       ...CARE,
       ...BY_DIRECTION[direction],
       "elk.padding": node.kind === "parallel" ? REGIONS_PADDING : padding,
-      "elk.spacing.nodeNode": node.kind === "parallel" ? "6" : "34",
+      "elk.spacing.nodeNode": node.kind === "parallel" ? "6" : "28",
       "elk.nodeSize.constraints": "MINIMUM_SIZE",
       "elk.nodeSize.minimum": `(${Math.ceil(nameWidth)}, 60)`,
     },
@@ -119,11 +152,26 @@ function container(drawing: Drawing, node: DrawingNode, direction: Direction): E
 /** Regions fill their container up to its outline; only its name needs room. */
 const REGIONS_PADDING = "[top=30,left=0,bottom=6,right=0]";
 
-function elkEdge(edge: DrawingEdge): ElkExtendedEdge {
+/** ELK is given the arrows that run against a saga's steps reversed, which puts each compensation beside its step. */
+export function isReversed({ course }: DrawingEdge): boolean {
+  return course === "undo" || course === "fail" || course === "retry" || course === "exhausted";
+}
+
+function elkEdge(edge: DrawingEdge, drawing: Drawing, direction: Direction): ElkExtendedEdge {
+  const endAt = (path: string) => {
+    const node = drawing.nodes.find((one) => one.path === path);
+    return (direction === "RIGHT" && node && portOf(node, edge)?.id) || nodeId(path);
+  };
+  const [source, target] = isReversed(edge) ? [edge.to, edge.from] : [edge.from, edge.to];
+  const priority = edge.course === "step" ? "100" : edge.course === "undo" ? "20" : "1";
   return {
     id: edge.id,
-    sources: [nodeId(edge.from)],
-    targets: [nodeId(edge.to)],
+    sources: [endAt(source)],
+    targets: [endAt(target)],
+    layoutOptions: {
+      "elk.layered.priority.straightness": priority,
+      "elk.layered.priority.shortness": priority,
+    },
     labels:
       edge.lines.length === 0
         ? []
@@ -131,7 +179,13 @@ function elkEdge(edge: DrawingEdge): ElkExtendedEdge {
   };
 }
 
-function startEdge(start: Drawing["starts"][number]): ElkExtendedEdge {
-  const id = startId(start.parent);
-  return { id: `${id} edge`, sources: [id], targets: [nodeId(start.to)] };
+function startEdge(
+  { parent, to }: DrawingStart,
+  drawing: Drawing,
+  direction: Direction,
+): ElkExtendedEdge {
+  const id = startId(parent);
+  const node = drawing.nodes.find(({ path }) => path === to);
+  const [port] = node ? portsOf(drawing, node, direction) : [];
+  return { id: `${id} edge`, sources: [id], targets: [port?.id ?? nodeId(to)] };
 }

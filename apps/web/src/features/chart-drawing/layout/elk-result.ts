@@ -2,7 +2,7 @@ import type { ElkExtendedEdge, ElkNode } from "elkjs/lib/elk-api.js";
 import { type Box, crossingOf, type Point } from "../../../lib/geometry.ts";
 import type { Drawing, DrawingEdge, DrawingNode } from "../build/drawing.ts";
 import type { ChartLayout, PlacedEdge, PlacedNode, PlacedStart } from "./chart-layout.ts";
-import { nodeId, START_SIZE, startId } from "./elk-graph.ts";
+import { isReversed, nodeId, START_SIZE, startId } from "./elk-graph.ts";
 
 /** Reads what ELK found and finishes what it cannot do: regions of one width, dots where containers are entered. */
 export function readElk(drawing: Drawing, result: ElkNode): ChartLayout {
@@ -21,12 +21,11 @@ export function readElk(drawing: Drawing, result: ElkNode): ChartLayout {
     starts: drawing.starts.map((start): PlacedStart => {
       const id = startId(start.parent);
       const { x, y } = boxOf(id);
-      const points = pointsOf(edgesById.get(`${id} edge`));
       const at = { x: x + START_SIZE / 2, y: y + START_SIZE / 2 };
+      const [first = at, ...rest] = pointsOf(edgesById.get(`${id} edge`));
+      const points = [{ x: Math.min(first.x, x + START_SIZE), y: first.y }, ...rest];
       return { at, to: start.to, points, dots: dotsOn(points, start.enters) };
     }),
-    separators: separatorsOf(nodes),
-    notes: [],
     by: "elk",
   };
 }
@@ -72,7 +71,7 @@ function placeEdge(
   result: ElkExtendedEdge | undefined,
   dotsOn: (points: readonly Point[], enters: readonly string[]) => readonly Point[],
 ): PlacedEdge {
-  const points = pointsOf(result);
+  const points = isReversed(edge) ? pointsOf(result).toReversed() : pointsOf(result);
   const [label] = result?.labels ?? [];
   const { x = 0, y = 0, width = 0, height = 0 } = label ?? {};
   return {
@@ -89,26 +88,4 @@ function pointsOf(edge: ElkExtendedEdge | undefined): readonly Point[] {
     ...(bendPoints ?? []),
     endPoint,
   ]);
-}
-
-/** A line half way between each region and the next under it. */
-export function separatorsOf(nodes: readonly PlacedNode[]): ChartLayout["separators"] {
-  return nodes
-    .filter((node) => node.kind === "parallel")
-    .flatMap((parallel) => {
-      const regions = nodes
-        .filter((node) => node.parent === parallel.path)
-        .sort((a, b) => a.box.y - b.box.y);
-      return regions.slice(1).flatMap((region, at): (readonly [Point, Point])[] => {
-        const floor = Math.max(...regions.slice(0, at + 1).map(({ box }) => box.y + box.height));
-        if (floor > region.box.y) return [];
-        const y = (floor + region.box.y) / 2;
-        return [
-          [
-            { x: parallel.box.x, y },
-            { x: parallel.box.x + parallel.box.width, y },
-          ],
-        ];
-      });
-    });
 }

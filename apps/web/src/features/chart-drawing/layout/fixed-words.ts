@@ -32,14 +32,10 @@ const PILL_RIGHT_IN_CONTAINER = 14;
 /** A state narrower than this has its pill in the middle. */
 const PILL_CENTRED_UNDER = 100;
 
-const NOTE_PX = 11;
-const NOTE_HEIGHT = 14;
-
-/** The titles of containers, the pills of timers and the notes: no label lies on them, and no arrow runs through titles and notes. */
-export function fixedWords({ nodes, notes }: Pick<ChartLayout, "nodes" | "notes">): {
+/** The titles of containers and the pills of timers: no label lies on them, and no arrow runs through a title. */
+export function fixedWords({ nodes }: Pick<ChartLayout, "nodes">): {
   readonly titles: readonly FixedWords[];
   readonly pills: readonly FixedWords[];
-  readonly notes: readonly FixedWords[];
 } {
   return {
     titles: nodes
@@ -48,7 +44,6 @@ export function fixedWords({ nodes, notes }: Pick<ChartLayout, "nodes" | "notes"
     pills: nodes
       .filter((node) => node.hasTimer)
       .map((node) => ({ name: `pill of ${node.path}`, box: pillBox(node) })),
-    notes: notes.map((note) => ({ name: `note ${note.text}`, box: noteBox(note) })),
   };
 }
 
@@ -59,13 +54,13 @@ export function titleWidth(node: TitledNode): number {
   const facts = [
     node.kind === "parallel" ? `${node.children.length} regions` : undefined,
     VISITS_WIDEST,
-    ...node.invokes.map(({ src }) => src),
+    ...node.services,
   ].filter((fact) => fact !== undefined);
   const after = node.isRegion ? 0 : TITLE_GAP + textWidth(facts.join(", "), "label", FACT_PX);
   return name + after;
 }
 
-type TitledNode = Pick<DrawingNode, "name" | "kind" | "children" | "invokes" | "isRegion">;
+type TitledNode = Pick<DrawingNode, "name" | "kind" | "children" | "services" | "isRegion">;
 
 function titleBox(node: PlacedNode): Box {
   const { x, y, width } = node.box;
@@ -85,9 +80,4 @@ function pillBox({ box, isContainer }: PlacedNode): Box {
       : box.x + box.width - right - PILL_WIDTH;
   const y = box.y + box.height + PILL_BELOW - PILL_HEIGHT;
   return { x, y, width: PILL_WIDTH, height: PILL_HEIGHT };
-}
-
-function noteBox({ text, at }: ChartLayout["notes"][number]): Box {
-  const width = textWidth(text, "label", NOTE_PX);
-  return { x: at.x - width / 2, y: at.y - NOTE_HEIGHT / 2, width, height: NOTE_HEIGHT };
 }

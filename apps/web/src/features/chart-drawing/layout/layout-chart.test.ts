@@ -1,6 +1,6 @@
 import { parseChart } from "@sagascope/core/charts";
 import { chartGraph } from "@sagascope/core/internal/charts";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import charts from "../../../../../../packages/core/golden/charts.json" with { type: "json" };
 import sagas from "../../../../../../packages/core/golden/sagas.json" with { type: "json" };
 import { overlap } from "../../../lib/geometry.ts";
@@ -24,10 +24,18 @@ function expectClean(layout: ChartLayout) {
 
 describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
   it.each(sagas.map(({ name, chart }) => [name, chart] as const))(
-    "draws the saga %s in two lanes without anything on anything else",
+    "draws the saga %s with its steps in one line and its compensations in another",
     async (_name, chart) => {
       const layout = await layoutOf(chart);
-      expect(layout.by).toBe("saga");
+      expect(layout.by).toBe("elk");
+      const heights = (course: string) =>
+        new Set(
+          layout.edges
+            .filter((edge) => edge.course === course)
+            .flatMap(({ points }) => points.map(({ y }) => y)),
+        );
+      expect(heights("step").size).toBe(1);
+      expect(heights("undo").size).toBeLessThanOrEqual(1);
       expectClean(layout);
     },
   );
@@ -47,30 +55,24 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
       sagas.find(({ name }) => name === "doc_fulfil_start_event")?.chart,
     );
     const [step, undo] = [node(layout, "steps.reserve"), node(layout, "compensating.reserve")];
-    expect(undo.box.x).toBe(step.box.x);
+    expect(overlap({ ...undo.box, y: step.box.y }, step.box)).toBe(true);
     expect(undo.box.y).toBeGreaterThan(step.box.y + step.box.height);
     const [idle, failed] = [node(layout, "idle"), node(layout, "failed")];
-    expect(failed.box.x).toBe(idle.box.x);
+    expect(failed.box.x + failed.box.width).toBeLessThan(step.box.x);
     expect(failed.box.y).toBeGreaterThan(idle.box.y);
     expect(node(layout, "completed").box.x).toBeGreaterThan(step.box.x + step.box.width);
   });
 
-  it("says of a step without a compensation that it has none", async () => {
-    const layout = await layoutOf(sagas.find(({ name }) => name === "gap_in_compensations")?.chart);
-    expect(layout.notes.map(({ text }) => text)).toEqual([
-      "b has no compensation",
-      "d has no compensation",
-      "e has no compensation",
-    ]);
-  });
-
   it("enters a container at its first child and marks where the arrow crosses its outline", async () => {
-    const layout = await layoutOf(
-      sagas.find(({ name }) => name === "doc_fulfil_start_event")?.chart,
-    );
-    const start = layout.edges.find(({ from }) => from === "idle");
-    expect(start).toMatchObject({ to: "steps.reserve", lines: ["START"] });
-    expect(start?.dots).toEqual([{ x: node(layout, "steps").box.x, y: start?.points[0]?.y }]);
+    const open = { initial: "b", states: { b: {} } };
+    const layout = await layoutOf({
+      id: "m",
+      initial: "a",
+      states: { a: { on: { GO: "open" } }, open },
+    });
+    const [edge] = layout.edges;
+    expect(edge).toMatchObject({ to: "open.b", lines: ["GO"] });
+    expect(edge?.dots).toEqual([{ x: node(layout, "open").box.x, y: edge?.points[0]?.y }]);
   });
 
   it("draws one arrow for all transitions between the same two states", async () => {
@@ -83,7 +85,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(wait?.lines).toEqual(["error,", "or after 5 s"]);
   });
 
-  it("stacks regions, at one width, with a line between them", async () => {
+  it("stacks regions, at one width", async () => {
     const region = (name: string) => ({
       initial: name,
       states: { [name]: { on: { GO: "end" } }, end: { type: "final" } },
@@ -104,9 +106,6 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect([a.box.x, a.box.width]).toEqual([b.box.x, b.box.width]);
     expect(a.box.width).toBe(both.box.width);
     expect(overlap(a.box, b.box)).toBe(false);
-    const [line] = layout.separators;
-    const upper = Math.min(a.box.y + a.box.height, b.box.y + b.box.height);
-    expect(line?.[0].y).toBeGreaterThanOrEqual(upper);
     expect(layout.starts).toHaveLength(3);
   });
 
@@ -153,6 +152,17 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     });
     expect(layout.by).toBe("tracks");
     expectClean(layout);
+  });
+
+  it("falls back to tracks where ELK does not answer", async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const layout = layoutChart(
+      chartGraph(parseChart(charts[0]?.chart)),
+      () => new Promise(() => {}),
+    );
+    await vi.runAllTimersAsync();
+    expect((await layout).by).toBe("tracks");
   });
 
   it("lays out the same chart the same way each time", async () => {

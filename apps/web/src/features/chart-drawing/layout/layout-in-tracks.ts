@@ -1,7 +1,6 @@
 import { type Box, crossingOf, type Point } from "../../../lib/geometry.ts";
 import type { Drawing, DrawingEdge } from "../build/drawing.ts";
 import type { ChartLayout, PlacedEdge, PlacedNode, PlacedStart } from "./chart-layout.ts";
-import { separatorsOf } from "./elk-result.ts";
 import { stateTreeOf } from "./state-tree.ts";
 import { labelTop } from "./track-blocks.ts";
 import { planTracks, type TrackPlan } from "./track-plan.ts";
@@ -13,6 +12,7 @@ const LABEL_LEFT = 5;
  * Lays out a chart of any size in milliseconds: columns of states with gutters between them, in which arrows run on tracks of
  * their own. Arrows to one state join on the way to it. Nothing passes through a state or a label, by construction; each
  * label stands where its arrow leaves. It knows no crossings to avoid, so small charts are nicer with ELK.
+ * It exists because ELK needs seconds for 200 states: `bench/chart-layout.ts` compares the two.
  */
 export function layoutInTracks(drawing: Drawing): ChartLayout {
   const tree = stateTreeOf(drawing);
@@ -39,8 +39,6 @@ export function layoutInTracks(drawing: Drawing): ChartLayout {
       const at = first ? { x: first.x - DOT_RADIUS, y: first.y } : { x: 0, y: 0 };
       return { at, to: start.to, points, dots: dotsOn(points, start.enters) };
     }),
-    separators: separatorsOf(nodes),
-    notes: [],
     by: "tracks",
   };
 }

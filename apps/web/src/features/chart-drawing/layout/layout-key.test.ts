@@ -20,7 +20,10 @@ describe("layoutKey", () => {
       layoutKey(graphOf({ ...A, ...B }), HASH),
       layoutKey(graphOf({ ...A, ...B }), "sha256:2"),
       layoutKey(graphOf({ ...B, ...A }), HASH),
-      layoutKey(graphOf({ ...A, b: { ...B.b, tags: ["dead-letter"] } }), HASH),
+      layoutKey(
+        graphOf({ a: { on: { GO: { target: "b", meta: { publish: { type: "went" } } } } }, ...B }),
+        HASH,
+      ),
       layoutKey(graphOf({ ...A, ...B }), undefined),
     ];
     expect(new Set(keys).size).toBe(keys.length);

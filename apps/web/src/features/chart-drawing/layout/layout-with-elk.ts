@@ -7,7 +7,9 @@ import { placeLabels } from "./place-labels.ts";
 
 /** ELK takes seconds for more than this, and draws ribbons that nobody can read. */
 const STATES_MAX = 30;
-const ARROWS_MAX = 32;
+const ARROWS_MAX = 48;
+/** If ELK does not answer within this time, the chart is laid out without it. */
+const ELK_MS_MAX = 20_000;
 
 /**
  * Lays out a chart with ELK's layered algorithm, left to right and if possible also top to bottom, nested containers included. `undefined` for charts that are too
@@ -30,9 +32,16 @@ async function attempt(
   direction: Direction,
   run: RunElk,
 ): Promise<ChartLayout | undefined> {
+  let limit: ReturnType<typeof setTimeout> | undefined;
+  const silence = new Promise<undefined>((resolve) => {
+    limit = setTimeout(resolve, ELK_MS_MAX, undefined);
+  });
   try {
-    return placeLabels(readElk(drawing, await run(elkGraph(drawing, direction))));
+    const placed = await Promise.race([run(elkGraph(drawing, direction)), silence]);
+    return placed && placeLabels(readElk(drawing, placed));
   } catch {
     return undefined; // its network simplex overflows its stack on some dense charts
+  } finally {
+    clearTimeout(limit);
   }
 }

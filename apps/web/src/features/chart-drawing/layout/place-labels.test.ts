@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { overlap, type Point } from "../../../lib/geometry.ts";
+import type { Point } from "../../../lib/geometry.ts";
 import type { ChartLayout, PlacedEdge, PlacedNode } from "./chart-layout.ts";
-import { fixedWords } from "./fixed-words.ts";
 import { placeLabels } from "./place-labels.ts";
 import { faultsOf } from "./testing/layout-faults.ts";
 
@@ -9,7 +8,7 @@ function state(path: string, x: number, y: number, over: Partial<PlacedNode> = {
   const { width = 100, height = 44 } = over;
   return {
     ...{ path, name: path, kind: "atomic", history: undefined, parent: undefined, children: [] },
-    ...{ isContainer: false, isRegion: false, invokes: [], hasTimer: false, isDeadLetter: false },
+    ...{ isContainer: false, isRegion: false, invokes: [], hasTimer: false, services: [] },
     ...{ width, height, depth: 0, box: { x, y, width, height } },
     ...over,
   };
@@ -28,7 +27,7 @@ function layoutOf(label: Point | undefined, over: Partial<ChartLayout> = {}): Ch
     label: label && { box: { ...label, width, height }, lines: ["PAY"] },
   };
   return {
-    ...{ id: "m", width: 420, height: 160, starts: [], separators: [], notes: [], by: "elk" },
+    ...{ id: "m", width: 420, height: 160, starts: [], by: "elk" },
     nodes: [state("a", 10, 50, { hasTimer: true }), state("b", 300, 50)],
     edges: [edge],
     ...over,
@@ -53,15 +52,6 @@ describe("placeLabels", () => {
     const placed = placeLabels(layout);
     expect(placed && faultsOf(placed)).toEqual([]);
     expect(placed?.edges[0]?.label?.box).toMatchObject({ x: 118, y: 53 });
-  });
-
-  it("moves a label from a note", () => {
-    const notes = [{ text: "b has no undo", at: { x: 150, y: 60 } }];
-    const layout = layoutOf({ x: 130, y: 50 }, { notes });
-    expect(faultsOf(layout)).toEqual(["label PAY of a b on note b has no undo"]);
-    const box = placeLabels(layout)?.edges[0]?.label?.box;
-    const [note] = fixedWords(layout).notes;
-    expect(box && note && overlap(box, note.box)).toBe(false);
   });
 
   it("gives the layout up where an arrow has no room, so that another one makes some", () => {

@@ -13,13 +13,13 @@ const APART = 2;
 
 /**
  * The layout with every label where it can be read: those that have no place, or lie on something, are put beside another part of
- * their arrow. `undefined` if one finds no room, or if a title or note is unreadable: it is for another layout to make room then.
+ * their arrow. `undefined` if one finds no room, or if a title is unreadable: it is for another layout to make room then.
  */
 export function placeLabels(layout: ChartLayout): ChartLayout | undefined {
-  const { titles, pills, notes } = fixedWords(layout);
+  const { titles, pills } = fixedWords(layout);
   const lines = [...layout.edges, ...layout.starts].flatMap(({ points }) => segmentsOf(points));
   const leaves = layout.nodes.filter((node) => !node.isContainer).map((node) => node.box);
-  const still = [...titles, ...notes].map(({ box }) => box);
+  const still = titles.map(({ box }) => box);
   const solid = [...leaves, ...pills.map(({ box }) => box)];
   const isCrossed = (box: Box) => lines.some(([from, to]) => crosses(from, to, box));
   const isCovered = still.some(

@@ -1,6 +1,8 @@
 "use client";
 
 import {
+  ConnectionMode,
+  MiniMap,
   Panel,
   ReactFlow,
   useReactFlow,
@@ -10,31 +12,36 @@ import {
 } from "@xyflow/react";
 import {
   type KeyboardEvent,
+  startTransition,
   useCallback,
   useEffect,
   useLayoutEffect,
   useMemo,
   useRef,
+  useState,
 } from "react";
 import {
   bestFitting,
   fittingViewport,
+  minimapCorner,
+  minimapSize,
   overflows,
   type Place,
   READABLE_ZOOM,
   showingViewport,
 } from "@/lib/viewport.ts";
+import { cx } from "../../../lib/cx.ts";
 import { useKeys } from "../../../lib/keys/use-keys.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import type { ChartLayout } from "../layout/chart-layout.ts";
-import { type ChartMarks, hasInstance } from "../marks/chart-marks.ts";
-import { ArrowLayer } from "./arrow-layer.tsx";
+import type { ChartMarks } from "../marks/chart-marks.ts";
+import { ArrowEdge } from "./arrow-edge.tsx";
+import { CHART_FIT_MAX, canvasStyle } from "./canvas-size.ts";
 import type { ChartDrawingProps } from "./chart-drawing-props.ts";
-import { ChartMap } from "./chart-map.tsx";
+import { flowEdges, flowNodes, mapColour } from "./flow-elements.ts";
 import { type MoveKey, neighbourOf, nestedOf } from "./neighbour-of.ts";
 import { openingFocus } from "./opening-focus.ts";
-import { StateButtons } from "./state-buttons.tsx";
-import { StateLayer } from "./state-layer.tsx";
+import { PlacedState } from "./placed-state.tsx";
 import { Tokens } from "./tokens.tsx";
 
 const ZOOM_MIN = 0.15;
@@ -48,25 +55,28 @@ interface CanvasProps extends ChartDrawingProps {
 /** React Flow's badge would lie over the chart; the README names it instead. */
 const NO_BADGE = { hideAttribution: true } as const;
 
-/** React Flow pans and zooms; it knows nothing of states and arrows, so that it measures none. */
-const NONE: never[] = [];
+const NODE_TYPES = { state: PlacedState } as const;
+const EDGE_TYPES = { arrow: ArrowEdge } as const;
 
 /** The drawing on a surface that pans and zooms. */
 export function ChartCanvas(props: CanvasProps) {
   const { marks, selected, onSelect, keys = true } = props;
   const layout = useFittingLayout(props.layout);
-  const isCut = useStore(
-    ({ width, height, transform }) =>
-      width > 0 && overflows(layout, { clientWidth: width, clientHeight: height }, transform[2]),
-  );
   const wrapper = useRef<HTMLDivElement>(null);
   const { fit, fitFirst, show, zoomIn, zoomOut, onMoved } = useViewport(
     layout,
     marks,
     wrapper,
-
     selected,
   );
+  const isSelectable = onSelect !== undefined;
+  const [focused, setFocused] = useState<string>();
+  const nodes = useMemo(
+    () => flowNodes(layout, marks, { selected, focused, isSelectable }),
+    [layout, marks, selected, focused, isSelectable],
+  );
+  const edges = useMemo(() => flowEdges(layout, marks), [layout, marks]);
+  const isFirstFrame = useFirstFrame(layout.nodes.length > STATES_AT_ONCE);
   const move = useArrowMoves(layout, show, wrapper);
   useEffect(() => {
     if (selected !== undefined) show(selected); // also one that a link names
@@ -75,15 +85,36 @@ export function ChartCanvas(props: CanvasProps) {
     // biome-ignore lint/a11y/useSemanticElements: a fieldset groups form controls, not the states of a chart
     <div
       ref={wrapper}
-      className="chart-drawing relative min-h-40 flex-1"
+      className={cx(
+        "chart-drawing relative",
+        props.ownHeight ? "w-full max-narrow:min-h-100!" : "min-h-40 flex-1",
+      )}
+      style={props.ownHeight ? canvasStyle(props.layout) : undefined}
+      data-width={layout.width}
+      data-height={layout.height}
       onKeyDown={move}
+      onFocus={({ target }) => setFocused((before) => target.dataset.state ?? before)}
+      onClick={({ target }) => {
+        const path = target instanceof HTMLElement ? target.dataset.state : undefined;
+        if (path !== undefined) onSelect?.(path);
+      }}
       role="group"
       aria-roledescription="chart"
       aria-label={`Chart ${layout.id}`}
     >
       <ReactFlow
-        nodes={NONE}
-        edges={NONE}
+        className="absolute! inset-0"
+        nodes={nodes}
+        edges={edges}
+        nodeTypes={NODE_TYPES}
+        edgeTypes={EDGE_TYPES}
+        connectionMode={ConnectionMode.Loose}
+        onlyRenderVisibleElements={isFirstFrame}
+        zIndexMode="manual"
+        edgesFocusable={false}
+        deleteKeyCode={null}
+        panActivationKeyCode={null}
+        preventScrolling={false}
         nodesDraggable={false}
         nodesConnectable={false}
         nodesFocusable={false}
@@ -96,13 +127,10 @@ export function ChartCanvas(props: CanvasProps) {
         onMoveStart={(event) => event && onMoved()}
       >
         <ViewportPortal>
-          <StateLayer layout={layout} marks={marks} />
-          <ArrowLayer layout={layout} marks={marks} hasInstance={hasInstance(marks)} />
-          <StateButtons layout={layout} marks={marks} selected={selected} onSelect={onSelect} />
           <Tokens layout={layout} marks={marks} />
           <WhenThere run={fitFirst} />
         </ViewportPortal>
-        {isCut && <ChartMap layout={layout} marks={marks} onMoved={onMoved} />}
+        <ChartMap layout={layout} marks={marks} onMoved={onMoved} />
         <Panel position="bottom-left" className="m-2! flex rounded-2 bg-surface shadow-2">
           <IconButton glyph="minus" label="Zoom out" onClick={() => zoomOut()} />
           <IconButton glyph="plus" label="Zoom in" onClick={() => zoomIn()} />
@@ -110,6 +138,54 @@ export function ChartCanvas(props: CanvasProps) {
         </Panel>
       </ReactFlow>
       {keys && <ZoomKeys fit={fit} zoomIn={zoomIn} zoomOut={zoomOut} />}
+    </div>
+  );
+}
+
+/** Larger charts show what is in view first, to keep the goal of `bench/chart-layout.ts`. The keyboard and exports need the rest too. */
+const STATES_AT_ONCE = 60;
+
+/** True until the first frame is painted, if `isNeeded`. */
+function useFirstFrame(isNeeded: boolean): boolean {
+  const [isFirst, setIsFirst] = useState(isNeeded);
+  useEffect(() => {
+    let frame = requestAnimationFrame(() => {
+      frame = requestAnimationFrame(() => startTransition(() => setIsFirst(false)));
+    });
+    return () => cancelAnimationFrame(frame);
+  }, []);
+  return isFirst;
+}
+
+/** A minimap while the chart is larger than its canvas, in the corner where it covers least. */
+function ChartMap(props: Pick<CanvasProps, "layout" | "marks"> & { readonly onMoved: () => void }) {
+  const { layout, marks, onMoved } = props;
+  const place = {
+    clientWidth: useStore(({ width }) => width),
+    clientHeight: useStore(({ height }) => height),
+  };
+  const isCut = useStore(
+    ({ width, transform }) => width > 0 && overflows(layout, place, transform[2]),
+  );
+  if (!isCut) return null;
+  const boxes = [
+    ...layout.nodes.filter(({ isContainer }) => !isContainer).map(({ box }) => box),
+    ...layout.edges.flatMap(({ label }) => label?.box ?? []),
+  ];
+  return (
+    <div className="contents" onPointerDownCapture={onMoved} onWheelCapture={onMoved}>
+      <MiniMap
+        pannable
+        zoomable
+        ariaLabel="Map of the chart"
+        position={minimapCorner(layout, place, boxes, openingFocus(layout, marks))}
+        className="m-2! overflow-hidden rounded-2 shadow-2"
+        style={minimapSize(layout, place)}
+        bgColor="var(--surface)"
+        maskColor="color-mix(in srgb, var(--bg) 70%, transparent)"
+        maskStrokeColor="var(--line-control)"
+        nodeColor={mapColour}
+      />
     </div>
   );
 }
@@ -161,7 +237,6 @@ function useViewport(
   layout: ChartLayout,
   marks: ChartMarks,
   wrapper: React.RefObject<HTMLDivElement | null>,
-
   selected: string | undefined,
 ) {
   const { setViewport, getViewport, zoomIn, zoomOut } = useReactFlow();
@@ -176,7 +251,7 @@ function useViewport(
   const fitIn = useCallback(
     (place: Place, zoomMin: number) => {
       const focused = openingFocus(layout, latestMarks.current, latestSelected.current);
-      void setViewport(fittingViewport(layout, place, zoomMin, focused));
+      void setViewport(fittingViewport(layout, place, zoomMin, focused, CHART_FIT_MAX));
     },
     [setViewport, layout],
   );

@@ -13,6 +13,7 @@ export interface ChartDrawingProps {
   readonly legend?: boolean;
   /** Whether `+`, `-` and `0` zoom; off where several charts stand on a page. */
   readonly keys?: boolean;
-
+  /** The canvas takes its height from the chart instead of filling its place. */
+  readonly ownHeight?: boolean;
   readonly className?: string;
 }

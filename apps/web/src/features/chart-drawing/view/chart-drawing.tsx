@@ -27,7 +27,11 @@ export function ChartDrawing(props: ChartDrawingProps) {
         </Note>
       )}
       {state.kind === "working" && (
-        <LoadingState label="Laying out the chart" rows={4} className="flex-1" />
+        <LoadingState
+          label="Laying out the chart"
+          rows={4}
+          className={props.ownHeight ? "h-75" : "flex-1"}
+        />
       )}
       {state.kind === "failed" && (
         <ErrorState

@@ -9,7 +9,7 @@ import { StateGlyph } from "../../../ui/chip.tsx";
 import { STATES } from "../../../ui/state-table.ts";
 import { Table, Td, Th, Tr } from "../../../ui/table.tsx";
 import { Countdown, Time } from "../../../ui/time.tsx";
-import { eventWords } from "../build/transition-label.ts";
+import { serviceWords, transitionWords } from "../build/transition-label.ts";
 import { type ChartMarks, NO_MARKS, type TransitionMark } from "../marks/chart-marks.ts";
 import { DIFFERENCES } from "../marks/difference.ts";
 import { DIFFERENCE_TEXT } from "./difference-badge.tsx";
@@ -32,7 +32,7 @@ export function ChartTable(props: { readonly graph: ChartGraph; readonly marks?:
   const zone = useTimeZone();
   const rows = useMemo(() => graph.states.filter((state) => state.path !== ""), [graph]);
   return (
-    <div className="min-h-0 flex-1 overflow-auto">
+    <div className="max-h-115 min-h-0 flex-auto overflow-auto">
       <Table caption={`States of ${graph.id}`}>
         <thead>
           <tr>
@@ -60,7 +60,7 @@ export function ChartTable(props: { readonly graph: ChartGraph; readonly marks?:
                   )}
                   {state.invokes.map((invoke) => (
                     <span key={invoke.id} className="mono ml-2 text-ink-3">
-                      {invoke.src}
+                      {serviceWords(invoke.src, state.name)}
                     </span>
                   ))}
                 </Td>
@@ -114,8 +114,7 @@ function Exits(props: {
         : MARK_WORDS[marks.transitions[transition.id] ?? "rest"];
       return (
         <div key={transition.id} title={transition.event} className="leading-5">
-          {eventWords(transition)}
-          {transition.guard && <span className="text-ink-3"> if {transition.guard}</span>}
+          {transitionWords(transition, graph.transitions)}
           <span className="text-ink-3"> → </span>
           {transition.to.join(" and ") || "stays"}
           {said && <span className="text-ink-3">, {said}</span>}

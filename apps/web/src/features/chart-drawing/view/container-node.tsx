@@ -15,7 +15,7 @@ const NAMES = { blue: "text-blue", violet: "text-violet", amber: "text-amber" } 
 const RADIUS = 10;
 
 /** The hue of a container that holds a token; `undefined` for others. */
-export function containerHue(mark: StateMark | undefined): keyof typeof NAMES | undefined {
+function containerHue(mark: StateMark | undefined): keyof typeof NAMES | undefined {
   if (!mark) return undefined;
   const look = lookOf(mark.mark);
   return look.token && (look.tone === "blue" || look.tone === "violet" || look.tone === "amber")
@@ -73,8 +73,8 @@ export function ContainerNode(props: {
 function ContainerFact({ node, mark }: { readonly node: PlacedNode; readonly mark?: StateMark }) {
   const facts = [
     node.kind === "parallel" ? `${node.children.length} regions` : undefined,
-    mark?.visits ? `${mark.visits}×` : undefined,
-    ...node.invokes.map((invoke) => invoke.src),
+    mark?.visits && mark.visits > 1 ? `${mark.visits}×` : undefined,
+    ...node.services,
   ].filter(Boolean);
   return <span className="text-11 font-normal text-ink-3">{facts.join(", ")}</span>;
 }

@@ -1,5 +1,5 @@
 import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
-import { cleanup, render } from "@testing-library/react";
+import { cleanup } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { lookOf, type StateName } from "../../../ui/state-table.ts";
 import { buildDrawing } from "../build/build-drawing.ts";
@@ -7,8 +7,7 @@ import { layoutInTracks } from "../layout/layout-in-tracks.ts";
 import { marksOf } from "../marks/marks-of.ts";
 import { shapeCharts } from "../marks/testing/fixture-charts.ts";
 import { machineOf, randomFrom, Walk } from "../marks/testing/random-walk.ts";
-import { StateButtons } from "./state-buttons.tsx";
-import { Tokens } from "./tokens.tsx";
+import { renderCanvas } from "./testing/render-canvas.tsx";
 
 afterEach(cleanup);
 
@@ -34,12 +33,7 @@ describe("what stands in the page", () => {
         const { states, status } = walk.last;
         const facts = { graph, activeStates: states, status, history: walk.history, now: AT };
         const marks = marksOf({ ...facts, reachability: reachabilityOf(machine.chart, states) });
-        const { container } = render(
-          <>
-            <StateButtons layout={layout} marks={marks} />
-            <Tokens layout={layout} marks={marks} />
-          </>,
-        );
+        const { container } = renderCanvas({ graph, layout, marks });
         const told = states.join(", ");
         const tokens = paths(container, "[data-token]", "token").join(", ");
         const active = activeIn(container, graph).join(", ");

@@ -4,7 +4,7 @@ import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { useTimeZone } from "../../../lib/use-now.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import { StateGlyph } from "../../../ui/chip.tsx";
-import { eventWords } from "../build/transition-label.ts";
+import { transitionWords } from "../build/transition-label.ts";
 import type { ChartMarks } from "../marks/chart-marks.ts";
 import { stateWords } from "./state-words.ts";
 
@@ -36,8 +36,7 @@ export function StateDetails(props: {
                 state.entry.length > 0 && `on entry ${state.entry.join(", ")}`,
                 state.exit.length > 0 && `on exit ${state.exit.join(", ")}`,
                 ...exits.map(
-                  (exit) =>
-                    `${eventWords(exit)}${exit.guard ? ` if ${exit.guard}` : ""} → ${exit.to.join(" and ") || "stays"}`,
+                  (exit) => `${transitionWords(exit, exits)} → ${exit.to.join(" and ") || "stays"}`,
                 ),
               ]
                 .filter(Boolean)

@@ -19,7 +19,7 @@ const INVOKES_SHOWN = 2;
 
 /** What the drawing of one state needs: the state with its size, and what is said about it. */
 export interface StateNodeProps {
-  readonly node: Pick<DrawingNode, "name" | "kind" | "history" | "invokes" | "width" | "height">;
+  readonly node: Pick<DrawingNode, "name" | "kind" | "history" | "services" | "width" | "height">;
   readonly mark?: StateMark;
   /** How it differs from the chart beside it. */
   readonly difference?: Difference;
@@ -59,14 +59,14 @@ export function StateNode({ node, mark, difference }: StateNodeProps) {
       >
         <div className="flex h-[18px] items-center gap-1.5">
           <Glyph name={look.glyph} size="sm" className={TONE_TEXT[look.tone]} />
-          <span className="min-w-0 flex-1 truncate text-13 leading-[18px] font-semibold tracking-[-.01em]">
+          <span className="min-w-0 flex-1 truncate text-12 leading-[18px] font-semibold tracking-[-.01em]">
             {node.name}
           </span>
-          {mark?.visits !== undefined && !isFinal && <VisitCount count={mark.visits} />}
         </div>
         <Invokes node={node} faint={faint} />
         {mark?.fact && !isFinal && <FactLine fact={mark.fact} />}
       </div>
+      {mark?.visits !== undefined && mark.visits > 1 && <VisitCount count={mark.visits} />}
       {difference && <DifferenceBadge difference={difference} of="state" />}
       {mark?.badge === "dead" && <DeadBadge possible={name === "possible"} />}
       {mark?.timer?.running && <TimerPill timer={mark.timer} className={pillPlace(node)} />}
@@ -84,7 +84,7 @@ function pillPlace(node: Pick<DrawingNode, "width">): string {
 
 function VisitCount({ count }: { readonly count: number }) {
   return (
-    <span className="flex h-4 min-w-[26px] flex-none items-center justify-center rounded-1 bg-surface-3 px-1 text-11 leading-none text-ink-2">
+    <span className="absolute -top-2 left-3 flex h-4 items-center rounded-full border border-line-strong bg-surface px-1.5 text-11 leading-none text-ink-2">
       {count}×
     </span>
   );
@@ -97,10 +97,10 @@ function Invokes({
   readonly node: StateNodeProps["node"];
   readonly faint: boolean;
 }) {
-  const shown = node.invokes.slice(0, INVOKES_SHOWN);
-  const more = node.invokes.length - shown.length;
-  return shown.map((invoke, at) => (
-    <div key={invoke.id} className="flex h-4 items-center gap-1.5 pl-px">
+  const shown = node.services.slice(0, INVOKES_SHOWN);
+  const more = node.services.length - shown.length;
+  return shown.map((service, at) => (
+    <div key={service} className="flex h-4 items-center gap-1.5 pl-px">
       <Glyph name="call" size="xs" className={faint ? "text-ink-3" : "text-ink-2"} />
       <span
         className={cx(
@@ -108,7 +108,7 @@ function Invokes({
           faint ? "text-ink-3" : "text-ink-2",
         )}
       >
-        {invoke.src}
+        {service}
         {more > 0 && at === shown.length - 1 && ` +${more}`}
       </span>
     </div>
@@ -121,9 +121,7 @@ function FactLine({ fact }: { readonly fact: Fact }) {
   const zone = useTimeZone();
   const tone = fact.kind === "text" ? fact.tone : undefined;
   return (
-    <div
-      className={cx("truncate pl-5 text-11 leading-[15px]", tone ? FACT_TONES[tone] : "text-ink-3")}
-    >
+    <div className={cx("truncate text-11 leading-[15px]", tone ? FACT_TONES[tone] : "text-ink-3")}>
       {factWords(fact, zone)}
     </div>
   );

@@ -5,10 +5,9 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import sagas from "../../../../../../packages/core/golden/sagas.json" with { type: "json" };
 import { layoutChart } from "../layout/layout-chart.ts";
 import { type ChartMarks, NO_MARKS } from "../marks/chart-marks.ts";
-import { ArrowLayer } from "./arrow-layer.tsx";
 import { ChartTable } from "./chart-table.tsx";
-import { StateButtons } from "./state-buttons.tsx";
 import { factWords, stateWords } from "./state-words.ts";
+import { renderCanvas } from "./testing/render-canvas.tsx";
 
 const saga = sagas.find(({ name }) => name === "doc_fulfil_immediate")?.chart;
 const graph = chartGraph(parseChart(saga));
@@ -69,19 +68,14 @@ describe("stateWords", () => {
   });
 });
 
-describe("StateButtons", () => {
+describe("the states of a chart", () => {
   it("say what a label leaves out of its event, and the label itself says it under the pointer", async () => {
     const event = "warehouse.reservation.confirmed.by.the.second.warehouse";
     const long = chartGraph(
       parseChart({ id: "m", initial: "a", states: { a: { on: { [event]: "b" } }, b: {} } }),
     );
     const layout = await layoutChart(long);
-    const { container } = render(
-      <>
-        <ArrowLayer layout={layout} marks={NO_MARKS} hasInstance={false} />
-        <StateButtons layout={layout} marks={NO_MARKS} />
-      </>,
-    );
+    const { container } = renderCanvas({ graph: long, layout, marks: NO_MARKS });
     expect(screen.getByRole("button", { name: "a" }).getAttribute("aria-description")).toBe(
       `arrow to b in full: ${event}`,
     );
@@ -90,7 +84,7 @@ describe("StateButtons", () => {
   });
 
   it("say in words everything that the drawing shows", async () => {
-    render(<StateButtons layout={await layoutChart(graph)} marks={marks} />);
+    renderCanvas({ graph, layout: await layoutChart(graph), marks });
     screen.getByRole("button", {
       name: "compensating.reserve, Compensating, visited once, calls releaseStock, attempt 2 of 3",
     });
@@ -104,8 +98,10 @@ describe("StateButtons", () => {
 
   it("put one state into the tab order, the one with the token, and select on a click", async () => {
     const onSelect = vi.fn();
-    render(<StateButtons layout={await layoutChart(graph)} marks={marks} onSelect={onSelect} />);
-    const inOrder = screen.getAllByRole("button").filter((button) => button.tabIndex === 0);
+    renderCanvas({ graph, layout: await layoutChart(graph), marks, onSelect });
+    const inOrder = screen
+      .getAllByRole("button")
+      .filter((button) => button.dataset.state && button.tabIndex === 0);
     expect(inOrder.map((button) => button.dataset.state)).toEqual(["compensating.reserve"]);
     fireEvent.click(inOrder[0] as HTMLElement);
     expect(onSelect).toHaveBeenCalledWith("compensating.reserve");
@@ -113,14 +109,11 @@ describe("StateButtons", () => {
 
   it("let a container be chosen too, by its name", async () => {
     const onSelect = vi.fn();
-    const inside = { ...marks.states, steps: { mark: "failed", badge: "dead" } as const };
-    render(
-      <StateButtons
-        layout={await layoutChart(graph)}
-        marks={{ ...marks, states: inside }}
-        onSelect={onSelect}
-      />,
-    );
+    const steps = { initial: "a", states: { a: {} } };
+    const nested = chartGraph(parseChart({ id: "m", initial: "steps", states: { steps } }));
+    const states = { steps: { mark: "failed", badge: "dead" } } as const;
+    const layout = await layoutChart(nested);
+    renderCanvas({ graph: nested, layout, marks: { ...NO_MARKS, states }, onSelect });
     fireEvent.click(screen.getByRole("button", { name: "steps, Failed, with a dead letter" }));
     expect(onSelect).toHaveBeenCalledWith("steps");
   });

@@ -1,7 +1,7 @@
 import { formatMoment } from "../../../lib/format-time.ts";
 import { STATES } from "../../../ui/state-table.ts";
 import type { DrawingEdge, DrawingNode } from "../build/drawing.ts";
-import { afterWords } from "../build/transition-label.ts";
+import { afterWords, serviceWords } from "../build/transition-label.ts";
 import type { Fact, StateMark } from "../marks/chart-marks.ts";
 import { DIFFERENCES, type Difference } from "../marks/difference.ts";
 
@@ -49,7 +49,7 @@ export function stateWords(
     node.kind === "final" ? "final state" : undefined,
     visits,
     mark?.heat?.words,
-    ...node.invokes.map((invoke) => `calls ${invoke.src}`),
+    ...node.invokes.map(({ src }) => `calls ${serviceWords(src, "") ?? src}`),
     mark?.fact && (mark.fact.kind === "text" || !visits)
       ? factWords(mark.fact, zone, now)
       : undefined,

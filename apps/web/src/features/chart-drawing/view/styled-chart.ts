@@ -1,19 +1,11 @@
-import {
-  type Box,
-  centreOf,
-  contains,
-  overlap,
-  type Point,
-  segmentsOf,
-} from "../../../lib/geometry.ts";
+import { type Box, overlap, type Point, segmentsOf } from "../../../lib/geometry.ts";
 import { labelWidth } from "../build/node-size.ts";
-import type { ChartLayout, PlacedEdge, PlacedNode } from "../layout/chart-layout.ts";
+import type { ChartLayout, PlacedEdge, PlacedLabel, PlacedNode } from "../layout/chart-layout.ts";
 import { fixedWords } from "../layout/fixed-words.ts";
 import type { ChartMarks, TransitionMark } from "../marks/chart-marks.ts";
-import { containerHue } from "./container-node.tsx";
 
-/** The strongest mark of the transitions that share an arrow. */
-const STRENGTH: readonly TransitionMark[] = [
+/** Marks of transitions, strongest first. */
+export const STRENGTH: readonly TransitionMark[] = [
   "broken",
   "failed",
   "compensating",
@@ -30,24 +22,6 @@ export function arrowMark(
 ): TransitionMark {
   const own = edge.transitions.map((id) => marks.transitions[id] ?? "rest");
   return STRENGTH.find((mark) => own.includes(mark)) ?? "rest";
-}
-
-/**
- * The colour behind each label, which its halo takes: that of the innermost container around it; `undefined` where there is none
- * but the chart's own ground.
- */
-export function behindLabels(
-  layout: Pick<ChartLayout, "nodes">,
-  marks: ChartMarks,
-): (label: Box) => string | undefined {
-  const containers = layout.nodes.filter((node) => node.isContainer && !node.isRegion);
-  return (label) => {
-    const middle = centreOf(label);
-    const around = containers.findLast((node) => contains(node.box, middle));
-    if (!around) return undefined;
-    const hue = containerHue(marks.states[around.path]);
-    return hue ? `color-mix(in srgb, var(--${hue}-tint) 45%, var(--surface))` : "var(--surface-2)";
-  };
 }
 
 /** A token: where it stands, its hue, and a key that stays while it moves. */
@@ -86,25 +60,26 @@ export function tokensOf(layout: ChartLayout, marks: ChartMarks): readonly Token
   });
 }
 
-/**
- * The lines of each arrow's label, by the arrow's id. After the word of one that failed stands what failed, as in
- * `error: card_declined`, where there is room for it to the right.
- */
-export function labelTexts(
+/** Each arrow's label, by the arrow's id. A failed arrow adds the reason, as in `error: card_declined`, if there is room beside it. */
+export function markedLabels(
   layout: ChartLayout,
   marks: ChartMarks,
-): ReadonlyMap<string, readonly string[]> {
-  const grown = new Map<string, Box>();
-  const texts = layout.edges.flatMap((edge) => {
-    if (!edge.label) return [];
+): ReadonlyMap<string, PlacedLabel> {
+  const grown: Box[] = [];
+  const labels = layout.edges.flatMap((edge): (readonly [string, PlacedLabel])[] => {
+    const { label } = edge;
+    if (!label) return [];
     const longer = longerText(edge, marks);
-    const box = longer && { ...edge.label.box, width: labelWidth(longer) + FREE };
-    if (!box || !isFree(layout, box, edge) || [...grown.values()].some((one) => overlap(one, box)))
-      return [[edge.id, edge.label.lines] as const];
-    grown.set(edge.id, box);
-    return [[edge.id, [longer]] as const];
+    if (longer === undefined) return [[edge.id, label]];
+    const width = labelWidth(longer) + FREE;
+    const { x: left, width: own } = label.box;
+    const box = [left, left + (own - width) / 2, left + own - width]
+      .map((x) => ({ ...label.box, x, width }))
+      .find((one) => isFree(layout, one, edge) && !grown.some((other) => overlap(one, other)));
+    if (box) grown.push(box);
+    return [[edge.id, box ? { box, lines: [longer] } : label]];
   });
-  return new Map(texts);
+  return new Map(labels);
 }
 
 function longerText(edge: PlacedEdge, marks: ChartMarks): string | undefined {
@@ -117,14 +92,14 @@ function longerText(edge: PlacedEdge, marks: ChartMarks): string | undefined {
 const FREE = 8;
 
 function isFree(layout: ChartLayout, box: Box, own: PlacedEdge): boolean {
-  const { titles, pills, notes } = fixedWords(layout);
-  const onWords = [...titles, ...pills, ...notes].some((words) => overlap(words.box, box));
+  const { titles, pills } = fixedWords(layout);
+  const onWords = [...titles, ...pills].some((words) => overlap(words.box, box));
   const onNode = layout.nodes.some((node) => !node.isContainer && overlap(node.box, box));
   const lines = [...layout.edges, ...layout.starts].flatMap(({ points }) => segmentsOf(points));
   const onEdge =
     lines.some(([a, b]) => overlap(box, spanOf(a, b))) ||
     layout.edges.some((edge) => edge !== own && edge.label && overlap(edge.label.box, box));
-  return !onWords && !onNode && !onEdge && box.x + box.width <= layout.width;
+  return !onWords && !onNode && !onEdge && box.x >= 0 && box.x + box.width <= layout.width;
 }
 
 function spanOf(a: Point, b: Point): Box {

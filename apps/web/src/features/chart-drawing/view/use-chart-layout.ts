@@ -3,7 +3,7 @@
 import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { useEffect, useMemo, useState } from "react";
 import type { ChartLayout } from "../layout/chart-layout.ts";
-import { layoutInWorker } from "../layout/layout-in-worker.ts";
+import { layoutChart } from "../layout/layout-chart.ts";
 import { layoutKey } from "../layout/layout-key.ts";
 
 /** Layouts depend on a chart's structure alone, so one is computed per structure and page load. */
@@ -13,7 +13,7 @@ function layoutFor(graph: ChartGraph, structureHash?: string): Promise<ChartLayo
   const key = layoutKey(graph, structureHash);
   const known = layouts.get(key);
   if (known) return known;
-  const made = layoutInWorker(graph);
+  const made = layoutChart(graph);
   layouts.set(key, made);
   made.catch(() => layouts.delete(key));
   return made;

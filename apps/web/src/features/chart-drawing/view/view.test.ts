@@ -10,7 +10,7 @@ import { layoutInTracks } from "../layout/layout-in-tracks.ts";
 import { NO_MARKS } from "../marks/chart-marks.ts";
 import { neighbourOf, nestedOf } from "./neighbour-of.ts";
 import { openingFocus } from "./opening-focus.ts";
-import { arrowMark, labelTexts, tokensOf } from "./styled-chart.ts";
+import { arrowMark, markedLabels, tokensOf } from "./styled-chart.ts";
 
 let layout: ChartLayout;
 beforeAll(async () => {
@@ -35,10 +35,14 @@ describe("neighbourOf", () => {
 
 describe("nestedOf", () => {
   it("goes out to the container around a state and in again, so that no state is without a key", () => {
-    expect(nestedOf(layout, "steps.charge", "ArrowUp")).toBe("steps");
-    expect(nestedOf(layout, "steps", "ArrowDown")).toBe("steps.reserve");
-    expect(nestedOf(layout, "idle", "ArrowUp")).toBeUndefined();
-    expect(neighbourOf(layout, "steps", "ArrowRight")).toBeDefined();
+    const states = { open: { initial: "a", states: { a: { on: { GO: "b" } }, b: {} } } };
+    const nested = layoutInTracks(
+      buildDrawing(chartGraph(parseChart({ id: "m", initial: "open", states }))),
+    );
+    expect(nestedOf(nested, "open.b", "ArrowUp")).toBe("open");
+    expect(nestedOf(nested, "open", "ArrowDown")).toBe("open.a");
+    expect(nestedOf(nested, "open", "ArrowUp")).toBeUndefined();
+    expect(neighbourOf(nested, "open", "ArrowRight")).toBeDefined();
   });
 });
 
@@ -109,7 +113,7 @@ describe("what is drawn", () => {
       const fact = { kind: "text", text } as const;
       const states = { "steps.charge": { mark: "failed", fact } } as const;
       const transitions = Object.fromEntries(edge.transitions.map((id) => [id, mark]));
-      return labelTexts(layout, { ...NO_MARKS, states, transitions }).get(edge.id);
+      return markedLabels(layout, { ...NO_MARKS, states, transitions }).get(edge.id)?.lines;
     };
     expect(label("declined", "failed")).toEqual(["error: declined"]);
     expect(label("declined", "untaken")).toEqual(["error"]);

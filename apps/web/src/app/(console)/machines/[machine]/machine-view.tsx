@@ -10,7 +10,7 @@ export function MachineView({ machineId }: { readonly machineId: string }) {
   return (
     <MachinePage
       machineId={machineId}
-      renderChart={(map) => <ChartDrawing {...map} legend={false} />}
+      renderChart={(map) => <ChartDrawing {...map} legend={false} ownHeight />}
     />
   );
 }

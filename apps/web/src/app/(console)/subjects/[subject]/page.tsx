@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { Page } from "@/features/shell/page.tsx";
-import { SubjectPage } from "@/features/subject/subject-page.tsx";
 import { decodeSegment, paths } from "@/lib/paths.ts";
+import { SubjectView } from "./subject-view.tsx";
 
 type Props = PageProps<"/subjects/[subject]">;
 
@@ -9,12 +9,12 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   return { title: decodeSegment((await params).subject) };
 }
 
-/** `/subjects/{subject}` */
+/** `/subjects/{subject}?machine=` */
 export default async function Subject({ params }: Props) {
   const subject = decodeSegment((await params).subject);
   return (
     <Page crumbs={[{ label: "Instances", href: paths.instances() }, { label: subject }]}>
-      <SubjectPage subject={subject} />
+      <SubjectView subject={subject} />
     </Page>
   );
 }

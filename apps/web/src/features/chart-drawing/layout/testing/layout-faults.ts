@@ -26,16 +26,15 @@ export function faultsOf(layout: ChartLayout): readonly string[] {
   ];
 }
 
-/** Labels on titles, notes and pills; states on notes; titles and notes with an arrow through them or on each other. */
+/** Labels on titles and pills; titles with an arrow through them or on each other. */
 function onFixedWords(layout: ChartLayout): readonly string[] {
-  const { titles, pills, notes } = fixedWords(layout);
+  const { titles: still, pills } = fixedWords(layout);
   const labels = layout.edges.flatMap(({ id, label }) =>
     label ? [{ name: `label ${label.lines.join(" ")} of ${id}`, box: label.box }] : [],
   );
   const leaves = layout.nodes
     .filter((node) => !node.isContainer)
     .map(({ path, box }) => ({ name: path, box }));
-  const still = [...titles, ...notes];
   const pairs = [
     ...still.flatMap((one, at) => still.slice(at + 1).map((other) => [one, other] as const)),
     ...still.flatMap((one) => [...leaves, ...pills].map((other) => [one, other] as const)),

@@ -47,7 +47,7 @@ function InstanceChart({
   const hash = structureHash.replace(/^sha256:/, "").slice(0, HASH_SHOWN);
   return (
     <ChartCard
-      className="min-h-100 flex-1"
+      ownHeight
       graph={facts.graph}
       structureHash={structureHash}
       marks={marks}

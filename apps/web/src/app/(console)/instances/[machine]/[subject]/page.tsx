@@ -16,7 +16,6 @@ export default async function Instance({ params }: Props) {
   const key = decodeSegment(subject);
   return (
     <Page
-      layout="tall"
       crumbs={[
         { label: "Instances", href: paths.instances() },
         { label: machineId, href: paths.machine(machineId) },

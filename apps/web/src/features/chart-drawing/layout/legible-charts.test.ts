@@ -1,0 +1,82 @@
+import { RetryPolicy, sagaBuilder } from "@sagascope/core";
+import { parseChart } from "@sagascope/core/charts";
+import { chartGraph } from "@sagascope/core/internal/charts";
+import { describe, expect, it } from "vitest";
+import order from "../../../../../../examples/fulfilment/charts/order.json" with { type: "json" };
+import payment from "../../../../../../examples/fulfilment/charts/payment.json" with {
+  type: "json",
+};
+import warehouse from "../../../../../../examples/fulfilment/charts/warehouse.json" with {
+  type: "json",
+};
+import { fulfil } from "../../../../../../examples/fulfilment/machines/fulfil.ts";
+import { fittingViewport, overflows, READABLE_ZOOM } from "../../../lib/viewport.ts";
+import { CHART_FIT_MAX, canvasStyle } from "../view/canvas-size.ts";
+import { layoutChart } from "./layout-chart.ts";
+import { faultsOf } from "./testing/layout-faults.ts";
+
+/** The canvas of the instance, subject and machine pages in a window of 1440 × 900, less a scrollbar. */
+const CANVAS_WIDTH = 1_187;
+const TIMEOUT_MS = 120_000; // ELK is slow on a loaded machine
+
+// Loaded by path, since the console's type check cannot resolve the template's imports.
+const TEMPLATE = "../../../../../../templates/starter/sagas/booking.ts";
+const { booking }: { booking: { chart: unknown } } = await import(/* @vite-ignore */ TEMPLATE);
+
+const layoutOf = (chart: unknown) => layoutChart(chartGraph(parseChart(chart)));
+
+describe("the charts of the shop and the template", { timeout: TIMEOUT_MS }, () => {
+  const charts = { order, payment, warehouse, fulfil: fulfil.chart, booking: booking.chart };
+  it.each(Object.entries(charts))(
+    "%s opens whole and legible, and fills its canvas",
+    async (_name, chart) => {
+      const layout = await layoutOf(chart);
+      const { aspectRatio, maxHeight } = canvasStyle(layout);
+      const place = {
+        clientWidth: CANVAS_WIDTH,
+        clientHeight: Math.min(maxHeight, CANVAS_WIDTH / aspectRatio),
+      };
+      const { zoom } = fittingViewport(layout, place, READABLE_ZOOM, undefined, CHART_FIT_MAX);
+      expect(overflows(layout, place, zoom), `${layout.width} × ${layout.height}`).toBe(false);
+      expect((layout.width * zoom) / CANVAS_WIDTH).toBeGreaterThan(0.75);
+      expect(faultsOf(layout)).toEqual([]);
+      expect(layout.edges.filter(({ whole }) => whole !== undefined)).toEqual([]);
+    },
+  );
+});
+
+describe("a saga with every kind of step", { timeout: TIMEOUT_MS }, () => {
+  it("is labelled in the words of its declaration", async () => {
+    const run = async () => ({});
+    const { chart } = sagaBuilder("trip")
+      .step("hold", {
+        invoke: run,
+        compensate: run,
+        when: () => true,
+        retry: new RetryPolicy({ maxAttempts: 2 }),
+      })
+      .forEach("pay", { items: () => [1], invoke: run, compensate: run })
+      .sleep("rest", { until: () => new Date(0) })
+      .request("bill", {
+        service: "billing",
+        command: "bill.send",
+        success: "bill.paid",
+        timeoutMs: 5_000,
+      })
+      .machine();
+    const layout = await layoutOf(chart);
+    const words = [
+      ...layout.nodes.flatMap(({ name, services }) => [name, ...services]),
+      ...layout.edges.map(({ lines }) => lines.join(" ")),
+    ];
+    expect(words).toEqual(
+      expect.arrayContaining([
+        ...["run hold?", "yes", "no", "retry hold", "retries exhausted", "undo hold"],
+        ...["for each item", "after sleeping", "invalid time", "send bill.send", "after 5 s"],
+      ]),
+    );
+    expect(words.filter((word) => /saga|always|after\.|_|\[|[a-z][A-Z]/.test(word))).toEqual([]);
+    expect(layout.by).toBe("elk");
+    expect(faultsOf(layout)).toEqual([]);
+  });
+});

@@ -1,0 +1,144 @@
+import { type Edge, type Node, Position } from "@xyflow/react";
+import type { Point } from "../../../lib/geometry.ts";
+import { lookOf } from "../../../ui/state-table.ts";
+import type { ChartLayout, PlacedEdge, PlacedNode } from "../layout/chart-layout.ts";
+import {
+  type ChartMarks,
+  hasInstance,
+  type StateMark,
+  type TransitionMark,
+} from "../marks/chart-marks.ts";
+import { type Difference, differenceOf } from "../marks/difference.ts";
+import { wholeLabels } from "./state-words.ts";
+import { arrowMark, markedLabels, STRENGTH } from "./styled-chart.ts";
+
+/** A state as a node of React Flow. */
+export type StateFlowNode = Node<
+  {
+    readonly node: PlacedNode;
+    readonly mark: StateMark | undefined;
+    readonly difference: Difference | undefined;
+    /** What the labels of its arrows leave out. */
+    readonly description: string | undefined;
+    /** Whether a dashed line separates this region from the one above it. */
+    readonly hasSeparator: boolean;
+    readonly isTabStop: boolean;
+    readonly isSelected: boolean;
+    readonly isSelectable: boolean;
+  },
+  "state"
+>;
+
+/** An arrow as an edge of React Flow. The layout supplies its route. */
+export type ArrowFlowEdge = Edge<
+  Pick<PlacedEdge, "points" | "dots" | "label" | "whole"> & {
+    readonly mark: TransitionMark;
+    readonly difference?: Difference;
+    /** The filled dot from which an initial arrow starts. */
+    readonly origin?: Point;
+  },
+  "arrow"
+>;
+
+/** Containers lie under the arrows, and other states over them. */
+const Z_INDEX = { container: 0, arrow: 1, leaf: 2 } as const;
+/** Declared in advance, so that React Flow draws the edges in the first frame, before it has measured anything. */
+const HANDLES = [{ type: "source" as const, position: Position.Right, x: 0, y: 0 }];
+
+/** The states of a chart. Exactly one is in the tab order: the last focused, else one with a token, else the first. */
+export function flowNodes(
+  layout: ChartLayout,
+  marks: ChartMarks,
+  view: { readonly selected?: string; readonly focused?: string; readonly isSelectable: boolean },
+): StateFlowNode[] {
+  const { nodes } = layout;
+  const descriptions = wholeLabels(layout);
+  const tabStop =
+    [view.focused, ...marks.tokens].find((path) => nodes.some((node) => node.path === path)) ??
+    nodes.find(({ isContainer }) => !isContainer)?.path;
+  const isUnder = ({ parent, box }: PlacedNode) =>
+    nodes.some((other) => other.parent === parent && other.box.y + other.box.height <= box.y);
+  return nodes.map((node) => {
+    const { x, y, width, height } = node.box;
+    return {
+      id: flowId(node.path),
+      type: "state",
+      position: { x, y },
+      width,
+      height,
+      measured: { width, height },
+      handles: HANDLES,
+      zIndex: node.isContainer ? Z_INDEX.container : Z_INDEX.leaf,
+      domAttributes: { "aria-roledescription": undefined },
+      data: {
+        node,
+        mark: marks.states[node.path],
+        difference: marks.differences?.states[node.path],
+        description: descriptions.get(node.path),
+        hasSeparator: node.isRegion && isUnder(node),
+        isTabStop: node.path === tabStop,
+        isSelected: node.path === view.selected,
+        isSelectable: view.isSelectable,
+      },
+    };
+  });
+}
+
+/** The arrows of a chart in drawing order: stronger marks over weaker ones, and differences on top. */
+export function flowEdges(layout: ChartLayout, marks: ChartMarks): ArrowFlowEdge[] {
+  const labels = markedLabels(layout, marks);
+  const starts = layout.starts.map(({ to, at, points, dots }, index) =>
+    flowEdge(`start ${index}`, to, to, {
+      ...{ points, dots, origin: at, label: undefined },
+      mark: hasInstance(marks) ? "visited" : "rest",
+    }),
+  );
+  const arrows = layout.edges.map((edge) =>
+    flowEdge(`arrow ${edge.id}`, edge.from, edge.to, {
+      ...edge,
+      label: labels.get(edge.id),
+      mark: arrowMark(edge, marks),
+      difference: differenceOf(edge.transitions, marks.differences),
+    }),
+  );
+  const rank = ({ data }: ArrowFlowEdge) =>
+    data?.difference ? 1 : -STRENGTH.indexOf(data?.mark ?? "rest");
+  return [...starts, ...arrows.sort((a, b) => rank(a) - rank(b))];
+}
+
+function flowEdge(
+  id: string,
+  from: string,
+  to: string,
+  data: ArrowFlowEdge["data"],
+): ArrowFlowEdge {
+  return {
+    id,
+    type: "arrow",
+    source: flowId(from),
+    target: flowId(to),
+    zIndex: Z_INDEX.arrow,
+    // Screen readers get transitions from the table and from a state's details.
+    domAttributes: { "aria-hidden": true },
+    data,
+  };
+}
+
+/** React Flow needs non-empty ids, and puts them into CSS selectors unescaped. */
+function flowId(path: string): string {
+  return `state-${encodeURIComponent(path)}`;
+}
+
+const DIFFERENCE_COLOURS = {
+  added: "var(--green)",
+  removed: "var(--red)",
+  changed: "var(--amber)",
+  only: "var(--ink-2)",
+} as const;
+
+/** The colour of a state in the minimap. */
+export function mapColour({ data: { node, mark, difference } }: StateFlowNode): string {
+  if (node.isContainer) return "var(--surface-3)";
+  if (difference) return DIFFERENCE_COLOURS[difference];
+  return mark && lookOf(mark.mark).token ? "var(--blue)" : "var(--line-control)";
+}

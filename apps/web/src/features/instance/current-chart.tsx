@@ -1,0 +1,54 @@
+"use client";
+
+import { type ReactNode, useMemo } from "react";
+import { ChartView } from "@/trpc/chart-view.tsx";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { type Steps, useSteps } from "@/trpc/story/use-steps.ts";
+import { useCharts } from "@/trpc/use-charts.ts";
+import { buildFacts } from "./build-facts.ts";
+import { buildMoment } from "./build-moment.ts";
+import type { DrawnChart, Instance } from "./instance.ts";
+import type { ChartSlot } from "./instance-page.tsx";
+import { type InstanceKey, useInstance } from "./use-instance.ts";
+
+/** What a chart needs to show an instance as it is now. */
+export type CurrentChartSlot = Pick<ChartSlot, "facts" | "attention" | "structureHash">;
+
+type Render = (slot: CurrentChartSlot) => ReactNode;
+
+const CONSEQUENCE = "The instance may still be running.";
+
+/** Reads an instance live, for another page that draws its chart. */
+export function CurrentChart({ render, ...key }: InstanceKey & { readonly render: Render }) {
+  const { instance, history } = useInstance(key);
+  const story = useSteps(key, history.data, undefined);
+  const chartOf = useCharts([instance.data?.chartId]);
+  return (
+    <QueryView query={instance} what="the instance" consequence={CONSEQUENCE} rows={8}>
+      {(found) => (
+        <QueryView query={history} what="its steps" consequence={CONSEQUENCE} rows={8}>
+          {() => (
+            <ChartView query={chartOf(found.chartId)}>
+              {(drawn) => <Current instance={found} {...{ drawn, story, render }} />}
+            </ChartView>
+          )}
+        </QueryView>
+      )}
+    </QueryView>
+  );
+}
+
+function Current(props: {
+  readonly instance: Instance;
+  readonly drawn: DrawnChart;
+  readonly story: Steps;
+  readonly render: Render;
+}) {
+  const { instance, drawn, render } = props;
+  const { steps, earlier } = props.story;
+  const facts = useMemo(
+    () => buildFacts(buildMoment(instance, drawn, { steps, earlier }, undefined), instance.readAt),
+    [instance, drawn, steps, earlier],
+  );
+  return render({ facts, attention: instance.attention, structureHash: drawn.structureHash });
+}

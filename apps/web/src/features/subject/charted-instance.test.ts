@@ -1,0 +1,37 @@
+import { describe, expect, it } from "vitest";
+import { chartedInstance } from "./charted-instance.ts";
+
+const subject = "order-42";
+const instances = [
+  { machineId: "order", subject, status: "active", updatedAt: new Date(1) },
+  { machineId: "payment", subject, status: "active", updatedAt: new Date(2) },
+  { machineId: "warehouse", subject, status: "done", updatedAt: new Date(3) },
+];
+
+describe("chartedInstance", () => {
+  it.each([
+    ["the root cause's machine", [{ machineId: "order", subject }], undefined, "order"],
+    ["the user's choice", [{ machineId: "order", subject }], "warehouse", "warehouse"],
+    ["the root cause if the choice is unknown", [{ machineId: "order", subject }], "x", "order"],
+    [
+      "the active one that moved last without a machine at the root",
+      [{ subject }],
+      undefined,
+      "payment",
+    ],
+    [
+      "no machine for another subject's cause",
+      [{ machineId: "order", subject: "b" }],
+      undefined,
+      "payment",
+    ],
+  ])("takes %s", (_what, causes, chosen, expected) => {
+    expect(chartedInstance(instances, causes, chosen)?.machineId).toBe(expected);
+  });
+
+  it("takes the last to finish if none is active, and none of none", () => {
+    const done = instances.map((instance) => ({ ...instance, status: "done" }));
+    expect(chartedInstance(done, [], undefined)?.machineId).toBe("warehouse");
+    expect(chartedInstance([], [], undefined)).toBeUndefined();
+  });
+});

@@ -1,0 +1,27 @@
+interface Candidate {
+  readonly machineId: string;
+  readonly subject: string;
+  readonly status: string;
+  readonly updatedAt: Date;
+}
+
+/**
+ * The instance whose chart the subject page shows: the one that the user chose, else the one at the root of the diagnosis,
+ * else the active one that moved last, else the last to finish.
+ */
+export function chartedInstance<Instance extends Candidate>(
+  instances: readonly Instance[],
+  causes: readonly { readonly machineId?: string; readonly subject: string }[],
+  chosen: string | undefined,
+): Instance | undefined {
+  const atRoot = causes.flatMap((cause) =>
+    instances.filter((it) => it.machineId === cause.machineId && it.subject === cause.subject),
+  );
+  const latestFirst = instances.toSorted((a, b) => b.updatedAt.getTime() - a.updatedAt.getTime());
+  return (
+    instances.find(({ machineId }) => machineId === chosen) ??
+    atRoot[0] ??
+    latestFirst.find(({ status }) => status === "active") ??
+    latestFirst[0]
+  );
+}
