@@ -37,7 +37,7 @@ describe("filterOf", () => {
     expect(
       filterWords(filterOf(urlOf("machine=fulfil&q=42&age=over-1d&ended=1h&attention=letters"))),
     ).toBe(
-      "subject “42”, machine fulfil, older than a day, finished in the last hour, with dead letters",
+      "subject “42”, machine fulfil, older than a day, ended in the last hour, with dead letters",
     );
   });
 });

@@ -32,7 +32,14 @@ describe("InstancesPage", () => {
 
   it("keeps a filter's choices, without their old counts, while they are recounted", async () => {
     const machines = [{ value: "order", count: 3, atLeast: false }];
-    const none = { versions: [], states: [], statuses: [], phases: [], attention: [] };
+    const none = {
+      versions: [],
+      states: [],
+      displayStatuses: [],
+      statuses: [],
+      phases: [],
+      attention: [],
+    };
     address.search = "";
     const { draw } = drawWithAnswers(<InstancesPage views={null} />, {
       ...answers,

@@ -57,7 +57,7 @@ describe("the numbers of the overview", () => {
   it("define what is counted as stuck", () => {
     render(<NumbersCard overview={overview} range="1h" />);
     expect(screen.getByRole("link", { name: /^Stuck/ }).textContent).toContain(
-      "No way forward in the chart",
+      "no event can move it",
     );
   });
 });
