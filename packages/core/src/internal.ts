@@ -248,6 +248,10 @@ export { withSampledInstances } from "./stores/postgres/projects/sample-instance
 export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";
 export { findSelection, type SelectionView } from "./stores/postgres/replay-jobs/find-selection.ts";
 export {
+  freezeFailedInstances,
+  freezeFailedLetters,
+} from "./stores/postgres/replay-jobs/freeze-failed.ts";
+export {
   findInstanceSelection,
   freezeInstances,
   type InstanceSelection,

@@ -39,6 +39,11 @@ const PROBES: Readonly<Record<string, Probe>> = {
     body: "{}",
     through: 415,
   },
+  "/api/export/dead-letters": {
+    url: "/api/export/dead-letters?format=csv",
+    params: {},
+    through: 200,
+  },
   "/api/export/instances": { url: "/api/export/instances?format=csv", params: {}, through: 200 },
   "/api/health": { url: "/api/health", params: {}, through: 503 },
   "/api/metrics": { url: "/api/metrics", params: {}, through: 200 },

@@ -47,6 +47,11 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
     note: "the CloudEvents webhook handshake",
   },
   {
+    path: "/api/export/dead-letters",
+    methods: ["GET"],
+    may: { kind: "permission", permission: "view", byToken: true },
+  },
+  {
     path: "/api/export/instances",
     methods: ["GET"],
     may: { kind: "permission", permission: "view", byToken: true },

@@ -1,6 +1,7 @@
 import { makePrisma } from "@sagascope/database";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { serveInstances } from "../export/serve-instances.ts";
+import { serveLetters } from "../export/serve-letters.ts";
 import { NO_CHANGE } from "../live/change.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { seedInputs } from "../testing/seed-inputs.ts";
@@ -344,6 +345,10 @@ describe("somebody who may only see one machine", () => {
     const text = await (await serveInstances(request, context)).text();
     expect(text).toContain("open-1");
     expect(text).not.toContain(MARK);
+    const ofLetters = new Request("http://x/api/export/dead-letters?format=json&state=all");
+    const letters = await (await serveLetters(ofLetters, context)).text();
+    expect(letters).toContain("letter-open");
+    expect(letters).not.toContain(MARK);
   });
 
   it("hears of no other machine's instances", async () => {

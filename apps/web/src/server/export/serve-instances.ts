@@ -3,17 +3,15 @@ import { fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { admitActor } from "../access/admit.ts";
 import { narrowDoors } from "../access/narrow-doors.ts";
-import { logError } from "../http/log.ts";
 import { instanceFilterSchema } from "../reads/instances/instance-filter.ts";
 import type { Context } from "../trpc/context.ts";
+import { download } from "./download.ts";
 import { exportInstances, isPartOfAll } from "./export-instances.ts";
 
 const querySchema = instanceFilterSchema.extend({
   order: z.enum(["newest", "oldest"]).default("newest"),
   format: z.enum(["csv", "json"]),
 });
-
-const TYPES = { csv: "text/csv; charset=utf-8", json: "application/json" } as const;
 
 /**
  * A download of the instances that the URL asks for, as the list shows them. There is no cap, but for those that need attention, of
@@ -37,41 +35,6 @@ export async function serveInstances(
   const part = (await isPartOfAll(rows, filter)) ? "part-" : "";
   const detail = { format, filter, machines };
   await recordExport(fromPgPool(pool), { actor: entry.actor.email, what: "instances", detail });
-  const stamp = new Date().toISOString().slice(0, 19).replaceAll(":", "");
-  return new Response(
-    streamOf(exportInstances(rows, { filter, order, format }), (error) =>
-      logError("export failed", { requestId, cause: String(error) }),
-    ),
-    {
-      headers: {
-        "content-type": TYPES[format],
-        "content-disposition": `attachment; filename="instances-${part}${stamp}.${format}"`,
-        "cache-control": "no-store",
-        "x-content-type-options": "nosniff",
-      },
-    },
-  );
-}
-
-/** Pulled as fast as the browser takes it; one that leaves ends the reading. */
-function streamOf(
-  pieces: AsyncGenerator<string>,
-  onError: (error: unknown) => void,
-): ReadableStream<Uint8Array> {
-  const encoder = new TextEncoder();
-  return new ReadableStream({
-    async pull(controller) {
-      try {
-        const { value, done } = await pieces.next();
-        if (done) controller.close();
-        else controller.enqueue(encoder.encode(value));
-      } catch (error) {
-        onError(error);
-        controller.error(error); // breaks the download off: half a file must not look whole
-      }
-    },
-    async cancel() {
-      await pieces.return(undefined);
-    },
-  });
+  const pieces = exportInstances(rows, { filter, order, format });
+  return download(pieces, { prefix: `instances-${part}`, format, requestId });
 }

@@ -105,6 +105,18 @@ describe("a bulk action on instances", () => {
     expect(new Set(audit.map(({ target }) => target))).toSatisfy((targets: Set<string>) =>
       subjects.every((subject) => targets.has(`instance payment/${subject}`)),
     );
+
+    const failed = await api().instanceJobs.selectFailed({ id: job.id });
+    expect(failed).toMatchObject({
+      instances: 1,
+      purpose: "resume",
+      sample: selection.sample.slice(0, 1),
+    });
+    const retry = await api().instanceJobs.start({ ...named(failed), reason: "retry" });
+    expect(await settled(retry)).toMatchObject({ state: "done", succeeded: 1 });
+    await expect(api().replayJobs.selectFailed({ id: job.id })).rejects.toThrow(
+      "not a real replay",
+    );
   });
 
   it("sends an event with its payload, and shows the payload masked", async () => {
@@ -243,5 +255,30 @@ describe("a bulk action on instances", () => {
     expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("2 (machine order)") });
     const { rows } = await api().instances.list({ filter: { machine: "order", version: "2" } });
     expect(rows.map(({ subject }) => subject).sort()).toEqual(subjects);
+  });
+});
+
+describe("retrying a replay job", () => {
+  it("selects only the dead letters that failed in it and are still open", async () => {
+    await stuckOrders("retry", 3);
+    const all = await api().replayJobs.preview({ q: "retry" });
+    const job = await api().replayJobs.start({ ...named(all), canary: 1, reason: "too early" });
+    expect(await settled(job)).toMatchObject({ state: "paused", failed: 1, waiting: 2 });
+    const failed = await api().replayJobs.selectFailed({ id: job.id });
+    const [item] = await api().replayJobs.items({ id: job.id, which: "failed" });
+    expect(await api().replayJobs.selection(failed)).toMatchObject({
+      letters: 1,
+      sample: [{ id: item?.letterId }],
+    });
+    await expect(
+      apiWith({ machines: ["order"] }).replayJobs.selectFailed({ id: job.id }),
+    ).rejects.toMatchObject({ code: "FORBIDDEN" });
+    shop.cardIsDown = false;
+    const retry = await api().replayJobs.start({
+      ...named(failed),
+      reason: "the card service is back",
+    });
+    expect(await settled(retry)).toMatchObject({ state: "done", succeeded: 1 });
+    expect(await api().replayJobs.selectFailed({ id: job.id })).toMatchObject({ letters: 0 });
   });
 });

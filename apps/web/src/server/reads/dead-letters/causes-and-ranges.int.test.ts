@@ -1,9 +1,12 @@
-import { assignLetterGroup, noteLetterGroup } from "@sagascope/core/internal";
+import { assignLetterGroup, measureOpenLetters, noteLetterGroup } from "@sagascope/core/internal";
 import { fromPgPool } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { serveLetters } from "../../export/serve-letters.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedLetter } from "../../testing/seed-rows.ts";
+import { actorAs, callerAs } from "../../trpc/testing/caller-as.ts";
 import { fittingRange } from "../overview/fitting-range.ts";
+import { listTimeline } from "../subjects/list-timeline.ts";
 import { getCause } from "./get-cause.ts";
 import { getLetter } from "./get-letter.ts";
 import { letterFilterSchema } from "./letter-filter.ts";
@@ -93,5 +96,100 @@ describe("the default range of the charts", () => {
     expect(await fittingRange(database.prisma, now)).toBe("1h");
     await count(90);
     expect(await fittingRange(database.prisma, now)).toBe("24h");
+  });
+});
+
+describe("the dead letters of an outage", () => {
+  const SERVICES = ["capture", "refund"] as const;
+  const TITLES = SERVICES.map((service) => `Error: no answer for order-… (invoke.${service})`);
+  const exported = (query: string): Promise<Response> =>
+    serveLetters(new Request(`http://console/api/export/dead-letters?${query}`), {
+      ...{ actor: actorAs("viewer"), pool: database.pool, requestId: "test" },
+    });
+
+  beforeAll(async () => {
+    for (const service of SERVICES) {
+      for (const subject of ["order-358", "order-36"]) {
+        const at = minutesAgo((service === "capture" ? 0 : 28) + subject.length / 60);
+        await seedLetter(database.prisma, {
+          ...{ id: `${service}-${subject}`, subject, consumer: "card", fingerprint: service },
+          ...{ eventType: `invoke.${service}`, causeTitle: `Error: no answer for ${subject}` },
+          ...{ capturedAt: at, lastSeenAt: at },
+        });
+      }
+    }
+  });
+
+  it("have causes titled without one order's id, and with their service, wherever they are listed", async () => {
+    const { replayJobs } = callerAs("responder", database);
+    const { kinds = [] } = await replayJobs.selection(
+      await replayJobs.preview({ machine: "card" }),
+    );
+    expect(kinds.map(({ causeTitle }) => causeTitle)).toEqual(TITLES);
+    for (const filter of [{ machine: "card" }, { q: "order" }]) {
+      expect((await causesOf(filter)).map(({ title }) => title)).toEqual(TITLES);
+    }
+  });
+
+  it("count as recent only while more are arriving", async () => {
+    const spans = { since: minutesAgo(120), bucketMs: 3_600_000 };
+    const { causes } = await measureOpenLetters(fromPgPool(database.pool), spans, 2);
+    expect(causes.map(({ title, lately }) => [title, lately])).toEqual([
+      [TITLES[0], 2],
+      [TITLES[1], 0],
+    ]);
+  });
+
+  it.each([
+    ["Order 358", 2],
+    ["order_3", 4],
+    ["order-3-", 0],
+    ["(", 0],
+  ])(
+    "are the same in the list, its count, a selection and an export for the subject %s",
+    async (q, count) => {
+      const { deadLetters, replayJobs } = callerAs("responder", database);
+      const { rows } = await deadLetters.list({ filter: { q } });
+      const file: { id: string }[] = await (await exported(`format=json&q=${q}`)).json();
+      expect(rows).toHaveLength(count);
+      expect(file.map(({ id }) => id)).toEqual(rows.map(({ id }) => id));
+      expect((await deadLetters.facets({ filter: { q } })).letters).toBe(count);
+      expect((await replayJobs.preview({ q })).letters).toBe(count);
+    },
+  );
+
+  it("are exported as CSV with their errors masked, and the export is audited", async () => {
+    const lines = (await (await exported("format=csv&q=new-429")).text()).trimEnd().split("\r\n");
+    expect(lines).toEqual([
+      expect.stringMatching(/^id,subject,/),
+      expect.stringContaining("card answered 429"),
+    ]);
+    expect(lines[1]).not.toContain("hunter2");
+    const entry = await database.prisma.auditEntry.findFirst({ orderBy: { seq: "desc" } });
+    expect(entry).toMatchObject({ action: "export", target: "dead letters" });
+    expect((await exported("format=xml")).status).toBe(400);
+  });
+
+  it("show each failure in the subject's timeline at its own time", async () => {
+    const failure = (number: number, message: string) => ({
+      ...{ number, at: minutesAgo(30 / number), reason: "max_attempts", attempts: 1 },
+      errors: [{ name: "Error", message }],
+    });
+    const [first, second] = [failure(1, "answered 503"), failure(2, "answered 401")];
+    await seedLetter(database.prisma, {
+      ...{
+        id: "twice",
+        subject: "parcel-1",
+        consumer: "label",
+        eventType: "print",
+        occurrences: 2,
+      },
+      ...{ capturedAt: first.at, lastSeenAt: second.at, errors: second.errors },
+      deadLetterOccurrences: { create: [first, second] },
+    });
+    expect((await listTimeline(database.prisma, "parcel-1")).entries).toMatchObject([
+      { at: first.at, title: "Dead-lettered print", detail: "answered 503" },
+      { at: second.at, title: "Dead-lettered print again", detail: "answered 401" },
+    ]);
   });
 });

@@ -7,6 +7,7 @@ import { readEventRefs } from "../envelopes/event-refs.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
 
 const ENTRIES_MAX = 200;
+const OCCURRENCES_MAX = 20;
 const MACHINES_MAX = 200;
 /** One more than is shown, to know whether there are more. */
 const take = ENTRIES_MAX + 1;
@@ -161,23 +162,41 @@ async function listLetters(
       resolvedAt: true,
       resolution: true,
       source: true,
+      lastSeenAt: true,
+      occurrences: true,
+      deadLetterOccurrences: {
+        select: { number: true, at: true, reason: true, errors: true },
+        orderBy: { number: "desc" },
+        take: OCCURRENCES_MAX,
+      },
     },
-    orderBy: { capturedAt: "desc" },
+    orderBy: { lastSeenAt: "desc" },
     take,
   });
   return rows.flatMap((row): TimelineEntry[] => {
     const { id, consumer: actor, eventType, capturedAt, resolvedAt, resolution } = row;
     const shared = { actor, href: paths.deadLetter(id) };
-    const title = `Dead-lettered ${eventType}`.trim();
-    const captured = {
-      ...shared,
-      id: `letter ${id}`,
-      kind: "letter",
-      at: capturedAt,
-      title,
-      detail: letterTitle(row, redaction),
-    } as const;
-    if (resolvedAt === null) return [captured];
+    // The row holds the latest error, so each earlier failure is described by its own occurrence.
+    const failures =
+      row.deadLetterOccurrences.length > 0
+        ? row.deadLetterOccurrences
+        : [{ number: row.occurrences, at: row.lastSeenAt, reason: "", errors: row.errors }];
+    const captured = failures.map(
+      ({ number, at, reason, errors }): TimelineEntry => ({
+        ...shared,
+        id: number === 1 ? `letter ${id}` : `letter ${id} ${number}`,
+        kind: "letter",
+        at: number === 1 ? capturedAt : at,
+        title: `Dead-lettered ${eventType}`.trim() + (number === 1 ? "" : " again"),
+        detail: letterTitle(
+          number === row.occurrences
+            ? row
+            : { machineId: row.machineId, causeTitle: reason, errors },
+          redaction,
+        ),
+      }),
+    );
+    if (resolvedAt === null) return captured;
     const isSent = row.source === "external" && resolution === "replayed";
     const resolved = isSent
       ? "Dead letter sent to its broker"
@@ -191,7 +210,7 @@ async function listLetters(
         title: resolved,
         detail: eventType,
       },
-      captured,
+      ...captured,
     ];
   });
 }

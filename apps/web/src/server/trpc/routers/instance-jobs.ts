@@ -1,5 +1,10 @@
-import { type BulkAction, findInstanceSelection, JOB_CHANGES } from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
+import {
+  type BulkAction,
+  findInstanceSelection,
+  freezeFailedInstances,
+  JOB_CHANGES,
+} from "@sagascope/core/internal";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { previewInstances, requireJobOf, startInstanceJob } from "../../operations/instance-job.ts";
 import { changeJob, setPace } from "../../operations/replay-job.ts";
@@ -48,6 +53,13 @@ export const instanceJobsRouter = router({
     // Core checks the payload.
     .mutation(({ ctx, input }) =>
       previewInstances(ctx, ctx.actor, { ...input, action: input.action as BulkAction }),
+    ),
+
+  /** Freeze the instances for which a job failed, with its action. Nothing changes. */
+  selectFailed: protectedProcedure("operate")
+    .input(z.object({ id }))
+    .mutation(({ ctx, input }) =>
+      freezeFailedInstances(fromPgPool(ctx.pool), { jobId: input.id, actor: ctx.actor.email }),
     ),
 
   /** A frozen selection of instances; null if the id names none. */

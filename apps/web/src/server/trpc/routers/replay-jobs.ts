@@ -1,10 +1,11 @@
 import {
   countWouldSucceed,
+  freezeFailedLetters,
   JOB_CHANGES,
   JOB_ITEM_FILTERS,
   type JobItemFilter,
 } from "@sagascope/core/internal";
-import { fromPg, SELECTION_PURPOSES } from "@sagascope/core/postgres";
+import { fromPg, fromPgPool, SELECTION_PURPOSES } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { requireJobOf } from "../../operations/instance-job.ts";
 import {
@@ -110,6 +111,13 @@ export const replayJobsRouter = router({
   selectSucceeded: protectedProcedure("dryRun")
     .input(z.object({ id }))
     .mutation(({ ctx, input }) => previewSelection(ctx.pool, ctx.actor, { succeededIn: input.id })),
+
+  /** Freeze the open dead letters that failed or were held back in a job, for another replay. Nothing changes. */
+  selectFailed: protectedProcedure("dryRun")
+    .input(z.object({ id }))
+    .mutation(({ ctx, input }) =>
+      freezeFailedLetters(fromPgPool(ctx.pool), { jobId: input.id, actor: ctx.actor.email }),
+    ),
 
   /** Replay a selection. */
   start: protectedProcedure("replay")

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { subjectPattern } from "../../../dead-letters/subject-pattern.ts";
 import { newId } from "../../../kernel/ids.ts";
 import { requireFilter } from "../../../operations/jobs/job-request.ts";
 import type {
@@ -87,7 +88,7 @@ export function isMeant(filter: LetterFilter, row: LetterRow): boolean {
     (reason === undefined || row.reason === reason) &&
     (cause === undefined || row.fingerprint === cause) &&
     (eventType === undefined || row.eventType === eventType) &&
-    (subject === undefined || row.subject.toLowerCase().includes(subject.toLowerCase())) &&
+    (subject === undefined || new RegExp(subjectPattern(subject), "i").test(row.subject)) &&
     (capturedFrom === undefined || row.capturedAtMs >= capturedFrom.getTime()) &&
     (capturedBefore === undefined || row.capturedAtMs < capturedBefore.getTime()) &&
     (ids === undefined || ids.includes(row.id)) &&

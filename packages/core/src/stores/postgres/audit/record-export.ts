@@ -5,7 +5,7 @@ import { appendAudit } from "./append-audit.ts";
 /** A download of data. */
 export interface ExportRecord {
   readonly actor: string;
-  readonly what: "instances" | "audit log";
+  readonly what: "instances" | "dead letters" | "audit log";
   /** The filter, format and extent. Undefined fields are left out, and dates become text. */
   readonly detail: object;
 }

@@ -11,3 +11,26 @@ export const CAUSE_TITLE = `
 export function withFamily(fingerprint: string): string {
   return `(${fingerprint}, split_part(${fingerprint}, '.', 1))`;
 }
+
+/**
+ * Joins that sample the cause `c.fingerprint` among the dead letters of a condition: `latest` failed last, and `first` and `newest`
+ * were captured first and last. Each is one index lookup, so the size of the cause does not matter.
+ */
+export function joinSamples(condition: string): string {
+  const orders = { latest: "last_seen_at DESC", first: "captured_at", newest: "captured_at DESC" };
+  const joins = Object.entries(orders).map(
+    ([name, order]) => `
+    CROSS JOIN LATERAL (
+      SELECT ${CAUSE_TITLE} AS title, event_type, consumer, captured_at, last_seen_at FROM sagascope.dead_letter
+      WHERE fingerprint = c.fingerprint AND ${condition} ORDER BY ${order} LIMIT 1) ${name}`,
+  );
+  return joins.join("");
+}
+
+/** The `CauseSample` of {@link joinSamples}. */
+export const JOINED_SAMPLE = `
+  json_build_object('titles', ARRAY[latest.title, first.title, newest.title], 'eventType', latest.event_type, 'consumer', latest.consumer)`;
+
+/** The `CauseSample` of a group of `dead_letter` rows. */
+export const GROUPED_SAMPLE = `
+  json_build_object('titles', ARRAY[min(${CAUSE_TITLE}), max(${CAUSE_TITLE})], 'eventType', min(event_type), 'consumer', min(consumer))`;

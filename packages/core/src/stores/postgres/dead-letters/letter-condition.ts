@@ -1,3 +1,5 @@
+import { subjectPattern } from "../../../dead-letters/subject-pattern.ts";
+
 /** The statuses that dead letters can be filtered by; `all` excludes archived ones. */
 export const LETTER_STATES = ["open", "resolved", "archived", "all"] as const;
 export type LetterState = (typeof LETTER_STATES)[number];
@@ -14,7 +16,7 @@ export interface LetterSearch {
   readonly capturedFrom?: Date;
   /** An exact range, used instead of `capturedFrom`. Counts then read the dead letters in the range rather than the tallies. */
   readonly capturedWithin?: { readonly from?: Date; readonly before?: Date };
-  /** A case-insensitive substring of the subject. */
+  /** A part of the subject, ignoring case and separators. */
   readonly subject?: string;
 }
 
@@ -67,9 +69,14 @@ export function searchValues(search: LetterSearch): readonly unknown[] {
   const range =
     exact &&
     `{${exact.from?.toISOString() ?? "-infinity"},${exact.before?.toISOString() ?? "infinity"}}`;
-  return [consumer, reason, cause, eventType, range ?? from, subject || undefined].map(
-    (value) => value ?? null,
-  );
+  return [
+    consumer,
+    reason,
+    cause,
+    eventType,
+    range ?? from,
+    subject ? subjectPattern(subject) : undefined,
+  ].map((value) => value ?? null);
 }
 
 const HOUR_MS = 3_600_000;
@@ -90,7 +97,7 @@ export function matchingLetters(search: Pick<LetterSearch, "state" | "capturedWi
       SELECT fingerprint, consumer, reason, event_type, source, captured_at, last_seen_at, cause_title, errors, occurrences, subject, sagascope.letter_state(resolved_at, archived_at) AS state
       FROM sagascope.dead_letter WHERE ${letterCondition(search)}
       ORDER BY captured_at DESC, id LIMIT ${LOOKED_THROUGH_MAX}
-    ) newest WHERE position(lower($6) IN lower(subject)) > 0`;
+    ) newest WHERE subject ~* $6`;
 }
 
 /**

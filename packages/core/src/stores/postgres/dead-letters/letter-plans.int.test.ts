@@ -93,7 +93,7 @@ describe("reads of very many letters", () => {
 
     const statements = (await plansOf(measure)).split("\n");
     const looking = statements.filter((plan) => plan.includes("dead_letter"));
-    expect([statements.length, looking.length]).toEqual([4, 1]);
+    expect([statements.length, looking.length]).toEqual([5, 1]); // one reads the masking rules
     expect(looking[0]).not.toContain("Seq Scan on dead_letter");
   });
 

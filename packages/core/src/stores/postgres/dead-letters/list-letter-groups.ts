@@ -1,5 +1,5 @@
 import type { Sql } from "../sql.ts";
-import { CAUSE_TITLE, withFamily } from "./cause-sql.ts";
+import { GROUPED_SAMPLE, JOINED_SAMPLE, joinSamples, withFamily } from "./cause-sql.ts";
 import {
   type LetterSearch,
   letterCondition,
@@ -8,7 +8,7 @@ import {
   searchValues,
   tallies,
 } from "./letter-condition.ts";
-import { maskTexts } from "./mask-texts.ts";
+import { type CauseSample, titleCauses } from "./title-causes.ts";
 
 const TREND_HOURS = 24;
 const NAMES_MAX = 5;
@@ -39,19 +39,12 @@ export interface LetterGroup {
   readonly lastNote: { readonly author: string; readonly note: string } | null;
 }
 
-/** When, and what it was called then. From an index for each cause, so that their sizes do not matter. */
 const SPANS = (search: LetterSearch) => `
-  SELECT c.fingerprint, latest.cause_title AS title, latest.last_seen_at AS "lastAt", first.captured_at AS "firstAt"
-  FROM counted c
-  CROSS JOIN LATERAL (
-    SELECT ${CAUSE_TITLE} AS cause_title, last_seen_at FROM sagascope.dead_letter
-    WHERE fingerprint = c.fingerprint AND ${letterCondition(search)} ORDER BY last_seen_at DESC LIMIT 1) latest
-  CROSS JOIN LATERAL (
-    SELECT captured_at FROM sagascope.dead_letter
-    WHERE fingerprint = c.fingerprint AND ${letterCondition(search)} ORDER BY captured_at LIMIT 1) first`;
+  SELECT c.fingerprint, ${JOINED_SAMPLE} AS sample, latest.last_seen_at AS "lastAt", first.captured_at AS "firstAt"
+  FROM counted c ${joinSamples(letterCondition(search))}`;
 
 const SPANS_OF_MATCHING = (search: LetterSearch) => `
-  SELECT fingerprint, (array_agg(${CAUSE_TITLE} ORDER BY last_seen_at DESC))[1] AS title, max(last_seen_at) AS "lastAt",
+  SELECT fingerprint, ${GROUPED_SAMPLE} AS sample, max(last_seen_at) AS "lastAt",
          min(captured_at) AS "firstAt"
   FROM (${matchingLetters(search)}) matching GROUP BY fingerprint`;
 
@@ -64,7 +57,7 @@ const LIST_GROUPS = (search: LetterSearch) => `
            (array_agg(DISTINCT event_type))[1:${NAMES_MAX}] AS "eventTypes"
     FROM sums GROUP BY fingerprint ORDER BY max(last_hour) DESC, fingerprint LIMIT ${CANDIDATES_MAX}
   )
-  SELECT c.*, s.title, s."firstAt", s."lastAt", g.assignee, n.notes, n."lastNote"
+  SELECT c.*, s.sample, s."firstAt", s."lastAt", g.assignee, n.notes, n."lastNote"
   FROM counted c JOIN (${search.subject ? SPANS_OF_MATCHING(search) : SPANS(search)}) s USING (fingerprint)
   LEFT JOIN LATERAL (
     SELECT assignee FROM sagascope.letter_group WHERE fingerprint IN ${withFamily("c.fingerprint")}
@@ -95,18 +88,16 @@ export async function listLetterGroups(
   limit: number,
 ): Promise<readonly LetterGroup[]> {
   const values = searchValues(search);
-  const groups = await sql.query<Omit<LetterGroup, "trend">>(
-    "list letter groups",
-    LIST_GROUPS(search),
-    [...values, limit],
-  );
+  const groups = await sql.query<
+    Omit<LetterGroup, "trend" | "title"> & { readonly sample: CauseSample }
+  >("list letter groups", LIST_GROUPS(search), [...values, limit]);
   if (groups.length === 0) return [];
   const fingerprints = groups.map(({ fingerprint }) => fingerprint);
   const hours = await sql.query<HourRow>("list hours of groups", LIST_HOURS(search), [
     ...values,
     fingerprints,
   ]);
-  return (await maskTexts(sql, groups, "title")).map((group) => ({
+  return (await titleCauses(sql, groups)).map((group) => ({
     ...group,
     trend: trendOf(hours.filter(({ fingerprint }) => fingerprint === group.fingerprint)),
   }));

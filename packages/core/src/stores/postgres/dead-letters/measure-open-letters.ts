@@ -1,5 +1,6 @@
 import type { Sql } from "../sql.ts";
-import { CAUSE_TITLE } from "./cause-sql.ts";
+import { JOINED_SAMPLE, joinSamples } from "./cause-sql.ts";
+import { type CauseSample, titleCauses } from "./title-causes.ts";
 
 /** The time buckets to count dead letters in, starting at a whole UTC hour or day. */
 export interface LetterSpans {
@@ -22,7 +23,7 @@ export interface OpenCause {
   /** One of their consumers. */
   readonly consumer: string;
   readonly letters: number;
-  /** How many were captured in the current or the previous clock hour. */
+  /** How many were captured in the current or the previous clock hour; 0 once none has been captured for five minutes. */
   readonly lately: number;
   readonly firstAt: Date;
   readonly lastAt: Date;
@@ -57,7 +58,6 @@ const BY_BUCKET = `
   SELECT ${BUCKET} AS bucket, sum(letters)::int AS letters FROM (${OPEN}) tally
   WHERE hour >= $1 GROUP BY 1 HAVING sum(letters) > 0`;
 
-/** What a cause was called and when, from an index for each, so that their sizes do not matter. */
 const CAUSES = `
   WITH counted AS MATERIALIZED (
     SELECT fingerprint, max(consumer) AS consumer, sum(letters)::int AS letters,
@@ -66,14 +66,10 @@ const CAUSES = `
     FROM (${OPEN}) tally GROUP BY fingerprint HAVING sum(letters) > 0
     ORDER BY sum(letters) DESC, fingerprint LIMIT $1
   )
-  SELECT c.*, latest.cause_title AS title, latest.last_seen_at AS "lastAt", first.captured_at AS "firstAt"
-  FROM counted c
-  CROSS JOIN LATERAL (
-    SELECT ${CAUSE_TITLE} AS cause_title, last_seen_at FROM sagascope.dead_letter
-    WHERE fingerprint = c.fingerprint AND resolved_at IS NULL ORDER BY last_seen_at DESC LIMIT 1) latest
-  CROSS JOIN LATERAL (
-    SELECT captured_at FROM sagascope.dead_letter
-    WHERE fingerprint = c.fingerprint AND resolved_at IS NULL ORDER BY captured_at LIMIT 1) first
+  SELECT c.fingerprint, c.consumer, c.letters, c."causeCount", ${JOINED_SAMPLE} AS sample,
+         CASE WHEN newest.captured_at > clock_timestamp() - interval '5 minutes' THEN c.lately ELSE 0 END AS lately,
+         latest.last_seen_at AS "lastAt", first.captured_at AS "firstAt"
+  FROM counted c ${joinSamples("resolved_at IS NULL")}
   ORDER BY c.letters DESC, c.fingerprint`;
 
 const BUCKETS_OF_CAUSES = `
@@ -94,11 +90,12 @@ export async function measureOpenLetters(
   const [byConsumer, buckets, causes] = await Promise.all([
     sql.query<OpenLetters["byConsumer"][number]>("open letters by consumer", BY_CONSUMER),
     sql.query<LetterBucket>("open letters by time", BY_BUCKET, span),
-    sql.query<Omit<OpenCause, "buckets"> & { readonly causeCount: number }>(
-      "open letters by cause",
-      CAUSES,
-      [causesMax],
-    ),
+    sql.query<
+      Omit<OpenCause, "buckets" | "title"> & {
+        readonly causeCount: number;
+        readonly sample: CauseSample;
+      }
+    >("open letters by cause", CAUSES, [causesMax]),
   ]);
   const fingerprints = causes.map(({ fingerprint }) => fingerprint);
   const spread =
@@ -112,7 +109,7 @@ export async function measureOpenLetters(
   return {
     byConsumer,
     buckets,
-    causes: causes.map(({ causeCount: _all, ...cause }) => ({
+    causes: (await titleCauses(sql, causes)).map(({ causeCount: _all, ...cause }) => ({
       ...cause,
       buckets: spread.filter(({ fingerprint }) => fingerprint === cause.fingerprint),
     })),

@@ -47,7 +47,7 @@ const AFTER = `
 /** The last letter that was looked at comes along, for the next page begins there. */
 const MATCHING_PAGE = (search: LetterSearch, isFirst: boolean) => `
   WITH newest AS MATERIALIZED (
-    SELECT id, captured_at, row_number() OVER (ORDER BY captured_at DESC, id) AS n, position(lower($6) IN lower(subject)) > 0 AS fits
+    SELECT id, captured_at, row_number() OVER (ORDER BY captured_at DESC, id) AS n, subject ~* $6 AS fits
     FROM (SELECT id, captured_at, subject FROM sagascope.dead_letter
           WHERE ${letterCondition(search)} AND ${isFirst ? "$7::text IS NULL AND $8::text IS NULL" : AFTER}
           ORDER BY captured_at DESC, id LIMIT ${LOOKED_THROUGH_MAX}) looked

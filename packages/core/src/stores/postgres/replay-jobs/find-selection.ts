@@ -1,7 +1,7 @@
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { LetterSelection } from "../../../ports/replay-jobs.ts";
-import { CAUSE_TITLE } from "../dead-letters/cause-sql.ts";
-import { maskTexts } from "../dead-letters/mask-texts.ts";
+import { GROUPED_SAMPLE } from "../dead-letters/cause-sql.ts";
+import { type CauseSample, titleCauses } from "../dead-letters/title-causes.ts";
 import type { Sql } from "../sql.ts";
 
 /** Describing more letters than this would keep somebody waiting who only wants to see what they chose. */
@@ -25,7 +25,7 @@ const FIND_SELECTION = `
 
 /** Whatever is deleted by now is in none of the kinds. */
 const LIST_KINDS = `
-  SELECT l.fingerprint, (array_agg(${CAUSE_TITLE} ORDER BY l.last_seen_at DESC))[1] AS "causeTitle", l.consumer,
+  SELECT l.fingerprint, ${GROUPED_SAMPLE} AS sample, l.consumer,
          l.source, count(*)::int AS letters
   FROM sagascope.letter_selection_item i JOIN sagascope.dead_letter l ON l.id = i.letter_id
   WHERE i.selection_no = $1
@@ -79,7 +79,9 @@ export async function findSelection(sql: Sql, id: string): Promise<SelectionView
   const { no, ...selection } = row;
   if (selection.letters > DESCRIBED_MAX)
     return { ...selection, kinds: undefined, moreKinds: false };
-  const kinds = await sql.query<SelectionKind>("describe selection", LIST_KINDS, [no]);
+  const kinds = await sql.query<
+    Omit<SelectionKind, "causeTitle"> & { readonly sample: CauseSample }
+  >("describe selection", LIST_KINDS, [no]);
   const reasons = await sql.query<{ readonly reason: string; readonly letters: number }>(
     "count reasons of selection",
     COUNT_REASONS,
@@ -88,7 +90,10 @@ export async function findSelection(sql: Sql, id: string): Promise<SelectionView
   return {
     ...selection,
     reasons: Object.fromEntries(reasons.map(({ reason, letters }) => [reason, letters])),
-    kinds: await maskTexts(sql, kinds.slice(0, KINDS_MAX), "causeTitle"),
+    kinds: (await titleCauses(sql, kinds.slice(0, KINDS_MAX))).map(({ title, ...kind }) => ({
+      ...kind,
+      causeTitle: title,
+    })),
     moreKinds: kinds.length > KINDS_MAX,
   };
 }

@@ -1,3 +1,4 @@
+import { subjectPattern } from "../../../dead-letters/subject-pattern.ts";
 import { newId } from "../../../kernel/ids.ts";
 import { filterJson, requireFilter } from "../../../operations/jobs/job-request.ts";
 import type {
@@ -23,10 +24,14 @@ const FREEZE = `
                          WHEN 'restore' THEN archived_at IS NOT NULL ELSE resolved_at IS NULL END
       AND ($4::text IS NULL OR consumer = $4) AND ($5::text IS NULL OR reason = $5)
       AND ($6::text IS NULL OR fingerprint = $6) AND ($7::text IS NULL OR event_type = $7)
-      AND ($8::text IS NULL OR position(lower($8) IN lower(subject)) > 0)
+      AND ($8::text IS NULL OR subject ~* $8)
       AND ($9::timestamptz IS NULL OR captured_at >= $9) AND ($10::timestamptz IS NULL OR captured_at < $10)
       AND ($11::text[] IS NULL OR id = ANY ($11)) AND ($14::text[] IS NULL OR id <> ALL ($14))
       AND ($15::text IS NULL OR id IN (${wouldSucceedIn("$15")}))
+      AND ($16::text IS NULL OR id IN (
+        SELECT i.letter_id FROM sagascope.replay_item i
+        WHERE i.job_no = (SELECT no FROM sagascope.replay_job WHERE id = $16)
+          AND (i.state IN ('failed', 'held') OR i.failed_again_at IS NOT NULL)))
   ), ranked AS MATERIALIZED (
     SELECT id, reason, row_number() OVER (ORDER BY captured_at, id)::int AS ordinal,
            dense_rank() OVER (ORDER BY subject, alone)::int AS lane,
@@ -60,7 +65,8 @@ export async function freezeSelection(
   sql: SqlPool,
   request: {
     readonly project: string;
-    readonly filter: LetterFilter;
+    /** `failedIn` is the id of a job: only the dead letters that failed or were held back in it. */
+    readonly filter: LetterFilter & { readonly failedIn?: string };
     readonly actor: string;
     readonly purpose?: SelectionPurpose;
   },
@@ -75,7 +81,7 @@ export async function freezeSelection(
     filter.reason ?? null,
     filter.cause ?? null,
     filter.eventType ?? null,
-    filter.subject ?? null,
+    filter.subject === undefined ? null : subjectPattern(filter.subject),
     filter.capturedFrom ?? null,
     filter.capturedBefore ?? null,
     filter.ids ?? null,
@@ -83,6 +89,7 @@ export async function freezeSelection(
     purpose,
     filter.exceptIds ?? null,
     filter.succeededIn ?? null,
+    filter.failedIn ?? null,
   ];
   const [row] = await sql.transaction("freeze selection", async (tx) => {
     await tx.query("allow a long statement", LONG_STATEMENT);

@@ -1,0 +1,50 @@
+import { logError } from "../http/log.ts";
+
+const TYPES = { csv: "text/csv; charset=utf-8", json: "application/json" } as const;
+
+/** A streamed file, named by a prefix and the current time. */
+export function download(
+  pieces: AsyncGenerator<string>,
+  file: {
+    readonly prefix: string;
+    readonly format: keyof typeof TYPES;
+    readonly requestId: string;
+  },
+): Response {
+  const { prefix, format, requestId } = file;
+  const stamp = new Date().toISOString().slice(0, 19).replaceAll(":", "");
+  return new Response(
+    streamOf(pieces, (error) => logError("export failed", { requestId, cause: String(error) })),
+    {
+      headers: {
+        "content-type": TYPES[format],
+        "content-disposition": `attachment; filename="${prefix}${stamp}.${format}"`,
+        "cache-control": "no-store",
+        "x-content-type-options": "nosniff",
+      },
+    },
+  );
+}
+
+/** Pulled as fast as the browser takes it; one that leaves ends the reading. */
+function streamOf(
+  pieces: AsyncGenerator<string>,
+  onError: (error: unknown) => void,
+): ReadableStream<Uint8Array> {
+  const encoder = new TextEncoder();
+  return new ReadableStream({
+    async pull(controller) {
+      try {
+        const { value, done } = await pieces.next();
+        if (done) controller.close();
+        else controller.enqueue(encoder.encode(value));
+      } catch (error) {
+        onError(error);
+        controller.error(error); // breaks the download off: half a file must not look whole
+      }
+    },
+    async cancel() {
+      await pieces.return(undefined);
+    },
+  });
+}

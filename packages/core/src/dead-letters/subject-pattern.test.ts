@@ -1,0 +1,22 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { subjectPattern } from "./subject-pattern.ts";
+
+const matches = (text: string, subject: string): boolean =>
+  new RegExp(subjectPattern(text), "i").test(subject);
+
+it.each([
+  ["Order 358", "order-358", true],
+  ['"order #35"', "acme:ORDER_358", true],
+  ["order358", "order-358", true],
+  ["order-4-2", "order-42", false],
+  ["order-42", "order-4-2", false],
+  ["order-4-", "order-42", false],
+  [".*", "order-42", false],
+])("the subject filter %s matches %s: %s", (text, subject, expected) => {
+  expect(matches(text, subject)).toBe(expected);
+});
+
+it("matches every subject that contains the text as written", () => {
+  fc.assert(fc.property(fc.string(), (text) => matches(text, `a${text}b`)));
+});
