@@ -11,6 +11,7 @@ export const paths = {
   machine: (machineId: string, query: Query = {}) =>
     withQuery(`/machines/${segment(machineId)}`, query),
   /** A download, not a page. */
+  exportDeadLetters: (query: Query) => withQuery("/api/export/dead-letters", query),
   exportInstances: (query: Query) => withQuery("/api/export/instances", query),
   /** Two instances side by side, each `machine/subject`; or two versions of a machine's chart. */
   compare: (query: Query = {}) => withQuery("/compare", query),

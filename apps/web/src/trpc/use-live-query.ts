@@ -34,6 +34,7 @@ export function useLiveQuery<Data, Failure, Shown, Key extends QueryKey>(
   useEffect(() => throttle.cancel, [throttle]);
   useLive(filter, () => throttle.call(() => void readAgain(queryClient, options.queryKey)));
   return useQuery({
+    staleTime: 0, // a cached answer missed every notification while no page showed it
     ...options,
     refetchInterval: ({ state: { data, status } }) =>
       state !== "paused" && data !== undefined && pollWhile?.(data)

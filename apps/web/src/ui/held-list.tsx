@@ -56,7 +56,7 @@ export function HeldList(props: {
         <button
           type="button"
           title="The list is held still while you use it. Show the changes."
-          className="absolute -top-3 left-1/2 z-3 h-6 -translate-x-1/2 rounded-full bg-solid px-3 text-12 font-medium whitespace-nowrap text-on-solid shadow-1 hover:opacity-90"
+          className="absolute top-0.5 left-1/2 z-3 h-6 -translate-x-1/2 rounded-full bg-solid px-3 text-12 font-medium whitespace-nowrap text-on-solid shadow-1 hover:opacity-90"
           onClick={onRefresh}
         >
           {changes.join(", ")}

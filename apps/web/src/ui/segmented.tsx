@@ -25,7 +25,7 @@ export function Segmented<Value extends string>(props: {
     <fieldset
       aria-label={props.label}
       className={cx(
-        "inline-flex items-stretch rounded-2 bg-surface-3 p-0.5",
+        "inline-flex max-w-full min-w-0 flex-wrap items-stretch rounded-2 bg-surface-3 p-0.5",
         props.fill && "w-full",
         props.className,
       )}
@@ -39,7 +39,7 @@ export function Segmented<Value extends string>(props: {
           title={iconOnly ? label : undefined}
           onClick={() => props.onChange(value)}
           className={cx(
-            "inline-flex h-6 items-center justify-center gap-1.5 rounded-1 text-12 font-medium",
+            "inline-flex h-6 items-center justify-center gap-1.5 rounded-1 text-12 font-medium whitespace-nowrap",
             props.fill ? "flex-1" : "px-[9px]",
             value === props.value
               ? "bg-surface text-ink ring ring-line-strong"

@@ -2,6 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { formatKnownCount } from "@/lib/format-number.ts";
+import { useHeldList } from "@/lib/use-held-list.ts";
 import { type UrlParams, useUrlParams } from "@/lib/use-url-params.ts";
 import { answerOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -9,6 +10,7 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { HeldList } from "@/ui/held-list.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { type AuditFilter, filterOf, filterWords, isNarrowed, NO_FILTER } from "./audit-filter.ts";
 import { AuditTable } from "./components/audit-table.tsx";
@@ -34,6 +36,11 @@ export function AuditPage() {
     { audit: true },
     { intervalMs: REFRESH_MS },
   );
+  const { rows, hold } = useHeldList(query, {
+    rowsOf: (page) => page.rows,
+    idOf: (row) => row.seq,
+    hasMore: (page) => page.nextCursor !== undefined,
+  });
   const facets = useQuery(trpc.audit.facets.queryOptions());
   const clear = () => url.set(NO_FILTER, "push");
   const found = answerOf(query);
@@ -61,9 +68,11 @@ export function AuditPage() {
           rows={14}
           className="flex-1"
         >
-          {(page) =>
-            page.rows.length > 0 ? (
-              <AuditTable rows={page.rows} />
+          {() =>
+            rows.length > 0 ? (
+              <HeldList hold={hold}>
+                <AuditTable rows={rows} />
+              </HeldList>
             ) : (
               <NoRows
                 filter={filter}

@@ -4,11 +4,13 @@ import Link from "next/link";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
+import { useHeldList } from "@/lib/use-held-list.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { HeldList } from "@/ui/held-list.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
@@ -27,6 +29,11 @@ export function ConversationsPage() {
     { anyInstance: true, deadLetters: true },
     { intervalMs: REFRESH_MS },
   );
+  const { rows, hold } = useHeldList(query, {
+    rowsOf: (all) => all,
+    idOf: (row) => row.correlationId,
+    hasMore: () => true, // conversations leave this list only by getting old
+  });
   return (
     <>
       <PageTitle title="Conversations" sub="of the newest 300 instances; older ones by search" />
@@ -37,9 +44,11 @@ export function ConversationsPage() {
           consequence="There may be conversations."
           rows={14}
         >
-          {(rows) =>
+          {() =>
             rows.length > 0 ? (
-              <ConversationTable rows={rows} />
+              <HeldList hold={hold}>
+                <ConversationTable rows={rows} />
+              </HeldList>
             ) : (
               <EmptyState title="No conversations yet." because="filtered">
                 They appear with the first event that a machine consumes.

@@ -8,7 +8,7 @@ import {
   titleWords,
 } from "./bulk-words.ts";
 
-const done = { letters: 209, open: 0, waiting: 0, state: "done" } as const;
+const done = { letters: 209, open: 0, waiting: 0, succeeded: 209, state: "done" } as const;
 const form = (changes: Partial<Parameters<typeof bulkObstacle>[0]> = {}) =>
   bulkObstacle({
     selection: { purpose: "replay", letters: 209 },
@@ -34,8 +34,12 @@ describe("bulkObstacle", () => {
       { rehearsal: { ...done, state: "running", waiting: 9 } as const },
       "Waiting for the dry run to check 209.",
     ],
+    [{ rehearsal: { ...done, succeeded: 0 } }, "Nothing to replay: no dead letter would succeed."],
     [{ numbersFit: false }, "A number above is invalid."],
-    [{ selection: { purpose: "replay", letters: 0 } as const }, "Dead letter not found."],
+    [
+      { selection: { purpose: "replay", letters: 0 } as const },
+      "No dead letters are selected for this action.",
+    ],
     [
       { selection: { purpose: "archive", letters: 10_001 } as const },
       "At most 10,000 at once: narrow the filter.",
@@ -48,7 +52,13 @@ describe("bulkObstacle", () => {
     const few = { purpose: "resolve", letters: 100 } as const;
     expect(form({ selection: few, typed: "", rehearsal: undefined })).toBeUndefined();
     const many = { purpose: "replay", letters: 50_000 } as const;
-    const rehearsal = { letters: 50_000, open: 0, waiting: 49_000, state: "running" } as const;
+    const rehearsal = {
+      letters: 50_000,
+      open: 0,
+      waiting: 49_000,
+      succeeded: 1_000,
+      state: "running",
+    } as const;
     expect(form({ selection: many, typed: "50,000", rehearsal })).toBeUndefined();
   });
 });

@@ -129,13 +129,13 @@ export function bulkObstacle(form: {
   readonly selection: Pick<Selection, "purpose" | "letters">;
   readonly reason: string;
   readonly typed: string;
-  readonly rehearsal: Pick<Job, "letters" | "open" | "waiting" | "state"> | undefined;
+  readonly rehearsal: Pick<Job, "letters" | "open" | "waiting" | "state" | "succeeded"> | undefined;
   readonly isPending: boolean;
   readonly numbersFit: boolean;
 }): string | undefined {
   const { selection, reason, typed, rehearsal, isPending, numbersFit } = form;
   const { purpose, letters } = selection;
-  if (letters === 0) return "Dead letter not found.";
+  if (letters === 0) return "No dead letters are selected for this action.";
   if (isPending) return "In progress.";
   if ((purpose === "archive" || purpose === "restore") && letters > ARCHIVED_MAX) {
     return `At most ${formatCount(ARCHIVED_MAX)} at once: narrow the filter.`;
@@ -145,6 +145,11 @@ export function bulkObstacle(form: {
     if (rehearsal === undefined) return "Waiting for the dry run.";
     if (endedOf(rehearsal) < needed && rehearsal.state !== "done") {
       return `Waiting for the dry run to check ${formatCount(needed)}.`;
+    }
+    if (rehearsal.succeeded === 0) {
+      return rehearsal.state === "done"
+        ? "Nothing to replay: no dead letter would succeed."
+        : "No dead letter would succeed in the dry run so far.";
     }
     if (!numbersFit) return "A number above is invalid.";
   }

@@ -55,6 +55,17 @@ describe("LettersPage", () => {
     expect(screen.getByRole("button", { name: "Search older" })).toBeDefined();
   });
 
+  it("counts again when it is reopened, since no change was reported to it meanwhile", async () => {
+    let letters = 12;
+    const read = { ...answers, "deadLetters.facets": () => ({ ...FACETS, letters }) };
+    const { draw } = drawWithAnswers(<LettersPage />, read, Number.POSITIVE_INFINITY);
+    await screen.findByText("12 open in 0 causes");
+    draw(null);
+    letters = 0;
+    draw(<LettersPage />);
+    expect(await screen.findByText("0 open in 0 causes")).toBeDefined();
+  });
+
   it("counts nothing under a filter before it is counted", async () => {
     const facets = ({ filter }: { readonly filter: { readonly state: string } }) =>
       filter.state === "open" ? FACETS : SILENCE;

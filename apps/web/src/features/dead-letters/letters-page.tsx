@@ -7,6 +7,7 @@ import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-looks.ts";
+import { useHeldList } from "@/lib/use-held-list.ts";
 import { type UrlParams, useUrlParams } from "@/lib/use-url-params.ts";
 import { answerOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -14,10 +15,11 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { ExportMenu } from "@/ui/export-menu.tsx";
+import { HeldList } from "@/ui/held-list.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { BulkDialog } from "./components/bulk/bulk-dialog.tsx";
-import { CauseCare } from "./components/cause-care.tsx";
-import { CauseList } from "./components/cause-list.tsx";
+import { CausesCard } from "./components/causes-card.tsx";
 import { ChosenBar } from "./components/chosen-bar.tsx";
 import { FilterBar } from "./components/filter-bar.tsx";
 import { LetterPreview } from "./components/letter-preview.tsx";
@@ -31,7 +33,7 @@ import {
   NO_FILTER,
 } from "./letter-filter.ts";
 import { splitTitle } from "./letter-words.ts";
-import { useChosen } from "./use-chosen.ts";
+import { type Chosen, useChosen, withinRows } from "./use-chosen.ts";
 
 type Page = RouterOutputs["deadLetters"]["list"];
 type Causes = RouterOutputs["deadLetters"]["causes"];
@@ -69,6 +71,7 @@ export function LettersPage() {
     LIVE,
     live,
   );
+  const ticks = useChosen(JSON.stringify(filter), cursor);
   const selectionId = url.get("selection");
   return (
     <>
@@ -87,12 +90,14 @@ export function LettersPage() {
           filter={filter}
           url={url}
           isFirst={cursor === undefined}
+          ticks={ticks}
         />
       </div>
       {selectionId && (
         <BulkDialog
           key={selectionId}
           id={selectionId}
+          onDone={ticks.clear}
           onClose={() => url.set({ selection: undefined })}
         />
       )}
@@ -116,59 +121,6 @@ function countWords(
   return `${count} ${which} in ${groups} ${causes.causes.length === 1 ? "cause" : "causes"}${among}`;
 }
 
-function CausesCard(props: {
-  readonly query: UseQueryResult<Causes, unknown>;
-  readonly filter: LetterFilter;
-  readonly url: UrlParams;
-  readonly facets: Facets | undefined;
-}) {
-  const { query, filter, url, facets } = props;
-  const choose = (cause: string | undefined) => url.set({ cause, after: undefined }, "push");
-  return (
-    <Card label="Causes" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title="Causes" sub="most recent first" />
-      <QueryView
-        query={query}
-        what="causes"
-        consequence="There may be dead letters."
-        className="flex-1"
-      >
-        {({ causes, more }) => (
-          <>
-            {causes.length === 0 ? (
-              <p className="flex-1 p-3.5 text-12 text-ink-3">No causes.</p>
-            ) : (
-              <CauseList causes={causes} chosen={filter.cause} onChoose={choose} />
-            )}
-            {more && (
-              <p className="border-t border-line px-3.5 py-2 text-12 text-ink-3">
-                The first {causes.length}; there are more.
-              </p>
-            )}
-          </>
-        )}
-      </QueryView>
-      {filter.cause && <CauseCare cause={filter.cause} />}
-      {facets && filter.state === "open" && (
-        <div className="flex flex-none items-center border-t border-line px-3.5 py-2 text-12 text-ink-3">
-          {formatKnownCount(
-            facets.resolvedInWeek,
-            facets.resolvedInWeek >= facets.resolvedInWeekMax,
-          )}{" "}
-          resolved in the last 7 days
-          <button
-            type="button"
-            className="link ml-auto"
-            onClick={() => url.set({ state: "resolved", after: undefined }, "push")}
-          >
-            Show
-          </button>
-        </div>
-      )}
-    </Card>
-  );
-}
-
 function LettersPane(props: {
   readonly query: UseQueryResult<Page, unknown>;
   readonly count: number | undefined;
@@ -176,19 +128,25 @@ function LettersPane(props: {
   readonly filter: LetterFilter;
   readonly url: UrlParams;
   readonly isFirst: boolean;
+  readonly ticks: Chosen;
 }) {
-  const { query, count, cause, filter, url, isFirst } = props;
+  const { query, count, cause, filter, url, isFirst, ticks } = props;
   const trpc = useTRPC();
   const me = useQuery(
     trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
   );
   const permissions = me.data?.permissions ?? [];
   const mayAct = permissions.includes("dryRun") || permissions.includes("resolve");
-  const rows = query.data?.rows ?? [];
+  const { rows, hold } = useHeldList(query, {
+    rowsOf: (page) => page.rows,
+    idOf: (row) => row.id,
+    hasMore: (page) => page.nextCursor !== undefined,
+    isSelected: ticks.has,
+  });
+  const chosen = withinRows(ticks, rows);
   const keys = useRowKeys(rows.map(({ id }) => ({ id, href: paths.deadLetter(id) })));
   const current = rows.find(({ id }) => id === keys.current) ?? rows[0];
   const rowProps = (id: string) => ({ "data-row": id, selected: id === current?.id });
-  const chosen = useChosen(JSON.stringify(filter));
   useKeys(
     mayAct && current
       ? [
@@ -211,12 +169,17 @@ function LettersPane(props: {
       <Card label="Dead letters" className="flex min-h-0 flex-col overflow-clip">
         <CardHeader
           title={
-            <span className="block max-w-[52ch] truncate">
+            <span className="block max-w-[min(52ch,100%)] truncate drawer:max-w-[min(52ch,26vw)]">
               {cause ? splitTitle(cause.title).text : "Dead letters"}
             </span>
           }
           sub={cause ? formatPlural(cause.letters, "dead letter") : "all causes"}
-        />
+        >
+          <ExportMenu
+            size="sm"
+            hrefOf={(format) => paths.exportDeadLetters({ format, ...filter })}
+          />
+        </CardHeader>
         <QueryView
           query={query}
           what="dead letters"
@@ -225,13 +188,15 @@ function LettersPane(props: {
           className="flex-1"
         >
           {(page) =>
-            page.rows.length > 0 ? (
-              <LetterTable
-                rows={page.rows}
-                rowProps={rowProps}
-                onSelect={keys.select}
-                chosen={mayAct ? chosen : undefined}
-              />
+            rows.length > 0 ? (
+              <HeldList hold={hold}>
+                <LetterTable
+                  rows={rows}
+                  rowProps={rowProps}
+                  onSelect={keys.select}
+                  chosen={mayAct ? chosen : undefined}
+                />
+              </HeldList>
             ) : (
               <NoLetters
                 filter={filter}

@@ -2,7 +2,7 @@ import { act, renderHook } from "@testing-library/react";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { previewOf } from "./bulk-purposes.ts";
-import { useChosen } from "./use-chosen.ts";
+import { useChosen, withinRows } from "./use-chosen.ts";
 
 const PAGES = [["a", "b", "c"], ["d", "e", "f"], ["g"]];
 const ALL = PAGES.flat();
@@ -47,4 +47,18 @@ it("shows as ticked, and asks the server to freeze, exactly what any sequence of
       unmount();
     }),
   );
+});
+
+it("drops ticks whose rows are no longer shown, but keeps all matching from page to page", () => {
+  const { result, rerender } = renderHook((cursor: string) => useChosen("filter", cursor), {
+    initialProps: "one",
+  });
+  act(() => result.current.togglePage(["a", "b"]));
+  expect([...withinRows(result.current, [{ id: "b" }, { id: "c" }]).ids]).toEqual(["b"]);
+  rerender("two");
+  expect(result.current.ids.size).toBe(0);
+  act(() => result.current.chooseEverything());
+  act(() => result.current.toggle("d"));
+  rerender("three");
+  expect(previewOf("replay", {}, result.current)).toEqual({ purpose: "replay", exceptIds: ["d"] });
 });

@@ -15,10 +15,12 @@ export interface Chosen {
 
 const NOTHING: Pick<Chosen, "isEverything" | "ids"> = { isEverything: false, ids: new Set() };
 
-/** The selection is kept from page to page, and cleared when `scope`, the filter, changes. */
-export function useChosen(scope: string): Chosen {
-  const [state, setState] = useState({ scope, ...NOTHING });
-  if (state.scope !== scope) setState({ scope, ...NOTHING });
+/** The selection is cleared when `scope`, the filter, changes. Only "all matching" and its exceptions outlast a change of `cursor`, the page. */
+export function useChosen(scope: string, cursor?: string): Chosen {
+  const [state, setState] = useState({ scope, cursor, ...NOTHING });
+  if (state.scope !== scope || (state.cursor !== cursor && !state.isEverything)) {
+    setState({ scope, cursor, ...NOTHING });
+  }
   const { ids, isEverything } = state;
   const has = (id: string): boolean => ids.has(id) !== isEverything;
   const togglePage = (page: readonly string[]): void => {
@@ -28,7 +30,7 @@ export function useChosen(scope: string): Chosen {
       if (select === isEverything) next.delete(id);
       else next.add(id);
     }
-    setState({ scope, isEverything, ids: next });
+    setState({ scope, cursor, isEverything, ids: next });
   };
   return {
     ids,
@@ -36,7 +38,13 @@ export function useChosen(scope: string): Chosen {
     has,
     toggle: (id) => togglePage([id]),
     togglePage,
-    chooseEverything: () => setState({ scope, ...NOTHING, isEverything: true }),
-    clear: () => setState({ scope, ...NOTHING }),
+    chooseEverything: () => setState({ scope, cursor, ...NOTHING, isEverything: true }),
+    clear: () => setState({ scope, cursor, ...NOTHING }),
   };
+}
+
+/** The selection without the ticks of rows that are no longer shown. */
+export function withinRows(chosen: Chosen, rows: readonly { readonly id: string }[]): Chosen {
+  if (chosen.isEverything) return chosen;
+  return { ...chosen, ids: new Set(rows.map(({ id }) => id).filter(chosen.has)) };
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { eventWords, joinOr } from "@/lib/event-words.ts";
+import { eventWords, joinOr, triggerWords } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import type { Answer } from "@/ui/page-title.tsx";
 import { Countdown, Elapsed, Time } from "@/ui/time.tsx";
@@ -127,8 +127,8 @@ function whatMayCome({ reachability, isLive, instance }: Moment): Answer {
       answer: next.length > 0 ? "stays in this state" : "none in its chart",
     };
   }
-  const events = [...new Set(next.map(({ event }) => eventWords(event)))];
-  return { question, answer: joinOr(targets), detail: `by ${joinOr(events)}` };
+  const events = [...new Set(next.map(({ event }) => triggerWords(event)))];
+  return { question, answer: joinOr(targets), detail: joinOr(events) };
 }
 
 function whatIsInTheWay(moment: Moment, now: Date): Answer {

@@ -1,7 +1,9 @@
 "use client";
 
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { formatKnownCount } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import { useHeldList } from "@/lib/use-held-list.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { answerOf, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -9,13 +11,14 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { ExportMenu } from "@/ui/export-menu.tsx";
+import { HeldList } from "@/ui/held-list.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { columnsOf, writeColumns } from "./columns.ts";
-import { type ChosenInstance, toggleChosen } from "./compare-choice.ts";
+import { nameOf, toggleChosen } from "./compare-choice.ts";
 import { BulkActionButton } from "./components/bulk-action-button.tsx";
 import { ColumnsMenu } from "./components/columns-menu.tsx";
 import { CompareBar } from "./components/compare-bar.tsx";
-import { ExportMenu } from "./components/export-menu.tsx";
 import { FilterBar } from "./components/filter-bar.tsx";
 import { InstanceTable } from "./components/instance-table.tsx";
 import { Pager } from "./components/pager.tsx";
@@ -28,6 +31,7 @@ import {
   orderOf,
   readCursor,
 } from "./instance-filter.ts";
+import { useTicks } from "./use-ticks.ts";
 
 const PAGE_ROWS = 50;
 const REFRESH_MS = 500; // rows that change faster than this cannot be read
@@ -42,8 +46,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
   const order = orderOf(url);
   const columns = columnsOf(url.get("cols"));
   const cursor = readCursor(url.get("after"));
-  // Kept from page to page and from filter to filter: what is worth comparing rarely stands side by side.
-  const [chosen, choose] = useState<readonly ChosenInstance[]>([]);
+  const [ticks, choose] = useTicks(JSON.stringify([filter, order, cursor]));
   const watched = { anyInstance: true, deadLetters: true };
   const query = useLiveQuery(
     trpc.instances.list.queryOptions(
@@ -53,6 +56,15 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
     watched,
     { intervalMs: REFRESH_MS },
   );
+  const tickedNames = new Set(ticks.map(nameOf));
+  const { rows, hold } = useHeldList(query, {
+    rowsOf: (page) => page.rows,
+    idOf: nameOf,
+    hasMore: (page) => page.nextCursor !== undefined,
+    isSelected: (name) => tickedNames.has(name),
+  });
+  const shownNames = new Set(rows.map(nameOf));
+  const shownTicks = ticks.filter((tick) => shownNames.has(nameOf(tick)));
   const facets = useLiveQuery(
     trpc.instances.facets.queryOptions({ filter }, { placeholderData: (old) => old }),
     watched,
@@ -71,13 +83,18 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
         sub={count}
         actions={
           <>
-            <BulkActionButton filter={filter} chosen={chosen} />
+            <BulkActionButton
+              filter={filter}
+              count={count}
+              chosen={shownTicks}
+              hiddenCount={ticks.length - shownTicks.length}
+            />
             {views}
             <ColumnsMenu
               columns={columns}
               onChange={(chosen) => url.set({ cols: writeColumns(chosen) })}
             />
-            <ExportMenu filter={filter} order={order} />
+            <ExportMenu hrefOf={(format) => paths.exportInstances({ format, order, ...filter })} />
           </>
         }
       />
@@ -102,14 +119,16 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
           rows={14}
           className="flex-1"
         >
-          {(page) =>
-            page.rows.length > 0 ? (
-              <InstanceTable
-                rows={page.rows}
-                columns={columns}
-                chosen={chosen}
-                onToggle={(row) => choose((before) => toggleChosen(before, row))}
-              />
+          {() =>
+            rows.length > 0 ? (
+              <HeldList hold={hold}>
+                <InstanceTable
+                  rows={rows}
+                  columns={columns}
+                  chosen={ticks}
+                  onToggle={(row) => choose((before) => toggleChosen(before, row))}
+                />
+              </HeldList>
             ) : cursor !== undefined ? (
               <EmptyState
                 title="No more results."
@@ -135,7 +154,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
             )
           }
         </QueryView>
-        <CompareBar chosen={chosen} onClear={() => choose([])} />
+        <CompareBar chosen={ticks} onClear={() => choose([])} />
         <Pager url={url} page={query.data} order={order} isFirst={cursor === undefined} />
       </Card>
     </>

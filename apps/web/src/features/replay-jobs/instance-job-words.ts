@@ -32,6 +32,7 @@ export function parameterWords({ action }: Pick<Job, "action">): string | undefi
 
 const FILTER_NAMES: Readonly<Record<string, string>> = {
   q: "subject",
+  failedIn: "failed in job",
   preview: "deploy preview",
   subjects: "selected manually:",
   consideredMax: "incomplete: the filter considered only",

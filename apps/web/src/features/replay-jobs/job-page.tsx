@@ -25,7 +25,7 @@ import { JobItems } from "./components/job-items.tsx";
 import { JobProgress } from "./components/job-progress.tsx";
 import { LeftOpenNote } from "./components/left-open-note.tsx";
 import { SendsNote } from "./components/sends-note.tsx";
-import { isOfInstances } from "./instance-job-words.ts";
+import { isNothingToApply, isOfInstances } from "./instance-job-words.ts";
 import { isMoving, type Job, jobTitle, stateLook } from "./job-words.ts";
 import { useSpeed } from "./use-speed.ts";
 
@@ -74,7 +74,8 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
           isOfInstances(job)
             ? job.dryRun && mayChange && <ApplyButton job={job} />
             : job.kind === "replay" &&
-              job.dryRun && (
+              job.dryRun &&
+              !isNothingToApply(job) && (
                 <ButtonLink glyph="replay" href={paths.deadLetters({ selection: job.selectionId })}>
                   Replay these dead letters…
                 </ButtonLink>
@@ -106,7 +107,7 @@ function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number
         </Note>
       )}
       <SendsNote job={job} />
-      <LeftOpenNote job={job} />
+      <LeftOpenNote job={job} mayRetry={mayChange} />
       <ReplaySucceeded job={job} />
       <DryRunWarnings job={job} />
       <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">

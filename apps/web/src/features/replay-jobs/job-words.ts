@@ -245,6 +245,7 @@ export function filterWords(filter: Readonly<Record<string, unknown>>): string {
     capturedBefore: "captured before",
     ids: "selected manually:",
     exceptIds: "all matching except",
+    failedIn: "failed in job",
     succeededIn: "would succeed in dry run",
   };
   const parts = Object.entries(filter).map(

@@ -5,6 +5,7 @@ import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
 import { endedOf } from "@/lib/replay-outcomes.ts";
+import { useHeldList } from "@/lib/use-held-list.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -13,6 +14,7 @@ import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { ToneChip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { HeldList } from "@/ui/held-list.tsx";
 import { Distribution } from "@/ui/meter.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
@@ -36,7 +38,11 @@ export function JobsPage() {
     { deadLetters: true },
     { intervalMs: REFRESH_MS, pollWhile: (jobs) => jobs.some(({ waitsUntil }) => waitsUntil) },
   );
-  const rows = query.data ?? [];
+  const { rows, hold } = useHeldList(query, {
+    rowsOf: (jobs) => jobs,
+    idOf: (job) => job.id,
+    hasMore: (jobs) => jobs.length === PAGE_ROWS,
+  });
   const keys = useRowKeys(rows.map(({ id }) => ({ id, href: paths.replayJob(id) })));
   const lastId = rows.length === PAGE_ROWS ? rows.at(-1)?.id : undefined;
   return (
@@ -50,11 +56,13 @@ export function JobsPage() {
           consequence="Running jobs are unaffected."
           rows={10}
         >
-          {(jobs) =>
-            jobs.length > 0 ? (
-              <div className="min-h-0 flex-1 overflow-auto">
-                <JobTable jobs={jobs} rowProps={keys.rowProps} onSelect={keys.select} />
-              </div>
+          {() =>
+            rows.length > 0 ? (
+              <HeldList hold={hold}>
+                <div className="min-h-0 flex-1 overflow-auto">
+                  <JobTable jobs={rows} rowProps={keys.rowProps} onSelect={keys.select} />
+                </div>
+              </HeldList>
             ) : afterId !== undefined ? (
               <EmptyState
                 title="No older results."

@@ -37,7 +37,7 @@ export function refusal(
 }
 
 /** Draw something over a server that answers as told, and remember what it was asked. */
-export function drawWithAnswers(children: ReactNode, answers: Answers) {
+export function drawWithAnswers(children: ReactNode, answers: Answers, staleTime = 0) {
   const calls: Call[] = [];
   const streams = new Set<(data: unknown) => void>();
   const link: TRPCLink<AppRouter> =
@@ -61,7 +61,7 @@ export function drawWithAnswers(children: ReactNode, answers: Answers) {
         }
       });
   const client = createTRPCClient<AppRouter>({ links: [link] });
-  const queryClient = new QueryClient({ defaultOptions: { queries: { retry: false } } });
+  const queryClient = new QueryClient({ defaultOptions: { queries: { retry: false, staleTime } } });
   const within = (drawn: ReactNode) => (
     <QueryClientProvider client={queryClient}>
       <TRPCProvider queryClient={queryClient} trpcClient={client}>

@@ -20,7 +20,7 @@ export function CauseList(props: {
   return (
     <ol className="min-h-0 flex-1 overflow-y-auto max-drawer:max-h-64">
       {causes.map((cause) => (
-        <li key={cause.fingerprint} className="border-b border-line">
+        <li key={cause.fingerprint} data-row={cause.fingerprint} className="border-b border-line">
           <CauseButton
             cause={cause}
             isChosen={cause.fingerprint === chosen}

@@ -5,7 +5,7 @@ import { Chip } from "@/ui/chip.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
-import { machineWords, resolutionWords } from "../letter-words.ts";
+import { machineWords, resolutionWords, splitTitle } from "../letter-words.ts";
 import type { Chosen } from "../use-chosen.ts";
 import { currentSend, SendChip } from "./send-status.tsx";
 
@@ -39,11 +39,9 @@ export function LetterTable(props: {
               </Th>
             )}
             <Th>Subject</Th>
-            <Th className="max-narrow:hidden">Type</Th>{" "}
-            <Th className="max-narrow:hidden">Machine</Th>{" "}
-            <Th className="max-narrow:hidden">
-              <span className="sr-only">Notes</span>
-            </Th>
+            <Th>Error</Th>
+            <Th className="max-narrow:hidden">Type</Th>
+            <Th className="max-narrow:hidden">Machine</Th>
             <Th end>Captured</Th>
           </tr>
         </thead>
@@ -79,23 +77,30 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
           {row.subject || "(no subject)"}
         </Link>
       </Td>
-      <Td className="mono max-w-52 truncate text-ink-2 max-narrow:hidden" title={row.eventType}>
+      <Td className="w-full max-w-0">
+        <span className="flex items-center gap-1.5">
+          <span className="min-w-0 flex-1 truncate" title={row.causeTitle}>
+            {splitTitle(row.causeTitle).text}
+          </span>
+          <span className="flex flex-none gap-1.5 empty:hidden max-narrow:hidden">
+            {send && <SendChip send={send} />}
+            {row.occurrences > 1 && send && <Chip>{row.occurrences} failures</Chip>}
+            {row.occurrences > 1 && !send && (
+              <Chip glyph="replay" className="text-amber">
+                failed again, {row.occurrences}×
+              </Chip>
+            )}
+            {row.resolvedAt && !send && (
+              <Chip glyph="check">resolved {resolutionWords(row.resolution)}</Chip>
+            )}
+          </span>
+        </span>
+      </Td>
+      <Td className="mono max-w-36 truncate text-ink-2 max-narrow:hidden" title={row.eventType}>
         {row.eventType}
       </Td>
-      <Td className="text-ink-2 max-narrow:hidden">{machineWords(row)}</Td>{" "}
-      <Td className="max-narrow:hidden">
-        <span className="flex gap-1.5">
-          {send && <SendChip send={send} />}
-          {row.occurrences > 1 && send && <Chip>{row.occurrences} failures</Chip>}
-          {row.occurrences > 1 && !send && (
-            <Chip glyph="replay" className="text-amber">
-              failed again, {row.occurrences}×
-            </Chip>
-          )}
-          {row.resolvedAt && !send && (
-            <Chip glyph="check">resolved {resolutionWords(row.resolution)}</Chip>
-          )}
-        </span>
+      <Td className="max-w-28 truncate text-ink-2 max-narrow:hidden" title={machineWords(row)}>
+        {machineWords(row)}
       </Td>
       <Td end className="text-ink-3">
         <Time at={row.capturedAt} />

@@ -1,4 +1,5 @@
 import { useRef, useState } from "react";
+import { cx } from "@/lib/cx.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
@@ -18,6 +19,9 @@ import { ReportView } from "./report-view.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
+/** In one column, the card comes first and fits the screen, so that the verdict and the reason field are both in view. */
+const FIRST_WHEN_STACKED = "max-drawer:order-first max-drawer:max-h-[max(28rem,100dvh-15rem)]";
+
 /** The dry run, and under it the replay: always together. */
 export function ReplayCard(props: {
   readonly letter: Letter;
@@ -28,6 +32,7 @@ export function ReplayCard(props: {
   const { letter, permissions, roleName } = props;
   const may = (permission: string) => permissions?.includes(permission) ?? false;
   const isOpen = letter.resolvedAt === null;
+  const [wasOpen] = useState(isOpen); // the card must not move away when its replay succeeds
   const dryRun = useDryRun(letter.id, isOpen && may("dryRun"));
   const reason = useRef<HTMLTextAreaElement>(null);
   const [isEditing, setIsEditing] = useState(false);
@@ -46,7 +51,10 @@ export function ReplayCard(props: {
       : [],
   );
   return (
-    <Card label="Replay" className="flex min-h-0 flex-col overflow-hidden">
+    <Card
+      label="Replay"
+      className={cx("flex min-h-0 flex-col overflow-hidden", wasOpen && FIRST_WHEN_STACKED)}
+    >
       <CardHeader title="Dry run" sub={!isOutdated && <DryRunSub answer={dryRun.answer} />}>
         {may("dryRun") && (
           <Button size="sm" glyph="flask" onClick={run} disabled={dryRun.isRunning}>

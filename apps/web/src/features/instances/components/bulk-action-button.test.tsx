@@ -9,12 +9,15 @@ vi.mock("next/navigation", () => ({ useRouter: () => ({ push }) }));
 const FILTER = { machine: "order", state: "open" };
 
 async function startDryRun(instances: number) {
-  const drawn = drawWithAnswers(<BulkActionButton filter={FILTER} chosen={[]} />, {
-    "session.me": () => ({ permissions: ["operate"] }),
-    "instances.versions": () => ({ rows: [] }),
-    "instanceJobs.preview": () => ({ id: "s-1", hash: "h", instances }),
-    "instanceJobs.dryRun": () => ({ id: "j-1" }),
-  });
+  const drawn = drawWithAnswers(
+    <BulkActionButton filter={FILTER} count="3" chosen={[]} hiddenCount={0} />,
+    {
+      "session.me": () => ({ permissions: ["operate"] }),
+      "instances.versions": () => ({ rows: [] }),
+      "instanceJobs.preview": () => ({ id: "s-1", hash: "h", instances }),
+      "instanceJobs.dryRun": () => ({ id: "j-1" }),
+    },
+  );
   fireEvent.click(await screen.findByText("Bulk action…"));
   fireEvent.click(screen.getByText("Send"));
   fireEvent.change(screen.getByLabelText("Event"), { target: { value: "GO" } });

@@ -15,9 +15,15 @@ import { BulkActionFields } from "./bulk-action-fields.tsx";
 
 interface BulkProps {
   readonly filter: InstanceFilter;
+  /** How many instances match the filter, as the list shows it. */
+  readonly count: string;
+  /** The ticked rows that are in the list. */
   readonly chosen: readonly ChosenInstance[];
+  /** Ticks kept for a comparison, whose rows are not in the list. */
+  readonly hiddenCount: number;
 }
 
+const NAMED_MAX = 10;
 const TITLE = "Bulk action";
 const EMPTY: BulkForm = { kind: "resume", event: "", payload: "", version: "", states: "" };
 
@@ -41,7 +47,7 @@ export function BulkActionButton(props: BulkProps) {
   );
 }
 
-function Form({ filter, chosen }: BulkProps) {
+function Form({ filter, count, chosen, hiddenCount }: BulkProps) {
   const trpc = useTRPC();
   const router = useRouter();
   const [form, setForm] = useState(EMPTY);
@@ -61,6 +67,7 @@ function Form({ filter, chosen }: BulkProps) {
   if (typeof target === "string") return <Note kind="info" className="m-5" title={target} />;
   const action = actionOf(form);
   const error = preview.error ?? dryRun.error;
+  const isEmpty = preview.data?.instances === 0 || (!target.subjects && count === "0");
   const change = (next: BulkForm) => {
     preview.reset();
     setForm(next);
@@ -69,14 +76,20 @@ function Form({ filter, chosen }: BulkProps) {
     <>
       <div className="grid min-h-0 gap-3 overflow-y-auto px-5 py-4">
         <p className="wrap-anywhere">
+          <b className="font-strong">
+            {target.subjects
+              ? formatPlural(target.subjects.length, "selected instance")
+              : `${count} matching ${count === "1" ? "instance" : "instances"}`}
+          </b>
           {target.subjects
-            ? `Applies to ${formatPlural(target.subjects.length, "selected instance")} of ${target.machine}.`
-            : `Applies to all instances with ${filterWords(filter)}, on every page.`}
+            ? ` of ${target.machine}: ${subjectWords(target.subjects)}.`
+            : `, on every page: ${filterWords(filter)}.`}{" "}
+          The dry run leaves out those that the action cannot apply to.
+          {hiddenCount > 0 &&
+            ` Not included: ${formatPlural(hiddenCount, "ticked instance")} outside this list.`}
         </p>
         <BulkActionFields machineId={target.machine} form={form} onChange={change} />
-        {preview.data?.instances === 0 && (
-          <Note kind="warn" title="This action applies to none of these instances." />
-        )}
+        {isEmpty && <Note kind="warn" title="This action applies to none of these instances." />}
         {error && <NotDone title="The dry run did not start." error={error} />}
       </div>
       <footer className="flex flex-none items-center gap-2.5 border-t border-line px-5 py-3">
@@ -87,7 +100,11 @@ function Form({ filter, chosen }: BulkProps) {
           kind="solid"
           glyph="flask"
           disabled={
-            typeof action === "string" || preview.isPending || dryRun.isPending || dryRun.isSuccess
+            typeof action === "string" ||
+            isEmpty ||
+            preview.isPending ||
+            dryRun.isPending ||
+            dryRun.isSuccess
           }
           onClick={() => typeof action !== "string" && preview.mutate({ ...target, action })}
         >
@@ -96,4 +113,9 @@ function Form({ filter, chosen }: BulkProps) {
       </footer>
     </>
   );
+}
+
+function subjectWords(subjects: readonly string[]): string {
+  const rest = subjects.length - NAMED_MAX;
+  return `${subjects.slice(0, NAMED_MAX).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
 }

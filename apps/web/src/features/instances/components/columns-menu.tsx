@@ -1,7 +1,7 @@
 import { startTransition, useOptimistic } from "react";
 import { Menu, MenuCheckItem } from "@/ui/menu.tsx";
+import { MENU_BUTTON } from "@/ui/menu-button.ts";
 import { COLUMNS, type ColumnId } from "../columns.ts";
-import { MENU_BUTTON } from "./menu-button.ts";
 
 /** Which columns the list has. */
 export function ColumnsMenu(props: {

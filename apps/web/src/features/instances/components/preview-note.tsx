@@ -1,4 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
+import { triggerWords } from "@/lib/event-words.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -34,8 +35,9 @@ export function PreviewNote({
       {saved && (
         <span className="wrap-anywhere">
           {formatPlural(saved.instances, "instance")} of {saved.machineId}
-          {saved.title && `, on '${saved.event}': ${saved.title}`}. Saved by {saved.createdBy},{" "}
-          <Time at={saved.createdAt} />.
+          {saved.title &&
+            `${typeof saved.event === "string" ? `, ${triggerWords(saved.event)}` : ""}: ${saved.title}`}
+          . Saved by {saved.createdBy}, <Time at={saved.createdAt} />.
         </span>
       )}
     </Note>

@@ -60,6 +60,7 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
   const needed = Math.min(count, REHEARSED_MIN);
   const obstacle = [
     endedOf(job) < needed && `The dry run must cover ${formatPlural(needed, "instance")} first.`,
+    succeeded === 0 && "No instance would succeed in the dry run so far.",
     numbers === undefined && "A number above is invalid.",
     reason.trim() === "" && "Enter a reason.",
     count > TYPED_ABOVE &&

@@ -2,11 +2,13 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { useHeldList } from "@/lib/use-held-list.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { HeldList } from "@/ui/held-list.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
 import { type Approval, ApprovalFacts, approvalTitle } from "./approval-facts.tsx";
@@ -24,6 +26,11 @@ export function ApprovalRequests() {
   const query = useQuery(
     useTRPC().approvals.list.queryOptions(undefined, { refetchInterval: REFRESH_MS, staleTime: 0 }),
   );
+  const { rows, hold } = useHeldList(query, {
+    rowsOf: (requests) => requests,
+    idOf: (request) => request.id,
+    hasMore: () => false,
+  });
   if (query.isError) {
     return (
       <Note kind="warn" title="Approval requests could not be loaded.">
@@ -38,18 +45,29 @@ export function ApprovalRequests() {
         title="Approval requests"
         sub={`${formatCount(query.data.filter(({ state }) => state === "pending").length)} pending; the requester starts the action once it is approved`}
       />
-      <ScrollArea className="max-h-[50vh] overflow-auto">
-        <ul className="divide-y divide-line">
-          {query.data.map((request) => (
-            <Request key={request.id} request={request} onChanged={query.refetch} />
-          ))}
-        </ul>
-      </ScrollArea>
+      <HeldList hold={hold}>
+        <ScrollArea className="max-h-[50vh] overflow-auto">
+          <ul className="divide-y divide-line">
+            {rows.map((request) => (
+              <Request
+                key={request.id}
+                request={request}
+                onChanged={query.refetch}
+                isRemoved={hold.removedIds.has(request.id)}
+              />
+            ))}
+          </ul>
+        </ScrollArea>
+      </HeldList>
     </Card>
   );
 }
 
-function Request(props: { readonly request: Approval; readonly onChanged: () => unknown }) {
+function Request(props: {
+  readonly request: Approval;
+  readonly isRemoved: boolean;
+  readonly onChanged: () => unknown;
+}) {
   const { request, onChanged: onSettled } = props;
   const { id, permission, state, isOwn, isPermitted, targetId, hash, reason, options } = request;
   const trpc = useTRPC();
@@ -73,9 +91,9 @@ function Request(props: { readonly request: Approval; readonly onChanged: () => 
     erase: useMutation(trpc.erasure.run.mutationOptions(opened)),
   }[permission];
   const error = decide.error ?? start.error;
-  const disabled = decide.isPending || start.isPending || start.isSuccess;
+  const disabled = props.isRemoved || decide.isPending || start.isPending || start.isSuccess;
   return (
-    <li className="grid gap-2 px-3.5 py-2.5">
+    <li data-row={id} className="grid gap-2 px-3.5 py-2.5">
       <div className="flex flex-wrap items-center gap-2.5">
         <b className="font-strong wrap-anywhere">{approvalTitle(request)}</b>
         <span className="flex-1 text-12 text-ink-2">

@@ -3,6 +3,7 @@ import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-looks.ts";
+import { useHeldList } from "@/lib/use-held-list.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -10,6 +11,7 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { HeldList } from "@/ui/held-list.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Table, Td, Th, Tr } from "@/ui/table.tsx";
@@ -46,7 +48,11 @@ export function JobItems({ job }: { readonly job: Job }) {
     { deadLetters: true },
     { intervalMs: REFRESH_MS, pollWhile: (items) => items.some(isWatched) },
   );
-  const rows = query.data ?? [];
+  const { rows, hold } = useHeldList(query, {
+    rowsOf: (items) => items,
+    idOf: (item) => String(item.ordinal),
+    hasMore: (items) => items.length === PAGE_ROWS,
+  });
   const keys = useRowKeys(rows.map((item) => ({ id: String(item.ordinal), href: hrefOf(item) })));
   const last = rows.length === PAGE_ROWS ? rows.at(-1)?.ordinal : undefined;
   return (
@@ -65,11 +71,13 @@ export function JobItems({ job }: { readonly job: Job }) {
         />
       </div>
       <QueryView query={query} what="dead letters" consequence="The job is unaffected." rows={10}>
-        {(items) =>
-          items.length > 0 ? (
-            <div className="min-h-0 flex-1 overflow-auto">
-              <ItemTable items={items} job={job} rowProps={keys.rowProps} onSelect={keys.select} />
-            </div>
+        {() =>
+          rows.length > 0 ? (
+            <HeldList hold={hold}>
+              <div className="min-h-0 flex-1 overflow-auto">
+                <ItemTable items={rows} job={job} rowProps={keys.rowProps} onSelect={keys.select} />
+              </div>
+            </HeldList>
           ) : (
             <EmptyState
               title={

@@ -1,16 +1,62 @@
+import { useMutation } from "@tanstack/react-query";
+import { useRouter } from "next/navigation";
 import { formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import { NotDone } from "@/trpc/not-done.tsx";
+import { useTRPCClient } from "@/trpc/react.tsx";
+import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
+import { isOfInstances } from "../instance-job-words.ts";
 import type { Job } from "../job-words.ts";
 
-/** That a job attempts each dead letter once, so those that failed or were held back need another. */
-export function LeftOpenNote({ job }: { readonly job: Job }) {
+/** A job attempts each item once. This offers the dry run of a new job for those that failed or were held back. */
+export function LeftOpenNote({ job, mayRetry }: { readonly job: Job; readonly mayRetry: boolean }) {
+  const client = useTRPCClient();
+  const router = useRouter();
+  const isInstances = isOfInstances(job);
+  const retry = useMutation({
+    /** @returns the address of the dry run; null if nothing is left to retry */
+    mutationFn: async (): Promise<string | null> => {
+      if (!isInstances) {
+        const { id, letters } = await client.replayJobs.selectFailed.mutate({ id: job.id });
+        return letters === 0 ? null : paths.deadLetters({ selection: id });
+      }
+      const { id, hash, instances } = await client.instanceJobs.selectFailed.mutate({ id: job.id });
+      if (instances === 0) return null;
+      const dryRun = await client.instanceJobs.dryRun.mutate({ selectionId: id, hash });
+      return paths.replayJob(dryRun.id);
+    },
+    onSuccess: (href) => href && router.push(href),
+  });
   const count = job.failed + (job.failedAgain ?? 0) + job.held;
-  if (job.kind !== "replay" || job.dryRun || count === 0) return null;
+  if (job.kind === "resolve" || job.dryRun || count === 0) return null;
+  const items = formatPlural(count, isInstances ? "instance" : "dead letter");
+  const action = mayRetry && job.state !== "running" && (
+    <Button
+      size="sm"
+      glyph="replay"
+      disabled={retry.isPending || typeof retry.data === "string"}
+      onClick={() => retry.mutate()}
+    >
+      Retry failed
+    </Button>
+  );
   return (
-    <Note kind="info" title={`This job leaves ${formatPlural(count, "dead letter")} open.`}>
-      It does not retry those that failed or were held back
-      {job.state === "paused" && ", even if you resume it"}. Once the cause is fixed, select them on
-      Dead letters and replay them in a new job.
+    <Note
+      kind="info"
+      title={`${items} failed${job.held > 0 ? " or had to wait behind a failure" : ""} in this job.`}
+      action={action}
+    >
+      The job does not retry them{job.state === "paused" && ", even if you resume it"}. Once the
+      cause is fixed, retry them in a new job, which starts with a dry run.
+      {retry.data === null && (
+        <b role="status" className="block font-strong">
+          Nothing is left to retry: they have been {isInstances ? "deleted" : "resolved"} since.
+        </b>
+      )}
+      {retry.error && (
+        <NotDone className="mt-2" title="They could not be selected." error={retry.error} />
+      )}
     </Note>
   );
 }

@@ -14,14 +14,18 @@ import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
 export function ArchiveForm(props: {
   readonly selection: Selection;
   readonly onClose: () => void;
+  readonly onDone: () => void;
 }) {
-  const { selection, onClose } = props;
+  const { selection, onClose, onDone } = props;
   const trpc = useTRPC();
   const queryClient = useQueryClient();
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
   const isRestore = selection.purpose === "restore";
-  const onSuccess = () => readAllAgain(queryClient, { queryKey: trpc.deadLetters.pathKey() });
+  const onSuccess = (): Promise<void> => {
+    onDone();
+    return readAllAgain(queryClient, { queryKey: trpc.deadLetters.pathKey() });
+  };
   const archive = useMutation(trpc.deadLetters.archive.mutationOptions({ onSuccess }));
   const restore = useMutation(trpc.deadLetters.restore.mutationOptions({ onSuccess }));
   const act = isRestore ? restore : archive;

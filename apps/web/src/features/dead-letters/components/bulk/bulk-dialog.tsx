@@ -10,7 +10,13 @@ import { ReplayManyForm } from "./replay-many-form.tsx";
 import { ResolveForm } from "./resolve-form.tsx";
 
 /** A frozen selection, and the one thing it was frozen for. It stands in the URL, so that it survives a reload and can be handed on. */
-export function BulkDialog({ id, onClose }: { readonly id: string; readonly onClose: () => void }) {
+export function BulkDialog(props: {
+  readonly id: string;
+  readonly onClose: () => void;
+  /** Called when the action took the selected rows out of the list. */
+  readonly onDone: () => void;
+}) {
+  const { id, onClose, onDone } = props;
   const trpc = useTRPC();
   const query = useQuery(
     trpc.replayJobs.selection.queryOptions({ id }, { staleTime: Number.POSITIVE_INFINITY }),
@@ -31,7 +37,7 @@ export function BulkDialog({ id, onClose }: { readonly id: string; readonly onCl
         </EmptyState>
       ) : (
         <QueryView query={query} what="the selection" consequence="Nothing was changed." rows={6}>
-          {(selection) => <Form selection={selection} onClose={onClose} />}
+          {(selection) => <Form selection={selection} onClose={onClose} onDone={onDone} />}
         </QueryView>
       )}
     </Dialog>
@@ -42,7 +48,14 @@ function createdWords({ createdBy, project }: Selection): string {
   return `frozen by ${createdBy}, project ${project}`;
 }
 
-function Form(props: { readonly selection: Selection; readonly onClose: () => void }) {
+function Form({
+  onDone,
+  ...props
+}: {
+  readonly selection: Selection;
+  readonly onClose: () => void;
+  readonly onDone: () => void;
+}) {
   switch (props.selection.purpose) {
     case "replay":
       return <ReplayManyForm {...props} />;
@@ -51,6 +64,6 @@ function Form(props: { readonly selection: Selection; readonly onClose: () => vo
     case "assign":
       return <AssignForm {...props} />;
     default:
-      return <ArchiveForm {...props} />;
+      return <ArchiveForm {...props} onDone={onDone} />;
   }
 }

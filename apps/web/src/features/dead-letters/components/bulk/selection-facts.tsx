@@ -36,6 +36,11 @@ export function SelectionFacts({ selection }: { readonly selection: Selection })
           Only the dead letters that would succeed in the previous dry run.
         </p>
       )}
+      {selection.filter.failedIn !== undefined && (
+        <p className="mt-2 text-12 text-ink-2">
+          Only the open dead letters that failed or were held back in the previous job.
+        </p>
+      )}
       <LetterNames title="Included" count={letters} named={selection.sample} />
       <LetterNames title="Excluded" count={selection.excludedCount} named={selection.excluded} />
       {left.length > 0 && (

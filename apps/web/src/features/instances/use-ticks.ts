@@ -1,0 +1,18 @@
+import { type Dispatch, type SetStateAction, useState } from "react";
+import type { ChosenInstance } from "./compare-choice.ts";
+
+type Ticks = readonly ChosenInstance[];
+
+/**
+ * The ticked instances, cleared when `view` (the filter, order and page) changes. A single tick is kept, so that an instance can be
+ * compared with one from another search.
+ */
+export function useTicks(view: string): readonly [Ticks, Dispatch<SetStateAction<Ticks>>] {
+  const [ticks, setTicks] = useState<Ticks>([]);
+  const [tickedIn, setTickedIn] = useState(view);
+  if (tickedIn !== view) {
+    setTickedIn(view);
+    if (ticks.length > 1) setTicks([]);
+  }
+  return [ticks, setTicks];
+}
