@@ -55,6 +55,7 @@ const ADDRESSES = [
   `/conversations/till-${ORDER}?event=${ORDER}`,
   "/conversations/no-such-conversation",
   "/machines",
+  "/docs/tutorial",
   "/choreography",
   "/choreography?at=machine:payment",
   "/choreography?view=table",

@@ -24,8 +24,8 @@ test.describe("documents of systems and services", () => {
     await expect(asyncapi.valid).toBeVisible();
     await asyncapi.part("Channels", "events").click();
     await expect(asyncapi.channel).toContainText("Producers:");
-    await asyncapi.part("Servers", "queue").click();
-    await expect(asyncapi.server).toContainText("postgresql");
+    await asyncapi.part("Servers", "http").click();
+    await expect(asyncapi.server).toContainText("/api/events/commands");
     await asyncapi.search.fill("captured");
     await expect(asyncapi.messages("Sends")).toHaveText([/payment\.captured/]);
     await asyncapi.operation("payment.captured").first().click();

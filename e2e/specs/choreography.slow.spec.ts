@@ -19,7 +19,8 @@ test.describe("who tells whom what", () => {
     }
     await expect(choreography.place("service", "carrier")).toBeVisible();
     await expect(choreography.arrow("machine:order", "machine:payment")).toHaveCount(1);
-    await expect(choreography.findings).toContainText("fulfil.reserve.completed");
+    await expect(choreography.findings).toContainText("No consumer");
+    await expect(choreography.findings).not.toContainText("fulfil.reserve.completed");
 
     await choreography.place("machine", "payment").focus();
     await page.keyboard.press("Enter");

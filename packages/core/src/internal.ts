@@ -22,12 +22,14 @@ export {
   readComparableDocument,
   readForeignDocument,
 } from "./asyncapi/foreign-document.ts";
+export { withConsoleUrl, withoutBrokerHosts } from "./asyncapi/generated-servers.ts";
 export { type MessageData, messageData } from "./asyncapi/message-data.ts";
 export { type Outline, type OutlineMessage, outlineOf } from "./asyncapi/outline.ts";
 export { type DocumentedService, servicesOf } from "./asyncapi/services-of.ts";
 export { type DocsSite, docsSite, type SiteDocument } from "./asyncapi/site/docs-site.ts";
 export { withTraffic } from "./asyncapi/with-traffic.ts";
 export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
+export { requestsOf } from "./charts/saga-requests.ts";
 export { structureHashOf } from "./charts/structure-hash.ts";
 export { choreographyOf } from "./choreography/choreography.ts";
 export { answerJson } from "./client/http-answer.ts";
@@ -35,7 +37,7 @@ export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export type { InputStatus } from "./dead-letters/input-status.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export type { SendStatus } from "./dead-letters/send-status.ts";
-export { isReservedEventName } from "./envelope/event-names.ts";
+export { isReservedEventName, START_EVENT } from "./envelope/event-names.ts";
 export { childMachinesOf } from "./instances/actors/child-machines.ts";
 export { maskKeptErrors } from "./instances/actors/error-masks.ts";
 export { diffContext } from "./instances/context-diff.ts";
@@ -86,7 +88,9 @@ export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";
 export { openDeadLetterQueue } from "./projects/dead-letter-source.ts";
+export { machineOfTopic } from "./projects/direct-topic.ts";
 export { type BrokerUse, brokersOf, brokerUsesOf } from "./projects/intake.ts";
+export type { MachineStart } from "./projects/machine-starts.ts";
 export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
 export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
 export { projectWarningsOf } from "./projects/project-warnings.ts";
@@ -96,6 +100,8 @@ export { adviseOnSource, undeclaredSourcesOf } from "./projects/source-advice.ts
 export { startAlertWatch } from "./runtime/alert-watch.ts";
 export { type DueWorkResult, runDueWork } from "./runtime/run-due-work.ts";
 export { wrongSealKey } from "./runtime/seal-guard.ts";
+export { compileSchema } from "./schemas/compile-schema.ts";
+export { partOf } from "./schemas/resolve-schema.ts";
 export {
   checkApiToken,
   createApiToken,

@@ -38,6 +38,8 @@ export const paths = {
   /** What stands in the viewer's frame. */
   asyncapiFrame: (kind: "machine" | "system" | "import", name: string, query: Query = {}) =>
     withQuery(`/asyncapi-viewer/${kind}/${segment(name)}`, query),
+  /** A file of `docs/`, without its extension. */
+  docs: (page = "README") => `/docs/${page}`,
   audit: (query: Query = {}) => withQuery("/audit", query),
   alerts: () => "/alerts",
   settings: () => "/settings",

@@ -128,6 +128,12 @@ export function env(): Env {
   return parsed;
 }
 
+/** The console's address, as its users reach it. */
+export function consoleUrl(): string {
+  const { SAGASCOPE_PUBLIC_URL, PORT } = env();
+  return SAGASCOPE_PUBLIC_URL ?? `http://localhost:${PORT}`;
+}
+
 /** Parse an environment. @throws {Error} as `env` does */
 export function parseEnv(source: Variables): Env {
   const result = schema.safeParse(withFiles(source));

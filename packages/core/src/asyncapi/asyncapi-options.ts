@@ -25,8 +25,20 @@ export interface InboundRoute {
 export type BrokerEndpoint = TopicLayout & {
   readonly topic: string;
   readonly action: "receive" | "send";
-  /** The only event types that a relay sends; default all. */
+  /** The only event types that it carries; default all. */
   readonly types?: readonly string[];
+  /** The name of its server, unless the project declares one for the protocol. */
+  readonly server?: string;
+  /** An existing RabbitMQ exchange. */
+  readonly exchange?: string;
+  readonly routingKey?: string;
+  /** Set if a message is the event's data alone. */
+  readonly contentType?: "application/json";
+  /** For such a message: where the event's attributes are, and the headers among those places. */
+  readonly attributes?: Readonly<Record<string, string>>;
+  readonly headers?: readonly string[];
+  /** Set if a function of the application maps the messages, so that their form is unknown. */
+  readonly encoding?: "custom";
 };
 
 /** What documents of any kind may say beyond charts. */

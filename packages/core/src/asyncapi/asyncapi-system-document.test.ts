@@ -83,9 +83,9 @@ describe("asyncapiSystemDocument", () => {
     expect(document.info).toMatchObject({ title: "shop system", version: "1.0.0" });
   });
 
-  it("shows each subscriber with its title and description, on the database's own queue, and leaves out what is hidden [API-11]", () => {
+  it("shows each subscriber with its title and description, on the HTTP endpoint, and leaves out what is hidden [API-11]", () => {
     const document = systemDocumentOf(defineProject(SHOP));
-    expect(document.servers).toMatchObject({ queue: { protocol: "postgresql" } });
+    expect(document.servers).toMatchObject({ http: { pathname: "/api/events/" } });
     expect(at(document, "operations/order_receive_commands")).toMatchObject({
       title: "Orders",
       description: "From the till to the door.",

@@ -9,11 +9,12 @@ import {
   documentHead,
   operationObject,
 } from "./document-objects.ts";
-import { NONE_IN_PROJECT } from "./former-descriptions.ts";
 import { type Direction, machineDirections } from "./machine-directions.ts";
 import type { Message } from "./message.ts";
 import { assignMessageKeys } from "./message-keys.ts";
 import { operationsOf } from "./operations.ts";
+
+const NONE_IN_PROJECT = "none in this project";
 
 /** A machine as a system's document shows it. */
 export interface SystemMachine {

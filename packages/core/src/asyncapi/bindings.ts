@@ -32,19 +32,9 @@ const PROTOCOLS: readonly ProtocolBindings[] = [
   {
     protocols: ["amqp", "amqps"],
     name: "amqp",
-    // Messages go through the default exchange. The standard binding has room for only one queue name.
-    channel: ({ addresses: [name = "", ...others], vhost = "/" }) => ({
-      is: "queue",
-      queue: {
-        ...(others.length === 0 ? { name } : {}),
-        durable: true,
-        exclusive: false,
-        autoDelete: false,
-        vhost,
-      },
-      bindingVersion: "0.3.0",
-    }),
-    operation: ({ action }) => ({
+    channel: (endpoint) => ({ ...amqpTarget(endpoint), bindingVersion: "0.3.0" }),
+    operation: ({ action, routingKey }) => ({
+      ...(routingKey === undefined ? {} : { cc: [routingKey] }),
       ...(action === "receive" ? { ack: true } : { deliveryMode: 2 }),
       bindingVersion: "0.3.0",
     }),
@@ -59,6 +49,11 @@ const PROTOCOLS: readonly ProtocolBindings[] = [
     channel: ({ addresses: [name = ""] }) => ({ queue: sqsQueue(name), bindingVersion: "0.2.0" }),
   },
 ];
+
+/** The key of a server protocol's bindings: `amqp` for `amqps`. */
+export function bindingNameOf(protocol: string): string | undefined {
+  return PROTOCOLS.find(({ protocols }) => protocols.includes(protocol.toLowerCase()))?.name;
+}
 
 /** The bindings of the protocols that the servers speak; nothing where none are asked for. */
 export interface Bindings {
@@ -109,6 +104,7 @@ export function bindingsFor(options: DocumentOptions): Bindings {
 function endpointObject({
   protocol: _protocol,
   topic: _topic,
+  headers: _headers,
   group,
   ...names
 }: BrokerEndpoint): JsonObject {
@@ -117,6 +113,15 @@ function endpointObject({
     ...(names.action === "receive" && group !== undefined ? { group } : {}),
     ...(names.addresses.length > 1 ? { sharding: SHARDING } : {}),
   };
+}
+
+/** An existing exchange, or queues behind the default exchange. The standard binding has room for only one queue name. */
+function amqpTarget({ exchange, addresses, vhost }: BrokerEndpoint): JsonObject {
+  if (exchange !== undefined)
+    return { is: "routingKey", exchange: { name: exchange, ...(vhost && { vhost }) } };
+  const [name = "", ...others] = addresses;
+  const queue = { durable: true, exclusive: false, autoDelete: false, vhost: vhost ?? "/" };
+  return { is: "queue", queue: { ...(others.length === 0 ? { name } : {}), ...queue } };
 }
 
 function sqsQueue(name: string): JsonObject {

@@ -1,6 +1,7 @@
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { compareSchemas, type SchemaEffect } from "../schemas/compare-schemas.ts";
+import { hasCurrentFormat, inFormerFormat } from "./document-format.ts";
 import { type Outline, type OutlineMessage, outlineOf } from "./outline.ts";
 
 /** Whether those on the other side notice: they break, they do not, or it cannot be told by looking. */
@@ -56,7 +57,7 @@ const UNJUDGED = /^has a different /;
  * does not ask which way a message goes.
  */
 export function compareDocuments(before: JsonObject, after: JsonObject): DocumentChange[] {
-  const [one, other] = [outlineOf(before), outlineOf(after)];
+  const [one, other] = comparableOutlines(before, after);
   const changes = [
     ...compareInfo(one, other),
     ...compareServers(one, other),
@@ -67,6 +68,19 @@ export function compareDocuments(before: JsonObject, after: JsonObject): Documen
     .map((change, at) => ({ change, at }))
     .sort((a, b) => ORDER.indexOf(a.change.class) - ORDER.indexOf(b.change.class) || a.at - b.at)
     .map(({ change }) => change);
+}
+
+/** Generated servers are left out: their addresses depend on the deployment, and channel bindings show a change of broker. */
+function comparableOutlines(before: JsonObject, after: JsonObject): readonly [Outline, Outline] {
+  const declared = (document: JsonObject): Outline => {
+    const outline = outlineOf(document);
+    return { ...outline, servers: outline.servers.filter(({ generated }) => !generated) };
+  };
+  const [one, other] = [declared(before), declared(after)];
+  if (hasCurrentFormat(before) === hasCurrentFormat(after)) return [one, other];
+  const isUpgrade = hasCurrentFormat(after);
+  const { former, current } = isUpgrade ? inFormerFormat(one, other) : inFormerFormat(other, one);
+  return isUpgrade ? [former, current] : [current, former];
 }
 
 /** How many of each class. */

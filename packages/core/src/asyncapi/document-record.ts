@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { withFormerDescriptions } from "./former-descriptions.ts";
+import { withoutBrokerHosts } from "./generated-servers.ts";
 import { outlineOf } from "./outline.ts";
 
 /** What a document is about. */
@@ -33,7 +33,7 @@ export function documentRecord(
   chartId?: number,
 ): DocumentRecord {
   const { version, messages } = outlineOf(document);
-  const hashed = kind === "import" ? document : withFormerDescriptions(document);
+  const hashed = kind === "import" ? document : withoutBrokerHosts(document);
   const text = canonicalJson({ chartId: chartId ?? null, document: hashed });
   return {
     kind,

@@ -24,6 +24,8 @@ export interface MessageData {
   readonly origin: "declared" | "inferred" | "named" | "any";
   /** Whether it stands in an envelope's `data`, or is the whole payload. */
   readonly isEnvelope: boolean;
+  /** The description of the schema as a whole. */
+  readonly description?: string;
   readonly fields: readonly DataField[];
   /** There are more than are listed. */
   readonly isCut: boolean;
@@ -35,7 +37,10 @@ const VALUES_MAX = 8;
 const BOUNDS = ["minimum", "maximum", "minLength", "maxLength", "pattern", "minItems", "maxItems"];
 
 /** Lay out what a message carries as a table of fields. Pure; a schema that refers to itself is shown once. */
-export function messageData(document: JsonObject, message: OutlineMessage): MessageData {
+export function messageData(
+  document: JsonObject,
+  message: Pick<OutlineMessage, "payload" | "dataSchema">,
+): MessageData {
   const payload = flattened(document, message.payload);
   const { specversion, data: own } = partOf(payload.properties);
   const isEnvelope = specversion !== undefined && own !== undefined;
@@ -45,13 +50,14 @@ export function messageData(document: JsonObject, message: OutlineMessage): Mess
   return {
     origin: originOf(message, data, isEnvelope),
     isEnvelope,
+    ...(typeof data.description === "string" && { description: data.description }),
     fields: found.slice(0, FIELDS_MAX),
     isCut: found.length > FIELDS_MAX,
   };
 }
 
 function originOf(
-  { dataSchema }: OutlineMessage,
+  { dataSchema }: Pick<OutlineMessage, "dataSchema">,
   data: JsonObject,
   isEnvelope: boolean,
 ): MessageData["origin"] {

@@ -1,12 +1,19 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { flattened, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
+import { GENERATED } from "./generated-servers.ts";
+
+/** Marks a message as the plain JSON form of the CloudEvent with this type. An outline lists the two as one. */
+export const PLAIN_JSON_OF = "x-sagascope-plain-json-of";
 
 /** A broker of a document. */
 export interface OutlineServer {
   readonly name: string;
   readonly host: string;
   readonly protocol: string;
+  readonly pathname: string | undefined;
   readonly description: string | undefined;
+  /** Set if Sagascope added it: `http`, `broker` or `outbox`. */
+  readonly generated: string | undefined;
 }
 
 /** A channel of a document. */
@@ -41,6 +48,8 @@ export interface OutlineMessage {
   /** Name among the schemas, where the data has one of its own. */
   readonly dataSchema: string | undefined;
   readonly examples: readonly JsonValue[];
+  /** Where it travels as plain JSON instead of as a CloudEvent, as a sentence. */
+  readonly plainJson: string | undefined;
   readonly bindings: JsonObject;
 }
 
@@ -63,6 +72,8 @@ interface Passage {
   readonly parties: readonly string[];
   /** Key of the message within its channel. */
   readonly message: string;
+  /** Keys of the operation's messages that may be plain JSON forms. */
+  readonly siblings: readonly string[];
 }
 
 /**
@@ -85,7 +96,9 @@ export function outlineOf(document: JsonObject): Outline {
         name,
         host: text(server.host) ?? "",
         protocol: text(server.protocol) ?? "",
+        pathname: text(server.pathname),
         description: text(server.description),
+        generated: text(server[GENERATED]),
       };
     }),
     channels: Object.entries(channels).map(([key, source]) => {
@@ -96,7 +109,9 @@ export function outlineOf(document: JsonObject): Outline {
         address: text(channel.address) ?? null,
         description: text(channel.description),
         bindings: partOf(resolved(document, channel.bindings)),
-        messages: Object.keys(partOf(channel.messages)).length,
+        messages: Object.values(partOf(channel.messages)).filter(
+          (message) => partOf(resolved(document, message))[PLAIN_JSON_OF] === undefined,
+        ).length,
         directions: [...new Set(own.map(({ direction }) => direction))],
       };
     }),
@@ -120,7 +135,9 @@ function passagesOf(document: JsonObject): Passage[] {
       (tag) => text(partOf(resolved(document, tag)).name) ?? [],
     );
     const direction = operation.action === "send" ? ("sends" as const) : ("receives" as const);
-    return messages.map((message) => ({ direction, channel, operation: name, parties, message }));
+    const siblings = messages.filter((key) => /\.json(-\d+)?$/.test(key));
+    const shared = { direction, channel, operation: name, parties, siblings };
+    return messages.map((message) => ({ ...shared, message }));
   });
 }
 
@@ -153,6 +170,10 @@ function messageOf(document: JsonObject, group: readonly Passage[]): OutlineMess
   const envelope = flattened(document, payload);
   const type = constantOf(document, partOf(envelope.properties).type);
   const name = text(message.name) ?? first.message;
+  if (message[PLAIN_JSON_OF] !== undefined) return undefined;
+  const plain = first.siblings
+    .map((key) => partOf(resolved(document, partOf(channel.messages)[key])))
+    .find((sibling) => sibling[PLAIN_JSON_OF] === (type ?? name));
   return {
     key: first.message,
     direction: first.direction,
@@ -168,6 +189,7 @@ function messageOf(document: JsonObject, group: readonly Passage[]): OutlineMess
     headers: message.headers,
     dataSchema: keyOf(partOf(envelope.properties).data, "#/components/schemas/"),
     examples: listOf(message.examples),
+    plainJson: text(plain?.summary),
     bindings: partOf(resolved(document, message.bindings)),
   };
 }

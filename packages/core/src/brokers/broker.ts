@@ -2,6 +2,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { BrokerAddress } from "./broker-address.ts";
+import type { BrokerServer } from "./broker-server.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
@@ -48,6 +49,8 @@ export interface Broker {
    * @throws {BrokerDeniedError} if it denies access
    */
   ping?(): Promise<void>;
+  /** Its protocol and host, for AsyncAPI servers. */
+  readonly server?: BrokerServer | undefined;
   /** The names used for a topic on the server, for AsyncAPI bindings. Does not connect. */
   readonly layoutOf?: (topic: string) => TopicLayout;
   /**

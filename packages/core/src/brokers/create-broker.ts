@@ -8,6 +8,7 @@ import type { Broker, BrokerDelivery, SubscribeOptions } from "./broker.ts";
 import { addressName } from "./broker-address.ts";
 import type { BrokerDriver, ExistingDriver, OutgoingMessage } from "./broker-driver.ts";
 import { BROKER_CLOCK, type BrokerClock, type BrokerOptions } from "./broker-options.ts";
+import { serverOf } from "./broker-server.ts";
 import { createConnectionWatch } from "./connection-watch.ts";
 import { BrokerAddressMissingError } from "./errors.ts";
 import { addressedMessage } from "./existing-endpoints.ts";
@@ -134,6 +135,7 @@ export function createBroker(
   return {
     name: driver.name,
     capabilities: driver.capabilities,
+    server: serverOf(driver.name, options),
     maxBytes,
     async publish(topic, envelope) {
       const message = toMessage(topic, envelope, maxBytes);

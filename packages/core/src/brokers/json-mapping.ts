@@ -30,6 +30,46 @@ export interface JsonMapping {
 
 const FIELDS = ["typeFrom", "subjectFrom", "idFrom", "correlationIdFrom"] as const;
 
+/** What AsyncAPI documents say about the messages of a {@link decodeJson} or {@link encodeJson}. */
+export interface JsonForm {
+  /** The only event type, if the message does not name its own. */
+  readonly types?: readonly string[];
+  /** The headers that hold attributes of the event. */
+  readonly headers?: readonly string[];
+  /** Where each attribute of the event is in the message. */
+  readonly attributes: Readonly<Record<string, string>>;
+}
+
+const JSON_FORM = Symbol.for("sagascope.jsonForm");
+
+/** Undefined for a function that the application wrote itself. */
+export function jsonFormOf(codec: DecodeMessage | EncodeMessage): JsonForm | undefined {
+  return (codec as { readonly [JSON_FORM]?: JsonForm })[JSON_FORM];
+}
+
+function withForm<Codec extends DecodeMessage | EncodeMessage>(
+  codec: Codec,
+  fields: Readonly<Record<string, MessageField | undefined>>,
+  onlyType?: string,
+): Codec {
+  const given = Object.entries(fields).flatMap(([name, at]) => (at ? [[name, at] as const] : []));
+  const headers = given.flatMap(([, at]) =>
+    typeof at === "object" && "header" in at ? at.header : [],
+  );
+  const form: JsonForm = {
+    ...(onlyType !== undefined && { types: [onlyType] }),
+    ...(headers.length > 0 && { headers }),
+    attributes: Object.fromEntries(given.map(([name, at]) => [name, fieldWords(at)])),
+  };
+  return Object.assign(codec, { [JSON_FORM]: form });
+}
+
+function fieldWords(field: MessageField): string {
+  if (typeof field === "string") return `body ${field}`;
+  if (typeof field === "function") return "computed by the application";
+  return "header" in field ? `header ${field.header}` : `property ${field.property}`;
+}
+
 /**
  * An intake's `decode` for plain JSON. The body becomes the event's data, with its numbers as written. Of a Redis entry without a
  * body, the fields become the data.
@@ -39,7 +79,7 @@ const FIELDS = ["typeFrom", "subjectFrom", "idFrom", "correlationIdFrom"] as con
 export function decodeJson(mapping: JsonMapping): DecodeMessage {
   checkMapping(mapping);
   const { subjectPrefix = "", source = "/external" } = mapping;
-  return (message) => {
+  const decode: DecodeMessage = (message) => {
     const isFieldsOnly = message.body.byteLength === 0 && Object.keys(message.headers).length > 0;
     const body = isFieldsOnly ? Buffer.from(JSON.stringify(message.headers)) : message.body;
     const json = bodyJson(body);
@@ -57,6 +97,9 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
     });
     return readEnvelope(`${attributes.slice(0, -1)},"data":${bodyText(body)}}`);
   };
+  const { typeFrom: type, subjectFrom: subject, idFrom: id, correlationIdFrom } = mapping;
+  const fields = { type, subject, id, correlationid: correlationIdFrom };
+  return withForm(decode, fields, type === undefined ? mapping.type : undefined);
 }
 
 /**
@@ -67,7 +110,7 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
 export function encodeJson(
   headers: { readonly [Name in "id" | "type" | "subject" | "correlationid"]?: string } = {},
 ): EncodeMessage {
-  return (envelope) => ({
+  const encode: EncodeMessage = (envelope) => ({
     body: dataToBytes(envelope),
     contentType: envelope.datacontenttype,
     headers: Object.fromEntries(
@@ -77,6 +120,8 @@ export function encodeJson(
       }),
     ),
   });
+  const fields = Object.entries(headers).map(([name, header]) => [name, header && { header }]);
+  return withForm(encode, Object.fromEntries(fields));
 }
 
 function checkMapping(mapping: JsonMapping): void {

@@ -25,7 +25,11 @@ export interface BrokerPublish extends RelayPublish {
   readonly broker: Broker;
   readonly to: string | undefined;
   /** Set instead of `to` for an existing address. */
-  readonly existing?: { readonly address: BrokerAddress; readonly output: BrokerOutput };
+  readonly existing?: {
+    readonly address: BrokerAddress;
+    readonly output: BrokerOutput;
+    readonly encode?: EncodeMessage | undefined;
+  };
 }
 
 /**
@@ -43,7 +47,11 @@ export function toBroker(
   if (typeof to === "object") {
     const output = broker.output?.(to) ?? noAddresses(broker);
     const publish: RelayPublish = ({ envelope }) => output.publish(envelope, encode);
-    return Object.assign(publish, { broker, to: undefined, existing: { address: to, output } });
+    return Object.assign(publish, {
+      broker,
+      to: undefined,
+      existing: { address: to, output, encode },
+    });
   }
   if (encode !== undefined)
     throw new InvalidConfigError("encode", "needs an existing address, such as { queue }");

@@ -1,20 +1,14 @@
 import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
-import type { AsyncapiServer, BrokerEndpoint, InboundRoute } from "../asyncapi/asyncapi-options.ts";
+import type { BrokerEndpoint, InboundRoute } from "../asyncapi/asyncapi-options.ts";
 import { asyncapiSystemDocument } from "../asyncapi/asyncapi-system-document.ts";
+import { withTransports } from "../asyncapi/with-transports.ts";
 import type { Chart } from "../charts/chart.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { defaultEventName } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { brokerEndpointsOf } from "./broker-endpoints.ts";
 import { machineIdOf, outboundTopicOf, type Project } from "./define-project.ts";
-import { inputOf, intakeTopic, isBrokerPublish } from "./intake.ts";
 import type { MachineDefinition } from "./project.ts";
-
-/** The broker of a project that names none: the tables of the database, which carry everything themselves. */
-const OWN_QUEUE: AsyncapiServer = {
-  host: "database",
-  protocol: "postgresql",
-  description: "Sagascope's PostgreSQL outbox, which serves as the message queue.",
-};
 
 /**
  * The document of one machine of a project, from one of its charts.
@@ -27,20 +21,27 @@ export function machineDocumentOf(
   chart: Chart = parseChart(machine.chart),
 ): JsonObject {
   const { title, description } = machine.document ?? {};
-  return asyncapiDocument(chart, {
-    ...sharedOptions(project),
-    routes: inboundRoutesOf(project, machineIdOf(machine)),
-    outboundTopic: outboundTopicOf(machine),
+  const routes = inboundRoutesOf(project, machineIdOf(machine));
+  const outboundTopic = outboundTopicOf(machine);
+  const shared = sharedOptions(project, ({ action, topic }) =>
+    action === "send" ? topic === outboundTopic : routes.some((route) => route.topic === topic),
+  );
+  const document = asyncapiDocument(chart, {
+    ...shared,
+    routes,
+    outboundTopic,
     ...(title === undefined ? {} : { title }),
     ...(description === undefined ? {} : { description }),
   });
+  return withTransports(document, shared.endpoints);
 }
 
 /** The document of a whole project. */
 export function systemDocumentOf(project: Project): JsonObject {
   const { title, description, apiVersion } = project.documents ?? {};
-  return asyncapiSystemDocument({
-    ...sharedOptions(project),
+  const shared = sharedOptions(project);
+  const document = asyncapiSystemDocument({
+    ...shared,
     name: project.name,
     ...(title === undefined ? {} : { title }),
     ...(description === undefined ? {} : { description }),
@@ -56,6 +57,7 @@ export function systemDocumentOf(project: Project): JsonObject {
     topics: project.topics.map(({ name }) => name),
     observers: project.observers,
   });
+  return withTransports(document, shared.endpoints);
 }
 
 /** What brings a machine its events, sorted: the order in which routes are written down means nothing. */
@@ -66,34 +68,14 @@ function inboundRoutesOf({ routes }: Project, machineId: string): InboundRoute[]
     .sort((one, other) => compare(one.topic, other.topic) || compare(one.type, other.type));
 }
 
-function sharedOptions(project: Project) {
-  const { documents = {}, schemas } = project;
-  const { version, servers = { queue: OWN_QUEUE } } = documents;
+function sharedOptions(project: Project, isWanted?: (endpoint: BrokerEndpoint) => boolean) {
+  const version = project.documents?.version;
   return {
     ...(version === undefined ? {} : { version }),
-    servers,
-    schemas,
+    schemas: project.schemas,
     withBindings: true,
-    endpoints: endpointsOf(project),
+    ...brokerEndpointsOf(project, isWanted),
   };
-}
-
-function endpointsOf({ name, intakes = [], relays = [] }: Project): BrokerEndpoint[] {
-  const received = intakes.flatMap((intake): BrokerEndpoint[] => {
-    const { broker, from } = intake;
-    const layout =
-      typeof from === "string"
-        ? broker.layoutOf?.(from)
-        : inputOf(name, { ...intake, from }).layout;
-    return layout ? [{ action: "receive", topic: intakeTopic(intake), ...layout }] : [];
-  });
-  const sent = relays.flatMap(({ publish, topic, types }): BrokerEndpoint[] => {
-    if (!isBrokerPublish(publish)) return [];
-    const { broker, to = topic, existing } = publish;
-    const layout = existing === undefined ? broker.layoutOf?.(to) : existing.output.layout;
-    return layout ? [{ action: "send", topic, ...layout, ...(types && { types }) }] : [];
-  });
-  return [...received, ...sent];
 }
 
 /** By code units, the same on every machine. */

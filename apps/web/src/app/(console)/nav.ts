@@ -36,5 +36,6 @@ export function navEntries(counts: {
     { href: paths.alerts(), label: "Alerts", glyph: "alert", key: "l" },
     { href: paths.audit(), label: "Audit", glyph: "audit", group: "more" },
     { href: paths.settings(), label: "Settings", glyph: "settings", group: "more" },
+    { href: paths.docs(), label: "Documentation", glyph: "note", group: "more" },
   ];
 }

@@ -3,7 +3,6 @@ import {
   changesOf,
   findMessages,
   type Message,
-  madeExample,
   openingMessage,
   publishedWords,
   type Traffic,
@@ -24,6 +23,7 @@ const MESSAGE: Message = {
   dataSchema: undefined,
   bindings: {},
   examples: [],
+  plainJson: undefined,
   event: undefined,
   publishedAt: [],
   data: {
@@ -135,16 +135,6 @@ describe("findMessages", () => {
     expect(keysOf("pay")).toHaveLength(2);
     expect(keysOf("command")).toEqual(["c"]);
     expect(keysOf("never")).toEqual([]);
-  });
-});
-
-describe("madeExample", () => {
-  it("has the declared fields without inventing values", () => {
-    expect(madeExample(MESSAGE, "payment")).toMatchObject({
-      type: "payment.captured",
-      machineid: "payment",
-      data: { total: null },
-    });
   });
 });
 

@@ -62,23 +62,6 @@ export function findMessages(messages: readonly Message[], text: string): readon
   );
 }
 
-/** An envelope of a type made from what its document says, for when none was seen yet. */
-export function madeExample(message: Message, name: string): unknown {
-  const { type, direction, data } = message;
-  const fields = data.fields.filter(({ depth }) => depth === 0);
-  const made = Object.fromEntries(fields.map((field) => [field.name, null]));
-  if (!data.isEnvelope) return made;
-  return {
-    specversion: "1.0",
-    id: "0198c6f1-2a64-7a0e-8000-000000000000",
-    type,
-    source: direction === "sends" ? `/${name}` : "/your-service",
-    subject: "order-42",
-    ...(direction === "sends" ? { machineid: name } : {}),
-    data: made,
-  };
-}
-
 /** Where and when the chart publishes a message, in words. */
 export function publishedWords({ from, event }: Message["publishedAt"][number]): string {
   return event === null ? `on entering ${from}` : `${triggerWords(event)} in ${from}`;

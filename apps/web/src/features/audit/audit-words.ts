@@ -35,6 +35,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "schedule resume": "resume a schedule",
   "schedule run": "run a schedule now",
   "scheduled cancel": "cancel a scheduled event",
+  start: "start an instance",
   "token create": "create a token",
   "token revoke": "revoke a token",
   unseal: "see masked fields",

@@ -1,6 +1,7 @@
 "use client";
 
 import { QueryView } from "@/trpc/query-view.tsx";
+import type { RouterOutputs } from "@/trpc/react.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { CausesCard } from "./components/causes-card.tsx";
 import { ChartsRow } from "./components/charts-card.tsx";
@@ -10,6 +11,8 @@ import { NeedsCard } from "./components/needs-card.tsx";
 import { NumbersCard } from "./components/numbers-card.tsx";
 import { PipesCard } from "./components/pipes-card.tsx";
 import { StalledNotes } from "./components/stalled-notes.tsx";
+import { needsYou } from "./needs-you.ts";
+import { GetStartedCard } from "./start/get-started-card.tsx";
 import { useOverview } from "./use-overview.tsx";
 
 const COLUMNS = "grid min-h-0 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]";
@@ -25,25 +28,53 @@ export function OverviewPage() {
           <>
             <HeldNote held={overview.held} />
             <StalledNotes stalled={overview.stalled} />
-            <div className={`${COLUMNS} flex-none`}>
-              <NeedsCard overview={overview} />
-              <CausesCard overview={overview} range={overview.range} />
-            </div>
-            {overview.hasOnlySources ? (
-              <PipesCard overview={overview} hasOnlySources />
+            {overview.machines.length > 0 && !overview.hasInstances ? (
+              <NewProject overview={overview} />
             ) : (
-              <>
-                <NumbersCard overview={overview} range={overview.range} />
-                <ChartsRow overview={overview} range={overview.range} />
-                <div className={`${COLUMNS} flex-1`}>
-                  <MachinesCard overview={overview} range={overview.range} />
-                  <PipesCard overview={overview} />
-                </div>
-              </>
+              <RunningProject overview={overview} />
             )}
           </>
         )}
       </QueryView>
+    </>
+  );
+}
+
+type Props = { readonly overview: RouterOutputs["overview"]["get"] };
+
+/** Before the first instance, how to start one takes the place of totals that are all zero. */
+function NewProject({ overview }: Props) {
+  return (
+    <>
+      {needsYou(overview).length > 0 && <NeedsCard overview={overview} />}
+      <GetStartedCard machineIds={overview.machines.map(({ machineId }) => machineId)} />
+      <div className={`${COLUMNS} flex-1`}>
+        <MachinesCard overview={overview} range={overview.range} />
+        <PipesCard overview={overview} />
+      </div>
+    </>
+  );
+}
+
+function RunningProject({ overview }: Props) {
+  return (
+    <>
+      <div className={`${COLUMNS} flex-none`}>
+        <NeedsCard overview={overview} />
+        <CausesCard overview={overview} range={overview.range} />
+      </div>
+      {overview.hasOnlySources ? (
+        <PipesCard overview={overview} hasOnlySources />
+      ) : (
+        <>
+          <NumbersCard overview={overview} range={overview.range} />
+          <ChartsRow overview={overview} range={overview.range} />
+          <div className={`${COLUMNS} flex-1`}>
+            <MachinesCard overview={overview} range={overview.range} />
+            <PipesCard overview={overview} />
+          </div>
+        </>
+      )}
     </>
   );
 }

@@ -71,6 +71,7 @@ const ofApproval: MachinesOf = async ({ pool }, { id }) =>
 /** What a person who may only see some machines may do, and how to know whose machine it is done to. Every other change is refused. */
 const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "machines.verify": ofInstance,
+  "operations.start": ofInstance,
   "operations.send": ofInstance,
   "operations.resume": ofInstance,
   "operations.skip": ofInstance,

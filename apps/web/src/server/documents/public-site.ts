@@ -3,6 +3,8 @@ import {
   type DocsSite,
   docsSite,
   listCurrentDocuments,
+  withConsoleUrl,
+  withoutBrokerHosts,
 } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
@@ -28,9 +30,13 @@ const TYPES: Readonly<Record<string, string>> = {
  * are other people's documents, which are theirs to publish. 404 for everything while an admin has not opened them, so that
  * nobody learns whether there is something.
  */
-export async function servePublicSite(pool: pg.Pool, path: readonly string[]): Promise<Response> {
+export async function servePublicSite(
+  pool: pg.Pool,
+  path: readonly string[],
+  consoleUrl?: string,
+): Promise<Response> {
   if (!(await arePagesPublic(fromPg(pool)))) return notFound();
-  const site = await publicSite(pool);
+  const site = await publicSite(pool, consoleUrl);
   const file = path.length === 0 ? "index.html" : path.join("/");
   const text = site.get(file);
   if (text === undefined) return notFound();
@@ -43,18 +49,26 @@ export async function servePublicSite(pool: pg.Pool, path: readonly string[]): P
   });
 }
 
-function publicSite(pool: pg.Pool): Promise<DocsSite> {
+function publicSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<DocsSite> {
   const known = kept.get(pool);
   if (known && performance.now() - known.madeAtMs < KEPT_MS) return known.site;
-  const site = makeSite(pool);
+  const site = makeSite(pool, consoleUrl);
   kept.set(pool, { madeAtMs: performance.now(), site });
   site.catch(() => kept.delete(pool));
   return site;
 }
 
-async function makeSite(pool: pg.Pool): Promise<DocsSite> {
+/** The hosts in brokers' URLs are internal. A project publishes one by declaring the server. */
+async function makeSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<DocsSite> {
   const documents = await listCurrentDocuments(fromPg(pool), { limit: DOCUMENTS_MAX });
-  return docsSite(documents.filter(({ kind, isHidden }) => kind !== "import" && !isHidden));
+  return docsSite(
+    documents
+      .filter(({ kind, isHidden }) => kind !== "import" && !isHidden)
+      .map((each) => {
+        const document = withoutBrokerHosts(each.document);
+        return { ...each, document: consoleUrl ? withConsoleUrl(document, consoleUrl) : document };
+      }),
+  );
 }
 
 /** These pages bring a style sheet and nothing else. */

@@ -1,10 +1,12 @@
 import { SagascopeError } from "@sagascope/core/errors";
-import type { PrismaClient } from "@sagascope/database";
-import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
 import { admitActor } from "../access/admit.ts";
 import { narrowDoors } from "../access/narrow-doors.ts";
-import { type DocumentKey, getDocument } from "../reads/asyncapi/get-document.ts";
+import {
+  type DocumentKey,
+  type DocumentSource,
+  getDocument,
+} from "../reads/asyncapi/get-document.ts";
 import { parsedDocument } from "../reads/asyncapi/parsed-document.ts";
 
 /**
@@ -14,7 +16,7 @@ import { parsedDocument } from "../reads/asyncapi/parsed-document.ts";
  * because client-side navigation keeps the previous page's policy.
  */
 export async function serveViewer(
-  doors: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
+  doors: DocumentSource,
   actor: Actor | undefined,
   key: DocumentKey,
 ): Promise<Response> {
@@ -23,7 +25,7 @@ export async function serveViewer(
   const { machines } = entry.actor;
   const own = machines === undefined ? doors : narrowDoors(doors.pool, machines);
   try {
-    const { json, title } = await getDocument(own, key);
+    const { json, title } = await getDocument({ ...doors, ...own }, key);
     return page(title, await parsedDocument(json));
   } catch (error) {
     if (!(error instanceof SagascopeError) || error.fault !== "caller") throw error;

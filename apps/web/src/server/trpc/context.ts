@@ -7,7 +7,7 @@ import { findActor } from "../auth/find-actor.ts";
 import { findTokenActor } from "../auth/find-token-actor.ts";
 import { createKnownActors, type KnownActors } from "../auth/known-actors.ts";
 import { database } from "../database/database.ts";
-import { env } from "../env.ts";
+import { consoleUrl, env } from "../env.ts";
 import { bearerOf } from "../http/bearer.ts";
 import { clientAddress, countedAddress } from "../http/client-address.ts";
 import type { InstanceWatch } from "../live/instance-watch.ts";
@@ -36,6 +36,7 @@ export interface Context {
   readonly findActorNow: () => Promise<Actor | undefined>;
   /** The API token of the request, even if its scopes give it no role here. */
   readonly findToken?: () => Promise<TokenGrant | undefined>;
+  readonly consoleUrl?: string;
   readonly prisma: PrismaClient;
   readonly pool: pg.Pool;
   readonly hub: LiveHub;
@@ -60,6 +61,7 @@ export async function createContext({ headers }: { readonly headers: Headers }):
     findActorNow: whoseNow,
     findToken: async () =>
       token === undefined ? undefined : findTokenGrant(fromPg(doors.pool), token),
+    consoleUrl: consoleUrl(),
     ...doors,
     hub,
     instanceWatch,

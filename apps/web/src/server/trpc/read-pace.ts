@@ -6,6 +6,7 @@ const USUAL_MS = 250;
  */
 const PACE_MS: Readonly<Record<string, number>> = {
   "asyncapi.changes": 2_000,
+  "asyncapi.example": 2_000,
   "asyncapi.get": 2_000,
   "asyncapi.list": 2_000,
   "asyncapi.traffic": 2_000,

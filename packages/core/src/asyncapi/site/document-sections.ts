@@ -32,7 +32,7 @@ function messageArticle(document: JsonObject, message: OutlineMessage): Html {
   return html`<article>
 <h3 id="${anchorOf(message)}"><a href="#${anchorOf(message)}"><code>${message.type}</code></a></h3>
 <p class="sub">${message.summary} Topic <code>${topic}</code>. ${partyWords(message)}${data.isEnvelope ? "CloudEvents 1.0, JSON." : message.contentType}</p>
-${fieldsTable(data)}
+${message.plainJson === undefined ? "" : html`<p>Plain JSON. ${message.plainJson}</p>`}${fieldsTable(data)}
 ${example === undefined ? "" : html`<details><summary>Example</summary>${jsonBlock(example)}</details>`}
 ${Object.keys(message.bindings).length === 0 ? "" : html`<details><summary>Broker bindings</summary>${jsonBlock(message.bindings)}</details>`}
 </article>
@@ -44,8 +44,8 @@ function partyWords({ parties, direction }: OutlineMessage): string {
   return `${direction === "sends" ? "Sent" : "Received"} by ${parties.join(", ")}. `;
 }
 
-function fieldsTable({ fields, origin, isCut }: MessageData): Html {
-  const origins = html`<p class="sub">Data: ${ORIGINS[origin]}.</p>`;
+function fieldsTable({ fields, origin, description, isCut }: MessageData): Html {
+  const origins = html`<p class="sub">Data: ${ORIGINS[origin]}.</p>${description === undefined ? "" : html`<p>${description}</p>`}`;
   if (fields.length === 0) return origins;
   const rows = fields.map(
     ({ path, type, isRequired, meaning }) =>
@@ -78,8 +78,8 @@ ${rows}</tbody></table></div></section>`;
 export function serversSection({ servers }: Outline): Html | string {
   if (servers.length === 0) return "";
   const rows = servers.map(
-    ({ name, host, protocol, description }) =>
-      html`<tr><td><code>${name}</code></td><td><code>${host}</code></td><td>${protocol}</td><td>${description ?? ""}</td></tr>
+    ({ name, host, pathname = "", protocol, description }) =>
+      html`<tr><td><code>${name}</code></td><td><code>${host}${pathname}</code></td><td>${protocol}</td><td>${description ?? ""}</td></tr>
 `,
   );
   return html`<section><h2>Servers</h2><div class="wide"><table><thead><tr><th scope="col">Name</th><th scope="col">Host</th><th scope="col">Protocol</th><th scope="col">Description</th></tr></thead><tbody>

@@ -5,12 +5,12 @@ import type { UrlParams } from "@/lib/use-url-params.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { ASKED_ALONE, useTRPC } from "@/trpc/react.tsx";
 import { Button, ButtonLink } from "@/ui/button.tsx";
+import { CopyButton } from "@/ui/copy-button.tsx";
 import { Select } from "@/ui/field.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import type { Document } from "../document.ts";
-import { CopyButton } from "./copy-button.tsx";
 import { ForgetButton } from "./forget-button.tsx";
 
 const HASH_SHOWN = 8; // enough to tell two structures apart at a glance

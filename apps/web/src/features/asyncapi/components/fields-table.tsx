@@ -17,7 +17,7 @@ export function FieldsTable(props: {
   readonly changes: Changes | undefined;
 }) {
   const { message, changes } = props;
-  const { fields, origin, isEnvelope, isCut } = message.data;
+  const { fields, origin, isEnvelope, description, isCut } = message.data;
   const since = changes?.since;
   return (
     <section aria-label="Data">
@@ -31,6 +31,11 @@ export function FieldsTable(props: {
           </span>
         )}
       </h3>
+      {description && origin !== "inferred" && (
+        <p className="px-3.5 pb-1.5 text-12 whitespace-pre-line wrap-anywhere text-ink-2">
+          {description}
+        </p>
+      )}
       {fields.length > 0 && (
         <SchemaFields
           fields={fields}

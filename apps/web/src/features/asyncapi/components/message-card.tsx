@@ -1,22 +1,18 @@
-import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { Card } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
-import { JsonView } from "@/ui/json-view.tsx";
-import { Time } from "@/ui/time.tsx";
+import { CopyButton } from "@/ui/copy-button.tsx";
 import {
   type Changes,
   type Document,
   type Message,
-  madeExample,
   publishedWords,
   type Traffic,
-  type TypeTraffic,
   trafficOf,
 } from "../document.ts";
 import { hashLink } from "../use-hash.ts";
 import { Bindings } from "./channel-card.tsx";
-import { CopyButton } from "./copy-button.tsx";
 import { FieldsTable } from "./fields-table.tsx";
+import { MessageExample } from "./message-example.tsx";
 
 /** One message: what it is, what its data holds, and a real one. */
 export function MessageCard(props: {
@@ -47,7 +43,7 @@ export function MessageCard(props: {
       </div>
       <div className="min-h-0 flex-1 overflow-y-auto">
         <FieldsTable message={message} changes={changes} />
-        <Example message={message} name={document.name} seen={seen} />
+        <MessageExample message={message} document={document} seen={seen} />
         <div className="px-3.5 pb-3">
           <Bindings bindings={message.bindings} />
         </div>
@@ -65,7 +61,7 @@ function CopyLink({ name }: { readonly name: string }) {
 }
 
 function Meaning(props: { readonly message: Message; readonly isMachine: boolean }) {
-  const { summary, topic, parties, contentType, data } = props.message;
+  const { summary, topic, parties, contentType, data, plainJson } = props.message;
   return (
     <p className="mt-0.5 text-12 leading-[19px] text-ink-2">
       {props.isMachine ? <ChartWords message={props.message} /> : summary && <>{summary} </>}
@@ -76,6 +72,11 @@ function Meaning(props: { readonly message: Message; readonly isMachine: boolean
         </>
       )}
       {data.isEnvelope ? "CloudEvents 1.0, JSON" : contentType || "no content type"}.
+      {plainJson && (
+        <span className="block">
+          <b className="font-strong text-ink">Plain JSON on the broker.</b> {plainJson}
+        </span>
+      )}
     </p>
   );
 }
@@ -88,39 +89,5 @@ function ChartWords({ message }: { readonly message: Message }) {
     <>
       Becomes <span className="mono">{event}</span> in the chart.{" "}
     </>
-  );
-}
-
-function Example(props: {
-  readonly message: Message;
-  readonly name: string;
-  readonly seen: TypeTraffic | undefined;
-}) {
-  const { message, name, seen } = props;
-  const [given] = message.examples;
-  const declared = (given as { readonly payload?: unknown } | undefined)?.payload;
-  const value = seen ? seen.example.value : (declared ?? madeExample(message, name));
-  return (
-    <section aria-label="Example" className="mt-1 border-t border-line px-3.5 py-2.5">
-      <div className="mb-1 flex items-center gap-2">
-        <h3 className="text-13 font-semibold">Example</h3>
-        <span className="text-12 text-ink-3">
-          {seen ? (
-            <>
-              the newest envelope, <Time at={seen.lastAt} />
-            </>
-          ) : (
-            `${declared === undefined ? "generated from the schema" : "from the document"}; none was seen recently`
-          )}
-        </span>
-        {seen && seen.example.masked > 0 && (
-          <Chip glyph="lock">{seen.example.masked} redacted</Chip>
-        )}
-        <span className="ml-auto">
-          <CopyButton iconOnly label="Copy the example" text={stringifyTagged(value, 2)} />
-        </span>
-      </div>
-      <JsonView value={value} widthMax={64} />
-    </section>
   );
 }

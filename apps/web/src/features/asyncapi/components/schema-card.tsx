@@ -1,6 +1,6 @@
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { CopyButton } from "@/ui/copy-button.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
-import { CopyButton } from "./copy-button.tsx";
 
 /** One schema that messages share. */
 export function SchemaCard(props: { readonly name: string; readonly schema: unknown }) {

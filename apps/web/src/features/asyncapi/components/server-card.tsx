@@ -1,9 +1,9 @@
 import { Card, CardHeader } from "@/ui/card.tsx";
 import type { Document } from "../document.ts";
 
-/** One broker of a document. */
+/** One server of a document. */
 export function ServerCard({ server }: { readonly server: Document["servers"][number] }) {
-  const { name, host, protocol, description } = server;
+  const { name, host, pathname, protocol, description } = server;
   return (
     <Card label="Server" className="flex min-h-0 flex-col overflow-hidden">
       <CardHeader title={<span className="mono">{name}</span>} sub="Server" />
@@ -12,6 +12,12 @@ export function ServerCard({ server }: { readonly server: Document["servers"][nu
         <dd className="mono break-all">{host}</dd>
         <dt className="text-ink-3">Protocol</dt>
         <dd className="mono">{protocol}</dd>
+        {pathname && (
+          <>
+            <dt className="text-ink-3">Path</dt>
+            <dd className="mono break-all">{pathname}</dd>
+          </>
+        )}
         {description && (
           <>
             <dt className="text-ink-3">Description</dt>

@@ -21,7 +21,7 @@ export function FindingsCard({ data, onSelect }: FindingsProps) {
       <CardHeader title="Findings" sub={count > 0 ? "from charts and routes" : undefined} />
       {count === 0 && (
         <EmptyState title="No findings.">
-          Every event type has a producer and a consumer.
+          No event lacks a producer or a consumer. A saga's progress events need no consumer.
         </EmptyState>
       )}
       <Group

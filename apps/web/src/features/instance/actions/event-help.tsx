@@ -1,7 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
-import { payloadSkeleton } from "./payload-skeleton.ts";
 
 const FIELDS_SHOWN = 12;
 
@@ -21,13 +20,20 @@ export function EventHelp(props: {
   const { machineId, event, onFill } = props;
   const trpc = useTRPC();
   const document = useQuery(trpc.asyncapi.get.queryOptions({ kind: "machine", name: machineId }));
+  const message = document.data?.messages.find(
+    (one) => one.direction === "receives" && (one.event === event || one.type === event),
+  );
+  const example = useQuery(
+    trpc.asyncapi.example.queryOptions(
+      { kind: "machine", name: machineId, message: message?.key ?? "" },
+      { enabled: message !== undefined && message.data.fields.length > 0 },
+    ),
+  );
+  const payload: unknown = Object(example.data?.value).data;
   if (document.isPending) return <p className="text-12 text-ink-3">Loading the payload schema…</p>;
   if (document.isError) {
     return <p className="text-12 text-ink-3">The payload schema could not be loaded.</p>;
   }
-  const message = document.data.messages.find(
-    (one) => one.direction === "receives" && (one.event === event || one.type === event),
-  );
   if (!message || message.data.fields.length === 0) {
     return <p className="text-12 text-ink-3">{event} has no payload schema.</p>;
   }
@@ -40,10 +46,17 @@ export function EventHelp(props: {
           <b className="font-strong">Payload fields</b>{" "}
           <span className="text-ink-3">{ORIGINS[origin]}</span>
         </h3>
-        <Button size="sm" onClick={() => onFill(payloadSkeleton(message))}>
+        <Button
+          size="sm"
+          disabled={payload === undefined}
+          onClick={() => onFill(JSON.stringify(payload, undefined, 2))}
+        >
           Fill in the fields
         </Button>
       </div>
+      {example.data?.problem !== undefined && (
+        <p className="text-12 text-amber">No valid example: {example.data.problem}.</p>
+      )}
       <dl className="mt-1 grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 text-12 leading-[19px]">
         {top.slice(0, FIELDS_SHOWN).map(({ path, name, type, isRequired, meaning }) => (
           <div key={path} className="contents">

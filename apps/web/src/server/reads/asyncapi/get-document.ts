@@ -8,6 +8,7 @@ import {
   outlineOf,
   sampleEnvelopes,
   toYamlInThread,
+  withConsoleUrl,
   withTraffic,
 } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
@@ -15,6 +16,7 @@ import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { readRedaction, shown } from "../redacted.ts";
 import { DocumentNotFoundError } from "./errors.ts";
+import { type MessageExample, messageExample } from "./message-example.ts";
 import { INLINE_CHARACTERS_MAX } from "./run-parser.ts";
 import { type MessageView, viewMessages } from "./view-messages.ts";
 
@@ -54,6 +56,14 @@ export interface DocumentView
   readonly yaml: string;
 }
 
+/** Where documents are read from. */
+export interface DocumentSource {
+  readonly prisma: PrismaClient;
+  readonly pool: pg.Pool;
+  /** Shown as the address of the HTTP endpoint. */
+  readonly consoleUrl?: string;
+}
+
 const VERSIONS_MAX = 50;
 const CONSUMERS_MAX = 500;
 
@@ -62,23 +72,13 @@ const CONSUMERS_MAX = 500;
  *
  * @throws {DocumentNotFoundError}
  */
-export async function getDocument(
-  { prisma, pool }: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
-  { kind, name, documentId }: DocumentKey,
-): Promise<DocumentView> {
-  const sql = fromPg(pool);
-  const [redaction, stored, versions] = await Promise.all([
-    readRedaction(prisma),
-    findDocument(sql, kind, name, documentId),
-    listDocumentVersions(sql, kind, name, VERSIONS_MAX + 1),
+export async function getDocument(source: DocumentSource, key: DocumentKey): Promise<DocumentView> {
+  const { prisma, pool } = source;
+  const { kind, name } = key;
+  const [{ stored, document }, versions] = await Promise.all([
+    loadDocument(source, key),
+    listDocumentVersions(fromPg(pool), kind, name, VERSIONS_MAX + 1),
   ]);
-  if (!stored) throw new DocumentNotFoundError(kind, name, documentId);
-  const samples = kind === "import" ? [] : await sampleEnvelopes(sql, stored.passages);
-  const document = withTraffic(
-    stored.document,
-    samples,
-    (value) => shown(value, redaction.shared).value,
-  );
   const { asyncapi, title, description, servers, channels, schemas, messages } =
     outlineOf(document);
   const sent = stored.passages.filter(({ direction }) => direction === "sends");
@@ -114,6 +114,37 @@ export async function getDocument(
         ? await toYamlInThread(json)
         : documentText(document, "yaml"),
   };
+}
+
+/**
+ * A validated example of one message. Separate from {@link getDocument}, since each costs a schema compilation.
+ *
+ * @throws {DocumentNotFoundError} if there is no such document or message
+ */
+export async function getMessageExample(
+  source: DocumentSource,
+  key: DocumentKey & { readonly message: string },
+): Promise<MessageExample> {
+  const { document } = await loadDocument(source, key);
+  const message = outlineOf(document).messages.find((each) => each.key === key.message);
+  if (!message) throw new DocumentNotFoundError(key.kind, key.name, key.documentId);
+  return messageExample(document, message, key);
+}
+
+async function loadDocument(
+  { prisma, pool, consoleUrl }: DocumentSource,
+  { kind, name, documentId }: DocumentKey,
+) {
+  const sql = fromPg(pool);
+  const stored = await findDocument(sql, kind, name, documentId);
+  if (!stored) throw new DocumentNotFoundError(kind, name, documentId);
+  if (kind === "import") return { stored, document: stored.document };
+  const [{ shared }, samples] = await Promise.all([
+    readRedaction(prisma),
+    sampleEnvelopes(sql, stored.passages),
+  ]);
+  const own = consoleUrl ? withConsoleUrl(stored.document, consoleUrl) : stored.document;
+  return { stored, document: withTraffic(own, samples, (value) => shown(value, shared).value) };
 }
 
 /** A version for the page. */

@@ -18,6 +18,7 @@ export interface MessageView
     | "contentType"
     | "parties"
     | "dataSchema"
+    | "plainJson"
   > {
   readonly data: MessageData;
   readonly bindings: JsonObject;
@@ -52,6 +53,7 @@ export async function viewMessages(
     dataSchema: message.dataSchema,
     bindings: message.bindings,
     examples: message.examples,
+    plainJson: message.plainJson,
     data: messageData(document, message),
     event:
       message.direction === "receives"

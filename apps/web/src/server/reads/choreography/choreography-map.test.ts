@@ -161,3 +161,47 @@ describe("the choreography map", () => {
     expect(map({ letters }).nodes.find(({ id }) => id === "machine:mail")?.openLetters).toBe(4);
   });
 });
+
+describe("findings", () => {
+  const saga = sagaBuilder("trip", { startEvent: "BOOK" })
+    .step("hotel", { invoke: async () => null, compensate: async () => null })
+    .request("flight", {
+      service: "airline",
+      command: "seat.book",
+      success: "seat.booked",
+      timeoutMs: 1,
+    })
+    .machine();
+  const route = { topic: "commands", type: "trip.asked", machine: "trip", event: "BOOK" };
+  const machines = [{ ...machine(parseChart(saga.chart)), startEvent: "BOOK" }];
+  const trip = (changes: Partial<ChoreographyFacts> = {}) =>
+    map({ machines, routes: [route], seen: [], ...changes });
+
+  it("name a saga's command that nothing consumes, and none of its progress events", () => {
+    expect(trip().unheard.map(({ type }) => type)).toEqual(["seat.book"]);
+  });
+
+  it.each<[string, Partial<ChoreographyFacts>]>([
+    ["a schedule starts the machine", { schedules: [{ machine: "trip" }] }],
+    ["a schedule publishes the type", { schedules: [{ topic: "commands", type: "trip.asked" }] }],
+    [
+      "a client starts the machine",
+      { seen: [seen("outside:client", "sagascope.start", 1, "@trip")] },
+    ],
+    ["a client sends the event", { seen: [seen("outside:client", "BOOK", 1, "@trip")] }],
+    [
+      "the route is a default",
+      { routes: [{ ...route, topic: "shop.commands", type: "xsm.trip.BOOK" }] },
+    ],
+  ])("miss no producer if %s", (_case, changes) => {
+    expect(trip(changes).unsaid).toEqual([]);
+  });
+
+  it("miss the producer if schedules and clients serve only other machines or events", () => {
+    const others = [
+      seen("outside:client", "sagascope.start", 1, "@mail"),
+      seen("outside:client", "OTHER", 1, "@trip"),
+    ];
+    expect(trip({ schedules: [{ machine: "mail" }], seen: others }).unsaid).toHaveLength(1);
+  });
+});

@@ -2,6 +2,7 @@ import { defaultEventName } from "@sagascope/core";
 import { type Chart, publicationsOf } from "@sagascope/core/charts";
 import type { Choreography } from "@sagascope/core/choreography";
 import { choreographyOf } from "@sagascope/core/internal";
+import { isSagaProgress, needsNoProducer } from "./expected-gaps.ts";
 
 /** What a place on the map is. `outside` is whoever sends envelopes and is neither a machine nor observed. */
 export type MapNodeKind = "machine" | "service" | "outside" | "relay" | "feed";
@@ -30,7 +31,11 @@ export interface ChoreographyFacts {
     /** Where it publishes. */
     readonly topic: string;
     readonly active: number;
+    /** The event that `client.start` and schedules send it. */
+    readonly startEvent?: string | undefined;
   }[];
+  /** What each recurring schedule starts or publishes. */
+  readonly schedules?: readonly (Said | { readonly machine: string })[];
   readonly routes: readonly (Said & { readonly machine: string; readonly event?: string })[];
   readonly observers: readonly {
     readonly name: string;
@@ -89,9 +94,9 @@ export interface ChoreographyMap {
     readonly types: readonly string[];
     readonly isEndless: boolean;
   }[];
-  /** Published, and nobody takes it. */
+  /** Published without a consumer, except for the progress events of sagas. */
   readonly unheard: readonly (Said & { readonly machine: string; readonly count: number })[];
-  /** Routed, and nobody says it: no machine, no observed service, and nobody from outside lately. */
+  /** Routed without a producer: no machine, observed service or schedule, and no recent sender or client. */
   readonly unsaid: readonly (Said & { readonly machine: string })[];
 }
 
@@ -126,9 +131,11 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
       isEndless,
     })),
     unheard: declared.unheard
+      .filter((said) => !isSagaProgress(facts, said))
       .filter((said) => !facts.takers.some((taker) => takes(taker, said)))
       .map((said) => ({ ...said, count: seenFrom(facts, machine(said.machine), said).count })),
     unsaid: declared.unsaid
+      .filter((route) => !needsNoProducer(facts, route))
       .filter(
         (route) => !links.some((link) => isSame(link, route) && link.to === machine(route.machine)),
       )

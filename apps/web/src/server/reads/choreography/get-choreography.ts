@@ -1,5 +1,5 @@
 import { parseChart } from "@sagascope/core/charts";
-import type { DocumentedService } from "@sagascope/core/internal";
+import type { DocumentedService, MachineStart } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { listDocumentedServices } from "../observers/list-documented-services.ts";
 import { nameObserved } from "../observers/name-observed.ts";
@@ -17,6 +17,8 @@ export interface ChoreographyView extends ChoreographyMap {
   /** There are more machines than are drawn. */
   readonly more: boolean;
 }
+
+type ScheduleTarget = NonNullable<ChoreographyFacts["schedules"]>[number];
 
 const MACHINES_MAX = 200;
 const ROWS_MAX = 5_000;
@@ -64,14 +66,18 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
   const map = buildChoreographyMap({
     machines: machines
       .slice(0, MACHINES_MAX)
-      .map(({ machineId, project, topic, machineVersion }) => ({
+      .map(({ machineId, project, topic, starts, machineVersion }) => ({
         machineId,
         project,
         version: machineVersion.version,
         chart: parseChart(machineVersion.chart),
         topic: topic ?? topics.get(machineId) ?? DEFAULT_TOPIC,
         active: active.find((row) => row.machineId === machineId)?._count._all ?? 0,
+        startEvent: (starts as readonly MachineStart[] | null)?.find(
+          ({ takes }) => takes === "input",
+        )?.event,
       })),
+    schedules: await listScheduleTargets(prisma),
     routes,
     observers: [...observers, ...documented.filter((service) => isTaken(service, routes))],
     takers: [
@@ -92,6 +98,16 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
   });
   const { since, isCut } = recent;
   return { ...map, since, isCut, more: machines.length > MACHINES_MAX };
+}
+
+/** Of the schedules that are still declared. */
+async function listScheduleTargets(prisma: PrismaClient): Promise<ScheduleTarget[]> {
+  const rows = await prisma.schedule.findMany({
+    where: { nextAt: { not: null } },
+    select: { definition: true },
+    take: ROWS_MAX,
+  });
+  return rows.map(({ definition }) => (definition as { readonly target: ScheduleTarget }).target);
 }
 
 /** Of somebody else's document only what a machine takes is part of this choreography. */

@@ -8,7 +8,7 @@ import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { importService } from "../../documents/import-service.ts";
 import { getChanges } from "../../reads/asyncapi/get-changes.ts";
-import { getDocument } from "../../reads/asyncapi/get-document.ts";
+import { getDocument, getMessageExample } from "../../reads/asyncapi/get-document.ts";
 import { listDocuments } from "../../reads/asyncapi/list-documents.ts";
 import { listTraffic } from "../../reads/asyncapi/list-traffic.ts";
 import { validateDocument } from "../../reads/asyncapi/validate-document.ts";
@@ -28,6 +28,11 @@ export const asyncapiRouter = router({
   get: readProcedure()
     .input(key)
     .query(({ ctx, input }) => getDocument(ctx, input)),
+
+  /** A validated example of one of its messages. */
+  example: readProcedure()
+    .input(key.extend({ message: z.string().min(1).max(2_000) }))
+    .query(({ ctx, input }) => getMessageExample(ctx, input)),
 
   /** Whether that document is AsyncAPI. Apart from it, since the first check of a process takes a second or two. */
   validity: readProcedure()

@@ -2,6 +2,7 @@ import { findVerification, requestVerification } from "@sagascope/core/internal"
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { getMachine } from "../../reads/machines/get-machine.ts";
+import { listStarts } from "../../reads/machines/list-starts.ts";
 import { measureStays } from "../../reads/machines/measure-stays.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 
@@ -22,6 +23,11 @@ export const machinesRouter = router({
   durations: readProcedure()
     .input(machineInput)
     .query(({ ctx, input }) => measureStays(ctx.prisma, input.machineId, input.version)),
+
+  /** The ways to start an instance, each with its schema's fields and an example. */
+  starts: readProcedure()
+    .input(machineInput.pick({ machineId: true }))
+    .query(({ ctx, input }) => listStarts(ctx.prisma, input.machineId)),
 
   /** The findings of `sagascope verify`, as far as the running workers have answered. */
   verification: readProcedure()

@@ -1,5 +1,7 @@
 import { z } from "zod";
+import { EVENT_BYTES_MAX } from "../../ingest/check-envelopes.ts";
 import { getInstanceCommand, runInstanceCommand } from "../../operations/instance-command.ts";
+import { startInstance } from "../../operations/start-instance.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 const REASON_MAX = 1_000;
@@ -23,6 +25,20 @@ export const operationsRouter = router({
   command: readProcedure()
     .input(z.object({ id: z.string().min(1).max(200) }))
     .query(({ ctx, input }) => getInstanceCommand(ctx.pool, input.id)),
+
+  /** Create an instance. Invalid data, or a subject that has one, is an answer that names the field. */
+  start: protectedProcedure("operate")
+    .input(
+      z.object({
+        machineId: name,
+        subject: name,
+        takes: z.enum(["input", "event", "nothing"]),
+        event: name.optional(),
+        data: z.string().max(EVENT_BYTES_MAX),
+        reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX),
+      }),
+    )
+    .mutation(({ ctx, input }) => startInstance(ctx, ctx.actor, input)),
 
   /** Give the instance an event. */
   send: protectedProcedure("operate")

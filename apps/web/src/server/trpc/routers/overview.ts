@@ -16,6 +16,11 @@ export const overviewRouter = router({
         ...(await getOverview(ctx.prisma, range, now, { isLimitedRole })),
         range,
         hasOnlySources: await hasOnlySources(ctx.pool, isLimitedRole),
+        hasInstances:
+          (await ctx.prisma.instance.findFirst({
+            select: { machineId: true },
+            orderBy: { machineId: "asc" },
+          })) !== null,
       };
     }),
 });

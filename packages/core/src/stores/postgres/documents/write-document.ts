@@ -9,7 +9,7 @@ const WRITE = `
     CASE WHEN $11::boolean THEN clock_timestamp() ELSE to_timestamp(0) END)
   ON CONFLICT (kind, name, content_hash) DO UPDATE SET
     current_at = greatest(d.current_at, excluded.current_at), hidden = excluded.hidden,
-    actor = coalesce(excluded.actor, d.actor)
+    document = excluded.document, actor = coalesce(excluded.actor, d.actor)
   RETURNING id`;
 
 /** What is noted of a document besides itself. */

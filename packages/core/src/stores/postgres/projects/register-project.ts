@@ -4,6 +4,7 @@ import { timeBudgetOf } from "../../../ports/time-budget-of.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
 import { outboundTopicOf, type Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
+import { machineStartsOf } from "../../../projects/machine-starts.ts";
 import type { MachineDefinition } from "../../../projects/project.ts";
 import { revisionHashOf } from "../../../projects/revision-hash.ts";
 import { registerDocuments } from "../documents/register-documents.ts";
@@ -43,9 +44,9 @@ const FIND_VERSION = `
   FROM sagascope.machine_version WHERE machine_id = $1 AND content_hash = $2`;
 
 const SET_CURRENT = `
-  INSERT INTO sagascope.machine AS m (machine_id, project, chart_id, topic) VALUES ($1, $2, $3, $4)
+  INSERT INTO sagascope.machine AS m (machine_id, project, chart_id, topic, starts) VALUES ($1, $2, $3, $4, $5::json)
   ON CONFLICT (machine_id) DO UPDATE
-    SET chart_id = excluded.chart_id, topic = excluded.topic, registered_at = clock_timestamp()
+    SET chart_id = excluded.chart_id, topic = excluded.topic, starts = excluded.starts, registered_at = clock_timestamp()
     WHERE m.project = excluded.project
   RETURNING 1`;
 
@@ -81,7 +82,7 @@ export function registerRevision(
       status?.isCurrent === true || (status?.newerSeenMs ?? Infinity) >= lease.rollbackMs;
     const charts: ChartRecord[] = [];
     for (const [index, machine] of project.machines.entries()) {
-      charts.push(await registerMachine(sql, project.name, index, machine, isCurrent));
+      charts.push(await registerMachine(sql, project, index, machine, isCurrent));
     }
     if (isCurrent) {
       await registerSubscriptions(sql, project);
@@ -100,14 +101,14 @@ export function registerRevision(
 
 async function registerMachine(
   sql: Sql,
-  project: string,
+  project: Project,
   index: number,
   machine: MachineDefinition,
   isCurrent: boolean,
 ): Promise<ChartRecord> {
   const { machineId, version, structureHash, contentHash, chart } = chartVersionOf(machine.chart);
   await sql.query("register chart version", INSERT_VERSION, [
-    project,
+    project.name,
     machineId,
     version,
     structureHash,
@@ -126,9 +127,10 @@ async function registerMachine(
   if (!isCurrent) return record;
   const owned = await sql.query("set current chart", SET_CURRENT, [
     machineId,
-    project,
+    project.name,
     record.id,
     outboundTopicOf(machine),
+    JSON.stringify(machineStartsOf(project, machine)),
   ]);
   if (owned.length === 0) {
     throw new InvalidProjectError(

@@ -1,6 +1,7 @@
 import { findActor } from "@/server/auth/find-actor.ts";
 import { database } from "@/server/database/database.ts";
 import { serveViewer, versionIn } from "@/server/documents/viewer-frame.ts";
+import { consoleUrl } from "@/server/env.ts";
 
 const NOTHING = "There is nothing here.\n";
 
@@ -14,5 +15,9 @@ export async function GET(
     return new Response(NOTHING, { status: 404 });
   }
   const key = { kind, name, documentId: versionIn(request.url) } as const;
-  return serveViewer(database(), await findActor(request.headers), key);
+  return serveViewer(
+    { ...database(), consoleUrl: consoleUrl() },
+    await findActor(request.headers),
+    key,
+  );
 }

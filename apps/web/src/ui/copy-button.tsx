@@ -1,5 +1,5 @@
-import { COPY_WORDS, useCopy } from "@/lib/use-copy.ts";
-import { Button, IconButton } from "@/ui/button.tsx";
+import { COPY_WORDS, useCopy } from "../lib/use-copy.ts";
+import { Button, IconButton } from "./button.tsx";
 
 /** Copies a text and says so; only a glyph with `iconOnly`. */
 export function CopyButton(props: {

@@ -1,0 +1,150 @@
+import { useMutation } from "@tanstack/react-query";
+import { useRouter } from "next/navigation";
+import { type FormEvent, type ReactNode, useState } from "react";
+import { paths } from "@/lib/paths.ts";
+import { NotDone } from "@/trpc/not-done.tsx";
+import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { Button, ButtonLink } from "@/ui/button.tsx";
+import { TextArea, TextField } from "@/ui/field.tsx";
+import { Note } from "@/ui/note.tsx";
+import { ReasonField } from "@/ui/reason-field.tsx";
+import { SchemaFields } from "@/ui/schema-fields.tsx";
+import { Td } from "@/ui/table.tsx";
+
+/** One way to start a machine. */
+export type Start = RouterOutputs["machines"]["starts"][number];
+
+/** The subject, data and reason of a new instance. Opens the instance once a worker has created it. */
+export function StartForm(props: {
+  readonly machineId: string;
+  readonly start: Start;
+  /** The controls that choose the machine and the start. */
+  readonly choices: ReactNode;
+  readonly onClose: () => void;
+}) {
+  const { machineId, start } = props;
+  const { takes, event } = start;
+  const trpc = useTRPC();
+  const router = useRouter();
+  const [subject, setSubject] = useState("");
+  const [reason, setReason] = useState("");
+  const [edited, setEdited] = useState<{ readonly of: Start; readonly text: string }>();
+  const data =
+    edited?.of === start ? edited.text : JSON.stringify(start.example.value ?? {}, undefined, 2);
+  const mutation = useMutation(
+    trpc.operations.start.mutationOptions({
+      onSuccess: ({ outcome }, order) => {
+        if (outcome === "started") router.push(paths.instance(order.machineId, order.subject));
+      },
+    }),
+  );
+  const order = { machineId, subject: subject.trim(), takes, event, data };
+  // An answer is shown only while the form holds what it was about.
+  const isAnswered = Object.entries(order).every(
+    ([name, value]) => mutation.variables?.[name as keyof typeof order] === value,
+  );
+  const answer = isAnswered ? mutation.data : undefined;
+  const errorOf = (field: string) =>
+    answer?.outcome === "invalid" && answer.field === field ? `${answer.problem}.` : undefined;
+  const isBusy = mutation.isPending || answer?.outcome === "started";
+  const submit = (submitted: FormEvent) => {
+    submitted.preventDefault();
+    mutation.mutate({ ...order, reason });
+  };
+  return (
+    <form onSubmit={submit} className="flex min-h-0 flex-col">
+      <div className="flex min-h-0 flex-col gap-3 overflow-y-auto px-5 py-3.5">
+        {props.choices}
+        <TextField
+          label="Subject"
+          hint="identifies the instance, such as an order number"
+          placeholder={`${machineId}-1`}
+          autoFocus
+          value={subject}
+          error={errorOf("subject")}
+          onChange={(change) => setSubject(change.target.value)}
+        />
+        {takes !== "nothing" && (
+          <>
+            <TextArea
+              label={takes === "input" ? "Input" : `Data of ${event}`}
+              hint={start.data ? "JSON, prefilled from the schema" : "JSON; no schema is declared"}
+              spellCheck={false}
+              className="[&>textarea]:h-36 [&>textarea]:resize-y [&>textarea]:font-mono [&>textarea]:text-12"
+              value={data}
+              error={errorOf("data")}
+              onChange={(change) => setEdited({ of: start, text: change.target.value })}
+            />
+            <SchemaHelp start={start} isEdited={edited?.of === start} />
+          </>
+        )}
+        <ReasonField value={reason} onChange={setReason} />
+      </div>
+      <div className="flex flex-none flex-col gap-3 border-t border-line px-5 py-3">
+        {mutation.isError && isAnswered && (
+          <NotDone error={mutation.error} title="The instance was not started." />
+        )}
+        {answer?.outcome === "dead-letter" && (
+          <Note
+            kind="bad"
+            title="The start failed and became a dead letter."
+            action={<OpenLink href={paths.deadLetter(answer.letterId)} />}
+          />
+        )}
+        {answer?.outcome === "pending" && (
+          <Note
+            kind="warn"
+            title="The start is stored."
+            action={<OpenLink href={paths.instance(machineId, order.subject)} />}
+          >
+            No worker has processed it yet. Do not start it again.
+          </Note>
+        )}
+        <div className="flex flex-wrap items-center justify-end gap-2">
+          <span className="mr-auto text-12 text-ink-2">Its steps call your real services.</span>
+          <Button onClick={props.onClose}>Close</Button>
+          <Button
+            kind="solid"
+            type="submit"
+            disabled={!order.subject || !reason.trim() || isBusy || answer?.outcome === "pending"}
+          >
+            {isBusy ? "Starting…" : "Start"}
+          </Button>
+        </div>
+      </div>
+    </form>
+  );
+}
+
+function OpenLink({ href }: { readonly href: string }) {
+  return (
+    <ButtonLink href={href} size="sm">
+      Open
+    </ButtonLink>
+  );
+}
+
+function SchemaHelp(props: { readonly start: Start; readonly isEdited: boolean }) {
+  const { data, example } = props.start;
+  return (
+    <>
+      {example.problem !== undefined && !props.isEdited && (
+        <Note kind="warn" title="No valid example could be generated.">
+          {example.problem}.
+        </Note>
+      )}
+      {data && data.fields.length > 0 && (
+        <details className="text-12">
+          <summary className="cursor-pointer text-ink-2">Fields in the schema</summary>
+          {data.description && <p className="pt-1 text-ink-2">{data.description}</p>}
+          <SchemaFields
+            fields={data.fields}
+            renderMeaning={({ meaning }) => (
+              <Td className="whitespace-normal! text-ink-2">{meaning}</Td>
+            )}
+          />
+        </details>
+      )}
+    </>
+  );
+}

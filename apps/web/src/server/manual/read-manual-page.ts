@@ -1,0 +1,52 @@
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { marked, Renderer } from "marked";
+
+/** No dots, so a page cannot name a file outside `docs/`. */
+const PAGE = /^[\w-]{1,100}(\/[\w-]{1,100}){0,3}$/;
+
+/**
+ * A page of the `docs/` folder that ships with this release, as HTML. Undefined if there is none.
+ *
+ * @param page - the file's path without `.md`
+ * @param from - `docs/` is in this folder or above it; the working directory is the user's
+ */
+export async function readManualPage(
+  page: string,
+  from: string = path.dirname(process.argv[1] ?? "."),
+): Promise<{ readonly title: string; readonly html: string } | undefined> {
+  const folder = PAGE.test(page) ? findDocs(from) : undefined;
+  const file = folder && path.join(/* turbopackIgnore: true */ folder, `${page}.md`);
+  if (file === undefined || !existsSync(/* turbopackIgnore: true */ file)) return undefined;
+  const markdown = await readFile(/* turbopackIgnore: true */ file, "utf8");
+  return {
+    title: /^# (.+)$/m.exec(markdown)?.[1] ?? page,
+    html: marked(markdown, { renderer: rendererFor(page), mangle: false })
+      // Code and tables scroll sideways, so the keyboard must reach them.
+      .replaceAll(/<(pre|table)>/g, '<$1 tabindex="0">'),
+  };
+}
+
+function findDocs(from: string): string | undefined {
+  const folder = path.join(/* turbopackIgnore: true */ from, "docs");
+  const known = path.join(/* turbopackIgnore: true */ folder, "how-to/asyncapi.md");
+  if (existsSync(/* turbopackIgnore: true */ known)) return folder;
+  const above = path.dirname(from);
+  return above === from ? undefined : findDocs(above);
+}
+
+/** Links to other pages stay in the console. Links to other files of the repository become text, and images are left out. */
+function rendererFor(page: string): Renderer {
+  const renderer = new Renderer();
+  const link = renderer.link.bind(renderer);
+  renderer.link = (href, title, text) => {
+    if (/^(https?:|#)/.test(href)) return link(href, title, text);
+    const { pathname, hash } = new URL(href, `http://console/docs/${page}`);
+    const [, target] = /^(\/docs\/.+)\.md$/.exec(pathname) ?? [];
+    return target === undefined ? text : link(`${target}${hash}`, title, text);
+  };
+  renderer.image = () => "";
+  renderer.html = (html) => (html.startsWith("<!--") ? "" : html.replaceAll("<", "&lt;"));
+  return renderer;
+}

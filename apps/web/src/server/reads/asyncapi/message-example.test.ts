@@ -1,0 +1,75 @@
+import { asyncapiDocument, type JsonObject } from "@sagascope/core";
+import { parseChart } from "@sagascope/core/charts";
+import { outlineOf } from "@sagascope/core/internal";
+import { describe, expect, it } from "vitest";
+import { messageExample } from "./message-example.ts";
+import { exampleOf } from "./schema-example.ts";
+
+const chart = parseChart({ id: "m", on: { GO: {} } });
+
+function exampleFor(schema: JsonObject, kind = "machine", examples: readonly JsonObject[] = []) {
+  const document = asyncapiDocument(chart, { schemas: { GO: schema } });
+  return outlineOf(document).messages.map((message) =>
+    messageExample(document, { ...message, examples }, { kind, name: "m" }),
+  )[0];
+}
+
+const requiring = (properties: JsonObject): JsonObject => ({
+  type: "object",
+  required: Object.keys(properties),
+  properties,
+});
+const IMPOSSIBLE = { type: "string", not: { type: "string" } };
+
+describe("a message's example", () => {
+  it("is an envelope whose data satisfies types, bounds, patterns and references", () => {
+    const schema = {
+      ...requiring({
+        amount: { type: "integer", exclusiveMinimum: 9 },
+        currency: { enum: ["EUR", "USD"] },
+        code: { type: "string", pattern: "^[A-Z]{3}-\\d{2}$" },
+        lines: { type: "array", minItems: 2, items: { $ref: "#/definitions/line" } },
+      }),
+      definitions: { line: requiring({ at: { type: "string", format: "date-time" } }) },
+    };
+    const line = { at: expect.stringMatching(/^\d{4}-/) };
+    const code = expect.stringMatching(/^[A-Z]{3}-\d{2}$/);
+    expect(exampleFor(schema)).toMatchObject({
+      problem: undefined,
+      value: {
+        ...{ specversion: "1.0", type: "xsm.m.GO", subject: "example-1" },
+        data: { amount: 10, currency: "EUR", code, lines: [line, line] },
+      },
+    });
+  });
+
+  it("leaves out an optional field that cannot be made valid", () => {
+    const example = exampleFor({ type: "object", properties: { odd: IMPOSSIBLE } });
+    expect(example?.problem).toBeUndefined();
+    expect(example?.value).toHaveProperty("data", {});
+  });
+
+  it("names a required field that cannot be made valid", () => {
+    expect(exampleFor(requiring({ odd: IMPOSSIBLE }))?.problem).toMatch(/^data\.odd must/);
+  });
+
+  it("is an imported document's own only if that is valid", () => {
+    const given = (n: JsonObject[string]) => ({
+      payload: { specversion: "1.0", id: "1", source: "/s", type: "xsm.m.GO", data: { n } },
+    });
+    const schema = requiring({ n: { type: "number" } });
+    expect(exampleFor(schema, "import", [given(7)])).toMatchObject({ isFromDocument: true });
+    expect(exampleFor(schema, "import", [given("7")])).toMatchObject({
+      isFromDocument: false,
+      value: { data: { n: 0 } },
+    });
+  });
+});
+
+it.each<JsonObject>([
+  { type: "record" },
+  { $ref: "#/missing" },
+  { type: "string", minLength: 4e8 },
+])("generates nothing for %j, and says why", (schema) => {
+  expect(exampleOf(schema)).toEqual({ value: undefined, problem: expect.any(String) });
+});

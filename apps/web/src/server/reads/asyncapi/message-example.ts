@@ -1,0 +1,45 @@
+import type { JsonObject, JsonValue } from "@sagascope/core";
+import { messageData, type OutlineMessage, partOf } from "@sagascope/core/internal";
+import { exampleOf, type SchemaExample } from "./schema-example.ts";
+
+/** A validated example of a message's payload. */
+export interface MessageExample extends SchemaExample {
+  /** The document's author wrote it. */
+  readonly isFromDocument: boolean;
+}
+
+/**
+ * A valid example from an imported document, or else one generated from the schema. The examples in our own documents are recorded
+ * envelopes, which nobody should send again.
+ */
+export function messageExample(
+  document: JsonObject,
+  message: OutlineMessage,
+  { kind, name }: { readonly kind: string; readonly name: string },
+): MessageExample {
+  const { payload = {}, examples, direction } = message;
+  const { components = {}, channels = {} } = document;
+  const given =
+    kind === "import"
+      ? examples.map((each) => partOf(each).payload).filter((each) => each !== undefined)
+      : [];
+  const { isEnvelope } = messageData(document, message);
+  const envelopeOf = (attributes: JsonValue, from: JsonValue): JsonObject => ({
+    specversion: "1.0",
+    ...partOf(attributes),
+    id: "0198c6f1-2a64-7a0e-8000-000000000000",
+    source: direction === "sends" ? `/${name}` : "/your-service",
+    subject: "example-1",
+    data: partOf(from).data ?? {},
+  });
+  const example = exampleOf(
+    { $ref: "#/payload", payload, components, channels },
+    ({ full, required }) => [
+      ...given,
+      ...(isEnvelope ? [envelopeOf(required, full), envelopeOf(required, required)] : []),
+      full,
+      required,
+    ],
+  );
+  return { ...example, isFromDocument: given.some((each) => each === example.value) };
+}

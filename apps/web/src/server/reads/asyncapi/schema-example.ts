@@ -1,0 +1,74 @@
+import { runInNewContext } from "node:vm";
+import type { JsonObject, JsonValue } from "@sagascope/core";
+import { compileSchema } from "@sagascope/core/internal";
+import { sample } from "openapi-sampler";
+
+/** An example for a schema. */
+export interface SchemaExample {
+  /** Undefined if none could be generated. */
+  readonly value: JsonValue | undefined;
+  /** Why it is not known to be valid. Undefined only if it passed validation. */
+  readonly problem: string | undefined;
+}
+
+/** The sampler's values for a schema: with all fields, and with only the required ones. */
+interface Samples {
+  readonly full: JsonValue;
+  readonly required: JsonValue;
+}
+
+/** Imported schemas are not ours: nested references or a backtracking pattern could otherwise block the console. */
+const TIME_MAX_MS = 3_000;
+const CHARACTERS_MAX = 100_000;
+/** The sampler builds a long string or array in one step, which the time limit cannot interrupt. */
+const HUGE = /"min(Length|Items)":(\d{5,}|[\d.]+e)/;
+
+/**
+ * The first candidate that is valid, or else the first one with its problem. Never throws.
+ *
+ * @param schema - self-contained: its references point into itself
+ * @param candidatesOf - in order of preference
+ */
+export function exampleOf(
+  schema: JsonObject,
+  candidatesOf: (samples: Samples) => readonly JsonValue[] = ({ full, required }) => [
+    full,
+    required,
+  ],
+): SchemaExample {
+  const run = (): SchemaExample => {
+    const text = JSON.stringify(schema);
+    if (HUGE.test(text)) return none("the schema requires very large values");
+    const sampled = (skipNonRequired: boolean): JsonValue => {
+      const copy = JSON.parse(text) as object; // the sampler may change what it merges
+      const options = { skipNonRequired, enablePatterns: true, quiet: true };
+      return (sample(copy, options, copy) ?? null) as JsonValue;
+    };
+    const check = compileSchema(schema);
+    const candidates = candidatesOf({ full: sampled(false), required: sampled(true) }).filter(
+      (candidate) => JSON.stringify(candidate).length <= CHARACTERS_MAX,
+    );
+    const valid = candidates.find((candidate) => check(candidate) === undefined);
+    const [first] = candidates;
+    if (valid !== undefined) return { value: valid, problem: undefined };
+    if (first === undefined) return none("the example is too large");
+    return { value: first, problem: mismatchWords(check(first)) };
+  };
+  try {
+    return runInNewContext("run()", { run }, { timeout: TIME_MAX_MS }) as SchemaExample;
+  } catch (error) {
+    const isTimeout = Object(error).code === "ERR_SCRIPT_EXECUTION_TIMEOUT";
+    return none(isTimeout ? "the schema is too complex" : "it is not a usable JSON Schema");
+  }
+}
+
+/** A mismatch as a sentence whose field is relative to the checked value: `amount must be number`. */
+export function mismatchWords(
+  mismatch: ReturnType<ReturnType<typeof compileSchema>>,
+): string | undefined {
+  return mismatch && `${mismatch.field.replace(/^data\.?/, "") || "the value"} ${mismatch.problem}`;
+}
+
+function none(problem: string): SchemaExample {
+  return { value: undefined, problem };
+}

@@ -1,0 +1,39 @@
+import { defaultEventName } from "@sagascope/core";
+import { machineOfTopic, requestsOf, START_EVENT } from "@sagascope/core/internal";
+import type { ChoreographyFacts } from "./choreography-map.ts";
+
+type Route = ChoreographyFacts["routes"][number];
+
+/**
+ * Whether `sagaBuilder` publishes this type only to report the saga's progress or outcome. Nothing has to consume those, unlike the
+ * command of a request step.
+ */
+export function isSagaProgress(
+  { machines }: ChoreographyFacts,
+  { machine, type }: { readonly machine: string; readonly type: string },
+): boolean {
+  const chart = machines.find(({ machineId }) => machineId === machine)?.chart;
+  const isSaga = ["steps", "completed", "failed", "compensationFailed"].every(
+    (state) => chart?.states?.[state] !== undefined,
+  );
+  return chart !== undefined && isSaga && requestsOf(chart).every((one) => one.command !== type);
+}
+
+/** Whether a route needs no producer: the project did not declare it, or a schedule or client supplies its event. */
+export function needsNoProducer(facts: ChoreographyFacts, route: Route): boolean {
+  const { machine, topic, type, event = defaultEventName(type) } = route;
+  const own = facts.machines.find(({ machineId }) => machineId === machine);
+  const isDefault = topic === `${own?.project}.commands` && type === `xsm.${machine}.${event}`;
+  const isStart = event === START_EVENT || event === own?.startEvent;
+  const isScheduled = (facts.schedules ?? []).some((target) =>
+    "machine" in target
+      ? isStart && target.machine === machine
+      : target.topic === topic && target.type === type,
+  );
+  const isSentDirectly = facts.seen.some(
+    (seen) =>
+      machineOfTopic(seen.topic) === machine &&
+      (seen.type === event || (isStart && seen.type === START_EVENT)),
+  );
+  return isDefault || isScheduled || isSentDirectly;
+}

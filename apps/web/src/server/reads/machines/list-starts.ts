@@ -1,0 +1,36 @@
+import { UnknownMachineError } from "@sagascope/core";
+import { type MachineStart, type MessageData, messageData } from "@sagascope/core/internal";
+import type { PrismaClient } from "@sagascope/database";
+import { exampleOf, type SchemaExample } from "../asyncapi/schema-example.ts";
+
+/** A way to start a machine, as the form shows it. */
+export interface StartView extends Omit<MachineStart, "schema"> {
+  /** Undefined if no schema is declared. */
+  readonly data: MessageData | undefined;
+  readonly example: SchemaExample;
+}
+
+/**
+ * The ways to start a machine. A worker of an earlier release stores none; `client.start` with any input is then the only one.
+ *
+ * @throws {UnknownMachineError}
+ */
+export async function getStarts(
+  prisma: PrismaClient,
+  machineId: string,
+): Promise<readonly MachineStart[]> {
+  const row = await prisma.machine.findUnique({ where: { machineId }, select: { starts: true } });
+  if (!row) throw new UnknownMachineError(machineId);
+  return (row.starts as readonly MachineStart[] | null) ?? [{ takes: "input" }];
+}
+
+/** {@link getStarts}, with the fields and an example of each. */
+export async function listStarts(prisma: PrismaClient, machineId: string): Promise<StartView[]> {
+  return (await getStarts(prisma, machineId)).map(({ schema, ...start }) => ({
+    ...start,
+    data: schema && messageData(schema, { payload: schema, dataSchema: undefined }),
+    example: schema
+      ? exampleOf(schema)
+      : { value: start.takes === "nothing" ? undefined : {}, problem: undefined },
+  }));
+}

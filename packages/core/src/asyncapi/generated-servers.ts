@@ -1,0 +1,59 @@
+import type { JsonObject } from "../kernel/json.ts";
+import { partOf } from "../schemas/resolve-schema.ts";
+import type { AsyncapiServer } from "./asyncapi-options.ts";
+
+/** Marks a server that the project did not declare, with its kind. Its address depends on the deployment, so it is not compared. */
+export const GENERATED = "x-sagascope-server";
+
+/** The console's HTTP endpoint, at the address of a local stack. The console replaces that with its own. */
+export function httpServer(topics: readonly string[]): AsyncapiServer {
+  const paths = topics.map((topic) => `/api/events/${encodeURIComponent(topic)}`).join(", ");
+  return {
+    host: "localhost:4280",
+    protocol: "http",
+    pathname: "/api/events/",
+    description: `POST CloudEvents to ${paths}, with an API token that has the scope ingest.`,
+    security: [{ type: "http", scheme: "bearer" }],
+    [GENERATED]: "http",
+  };
+}
+
+/** Where the events of a topic are if no broker carries it. */
+export const OUTBOX_SERVER: AsyncapiServer = {
+  host: "database",
+  protocol: "postgresql",
+  description:
+    "Sagascope's PostgreSQL outbox. Other services read its events through a relay or feed, and do not connect to it.",
+  [GENERATED]: "outbox",
+};
+
+/** A broker that an intake or relay uses. */
+export function brokerServer(protocol: string, host: string | undefined): AsyncapiServer {
+  const address = host === undefined ? UNKNOWN_HOST : { host };
+  return { ...address, protocol, [GENERATED]: "broker" };
+}
+
+const UNKNOWN_HOST = {
+  host: "{host}",
+  variables: { host: { description: "The broker's host and port in your deployment." } },
+};
+
+/** The document without the hosts that came from brokers' URLs: for its hash, and for readers who are not signed in. */
+export function withoutBrokerHosts(document: JsonObject): JsonObject {
+  return changeServers(document, "broker", UNKNOWN_HOST);
+}
+
+/** The document with the console's own address as its HTTP server. */
+export function withConsoleUrl(document: JsonObject, url: string): JsonObject {
+  const { host, protocol } = new URL(url);
+  return changeServers(document, "http", { host, protocol: protocol.slice(0, -1) });
+}
+
+function changeServers(document: JsonObject, kind: string, change: JsonObject): JsonObject {
+  if (document.servers === undefined) return document;
+  const servers = Object.entries(partOf(document.servers)).map(([name, server]) => [
+    name,
+    partOf(server)[GENERATED] === kind ? { ...partOf(server), ...change } : server,
+  ]);
+  return { ...document, servers: Object.fromEntries(servers) };
+}

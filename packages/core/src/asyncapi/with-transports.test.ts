@@ -1,0 +1,144 @@
+import { describe, expect, it } from "vitest";
+import { serverOf } from "../brokers/broker-server.ts";
+import { decodeJson, encodeJson } from "../brokers/json-mapping.ts";
+import { natsBroker } from "../brokers/nats/nats-broker.ts";
+import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import { defineProject } from "../projects/define-project.ts";
+import { toBroker } from "../projects/intake.ts";
+import { machineDocumentOf, systemDocumentOf } from "../projects/project-documents.ts";
+import { followPointer } from "../schemas/resolve-schema.ts";
+import { compareDocuments } from "./compare-documents.ts";
+import { documentRecord } from "./document-record.ts";
+import { withConsoleUrl, withoutBrokerHosts } from "./generated-servers.ts";
+import { outlineOf } from "./outline.ts";
+import { validateAsyncapi } from "./validate-asyncapi.ts";
+
+const machine = {
+  logic: {},
+  chart: { id: "order", on: { "order.placed": { meta: { publish: "order.paid" } } } },
+};
+
+/** No broker is contacted. */
+function shop({ host = "rabbit:5671", queue = "audit", exchange = "web-orders" } = {}) {
+  const rabbit = rabbitMqBroker({ url: `amqps://ada:s3cret@${host}` });
+  const nats = natsBroker({ url: "nats://t0ken@nats:4222" });
+  const decode = decodeJson({ type: "order.placed", subjectFrom: "/id" });
+  const encode = encodeJson({ type: "event-type" });
+  const facts = { exchange: "facts", routingKey: "{type}" };
+  return defineProject({
+    name: "shop",
+    topics: ["commands", "events"],
+    machines: [machine],
+    routes: [{ topic: "commands", type: "order.placed", machine: "order" }],
+    schemas: { "order.placed": { type: "object", required: ["id"] } },
+    intakes: [{ broker: rabbit, from: { exchange, routingKey: "new" }, topic: "commands", decode }],
+    relays: [
+      { name: "facts", topic: "events", publish: toBroker(rabbit, facts, { encode }) },
+      { name: "audit", topic: "events", publish: toBroker(rabbit, { queue }) },
+      { name: "nats", topic: "events", publish: toBroker(nats, { subject: "shop.{type}" }) },
+    ],
+  });
+}
+
+const document = machineDocumentOf(shop(), machine);
+const at = (path: string) => followPointer(document, `#/${path}`);
+
+describe("a project's document", () => {
+  it("lists the HTTP endpoint and the brokers, without credentials", () => {
+    expect(document.servers).toMatchObject({
+      http: { protocol: "http", description: expect.stringContaining("/api/events/commands") },
+      amqp: { protocol: "amqps", host: "rabbit:5671" },
+      nats: { protocol: "nats", host: "nats:4222" },
+    });
+    expect(JSON.stringify(document)).not.toMatch(/ada|s3cret|t0ken|postgresql/);
+    expect(at("channels/inbound/servers")).toEqual([
+      { $ref: "#/servers/http" },
+      { $ref: "#/servers/amqp" },
+    ]);
+  });
+
+  it("can hide the brokers' hosts, and name the console's", () => {
+    const shown = withConsoleUrl(withoutBrokerHosts(document), "https://sagas.example");
+    expect(outlineOf(shown).servers.map(({ protocol, host }) => `${protocol} ${host}`)).toEqual([
+      "https sagas.example",
+      "amqps {host}",
+      "nats {host}",
+    ]);
+  });
+
+  it("names existing exchanges and subjects", () => {
+    expect(at("channels/inbound/bindings/amqp")).toMatchObject({
+      is: "routingKey",
+      exchange: { name: "web-orders" },
+      "x-endpoints": [{ routingKey: "new", attributes: { subject: "body /id" } }],
+    });
+    expect(at("channels/outbound/bindings")).toMatchObject({
+      amqp: { exchange: { name: "facts" } },
+      nats: { "x-endpoints": [{ addresses: ["shop.{type}"] }] },
+    });
+  });
+
+  it("describes plain JSON as the data alone, and outlines it with its CloudEvent", () => {
+    expect(at("components/messages/consume.order.placed.json")).toMatchObject({
+      contentType: "application/json",
+      payload: { $ref: "#/components/schemas/order.placed.data" },
+    });
+    expect(at("components/messages/publish.order.paid.json/headers/properties")).toHaveProperty(
+      "event-type",
+    );
+    expect(outlineOf(document).messages).toMatchObject([
+      { type: "order.placed", plainJson: expect.stringContaining("exchange 'web-orders'") },
+      { type: "order.paid", plainJson: expect.stringContaining("exchange 'facts'") },
+    ]);
+  });
+
+  it("passes the official parser", async () => {
+    for (const each of [document, withoutBrokerHosts(systemDocumentOf(shop()))])
+      expect(await validateAsyncapi(each)).toEqual([]);
+  });
+
+  it("is the same revision on another broker host, and differs with another exchange", () => {
+    const moved = machineDocumentOf(shop({ host: "staging:5671" }), machine);
+    const hashOf = (each: JsonObject) => documentRecord("machine", "order", each).contentHash;
+    expect(compareDocuments(document, moved)).toEqual([]);
+    expect(hashOf(moved)).toBe(hashOf(document));
+    const renamed = machineDocumentOf(shop({ exchange: "orders" }), machine);
+    expect(compareDocuments(document, renamed)).toMatchObject([{ about: "topic commands" }]);
+  });
+});
+
+describe("a document of an earlier release", () => {
+  const endpoints = (action: string, queue: string) => ({
+    amqp: { is: "queue", "x-endpoints": [{ action, addresses: [queue], vhost: "/" }] },
+  });
+  const { "x-sagascope-format": _format, ...unmarked } = document;
+  const former = {
+    ...unmarked,
+    servers: { queue: { host: "database", protocol: "postgresql" } },
+    channels: {
+      inbound: {
+        ...(at("channels/inbound") as JsonObject),
+        bindings: endpoints("receive", "sagascope.shop.commands.web-orders.new"),
+      },
+      outbound: {
+        ...(at("channels/outbound") as JsonObject),
+        bindings: endpoints("send", "audit"),
+      },
+    },
+  };
+
+  it("does not differ from that of the unchanged project, in either direction", () => {
+    expect(compareDocuments(former, document)).toEqual([]);
+    expect(compareDocuments(document, former)).toEqual([]);
+  });
+
+  it("differs where the project changed", () => {
+    const changed = machineDocumentOf(shop({ queue: "other" }), machine);
+    expect(compareDocuments(former, changed)).toMatchObject([{ about: "topic events" }]);
+  });
+});
+
+it("takes no host from a URL whose password is not escaped", () => {
+  expect(serverOf("rabbitmq", { url: "amqp://ada:12/34@rabbit" })?.host).toBeUndefined();
+});

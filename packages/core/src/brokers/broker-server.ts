@@ -1,0 +1,36 @@
+/** Where a broker is, for AsyncAPI documents. It holds no credentials. */
+export interface BrokerServer {
+  /** As AsyncAPI names it: `amqps`, `kafka-secure`. */
+  readonly protocol: string;
+  /** Host and port. Undefined if the broker was given a client, or takes its address from the environment. */
+  readonly host: string | undefined;
+}
+
+/** The plain and the TLS protocol of each driver. */
+const PROTOCOLS: Readonly<Record<string, readonly [plain: string, secure: string]>> = {
+  kafka: ["kafka", "kafka-secure"],
+  nats: ["nats", "nats-secure"],
+  rabbitmq: ["amqp", "amqps"],
+  "redis-streams": ["redis", "rediss"],
+  sqs: ["sqs", "sqs"],
+};
+
+const SECURE_SCHEMES = ["kafkas:", "tls:", "amqps:", "rediss:"];
+
+/** The server in a broker's options. Undefined for a driver without one. */
+export function serverOf(driver: string, options: object): BrokerServer | undefined {
+  const protocols = Object.hasOwn(PROTOCOLS, driver) ? PROTOCOLS[driver] : undefined;
+  if (protocols === undefined) return undefined;
+  const { url, client } = options as {
+    readonly url?: unknown;
+    readonly client?: { readonly endpoint?: unknown };
+  };
+  const text = url ?? client?.endpoint;
+  const parsed = typeof text === "string" && URL.canParse(text) ? new URL(text) : undefined;
+  // After an unescaped `/`, `?` or `#` in a password, the parser takes the credentials for the host.
+  const isMisread = parsed && `${parsed.pathname}${parsed.search}${parsed.hash}`.includes("@");
+  return {
+    protocol: protocols[SECURE_SCHEMES.includes(parsed?.protocol ?? "") ? 1 : 0],
+    host: isMisread ? undefined : parsed?.host || undefined,
+  };
+}

@@ -1,0 +1,52 @@
+import { expect, it } from "vitest";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineProject } from "./define-project.ts";
+import { machineStartsOf } from "./machine-starts.ts";
+import type { MachineDefinition, Route } from "./project.ts";
+
+const schema = { type: "object", required: ["room"] };
+const route = { topic: "in", type: "asked" };
+const saga = (startEvent?: string) =>
+  sagaBuilder("m", startEvent ? { startEvent } : {})
+    .step("one", { invoke: async () => 1 })
+    .machine();
+const chart = {
+  id: "m",
+  initial: "idle",
+  on: { ABORT: ".open" },
+  states: { idle: { on: { ASK: "open" } }, open: { on: { CLOSE: "idle" } } },
+};
+
+function startsOf(machine: MachineDefinition, ...routes: readonly Omit<Route, "machine">[]) {
+  const project = defineProject({
+    name: "p",
+    machines: [machine],
+    routes: routes.map((each) => ({ ...each, machine: "m" })),
+    schemas: { asked: schema },
+  });
+  return machineStartsOf(project, machine);
+}
+
+it("gives a saga's input the schema and route of its start event", () => {
+  expect(startsOf(saga("ASK"), { ...route, event: "ASK" })).toEqual([
+    { takes: "input", event: "ASK", schema, route },
+  ]);
+});
+
+it("offers any input to a saga that only clients start", () => {
+  expect(startsOf(saga())).toEqual([{ takes: "input" }]);
+});
+
+it("starts a chart without input by the routed events of its initial state", () => {
+  const others = ["CLOSE", "ABORT"].map((type) => ({ topic: "in", type }));
+  expect(startsOf({ chart, logic: {} }, ...others, { ...route, event: "ASK" })).toEqual([
+    { takes: "event", event: "ASK", schema, route },
+    { takes: "nothing" },
+  ]);
+});
+
+it("leaves out a route that may not start an instance", () => {
+  expect(startsOf({ chart, logic: {} }, { ...route, event: "ASK", starts: false })).toEqual([
+    { takes: "nothing" },
+  ]);
+});
