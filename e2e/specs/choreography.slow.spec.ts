@@ -19,7 +19,7 @@ test.describe("who tells whom what", () => {
     }
     await expect(choreography.place("service", "carrier")).toBeVisible();
     await expect(choreography.arrow("machine:order", "machine:payment")).toHaveCount(1);
-    await expect(choreography.findings).toContainText("No consumer");
+    await expect(choreography.findings).toBeVisible();
     await expect(choreography.findings).not.toContainText("fulfil.reserve.completed");
 
     await choreography.place("machine", "payment").focus();

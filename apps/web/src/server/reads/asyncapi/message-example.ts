@@ -24,9 +24,11 @@ export function messageExample(
       ? examples.map((each) => partOf(each).payload).filter((each) => each !== undefined)
       : [];
   const { isEnvelope } = messageData(document, message);
-  const envelopeOf = (attributes: JsonValue, from: JsonValue): JsonObject => ({
+  // The sampler loses a constant if one part of an `allOf` requires the field and another fixes it, as with `type`.
+  const envelopeOf = (required: JsonValue, from: JsonValue): JsonObject => ({
+    ...partOf(required),
     specversion: "1.0",
-    ...partOf(attributes),
+    type: message.type,
     id: "0198c6f1-2a64-7a0e-8000-000000000000",
     source: direction === "sends" ? `/${name}` : "/your-service",
     subject: "example-1",

@@ -40,7 +40,7 @@ export function exampleOf(
     const text = JSON.stringify(schema);
     if (HUGE.test(text)) return none("the schema requires very large values");
     const sampled = (skipNonRequired: boolean): JsonValue => {
-      const copy = JSON.parse(text) as object; // the sampler may change what it merges
+      const copy = JSON.parse(text, withPlainClasses) as object;
       const options = { skipNonRequired, enablePatterns: true, quiet: true };
       return (sample(copy, options, copy) ?? null) as JsonValue;
     };
@@ -67,6 +67,14 @@ export function mismatchWords(
   mismatch: ReturnType<ReturnType<typeof compileSchema>>,
 ): string | undefined {
   return mismatch && `${mismatch.field.replace(/^data\.?/, "") || "the value"} ${mismatch.problem}`;
+}
+
+const CLASSES: Readonly<Record<string, string>> = { "\\d": "[0-9]", "\\w": "[a-z]" };
+
+/** A reviver for the sampler's copy of a schema. The sampler takes `\d` and `\w` for literal text, but understands brackets. */
+function withPlainClasses(key: string, value: unknown): unknown {
+  if (key !== "pattern" || typeof value !== "string") return value;
+  return value.replace(/\[(?:\\.|[^\]\\])*\]|\\./g, (part) => CLASSES[part] ?? part);
 }
 
 function none(problem: string): SchemaExample {
