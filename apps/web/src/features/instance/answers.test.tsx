@@ -37,6 +37,12 @@ describe("answersOf", () => {
     expect(way).toMatch(/^missing code \| Held: the worker cannot run version/);
   });
 
+  it("does not call a completed instance blocked by a late event's dead letter", () => {
+    const letters = [{ own: true, resolvedAt: null, title: "late" }] as never;
+    const ended = { status: "done", phase: "completed", displayStatus: "completed" } as const;
+    expect(read(makeMoment({ ...ended, letters })).at(-1)).toMatch(/^nothing/);
+  });
+
   it("counts no milliseconds of what has just begun", () => {
     const call = makeCall({ startedAt: at(30) });
     const [where, , , way] = read(makeMoment({ calls: [call] }, [makeStep(3)]));

@@ -144,7 +144,9 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
   const group = open.find(({ items }) => items !== undefined);
   const call = group ? (open.find(({ status }) => status === "dead") ?? group) : open.at(-1);
   if (call) return { question, ...callInTheWay(call, now) };
-  const letter = instance.letters.find(({ own, resolvedAt }) => own && resolvedAt === null);
+  const letter =
+    instance.displayStatus !== "completed" && // a late event blocks nothing
+    instance.letters.find(({ own, resolvedAt }) => own && resolvedAt === null);
   if (letter) return { question, answer: "an open dead letter", detail: letter.title, tone: "red" };
   if (instance.status !== "active") {
     return { question, answer: "nothing", detail: "No action needed." };

@@ -42,10 +42,10 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
   );
 }
 
-function EndsCard({ overview: { charts, completed, compensated, failed }, range }: Props) {
-  const ended = completed.count + compensated.count + failed.count;
-  const share =
-    ended === 0 ? "none finished" : `${formatPercent(completed.count / ended)} completed`;
+function EndsCard({ overview, range }: Props) {
+  const { charts, completed, compensated, failed, outcomeUnknown } = overview;
+  const ended = completed.count + compensated.count + failed.count + outcomeUnknown;
+  const share = ended === 0 ? "none ended" : `${formatPercent(completed.count / ended)} completed`;
   const series: readonly ChartSeries[] = [
     { label: "completed", tone: "green", values: charts.completed },
     { label: "compensated", tone: "violet", values: charts.compensated },

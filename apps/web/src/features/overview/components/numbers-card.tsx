@@ -20,7 +20,8 @@ export function NumbersCard({
 }) {
   const { inFlight, completed, compensated, stuck, overdue, letters, at } = overview;
   const span = RANGE_WORDS[range];
-  const ended = completed.count + compensated.count + overview.failed.count;
+  const ended =
+    completed.count + compensated.count + overview.failed.count + overview.outcomeUnknown;
   const share = ended === 0 ? undefined : compensated.count / ended;
   return (
     <Card
@@ -49,8 +50,8 @@ export function NumbersCard({
         value={formatCount(compensated.count)}
         detail={
           share === undefined
-            ? `none finished in ${span}`
-            : `in ${span}, ${formatPercent(share)} of finished`
+            ? `none ended in ${span}`
+            : `in ${span}, ${formatPercent(share)} of ended`
         }
         href={paths.instances({ is: "compensated", ended: range })}
         trend={trendOf("compensated", compensated.trend)}

@@ -8,7 +8,12 @@ import { NumbersCard } from "./numbers-card.tsx";
 const trend = { count: 3, trend: [1, 2] };
 const line = [1, 2];
 const overview = {
-  ...{ at: new Date(120_000), inFlight: { ...trend, started: 1 }, causeCount: 1 },
+  ...{
+    at: new Date(120_000),
+    inFlight: { ...trend, started: 1 },
+    causeCount: 1,
+    outcomeUnknown: 0,
+  },
   ...{ completed: trend, compensated: trend, failed: trend, letters: trend },
   ...{ stuck: { count: 0, oldestAt: undefined }, overdue: { count: 0, byMs: 0 } },
   charts: {

@@ -365,6 +365,7 @@ describe("each count equals its list", () => {
       completed: overview.completed.count,
       compensated: overview.compensated.count,
       failed: overview.failed.count,
+      unknown: overview.outcomeUnknown,
       compensatedSagas: overview.machines.find(({ machineId }) => machineId === "saga")
         ?.compensated,
     }).toEqual({
@@ -374,6 +375,7 @@ describe("each count equals its list", () => {
       held: await listed({ is: "held" }),
       completed: await listed({ is: "completed", ended: "1h" }),
       compensated: await listed({ is: "compensated", ended: "1h" }),
+      unknown: await listed({ is: "outcome_unknown", ended: "1h" }),
       failed: await listed({ is: "failed", ended: "1h" }),
       compensatedSagas: await listed({ machine: "saga", is: "compensated", ended: "1h" }),
     });

@@ -93,6 +93,8 @@ export interface Overview {
   readonly completed: Trend;
   readonly compensated: Trend;
   readonly failed: Trend;
+  /** Ended in the span, and in none of the three counts above. */
+  readonly outcomeUnknown: number;
   readonly stuck: { readonly count: number; readonly oldestAt: Date | undefined };
   readonly overdue: { readonly count: number; readonly byMs: number };
   readonly letters: Trend;
@@ -136,6 +138,7 @@ export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview 
     completed: { ...trendOf("completed"), count: countOf(facts.ended, "completed") },
     compensated: { ...trendOf("compensated"), count: countOf(facts.ended, "compensated") },
     failed: { ...trendOf("failed"), count: countOf(facts.ended, "failed") },
+    outcomeUnknown: countOf(facts.ended, "outcome_unknown"),
     charts: {
       sinceMs: buckets.sinceMs,
       bucketMs: buckets.bucketMs,
