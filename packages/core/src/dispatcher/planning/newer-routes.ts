@@ -1,5 +1,6 @@
 import type { ChartStore } from "../../ports/engine-store.ts";
 import type { Project } from "../../projects/define-project.ts";
+import { machineOfTopic } from "../../projects/direct-topic.ts";
 import { ANY_TYPE, type Subscription, subscriptionsOf } from "../../projects/subscriptions.ts";
 import type { PreparedWork } from "../batches/prepared-work.ts";
 
@@ -15,7 +16,11 @@ export type MarkNewerRoutes = (
 export function createNewerRoutes(project: Project, store: ChartStore): MarkNewerRoutes {
   const isOwn = routedBy(subscriptionsOf(project));
   const isUnknown = (item: PreparedWork): boolean =>
-    item.work.kind === "delivery" && item.work.delivery.sink !== project.name && !isOwn(item);
+    item.work.kind === "delivery" &&
+    item.work.delivery.sink !== project.name &&
+    // No revision can declare a direct topic, so none has a route for it.
+    machineOfTopic(item.work.delivery.topic) === undefined &&
+    !isOwn(item);
   return (prepared) => {
     if (store.listSubscriptions === undefined || !prepared.some(isUnknown)) return prepared;
     return store.listSubscriptions().then((registered) => {
