@@ -50,6 +50,8 @@ export interface ClientStore {
   isKnown(key: InstanceKey, transaction?: object): Promise<boolean>;
   /** Store an envelope on the machine's direct topic. */
   publish(machineId: string, envelope: Envelope, transaction?: object): Promise<void>;
+  /** `isKnown` and then `publish` in one round trip, without a caller's transaction. */
+  readonly publishStart?: (key: InstanceKey, envelope: Envelope) => Promise<boolean>;
   /** One reading for each key, in order. With `settledOnly`, an instance that is not settled may be reported as missing. */
   read(keys: readonly InstanceKey[], settledOnly?: boolean): Promise<readonly InstanceReading[]>;
   findPending(key: InstanceKey): Promise<PendingWork>;

@@ -147,6 +147,18 @@ describe("a client on the database", () => {
     expectTypeOf(start).returns.toExtend<Promise<void>>();
   });
 
+  it("answers each start for its own subject when starts and events share a statement", async () => {
+    const start = (subject: string) => client.start(booking, subject, { nights: 1 });
+    await Promise.all(["b-old-1", "b-old-2"].map(start));
+    const answers = await Promise.all([
+      client.send(booking, "b-old-1", { type: "APPROVE", by: "desk" }),
+      ...["b-fresh-1", "b-old-2", "b-fresh-2", "b-fresh-1"].map(start),
+    ]);
+    expect(answers.slice(1)).toEqual(
+      [false, true, false, true].map((alreadyKnown) => ({ alreadyKnown })),
+    );
+  });
+
   it("keeps an event behind a start that was not awaited, and takes types without the machine", async () => {
     await Promise.all([
       client.start<typeof booking>("booking", "b-eager", { nights: 1 }),

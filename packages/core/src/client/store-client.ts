@@ -53,7 +53,7 @@ export function createStoreClient(
     );
   };
 
-  // A start reads before it writes. An event that is sent without awaiting the start must not overtake it.
+  // An event that is sent without awaiting the start must not overtake it.
   const inTurn = createTurns();
 
   const send = async (
@@ -74,6 +74,11 @@ export function createStoreClient(
       const key = await keyOf(machine, subject);
       const envelope = envelopeOf(key, event, options);
       const transaction = options?.transaction;
+      const { publishStart } = store;
+      if (transaction === undefined && publishStart !== undefined) {
+        const alreadyKnown = await inTurn(key, undefined, () => publishStart(key, envelope));
+        return { alreadyKnown } as never;
+      }
       const alreadyKnown = await inTurn(key, transaction, () => store.isKnown(key, transaction));
       await store.publish(key.machineId, envelope, transaction);
       return { alreadyKnown } as never;

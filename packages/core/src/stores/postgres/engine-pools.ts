@@ -19,7 +19,7 @@ const FEED_CONNECTIONS_MAX = 3;
  * off, and one plan that reads a whole table stalls every lane. Plans are made once a connection. Compiling them would pay off
  * for reports, not for these.
  */
-const PLANS_BY_KEY = {
+export const PLANS_BY_KEY: SessionSettings = {
   plan_cache_mode: "force_generic_plan",
   enable_seqscan: "off",
   enable_hashjoin: "off",

@@ -5,10 +5,13 @@ import type {
   PendingWork,
 } from "../../../client/client-store.ts";
 import { UnknownMachineError } from "../../../client/errors.ts";
+import type { Envelope } from "../../../envelope/envelope.ts";
 import { START_EVENT } from "../../../envelope/event-names.ts";
 import { PAUSED_DUE_AT, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { directTopicOf } from "../../../projects/direct-topic.ts";
-import { insertEvents } from "../outbox/publish-events.ts";
+import type { Published } from "../outbox/publish-and-wake.ts";
+import { lookUpAndInsert } from "../outbox/publish-events.ts";
 import type { Sql } from "../sql.ts";
 import { joinTransaction } from "../transactions/transaction.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
@@ -71,6 +74,19 @@ export function postgresClientStore(sql: Sql): ClientStore {
     );
   };
 
+  const publishOn = async (
+    on: Sql,
+    machineId: string,
+    envelope: Envelope,
+    lookUp?: InstanceKey,
+  ): Promise<Published> => {
+    const events = [{ topic: directTopicOf(machineId), envelope }];
+    const published = await lookUpAndInsert(on, events, "received", lookUp);
+    // The redelivery of an erased event has no delivery either.
+    if (published.deliveries === 0) await findMachine(machineId, on);
+    return published;
+  };
+
   return {
     requireMachine(machineId) {
       const found = known.get(machineId) ?? findMachine(machineId);
@@ -83,13 +99,11 @@ export function postgresClientStore(sql: Sql): ClientStore {
 
     async publish(machineId, envelope, transaction) {
       const on = transaction === undefined ? sql : joinTransaction(transaction);
-      const { deliveries } = await insertEvents(
-        on,
-        [{ topic: directTopicOf(machineId), envelope }],
-        "received",
-      );
-      // The redelivery of an erased event has no delivery either.
-      if (deliveries === 0) await findMachine(machineId, on);
+      await publishOn(on, machineId, envelope);
+    },
+
+    async publishStart(key, envelope) {
+      return (await publishOn(sql, key.machineId, envelope, key)).wasKnown === true;
     },
 
     async read(keys, settledOnly = false) {

@@ -4,6 +4,7 @@ import { createStoreClient } from "../../../client/store-client.ts";
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { openPool } from "../connections/open-pool.ts";
+import { PLANS_BY_KEY } from "../engine-pools.ts";
 import { listenOn } from "../listen-on.ts";
 import { fromPgPrepared, type Sql } from "../sql.ts";
 import { CHANGE_CHANNEL } from "../workers/channels.ts";
@@ -23,7 +24,7 @@ export function createPostgresClient({
   databaseUrl,
   directDatabaseUrl,
 }: DatabaseClientOptions): Client {
-  const pool = openPool(databaseUrl, { name: APPLICATION, max: 6, settings: { jit: "off" } });
+  const pool = openPool(databaseUrl, { name: APPLICATION, max: 6, settings: PLANS_BY_KEY });
   const client = clientOn(fromPgPrepared(pool), instanceChanges(directDatabaseUrl ?? databaseUrl));
   let closing: Promise<void> | undefined;
   return { ...client, close: () => (closing ??= client.close().then(() => pool.end())) };

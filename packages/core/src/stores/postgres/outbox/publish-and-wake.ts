@@ -1,18 +1,21 @@
+import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { Row } from "../over-rows.ts";
 import type { Sql } from "../sql.ts";
 import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";
 import type { Direction } from "./direction.ts";
 import { type OutgoingEvent, storingEvents } from "./event-rows.ts";
 import { hintOf } from "./hint-at.ts";
+import { isKnownSubject } from "./known-subject.ts";
 
 /** The server sends equal notifications of a transaction once. `pg_notify` answers with nothing, which is not NULL, and so is counted. */
-const publish = storingEvents(
-  "publish events",
-  `
+const WAKE = `
   SELECT count(pg_notify('${WORK_CHANNEL}', project))::int AS deliveries,
          (SELECT count(pg_notify('${FEED_CHANNEL}', topic)) FROM fed)::int AS fed,
-         CASE WHEN $13::text IS NOT NULL THEN pg_notify('${CHANGE_CHANNEL}', $13) END IS NULL AS silent
-  FROM waiting`,
+         CASE WHEN $13::text IS NOT NULL THEN pg_notify('${CHANGE_CHANNEL}', $13) END IS NULL AS silent`;
+const publish = storingEvents("publish events", `${WAKE} FROM waiting`);
+const publishStart = storingEvents(
+  "publish events",
+  `${WAKE}, ${isKnownSubject("$14::text", "$15::text")} AS known FROM waiting`,
 );
 
 /** The rows that publishing wrote. An envelope without subscribers is an event without deliveries. */
@@ -28,6 +31,14 @@ export interface Publication {
   readonly events: readonly OutgoingEvent[];
   /** Of the events. */
   readonly rows: readonly Row[];
+  /** An instance to look up in the same statement, whose snapshot does not include the events that it writes. */
+  readonly lookUp?: InstanceKey | undefined;
+}
+
+/** The result of a {@link Publication}. */
+export interface Published extends PublishedCounts {
+  /** Only with `lookUp`: whether the instance existed or its start was pending. */
+  readonly wasKnown?: boolean;
 }
 
 /** Publish in one statement, whose transaction wakes workers, feeds and screens as it commits. */
@@ -36,9 +47,15 @@ export async function publishAndWake({
   direction,
   events,
   rows,
-}: Publication): Promise<PublishedCounts> {
-  const { operation, text, values } = publish(rows, hintOf(events, direction));
-  const [row] = await sql.query<Pick<PublishedCounts, "deliveries">>(operation, text, values);
+  lookUp,
+}: Publication): Promise<Published> {
+  const hint = hintOf(events, direction);
+  const { operation, text, values } =
+    lookUp === undefined
+      ? publish(rows, hint)
+      : publishStart(rows, hint, lookUp.machineId, lookUp.subject);
+  const [row] = await sql.query<{ deliveries: unknown; known?: string }>(operation, text, values);
   // The application's connection may parse integers as something else.
-  return { events: events.length, deliveries: Number(row?.deliveries ?? 0) };
+  const counts = { events: events.length, deliveries: Number(row?.deliveries ?? 0) };
+  return lookUp === undefined ? counts : { wasKnown: row?.known === "true", ...counts };
 }

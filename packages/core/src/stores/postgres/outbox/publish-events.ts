@@ -1,10 +1,11 @@
 import { checkIndexable } from "../../../envelope/check-indexable.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { Sql } from "../sql.ts";
 import { type Transaction, toSql } from "../transactions/transaction.ts";
 import { type Direction, requireDirection } from "./direction.ts";
 import { eventRows, type OutgoingEvent } from "./event-rows.ts";
-import { type PublishedCounts, publishAndWake } from "./publish-and-wake.ts";
+import { type Published, type PublishedCounts, publishAndWake } from "./publish-and-wake.ts";
 import { publishOnPool } from "./publish-on-pool.ts";
 
 /**
@@ -37,12 +38,21 @@ export async function insertEvents(
   events: readonly OutgoingEvent[],
   direction: Direction,
 ): Promise<PublishedCounts> {
-  const sql = toSql(target);
+  return lookUpAndInsert(toSql(target), events, direction, undefined);
+}
+
+/** {@link insertEvents}, which also reports whether an instance was known before. */
+export async function lookUpAndInsert(
+  sql: Sql,
+  events: readonly OutgoingEvent[],
+  direction: Direction,
+  lookUp: InstanceKey | undefined,
+): Promise<Published> {
   if (events.length === 0) return { events: 0, deliveries: 0 };
   requireDirection(direction);
   for (const { envelope } of events) checkIndexable(envelope);
   const rows = eventRows(events, direction); // of an envelope that is too large only its publisher is told
-  const publication = { sql, direction, events, rows };
+  const publication = { sql, direction, events, rows, lookUp };
   return sql.notifier === undefined
     ? publishAndWake(publication)
     : publishOnPool(sql.notifier, publication);

@@ -6,24 +6,28 @@ import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.
 import type { Direction } from "./direction.ts";
 import { type OutgoingEvent, storingEvents } from "./event-rows.ts";
 import { hintOf } from "./hint-at.ts";
-import { type Publication, type PublishedCounts, publishAndWake } from "./publish-and-wake.ts";
+import { areKnownSubjects, keyColumns } from "./known-subject.ts";
+import { type Publication, type Published, publishAndWake } from "./publish-and-wake.ts";
 
 /** Whoever sends it wakes the projects, and the feeds of the topics. Who takes an envelope is a matter of its topic and type. */
-const publish = storingEvents(
-  "publish events",
-  `, takers AS (
+const REPORT = `, takers AS (
     SELECT e.topic, e.type, (SELECT count(*) FROM waiting w WHERE w.event_seq = e.seq) AS n
     FROM (SELECT topic, type, min(seq) AS seq FROM arrived GROUP BY topic, type) e
   )
   SELECT (SELECT json_agg(t) FROM takers t) AS takers,
          (SELECT array_agg(DISTINCT project) FROM waiting) AS projects,
-         (SELECT array_agg(topic) FROM fed) AS topics`,
+         (SELECT array_agg(topic) FROM fed) AS topics`;
+const publish = storingEvents("publish events", REPORT);
+const publishStarts = storingEvents(
+  "publish events",
+  `${REPORT}, ${areKnownSubjects(13)} AS known`,
 );
 
-interface Published {
+interface GroupRow {
   readonly takers: readonly { readonly topic: string; readonly type: string; readonly n: number }[];
   readonly projects: readonly string[] | null;
   readonly topics: readonly string[] | null;
+  readonly known?: readonly string[];
 }
 
 /** Envelopes of several publishers that go into one transaction. */
@@ -31,7 +35,7 @@ const TOGETHER_MAX = 256;
 /** Such transactions under way at once. */
 const GROUPS_MAX = 4;
 
-type Publisher = (publication: Publication) => Promise<PublishedCounts>;
+type Publisher = (publication: Publication) => Promise<Published>;
 
 const publishersOf = new WeakMap<PoolNotifier, Partial<Record<Direction, Publisher>>>();
 
@@ -39,7 +43,7 @@ const publishersOf = new WeakMap<PoolNotifier, Partial<Record<Direction, Publish
 export function publishOnPool(
   notifier: PoolNotifier,
   publication: Publication,
-): Promise<PublishedCounts> {
+): Promise<Published> {
   const ofPool = publishersOf.get(notifier) ?? {};
   publishersOf.set(notifier, ofPool);
   const { direction } = publication;
@@ -56,7 +60,7 @@ export function publishOnPool(
 async function publishGroup(
   notifier: PoolNotifier,
   group: readonly Publication[],
-): Promise<readonly PublishedCounts[]> {
+): Promise<readonly Published[]> {
   const [first] = group;
   if (first === undefined) return [];
   const alone = group.length === 1 ? notifier.ifQuiet(() => publishAndWake(first)) : undefined;
@@ -68,9 +72,12 @@ async function publishAndNotify(
   { notify }: PoolNotifier,
   { sql, direction }: Publication,
   group: readonly Publication[],
-): Promise<readonly PublishedCounts[]> {
-  const { operation, text, values } = publish(gather(group, ({ rows }) => rows));
-  const [published] = await sql.query<Published>(operation, text, values);
+): Promise<readonly Published[]> {
+  const rows = gather(group, (publication) => publication.rows);
+  const keys = group.map(({ lookUp }) => lookUp).filter((key) => key !== undefined);
+  const { operation, text, values } =
+    keys.length === 0 ? publish(rows) : publishStarts(rows, ...keyColumns(keys));
+  const [published] = await sql.query<GroupRow>(operation, text, values);
   for (const project of published?.projects ?? []) notify(WORK_CHANNEL, project);
   for (const topic of published?.topics ?? []) notify(FEED_CHANNEL, topic);
   const hint = hintOf(
@@ -78,19 +85,22 @@ async function publishAndNotify(
     direction,
   );
   if (hint !== null) notify(CHANGE_CHANNEL, hint);
-  return countsOf(group, published?.takers ?? []);
+  return resultsOf(group, published?.takers ?? [], published?.known ?? []);
 }
 
-function countsOf(
+function resultsOf(
   group: readonly Publication[],
-  takers: Published["takers"],
-): readonly PublishedCounts[] {
+  takers: GroupRow["takers"],
+  known: readonly string[],
+): readonly Published[] {
   const nameOf = (topic: string, type: string) => `${topic}\0${type}`;
   const byName = new Map(takers.map(({ topic, type, n }) => [nameOf(topic, type), n]));
   const takersOf = ({ topic, envelope }: OutgoingEvent) =>
     byName.get(nameOf(topic, envelope.type)) ?? 0;
-  return group.map(({ events }) => ({
-    events: events.length,
-    deliveries: events.reduce((sum, event) => sum + takersOf(event), 0),
-  }));
+  const answers = known.values();
+  return group.map(({ events, lookUp }) => {
+    const deliveries = events.reduce((sum, event) => sum + takersOf(event), 0);
+    const counts = { events: events.length, deliveries };
+    return lookUp === undefined ? counts : { wasKnown: answers.next().value === "true", ...counts };
+  });
 }
