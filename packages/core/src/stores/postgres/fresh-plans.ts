@@ -4,8 +4,15 @@ import { hasSharedSession } from "./connections/configured-client.ts";
 /** A new connection's plans are made again this soon, and then after twice as long each time, up to the longest. */
 const FIRST_MS = 250;
 const LONGEST_MS = 60_000;
+/**
+ * Planning a step's statements takes about as long as running them ten times. A plan that has become slow shows as time in use, so a
+ * session that was used for less than this keeps its plans.
+ */
+const BUSY_MIN_MS = 200;
 
 interface Age {
+  /** Time in use since the plans were last discarded. */
+  busyMs: number;
   nextMs: number;
   stepMs: number;
 }
@@ -17,10 +24,17 @@ const ages = new WeakMap<PoolClient, Age>();
  */
 export async function keepPlansFresh(client: PoolClient, nowMs = performance.now()): Promise<void> {
   if (hasSharedSession(client.connection)) return;
-  const age = ages.get(client) ?? { nextMs: nowMs + FIRST_MS, stepMs: FIRST_MS };
+  const age = ages.get(client) ?? { busyMs: 0, nextMs: nowMs + FIRST_MS, stepMs: FIRST_MS };
   ages.set(client, age);
-  if (nowMs < age.nextMs) return;
+  if (nowMs < age.nextMs || age.busyMs < BUSY_MIN_MS) return;
+  age.busyMs = 0;
   age.stepMs = Math.min(age.stepMs * 2, LONGEST_MS);
   age.nextMs = nowMs + age.stepMs;
   await client.query("DISCARD PLANS");
+}
+
+/** Count time that a session was in use, for {@link keepPlansFresh}. */
+export function noteBusy(client: PoolClient, ms: number): void {
+  const age = ages.get(client);
+  if (age !== undefined) age.busyMs += ms;
 }

@@ -35,6 +35,20 @@ describe("the notifier of a pool", () => {
     expect(sent).toEqual([["a"], ["b", "c"]]);
   });
 
+  it("pauses up to 8 ms under sustained load, and sends at once again after a gap", async () => {
+    const { sent, pool } = listeningPool();
+    const { notify } = notifierOf(pool);
+    for (let ms = 0; ms < 22; ms += 1) {
+      notify("work", String(ms));
+      await vi.advanceTimersByTimeAsync(1);
+    }
+    expect(sent.map((payloads) => payloads.length)).toEqual([1, 1, 4, 8, 8]);
+    await vi.advanceTimersByTimeAsync(8);
+    notify("work", "after the gap");
+    await vi.advanceTimersByTimeAsync(0);
+    expect(sent.at(-1)).toEqual(["after the gap"]);
+  });
+
   const commitOf = (ms: number) => () => new Promise((resolve) => setTimeout(resolve, ms));
 
   it("lets one commit at a time notify by itself, and rests nine times as long as that took", async () => {

@@ -12,6 +12,8 @@ const SEND = `
 
 /** Between two sendings: what comes meanwhile goes together. Whoever listens is awake by then anyway. */
 const PAUSE_MS = 2;
+/** While sendings follow each other without a gap, the pause doubles up to this, so that workers read and commit larger batches. */
+const PAUSE_MAX_MS = 8;
 
 /**
  * After a commit that notified by itself, the pool makes no such commit for so many times as long as that one took. They stand in one
@@ -50,12 +52,12 @@ function createPoolNotifier(pool: Pool): PoolNotifier {
   let quietAtMs = 0;
 
   const send = async (): Promise<void> => {
-    while (waiting.size > 0) {
+    for (let pauseMs = PAUSE_MS; waiting.size > 0; pauseMs = Math.min(pauseMs * 2, PAUSE_MAX_MS)) {
       const sent = [...waiting.values()];
       waiting = new Map();
       const values = [sent.map(([channel]) => channel), sent.map(([, payload]) => payload)];
       await pool.query(SEND, values).catch(() => undefined);
-      await pause();
+      await pause(pauseMs);
     }
     isBusy = false;
   };
@@ -79,6 +81,6 @@ function createPoolNotifier(pool: Pool): PoolNotifier {
   };
 }
 
-function pause(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, PAUSE_MS).unref());
+function pause(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms).unref());
 }

@@ -1,7 +1,7 @@
 import type { Pool, PoolClient } from "pg";
 import { StoreUnavailableError } from "../../kernel/errors.ts";
 import { DEFAULT_TYPES } from "./connections/default-types.ts";
-import { keepPlansFresh } from "./fresh-plans.ts";
+import { keepPlansFresh, noteBusy } from "./fresh-plans.ts";
 import { translatePgError } from "./pg-errors.ts";
 import { notifierOf, type PoolNotifier } from "./pool-notifier.ts";
 import { type Statement, statementName, type TextRow } from "./statement.ts";
@@ -168,6 +168,7 @@ async function withClient<Result>(
 ): Promise<Result> {
   const client = await connect(pool, operation);
   client.on("error", ignore);
+  const startedAtMs = performance.now();
   let broken = false;
   try {
     return await use(client);
@@ -175,6 +176,7 @@ async function withClient<Result>(
     broken = error instanceof StoreUnavailableError;
     throw error;
   } finally {
+    noteBusy(client, performance.now() - startedAtMs);
     client.off("error", ignore);
     client.release(broken);
   }

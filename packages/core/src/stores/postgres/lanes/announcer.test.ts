@@ -40,4 +40,21 @@ describe("the announcer", () => {
     await vi.advanceTimersByTimeAsync(1);
     expect(said.map(({ woken }) => woken)).toEqual([["shop"], ["mail", "till"]]);
   });
+
+  it("announces the end of an instance 2 ms after the previous announcement, with the steps before it", async () => {
+    const { said, announce } = listen();
+    const endOf = (subject: string) =>
+      commitOf(subject, [], { instance: { ...instanceWrite(1, 1), status: "done" } });
+    announce([endOf("o-1")], [], []);
+    announce([stepOf("o-2")], [], []);
+    await vi.advanceTimersByTimeAsync(1);
+    announce([endOf("o-3")], [], []);
+    expect(said.map(({ changed }) => changed)).toEqual([["order/o-1"]]);
+    await vi.advanceTimersByTimeAsync(1);
+    announce([stepOf("o-4")], [], []);
+    await vi.advanceTimersByTimeAsync(QUIET_MS - 1);
+    expect(said.map(({ changed }) => changed)).toEqual([["order/o-1"], ["order/o-2", "order/o-3"]]);
+    await vi.advanceTimersByTimeAsync(1);
+    expect(said).toHaveLength(3);
+  });
 });

@@ -4,6 +4,8 @@ import type { Sql } from "../sql.ts";
 
 /** Between two announcements: often enough for people and for other workers, seldom enough to cost nothing. */
 const QUIET_MS = 20;
+/** The same, when an instance has ended: a caller of `client.result` may be waiting for it. */
+const RESULT_QUIET_MS = 2;
 
 const ANNOUNCE = `
   SELECT CASE WHEN $2::text IS NOT NULL THEN pg_notify('sagascope_change', $2) END IS NULL AS silent,
@@ -33,7 +35,10 @@ export function createAnnouncer(relaxed: Sql): Announcer {
   const topics = new Set<string>();
   let sending: Promise<void> | undefined;
   let timer: NodeJS.Timeout | undefined;
-  let quietUntilMs = 0;
+  let timerAtMs = 0;
+  let sentAtMs = Number.NEGATIVE_INFINITY;
+  let pendingSinceMs = 0;
+  let hasResult = false;
 
   const isSilent = () => changed.isEmpty() && projects.size + topics.size === 0;
 
@@ -45,36 +50,50 @@ export function createAnnouncer(relaxed: Sql): Announcer {
     changed = createChangeHint();
     projects.clear();
     topics.clear();
+    hasResult = false;
     // Nobody is told again: whoever needs to know looks by itself before long.
     const values = [woken, hint, fed];
     await relaxed.query("announce changes", ANNOUNCE, values).catch(() => undefined);
   };
 
-  const runLater = (): void => {
-    clearTimeout(timer);
-    timer = setTimeout(run, QUIET_MS).unref();
+  /** Screens can wait for the steps that follow at once; workers, feeds and clients wait only for the quiet period to end. */
+  const findDueAtMs = (): number => {
+    if (hasResult) return sentAtMs + RESULT_QUIET_MS;
+    const isAwaited = projects.size + topics.size > 0;
+    return (isAwaited ? sentAtMs : Math.max(sentAtMs, pendingSinceMs)) + QUIET_MS;
+  };
+
+  /** Send what is due, or set the timer for it. While an announcement is in flight, its end does this. */
+  const schedule = (): void => {
+    if (sending !== undefined || isSilent()) return;
+    const dueAtMs = findDueAtMs();
+    if (dueAtMs <= performance.now()) run();
+    else if (timer === undefined || dueAtMs < timerAtMs) {
+      clearTimeout(timer);
+      timer = setTimeout(run, Math.ceil(dueAtMs - performance.now())).unref();
+      timerAtMs = dueAtMs;
+    }
   };
 
   const run = (): void => {
     clearTimeout(timer);
     timer = undefined;
-    if (sending !== undefined || isSilent()) return;
+    if (isSilent()) return;
     sending = send().finally(() => {
       sending = undefined;
-      quietUntilMs = performance.now() + QUIET_MS;
-      runLater();
+      sentAtMs = performance.now();
+      schedule();
     });
   };
 
   return {
     announce(done, woken, fed) {
+      if (isSilent()) pendingSinceMs = performance.now();
       for (const commit of done) changed.add(commit);
       for (const project of woken) projects.add(project);
       for (const topic of fed) topics.add(topic);
-      // Screens can wait for the steps that follow at once; workers, feeds and clients only for the quiet to end.
-      const isAwaited = projects.size + topics.size > 0 || done.some(endsInstance);
-      if (isAwaited && performance.now() >= quietUntilMs) run();
-      else if (timer === undefined && !isSilent()) runLater();
+      hasResult ||= done.some(endsInstance);
+      schedule();
     },
     async flush() {
       await sending;
