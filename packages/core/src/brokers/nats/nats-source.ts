@@ -1,4 +1,4 @@
-import type { JsMsg } from "@nats-io/jetstream";
+import type { Consumer, JsMsg } from "@nats-io/jetstream";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
 import { createPullSource } from "../pull-source.ts";
 import { type NatsParts, rawHeadersOf } from "./nats-connection.ts";
@@ -63,12 +63,23 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     return arrival;
   };
 
+  /** Getting a consumer is a request to the server, so it is cached while its connection keeps delivering messages. */
+  const delivering = new Map<string, { connection: NatsParts["connection"]; consumer: Consumer }>();
+
   const pullNext = async (name: string, signal: AbortSignal): Promise<readonly Arrival[]> => {
     await ensure();
     const message = await use(async ({ connection, jetstream }) => {
-      const client = jetstream.jetstream(connection, { timeout: timeoutMs });
-      const consumer = await client.consumers.get(stream, name);
-      return consumer.next({ expires: WAIT_MS });
+      const cached = delivering.get(name);
+      delivering.delete(name); // after an empty or failed pull, getting it again detects a deleted consumer
+      const consumer =
+        cached?.connection === connection
+          ? cached.consumer
+          : await jetstream
+              .jetstream(connection, { timeout: timeoutMs })
+              .consumers.get(stream, name);
+      const next = await consumer.next({ expires: WAIT_MS });
+      if (next !== null) delivering.set(name, { connection, consumer });
+      return next;
     }).catch((error: unknown) => {
       parts.onMissing();
       throw error;

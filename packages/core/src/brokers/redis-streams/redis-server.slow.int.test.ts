@@ -55,6 +55,19 @@ describe.skipIf(isMissing)(`Redis${skipReason(isMissing, "redis-server")}`, () =
     expect(await client.xLen(KEY)).toBe(0);
   });
 
+  it("sends acknowledgements that are made together as one command, which leaves other entries pending", async () => {
+    const { client, open } = await startRedis();
+    const broker = open();
+    for (let n = 0; n < 12; n += 1) await broker.publish("t", envelopeOf(`s-${n}`, n));
+    const all = await broker.subscribe("t").take(12);
+    await client.configResetStat();
+    await Promise.all(all.filter((one) => numberOf(one) !== 9).map((one) => one.ack()));
+    expect(await client.info("commandstats")).toMatch(/cmdstat_xinfo(\|groups)?:calls=1,/);
+    expect(await client.xLen(KEY)).toBe(1);
+    expect((await client.xPending(KEY, "sagascope")).pending).toBe(1);
+    await all[9]?.ack();
+  });
+
   it.each([
     ["sagascope", 1],
     ["audit", 2],

@@ -31,6 +31,21 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
   const run = (script: string, ...args: readonly string[]) =>
     send(["EVAL", script, "1", key, group, consumer, ...args]);
 
+  /** Acknowledgements made in one go share a command. An entry stays held until it is answered, so no fetch returns it meanwhile. */
+  let acks: { readonly ids: string[]; readonly sent: Promise<unknown> } | undefined;
+  const acknowledge = (id: string): Promise<unknown> => {
+    if (acks === undefined) {
+      const ids: string[] = [];
+      const sent = Promise.resolve().then(() => {
+        acks = undefined;
+        return parts.keepsEntries ? send(["XACK", key, group, ...ids]) : run(SETTLE, ...ids);
+      });
+      acks = { ids, sent };
+    }
+    acks.ids.push(id);
+    return acks.sent;
+  };
+
   const toArrival = (entry: unknown): Arrival => {
     const [id, times, fields] = entry as readonly [Buffer, number, readonly Buffer[]];
     const name = id.toString();
@@ -50,8 +65,7 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
       }),
       redeliveries,
       async ack() {
-        const settled = parts.keepsEntries ? send(["XACK", key, group, name]) : run(SETTLE, name);
-        await settled.finally(() => held.delete(name));
+        await acknowledge(name).finally(() => held.delete(name));
       },
       async requeue() {
         await send(["XCLAIM", key, group, consumer, "0", name]);

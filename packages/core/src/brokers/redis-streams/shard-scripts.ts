@@ -47,12 +47,15 @@ return taken
  */
 const UNUSED_GROUP_MS = 86_400_000;
 
-/** Acknowledges an entry and trims what every group has acknowledged. KEYS: stream. ARGV: group, consumer, id. */
+/** Acknowledges entries and trims what every group has acknowledged. KEYS: stream. ARGV: group, consumer, ids. */
 export const SETTLE = `
 local stream = KEYS[1]
-redis.call('XACK', stream, ARGV[1], ARGV[3])
+for at = 3, #ARGV do redis.call('XACK', stream, ARGV[1], ARGV[at]) end
 local groups = redis.call('XINFO', 'GROUPS', stream)
-if #groups == 1 then return redis.call('XDEL', stream, ARGV[3]) end
+if #groups == 1 then
+  for at = 3, #ARGV do redis.call('XDEL', stream, ARGV[at]) end
+  return 1
+end
 -- The parts of an id have 64 bits, more than a Lua number holds: compare them as padded text.
 local function padded(digits) return string.rep('0', 20 - #digits) .. digits end
 local lowest, lowestRank, keepsLowest
