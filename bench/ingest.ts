@@ -1,27 +1,38 @@
 /**
  * HTTP ingest, one event per request, against a bare `node:http` server with one INSERT per request; see bench/README.md.
- * `DATABASE_URL=… npx tsx bench/ingest.ts [--rounds 5] [--seconds 5] [--connections 50]`
+ * `DATABASE_URL=… npx tsx bench/ingest.ts [--rounds 5] [--seconds 5] [--connections 50] [--no-worker]`
  */
+
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { openDatabases } from "./comparison/databases.ts";
 import { countOf } from "./comparison/options.ts";
+import { AS_WORKER } from "./comparison/run-trial.ts";
 import { spreadOf } from "./comparison/statistics.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 import { type BenchServer, startConsole, startServer } from "./contenders/bench-console.ts";
 import { openBenchEngine } from "./contenders/bench-engine.ts";
 import { benchProject } from "./contenders/bench-project.ts";
+import { stopperOf } from "./contenders/child-servers.ts";
 import { sendEvents } from "./ingest/send-events.ts";
-import { openServerCpu } from "./server-cpu.ts";
+import { openServerCpu, secondsOf } from "./server-cpu.ts";
 
 const BARE_SERVER = fileURLToPath(new URL("ingest/bare-server.ts", import.meta.url));
+const WORKER = fileURLToPath(new URL("workers/worker-process.ts", import.meta.url));
+const DRAIN_MAX_MS = 60_000;
 
 interface Run {
   readonly accepted: number;
   readonly perSecond: number;
+  /** Events that the worker had not handled when the last request was answered. */
+  readonly backlog: number;
   /** Per request. */
+  readonly workerCpuUs: number;
   readonly serverCpuUs: number;
   readonly databaseCpuUs: number;
 }
@@ -30,7 +41,10 @@ const { DATABASE_URL } = process.env;
 if (DATABASE_URL === undefined)
   throw new Error("set DATABASE_URL to a server to create a database on");
 const text = { type: "string" } as const;
-const { values } = parseArgs({ options: { rounds: text, seconds: text, connections: text } });
+const { values } = parseArgs({
+  options: { rounds: text, seconds: text, connections: text, "no-worker": { type: "boolean" } },
+});
+const hasWorker = values["no-worker"] !== true;
 const rounds = countOf("rounds", values.rounds ?? "5");
 const load = {
   seconds: countOf("seconds", values.seconds ?? "5"),
@@ -40,13 +54,18 @@ const load = {
 const startedAt = new Date();
 const databases = openDatabases(DATABASE_URL);
 const database = await databases.create();
-// The engine is never started: each event gets a delivery, and no worker competes for the CPU.
+// This engine only registers the project. The worker has a process of its own.
 const engine = await openBenchEngine(
   database.url,
   benchProject(async () => {}),
 );
-const servers: BenchServer[] = [];
+const worker = hasWorker
+  ? fork(WORKER, [database.url], { execArgv: ["--import", AS_WORKER] })
+  : undefined;
+const workerCpu = (): number => (worker?.pid === undefined ? 0 : secondsOf(worker.pid));
+const servers: Pick<BenchServer, "stop">[] = worker ? [{ stop: stopperOf(worker) }] : [];
 try {
+  if (worker) await once(worker, "message");
   const request = { name: "bench", scopes: ["ingest"], createdBy: "bench" } as const;
   const { token } = await createApiToken(fromPg(engine.pool), request);
   const databaseCpu = await openServerCpu(engine.pool);
@@ -57,14 +76,23 @@ try {
   servers.push(bare);
 
   const run = async ({ port, cpuSeconds }: BenchServer): Promise<Run> => {
-    const before = { ms: performance.now(), server: cpuSeconds(), database: databaseCpu() ?? 0 };
+    const before = {
+      worker: workerCpu(),
+      server: cpuSeconds(),
+      database: databaseCpu() ?? 0,
+      ms: performance.now(),
+    };
     const accepted = await sendEvents({ ...load, port, token });
-    return {
+    const measured = {
       accepted,
       perSecond: Math.round((accepted * 1_000) / (performance.now() - before.ms)),
       serverCpuUs: Math.round(((cpuSeconds() - before.server) * 1e6) / accepted),
       databaseCpuUs: Math.round((((databaseCpu() ?? 0) - before.database) * 1e6) / accepted),
+      workerCpuUs: Math.round(((workerCpu() - before.worker) * 1e6) / accepted),
+      backlog: await countRows("delivery"),
     };
+    if (hasWorker) await awaitDrained();
+    return measured;
   };
 
   const results: { sagascope: Run; bare: Run }[] = [];
@@ -90,6 +118,7 @@ try {
     startedAt,
     machine,
     load,
+    hasWorker,
     summary,
     rounds: measured,
   });
@@ -101,11 +130,24 @@ try {
   await databases.close();
 }
 
-async function requireStored(accepted: number): Promise<void> {
-  const { rows } = await engine.pool.query<{ stored: number }>(
-    "SELECT count(*)::int AS stored FROM sagascope.delivery",
-  );
-  if (rows[0]?.stored !== accepted) {
-    throw new Error(`${accepted} events were accepted, but ${rows[0]?.stored} have a delivery`);
+/** The worker's backlog must not take CPU from the bare server's turn. */
+async function awaitDrained(): Promise<void> {
+  const endsAtMs = performance.now() + DRAIN_MAX_MS;
+  while ((await countRows("delivery")) > 0) {
+    if (performance.now() > endsAtMs) throw new Error("the worker did not drain its backlog");
+    await sleep(100);
   }
+}
+
+async function requireStored(accepted: number): Promise<void> {
+  const table = hasWorker ? "history" : "delivery";
+  const stored = await countRows(table);
+  if (stored !== accepted) {
+    throw new Error(`${accepted} events were accepted, but ${stored} have a ${table} row`);
+  }
+}
+
+async function countRows(table: "delivery" | "history"): Promise<number> {
+  const text = `SELECT count(*)::int AS n FROM sagascope.${table}`;
+  return (await engine.pool.query<{ n: number }>(text)).rows[0]?.n ?? 0;
 }

@@ -1,9 +1,13 @@
 /** Remove what a run made at the broker; of a kind that cannot be told here, say what is left. */
-export async function removeBrokerTopic(url: string, topic: string): Promise<void> {
+export async function removeBrokerTopic(
+  url: string,
+  topic: string,
+  shards = SHARDS,
+): Promise<void> {
   const { protocol } = new URL(url);
   if (protocol.startsWith("redis")) return removeRedisKeys(url, `sagascope:${topic}*`);
   if (protocol === "nats:" || protocol === "tls:") return removeStream(url, `sagascope_${topic}`);
-  if (protocol.startsWith("amqp")) return removeQueues(url, `sagascope.${topic}`);
+  if (protocol.startsWith("amqp")) return removeQueues(url, `sagascope.${topic}`, shards);
   if (protocol.startsWith("postgres")) return; // goes with its database
   if (protocol !== "memory:") console.error(`left at the broker: topic '${topic}'`);
 }
@@ -31,11 +35,11 @@ async function removeStream(url: string, stream: string): Promise<void> {
   await client.close();
 }
 
-async function removeQueues(url: string, name: string): Promise<void> {
+async function removeQueues(url: string, name: string, shards: number): Promise<void> {
   const { connect } = await import("amqplib");
   const client = await connect(url);
   const channel = await client.createChannel();
-  for (let shard = 0; shard < SHARDS; shard += 1) await channel.deleteQueue(`${name}.${shard}`);
+  for (let shard = 0; shard < shards; shard += 1) await channel.deleteQueue(`${name}.${shard}`);
   await client.close();
 }
 

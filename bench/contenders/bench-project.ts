@@ -1,6 +1,7 @@
 import {
   assign,
   defineProject,
+  type IntakeDefinition,
   type Project,
   type RelayPublish,
   sagaBuilder,
@@ -52,7 +53,10 @@ const counter = (id: string, meta?: object) => ({
  *
  * @param publish - the far side of the relay
  */
-export function benchProject(publish: RelayPublish): Project {
+export function benchProject(
+  publish: RelayPublish,
+  intakes: readonly IntakeDefinition[] = [],
+): Project {
   return defineProject({
     name: "bench",
     topics: [
@@ -70,6 +74,7 @@ export function benchProject(publish: RelayPublish): Project {
       counter("counter"),
       counter("ledger", { publish: { type: "ledger.entered", data: ["total"] } }),
     ],
+    intakes,
     relays: [{ name: "taker", topic: MESSAGES, publish, concurrency: RELAY_CONCURRENCY }],
   });
 }
