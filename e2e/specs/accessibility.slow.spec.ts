@@ -56,6 +56,7 @@ const ADDRESSES = [
   "/conversations/no-such-conversation",
   "/machines",
   "/docs/tutorial",
+  "/failed-sagas",
   "/choreography",
   "/choreography?at=machine:payment",
   "/choreography?view=table",

@@ -67,7 +67,7 @@ test.describe("where is order 42", () => {
     await expect(letter.resolved).toBeVisible();
 
     await page.goBack();
-    await expect(subject.diagnosis).toContainText("order finished in completed.");
+    await expect(subject.diagnosis).toContainText("order completed.");
   });
 
   test("finds it from the keyboard, shows it on its chart, moves with it and tells how it came there", async ({

@@ -283,6 +283,12 @@ export { listPartitions, type PartitionView } from "./stores/postgres/retention/
 export { listRetention, noteRetention } from "./stores/postgres/retention/policy-notes.ts";
 export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";
 export { purgeByHand } from "./stores/postgres/retention/purge-by-hand.ts";
+export {
+  type FailureGroup,
+  type FailureGroups,
+  listFailureGroups,
+} from "./stores/postgres/saga-failures/list-failure-groups.ts";
+export { listFailureRises } from "./stores/postgres/saga-failures/list-failure-rises.ts";
 export { actOnSchedule, type ScheduleAction } from "./stores/postgres/schedules/act-on-schedule.ts";
 export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/list-schedules.ts";
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";

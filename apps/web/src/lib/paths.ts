@@ -21,6 +21,7 @@ export const paths = {
   choreography: (query: Query = {}) => withQuery("/choreography", query),
   deadLetters: (query: Query = {}) => withQuery("/dead-letters", query),
   deadLetter: (id: string) => `/dead-letters/${segment(id)}`,
+  failedSagas: (query: Query = {}) => withQuery("/failed-sagas", query),
   replayJobs: (query: Query = {}) => withQuery("/replay-jobs", query),
   replayJob: (id: string, query: Query = {}) => withQuery(`/replay-jobs/${segment(id)}`, query),
   asyncapi: () => "/asyncapi",

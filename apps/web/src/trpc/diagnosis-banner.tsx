@@ -21,6 +21,9 @@ const LOOKS = {
   finished: { tone: "plain", glyph: "st-visited", box: PLAIN },
 } as const satisfies Record<Diagnosis["status"], { tone: Tone; glyph: GlyphName; box: string }>;
 
+/** A failed saga has finished too, but must not look like a success. */
+const SAGA_FAILED = { tone: "amber", glyph: "st-failed", box: AMBER } as const;
+
 /** A diagnosis in full. A cause with a dead letter links to its dry run, another failure to its instance. */
 export function DiagnosisBanner(props: {
   readonly diagnosis: Diagnosis;
@@ -29,7 +32,8 @@ export function DiagnosisBanner(props: {
   readonly action?: ReactNode;
 }) {
   const { status, isAmbiguous, causes } = props.diagnosis;
-  const { tone, glyph, box } = LOOKS[status];
+  const hasFailed = status === "finished" && causes.some(({ isFailedSaga }) => isFailedSaga);
+  const { tone, glyph, box } = hasFailed ? SAGA_FAILED : LOOKS[status];
   return (
     <section
       aria-label="Diagnosis"
@@ -40,7 +44,7 @@ export function DiagnosisBanner(props: {
         {isAmbiguous && (
           <b className="pt-1.5 font-strong">There are {causes.length} possible causes.</b>
         )}
-        {causes.map(({ root, text, letterId, machineId, subject }, at) => (
+        {causes.map(({ root, text, letterId, machineId, subject, isFailedSaga }, at) => (
           <div key={root} className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2 p-px">
             <p className="min-w-0 flex-[1_1_20rem] text-14 wrap-anywhere">{text}</p>
             {letterId !== undefined ? (
@@ -53,6 +57,9 @@ export function DiagnosisBanner(props: {
               tone !== "plain" && (
                 <ButtonLink href={paths.instance(machineId, subject)}>Open instance</ButtonLink>
               )
+            )}
+            {isFailedSaga && (
+              <ButtonLink href={paths.failedSagas({ machine: machineId })}>Failed sagas</ButtonLink>
             )}
             {at === 0 && props.action}
           </div>

@@ -21,6 +21,7 @@ import {
   instancesCancel,
   instancesCompensate,
   instancesMigrate,
+  instancesRestart,
   instancesResume,
   instancesRewind,
   instancesSend,
@@ -28,6 +29,7 @@ import {
   instancesTerminate,
 } from "./commands/instance-actions.ts";
 import { instancesList, instancesShow } from "./commands/instances.ts";
+import { instancesFailures } from "./commands/instances-failures.ts";
 import { instancesSelect } from "./commands/instances-select.ts";
 import { migrate } from "./commands/migrate.ts";
 import { outboxPurge, outboxStats } from "./commands/outbox.ts";
@@ -78,6 +80,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "instances send": instancesSend,
   "instances resume": instancesResume,
   "instances skip": instancesSkip,
+  "instances failures": instancesFailures,
+  "instances restart": instancesRestart,
   "instances compensate": instancesCompensate,
   "instances terminate": instancesTerminate,
   "instances cancel": instancesCancel,

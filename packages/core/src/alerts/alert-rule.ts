@@ -6,6 +6,7 @@
  * - `overdue`: instances of a machine that are older than the timeouts of their chart add up to, or past a timer
  * - `oldest-waiting`: age in seconds of the oldest delivery of a project that could be handled and is not
  * - `no-worker`: projects without a worker that is alive (1 or 0)
+ * - `failed-sagas`: sagas of a machine that failed within the last hour, in groups whose share has risen within the last five minutes
  * - `source-failing`: seconds for which no worker has been able to read a dead-letter source or an intake
  * - `compensation-ratio`: which share of a machine's instances that ended within the last hour was compensated (0 to 1), once
  *   {@link RATIO_ENDED_MIN} ended
@@ -18,6 +19,7 @@ export const ALERT_SIGNALS = [
   "no-worker",
   "compensation-ratio",
   "source-failing",
+  "failed-sagas",
 ] as const;
 
 export type AlertSignal = (typeof ALERT_SIGNALS)[number];

@@ -15,6 +15,8 @@ const WORDS: Readonly<Record<AlertSignal, (subject: string, value: number) => st
     `${subject}: the oldest pending envelope has waited ${Math.round(value)} s`,
   "no-worker": (subject) => `${subject}: no worker is alive`,
   "source-failing": (subject, value) => `${subject}: unreadable for ${Math.round(value)} s`,
+  "failed-sagas": (subject, value) =>
+    `${subject}: more sagas fail than usual, ${value} in the last hour`,
   "compensation-ratio": (subject, value) =>
     `${subject}: ${Math.round(value * 100)} % of the last hour's instances were compensated`,
 };

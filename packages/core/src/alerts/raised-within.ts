@@ -20,6 +20,7 @@ const SIGNAL_DELAYS_MS = {
   "oldest-waiting": 0,
   "no-worker": WORKER_ALIVE_MS,
   "compensation-ratio": 0,
+  "failed-sagas": 0, // from when a worker has grouped them
   "source-failing": 0, // from a worker's report
 } as const satisfies Readonly<Record<AlertSignal, number>>;
 

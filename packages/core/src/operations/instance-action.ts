@@ -13,6 +13,7 @@ export const INSTANCE_ACTIONS = [
   "rewind",
   "migrate",
   "compensate",
+  "restart",
 ] as const;
 
 export type InstanceActionKind = (typeof INSTANCE_ACTIONS)[number];
@@ -31,6 +32,8 @@ export type InstanceAction =
   | CompensateAction
   /** Put it back to how it was after an earlier step. */
   | RewindAction
+  /** Run a failed saga again from its first step. */
+  | RestartAction
   /** Move it to another version of its chart. */
   | MigrateAction;
 
@@ -76,6 +79,12 @@ export interface RewindAction extends Guarded {
   readonly revision: number;
 }
 
+export interface RestartAction extends Guarded {
+  readonly kind: "restart";
+  /** Steps without a compensation that are safe to run twice. A saga in which another one may have taken effect is refused. */
+  readonly repeat?: readonly string[];
+}
+
 export interface MigrateAction extends Guarded {
   readonly kind: "migrate";
   /** The version's name; the current one by default. */
@@ -92,6 +101,7 @@ const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   cancel: [],
   compensate: [],
   rewind: ["revision"],
+  restart: ["repeat"],
   migrate: ["version", "states"],
 };
 
@@ -141,6 +151,8 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
       return { kind, ...guarded };
     case "rewind":
       return { kind, revision: readRevision(kind, "revision", fields.revision), ...guarded };
+    case "restart":
+      return { kind, ...optional("repeat", readNames), ...guarded };
     case "migrate":
       return {
         kind,
@@ -184,6 +196,11 @@ function checkedFields(
     throw new OperationRefusedError(`${kind}: there is no field '${unknown}'`);
   }
   return source;
+}
+
+function readNames(kind: string, field: string, value: unknown): readonly string[] {
+  if (!Array.isArray(value)) throw new OperationRefusedError(`${kind}: ${field} must be an array`);
+  return value.map((name) => readName(kind, field, name));
 }
 
 function readRevision(kind: string, field: string, value: unknown): number {

@@ -7,6 +7,7 @@ import { isJsonObject, type JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import { OperationRefusedError } from "./errors.ts";
+import { loadRestartFacts, planRestart } from "./failures/plan-restart.ts";
 import {
   type InstanceAction,
   type InstanceActionKind,
@@ -77,6 +78,10 @@ async function planAction(
     case "rewind": {
       const step = await loadStep(deps, situation, action.revision);
       return now(() => planRewind({ ...situation, action }, step));
+    }
+    case "restart": {
+      const facts = await loadRestartFacts(deps, situation);
+      return now(() => planRestart({ ...situation, action }, facts));
     }
     case "resume": {
       const resume = { ...situation, action };

@@ -16,6 +16,7 @@ import type {
   InstanceWork,
   LetterRecord,
   RevisionRecord,
+  SagaPast,
   TimerRecord,
 } from "./records.ts";
 import type { ShardFence, StepCommit } from "./step-commit.ts";
@@ -248,6 +249,8 @@ export interface CommandStore {
     refs: readonly string[],
     upToRevision: number,
   ): Promise<readonly EarlierCall[]>;
+  /** What a restart must know about an instance's earlier runs. */
+  findPast(key: InstanceKey): Promise<SagaPast>;
   finishCommand(
     commandId: string,
     status: "done" | "refused" | "failed",

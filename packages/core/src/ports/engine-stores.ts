@@ -48,6 +48,8 @@ export interface UpkeepStore {
   rollUpTallies(): Promise<void>;
   /** Update the index of searchable fields. @returns whether more work is ready */
   indexFields?(): Promise<boolean>;
+  /** Put failed sagas into their groups. @returns whether more are ready */
+  groupFailures?(): Promise<boolean>;
   /** Delete dead letters whose time is over. @returns how many; what it deletes stands in the audit */
   purgeLetters(retention: LetterRetention): Promise<number>;
 }

@@ -187,3 +187,21 @@ export interface RevisionRecord {
   readonly states: readonly string[];
   readonly snapshot: JsonValue;
 }
+
+/** A service call of any status. */
+export interface PastCall
+  extends Pick<EffectRecord, "ref" | "idempotencyKey" | "deaths" | "errors"> {
+  readonly status: string;
+  /** Of a compensation: the key of the call that it undoes. */
+  readonly stepIdempotencyKey: string | undefined;
+  /** It returned after the instance had stopped waiting for it. */
+  readonly hasSucceededLate: boolean;
+}
+
+/** What a saga's snapshot does not say about its runs. */
+export interface SagaPast {
+  /** Oldest first. */
+  readonly calls: readonly PastCall[];
+  /** A cancellation of any machine with its subject is among the stored events. */
+  readonly isCancelRequested: boolean;
+}

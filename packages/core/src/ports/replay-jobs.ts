@@ -28,7 +28,14 @@ export const SELECTION_PURPOSES = ["replay", "resolve", "archive", "restore", "a
 export type SelectionPurpose = (typeof SELECTION_PURPOSES)[number];
 
 /** The actions that a job can apply to many instances. */
-export const BULK_ACTIONS = ["send", "resume", "cancel", "migrate", "compensate"] as const;
+export const BULK_ACTIONS = [
+  "send",
+  "resume",
+  "cancel",
+  "migrate",
+  "compensate",
+  "restart",
+] as const;
 export type BulkActionKind = (typeof BULK_ACTIONS)[number];
 
 /** What a job does to its dead letters or instances. */

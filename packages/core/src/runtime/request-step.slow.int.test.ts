@@ -222,7 +222,7 @@ it("refunds a late charge by its id, and finishes a saga whose refund was confir
   await diagnosed("slow-refund", "step 'charge' is compensated");
   const target = { machineId: "late", subject: "slow-refund" };
   await requestCommand(sql, { ...operator, kind: "instance", target, action: { kind: "resume" } });
-  await diagnosed("slow-refund", "after compensation");
+  await diagnosed("slow-refund", "Compensated: charge.");
 
   await publish(database.pool, "late-app.commands", "xsm.late.START", "slow-charge");
   await sent(3);

@@ -12,6 +12,13 @@ const RECORD_MS = 20_000;
 const TALLY_MS = 15_000;
 /** How soon a changed searchable field is found. */
 const FIELDS_MS = 1_000;
+/** How soon a failed saga is in its group. */
+const FAILURES_MS = 2_000;
+
+/** Whether `sagaBuilder` wrote any of a project's machines. */
+export function hasSagas({ machines }: Pick<Project, "machines">): boolean {
+  return machines.some(({ logic }) => logic.actions?.sagaRecord !== undefined);
+}
 
 /** A worker's periodic maintenance of the store; the caller starts and stops the tasks. */
 export function upkeepTasks(
@@ -28,8 +35,17 @@ export function upkeepTasks(
     logger,
     "searchable fields could not be indexed",
   );
+  const failures: Repeated = every(
+    hasSagas({ machines }) ? FAILURES_MS : TALLY_MS,
+    async () => {
+      if (await store.groupFailures?.()) failures.runIn(0);
+    },
+    logger,
+    "failed sagas could not be grouped",
+  );
   return [
     fields,
+    failures,
     every(TALLY_MS, () => store.foldTallies(), logger, "tallies could not be aggregated"),
     every(upkeepMs, () => doUpkeep(store, letterRetention, logger), logger, "upkeep failed"),
     every(FOLD_MS, () => store.foldCounts(), logger, "counts could not be aggregated"),

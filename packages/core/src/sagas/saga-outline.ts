@@ -1,4 +1,4 @@
-import type { ChartInvoke } from "../charts/chart.ts";
+import type { Chart, ChartInvoke } from "../charts/chart.ts";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { requestsOf } from "../charts/saga-requests.ts";
 import { findTarget, type IndexedState, indexStates } from "../charts/state-index.ts";
@@ -42,6 +42,11 @@ export function sagaOutlineOf(machine: CompiledMachine): SagaOutline | undefined
 
 function readOutline({ chart, logic, internals }: CompiledMachine): SagaOutline | undefined {
   if (internals.tree !== undefined || logic.actions?.sagaRecord === undefined) return undefined;
+  return outlineOfChart(chart);
+}
+
+/** The outline of a stored chart, without its code. Undefined if it lacks the states that `sagaBuilder` writes. */
+export function outlineOfChart(chart: Chart): SagaOutline | undefined {
   const index = indexStates(chart);
   if (!index.byPath.has("steps") || index.byPath.get("failed")?.kind !== "final") return undefined;
   const targetOf = (from: IndexedState, on: "onDone" | "onError") => {

@@ -16,6 +16,7 @@ export function navEntries(counts: {
       key: "i",
       count: counts.instancesActive,
     },
+    { href: paths.failedSagas(), label: "Failed sagas", glyph: "st-failed", key: "f" },
     { href: paths.conversations(), label: "Conversations", glyph: "conversation", key: "c" },
     { href: paths.choreography(), label: "Choreography", glyph: "map", key: "m" },
   ];

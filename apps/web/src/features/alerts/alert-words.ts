@@ -17,6 +17,11 @@ export const SIGNALS = {
   "oldest-waiting": { label: "Oldest pending envelope", unit: "seconds", from: 60 },
   "no-worker": { label: "No worker", unit: "project without a worker", from: 1 },
   "source-failing": { label: "Source or intake failing", unit: "seconds", from: 30 },
+  "failed-sagas": {
+    label: "Rise in failed sagas",
+    unit: "sagas per machine in an hour, during a rise",
+    from: 5,
+  },
   "compensation-ratio": {
     label: "Compensation ratio",
     unit: "of instances finished in the last hour (0.1 is 10 %)",
@@ -56,6 +61,8 @@ export function placeOf({ signal, subject }: Pick<Alert, "signal" | "subject">):
       return paths.instances({ machine: subject, attention: "overdue" });
     case "compensation-ratio":
       return paths.instances({ machine: subject, phase: "compensated" });
+    case "failed-sagas":
+      return paths.failedSagas({ machine: subject, ended: "1h" });
     case "source-failing":
       return `${paths.pipes()}#sources`;
     default:

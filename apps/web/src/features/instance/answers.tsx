@@ -149,7 +149,9 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
     instance.letters.find(({ own, resolvedAt }) => own && resolvedAt === null);
   if (letter) return { question, answer: "an open dead letter", detail: letter.title, tone: "red" };
   if (instance.status !== "active") {
-    return { question, answer: "nothing", detail: "No action needed." };
+    const hasFailed = instance.phase === "compensated" || instance.phase === "failed";
+    const detail = hasFailed ? "It has ended without succeeding." : "It has ended.";
+    return { question, answer: "nothing", detail };
   }
   if (instance.attention?.kind === "stuck") {
     return {

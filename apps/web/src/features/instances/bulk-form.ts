@@ -36,7 +36,8 @@ export function actionOf({
   version,
   states,
 }: BulkForm): Preview["action"] | string {
-  if (kind === "resume" || kind === "compensate" || kind === "cancel") return { kind };
+  if (kind === "resume" || kind === "compensate" || kind === "cancel" || kind === "restart")
+    return { kind };
   if (kind === "migrate") {
     const pairs = states
       .split(",")

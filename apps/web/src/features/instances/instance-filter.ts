@@ -82,6 +82,7 @@ export const FILTER_PARAMS = [
   "ended",
   "attention",
   "preview",
+  "failure",
 ] as const satisfies readonly (keyof InstanceFilter)[];
 
 /** Read a filter from the URL; what is no value of ours is passed over. */
@@ -102,6 +103,7 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
     ended: choiceOf(ENDED, url.get("ended")),
     attention: choiceOf(ATTENTIONS, url.get("attention")),
     preview: url.get("preview"),
+    failure: url.get("failure"),
   };
 }
 
@@ -122,6 +124,7 @@ export function filterWords(filter: InstanceFilter): string {
     if (value === undefined) return [];
     if (name === "q") return [`subject “${value}”`];
     if (name === "field") return [];
+    if (name === "failure") return ["one group of failed sagas"];
     if (name === "preview") return ["the saved deploy preview"];
     if (name === "value") return [`${filter.field ?? "any field"} “${value}”`];
     if (name === "age" || name === "ended") return wordsOf([...AGES, ...ENDED], value);

@@ -1,6 +1,7 @@
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { failureNeeds } from "./failure-needs.ts";
 import { heldWords } from "./held-words.ts";
 import { inputNeeds } from "./input-needs.ts";
 import type { Need } from "./need.ts";
@@ -17,6 +18,7 @@ export function needsYou(overview: Overview): Need[] {
     ...inputNeeds(overview),
     ...heldNeeds(overview),
     ...waitingNeeds(overview),
+    ...failureNeeds(overview),
     ...causeNeeds(overview),
     ...stuckNeeds(overview),
     ...overdueNeeds(overview),

@@ -6,6 +6,7 @@ const VERBS: Readonly<Partial<Record<Job["kind"], string>>> = {
   send: "Send",
   resume: "Resume",
   compensate: "Cancel and compensate",
+  restart: "Restart",
   cancel: "Terminate",
   migrate: "Migrate",
 };
@@ -34,6 +35,7 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
   q: "subject",
   failedIn: "failed in job",
   preview: "deploy preview",
+  failure: "group of failed sagas",
   subjects: "selected manually:",
   consideredMax: "incomplete: the filter considered only",
 };

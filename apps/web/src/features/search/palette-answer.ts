@@ -30,6 +30,7 @@ const GROUPS = {
   subject: { title: "Subjects", glyph: "instances" },
   instance: { title: "Instances", glyph: "instances" },
   conversation: { title: "Conversations", glyph: "conversation" },
+  failure: { title: "Failed sagas", glyph: "st-failed" },
   letter: { title: "Dead letters", glyph: "st-dead" },
   envelope: { title: "Envelopes", glyph: "send" },
   type: { title: "Types", glyph: "asyncapi" },

@@ -77,6 +77,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "operations.skip": ofInstance,
   "operations.compensate": ofInstance,
   "operations.cancel": ofInstance,
+  "operations.restart": ofInstance,
   "operations.rewind": ofInstance,
   "operations.migrate": ofInstance,
   "deadLetters.dryRun": ofLetter,

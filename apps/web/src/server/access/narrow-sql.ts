@@ -18,6 +18,7 @@ const OWN_SELECTION =
 const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   instance: "machine_id = ANY($M)",
   instance_field: "machine_id = ANY($M)",
+  saga_failure: "machine_id = ANY($M)",
   searchable_field: "machine_id = ANY($M)",
   history: "machine_id = ANY($M)",
   effect: "machine_id = ANY($M)",

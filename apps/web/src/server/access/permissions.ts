@@ -4,7 +4,7 @@ export const PERMISSIONS = [
   "dryRun", // ask what a replay would do
   "replay", // replay for real
   "resolve", // close a letter without a replay
-  "operate", // act on an instance: send, resume, skip, compensate, terminate, rewind, migrate; also to ask what that would do
+  "operate", // act on an instance: send, resume, skip, compensate, terminate, restart, rewind, migrate; also to ask what that would do
   "readAudit",
   "unseal", // see masked fields of a dead letter as they were sent
   "replayEdited", // replay with other data than was sent

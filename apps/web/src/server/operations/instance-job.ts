@@ -27,7 +27,7 @@ import { chooseSource, listChartNames } from "../reads/instances/instance-source
 import { matchingInstances } from "../reads/instances/matching-instances.ts";
 import { getJob } from "./replay-job.ts";
 
-/** No action applies to an instance in these phases. */
+/** Only a restart applies to an instance in these phases. */
 const SETTLED_PHASES: readonly string[] = ["completed", "compensated", "cancelled"];
 
 /** The instance list's filter for one machine, optionally narrowed to some subjects. */
@@ -68,11 +68,14 @@ async function listTargets(
   const named = subjects
     ? Prisma.sql`AND i.subject = ANY (${[...subjects]}::text[])`
     : Prisma.empty;
-  const condition = Prisma.sql`${source.condition} ${named}
-    AND (i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`;
+  const isRestart = action.kind === "restart";
+  const applies = isRestart
+    ? Prisma.sql`(i.machine_id, i.subject) IN (SELECT machine_id, subject FROM sagascope.saga_failure)`
+    : Prisma.sql`(i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`;
+  const condition = Prisma.sql`${source.condition} ${named} AND ${applies}`;
   const place = source.place && {
     ...source.place,
-    phases: source.place.phases.filter((phase) => !SETTLED_PHASES.includes(phase)),
+    phases: source.place.phases.filter((phase) => isRestart || !SETTLED_PHASES.includes(phase)),
   };
   const columns = Prisma.sql`i.subject, i.revision`;
   const wanted = { columns, order: "oldest", limit: SELECTED_INSTANCES_MAX + 1 } as const;

@@ -10,6 +10,7 @@ import { conversationsRouter } from "./routers/conversations.ts";
 import { deadLettersRouter } from "./routers/dead-letters.ts";
 import { envelopesRouter } from "./routers/envelopes.ts";
 import { erasureRouter } from "./routers/erasure.ts";
+import { failedSagasRouter } from "./routers/failed-sagas.ts";
 import { instanceJobsRouter } from "./routers/instance-jobs.ts";
 import { instancesRouter } from "./routers/instances.ts";
 import { liveRouter } from "./routers/live.ts";
@@ -43,6 +44,7 @@ export const appRouter = router({
   deadLetters: deadLettersRouter,
   envelopes: envelopesRouter,
   erasure: erasureRouter,
+  failedSagas: failedSagasRouter,
   instanceJobs: instanceJobsRouter,
   instances: instancesRouter,
   live: liveRouter,

@@ -114,6 +114,23 @@ export const instancesCancel: Command = {
     "Same as instances terminate: it does not compensate. To compensate, use instances compensate.",
 };
 
+/** Help for `--repeat`. */
+export const REPEAT_HELP =
+  "steps without a compensation that are safe to run twice, comma-separated";
+
+/** `sagascope instances restart` */
+export const instancesRestart: Command = {
+  summary: "Run a failed saga again from its first step, with new idempotency keys.",
+  usage: `KEY [--repeat STEP,…] ${CONSENT}`,
+  options: { ...OPTIONS, repeat: { type: "string" } },
+  help: { ...HELP, repeat: REPEAT_HELP },
+  run: async (invocation) => {
+    const { KEY } = argumentsOf(invocation.positionals, ["KEY"]);
+    const repeat = textOf(invocation.options, "repeat")?.split(",");
+    await act(invocation, KEY, { kind: "restart", repeat });
+  },
+};
+
 /** `sagascope instances rewind` */
 export const instancesRewind: Command = {
   summary: "Restore an instance to an earlier revision.",

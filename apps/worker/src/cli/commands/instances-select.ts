@@ -1,11 +1,11 @@
 import type { BulkAction, InstanceSelection, InstanceTargetFilter } from "@sagascope/core/internal";
-import { argumentsOf, oneOf, textOf } from "../arguments.ts";
+import { argumentsOf, instantOf, oneOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
 import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
 import { terminationFields } from "../report-text.ts";
 import { fieldsText, timeText } from "../table-text.ts";
-import { mappingOf, readPayload } from "./instance-actions.ts";
+import { mappingOf, REPEAT_HELP, readPayload } from "./instance-actions.ts";
 import { PHASES } from "./instances.ts";
 
 const FILTER_HELP = {
@@ -16,9 +16,19 @@ const FILTER_HELP = {
   field: "whose searchable field has this value",
   subjects: "only these, comma-separated",
   preview: "only those that project check --save stored under this id",
+  failure: "only the failed sagas of this group; see instances failures",
+  from: "only those that started at or after this time",
 };
 
-const ACTIONS = ["send", "resume", "compensate", "terminate", "cancel", "migrate"] as const;
+const ACTIONS = [
+  "send",
+  "resume",
+  "compensate",
+  "terminate",
+  "cancel",
+  "migrate",
+  "restart",
+] as const;
 
 /** The options that each action takes. */
 const ACTION_HELP = {
@@ -30,6 +40,7 @@ const ACTION_HELP = {
   resume: { call: "resume: the call to retry, if several failed" },
   compensate: {},
   cancel: {},
+  restart: { repeat: `restart: ${REPEAT_HELP}` },
   migrate: {
     to: "migrate: the target version (default: the current one)",
     states: "migrate: OLD=NEW,… for states missing from the target version",
@@ -47,7 +58,7 @@ export const instancesSelect: Command = {
   summary:
     "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start. cancel is the same as terminate: it does not compensate.",
   usage:
-    "send|resume|compensate|terminate|cancel|migrate --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
+    "send|resume|compensate|terminate|cancel|migrate|restart --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
   options: {
     ...DOOR_OPTIONS,
     ...Object.fromEntries(Object.keys(HELP).map((name) => [name, { type: "string" as const }])),
@@ -78,6 +89,8 @@ async function actionOf(invocation: Invocation): Promise<BulkAction> {
     case "compensate":
     case "cancel":
       return { kind };
+    case "restart":
+      return { kind, repeat: textOf(options, "repeat")?.split(",") };
     case "migrate":
       return { kind, version: textOf(options, "to"), states: mappingOf(textOf(options, "states")) };
   }
@@ -101,6 +114,8 @@ function filterOf({ options }: Invocation): InstanceTargetFilter {
     value,
     subjects: textOf(options, "subjects")?.split(","),
     preview: textOf(options, "preview"),
+    failure: textOf(options, "failure"),
+    from: instantOf("--from", textOf(options, "from"))?.toISOString(),
   };
 }
 

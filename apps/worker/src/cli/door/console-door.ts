@@ -32,6 +32,7 @@ export function consoleDoor(api: ConsoleApi): OperatorDoor {
     note: (cause, note, reason) => api.mutate("deadLetters.note", { cause, note, reason }),
     preview: (project, { consumer: machine, eventType: type, subject: q, ...filter }) =>
       api.mutate("replayJobs.preview", { project, machine, type, q, ...filter }),
+    listFailureGroups: (machine) => api.query("failedSagas.groups", { machine }),
     selectInstances: (filter, action) => api.mutate("instanceJobs.preview", { ...filter, action }),
     async startJob({ dryRun = true, ...request }) {
       const { selectionId: id } = request;

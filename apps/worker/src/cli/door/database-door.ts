@@ -9,6 +9,7 @@ import {
   findReplayJob,
   freezeInstances,
   freezeSelection,
+  listFailureGroups,
   listInstanceTargets,
   listLetterGroups,
   listLetterSources,
@@ -70,6 +71,7 @@ export function databaseDoor(
       const project = await chooseLetterProject(sql, named, filter);
       return freezeSelection(sql, { project, filter, actor });
     },
+    listFailureGroups: (machine) => listFailureGroups(sql, { machine }),
     async selectInstances(filter, action) {
       const targets = await listInstanceTargets(sql, filter, action);
       const kept = { ...filter, subjects: filter.subjects?.length };

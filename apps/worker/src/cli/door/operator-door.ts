@@ -6,6 +6,7 @@ import type {
   Erasure,
   ErasureRequest,
   ErasureTarget,
+  FailureGroups,
   InstanceSelection,
   InstanceTargetFilter,
   JobChange,
@@ -73,6 +74,7 @@ export interface OperatorDoor extends EngineDoor {
   assign(fingerprint: string, assignee: string | undefined, reason?: string): Promise<void>;
   note(fingerprint: string, note: string, reason?: string): Promise<void>;
   preview(project: string | undefined, filter: LetterFilter): Promise<LetterSelection>;
+  listFailureGroups(machine: string | undefined): Promise<FailureGroups>;
   selectInstances(filter: InstanceTargetFilter, action: BulkAction): Promise<InstanceSelection>;
   startJob(request: Omit<JobRequest, "actor">): Promise<ReplayJobView>;
   changeJob(id: string, change: JobChange, reason: string | undefined): Promise<ReplayJobView>;

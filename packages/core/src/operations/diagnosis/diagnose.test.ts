@@ -233,7 +233,7 @@ describe("diagnose", () => {
   it("mentions a producer that finished without publishing, and what else may move the instance", () => {
     const declined = at("payment", "declined", { status: "done", phase: "completed" });
     expect(diagnosed([PAYING, declined]).diagnosis?.summary).toMatch(
-      /it finished in declined\. order is waiting for cancel\./,
+      /it ended in the state declined\. order is waiting for cancel\./,
     );
   });
 

@@ -1,9 +1,10 @@
 import { graphOf } from "./awaited-events.ts";
 import { isTerminated } from "./cancellation.ts";
 import { type DiagnosedCause, type Diagnosis, statesText, toDiagnosis } from "./diagnosis.ts";
+import { compensationText, failureClause } from "./failure-text.ts";
 import { type FollowedCause, followCauses } from "./follow-causes.ts";
 import { letterCause, withoutStep } from "./own-causes.ts";
-import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
+import type { FailureFacts, InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** One machine's position for a subject. */
 export interface DiagnosedInstance
@@ -54,6 +55,7 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
 const LOOSE_LETTERS_MAX = 1;
 
 function diagnoseInstance(facts: SubjectFacts, instance: InstanceFacts): Diagnosis {
+  if (instance.failure) return toDiagnosis([failedSaga(facts, instance, instance.failure)]);
   const found = followCauses(facts, instance);
   const live = found.filter(({ isDeadEnd }) => !isDeadEnd);
   const [first, ...others] = (live.length > 0 ? live : found.slice(0, 1)).map(withoutDetails);
@@ -65,6 +67,30 @@ function diagnoseInstance(facts: SubjectFacts, instance: InstanceFacts): Diagnos
   if (diagnosis.status !== "waiting" || hasProducer || stranded[0] === undefined) return diagnosis;
   const [cause = first] = diagnosis.causes;
   return toDiagnosis([{ ...cause, text: `${stranded[0].text} ${cause.text}` }]);
+}
+
+/** It is blocked while a dead letter says that something is left to compensate. */
+function failedSaga(
+  { letters }: SubjectFacts,
+  { machineId, subject }: InstanceFacts,
+  failure: FailureFacts,
+): DiagnosedCause {
+  const text = `${machineId} ${failureClause(failure)}. ${compensationText(failure)}`;
+  const at = { machineId, subject, isFailedSaga: true } as const;
+  const own = letters.filter((one) => one.machineId === machineId && one.subject === subject);
+  const letter =
+    own.find(({ source }) => source === "state") ??
+    own.find(({ reason }) => reason === "unknown_outcome");
+  if (letter === undefined)
+    return { ...at, status: "finished", text, root: `instance ${machineId}` };
+  const { clause, ...cause } = letterCause(letter);
+  if (letter.source !== "state")
+    return { ...at, ...cause, text: `${text} It has an open dead letter: ${clause}.` };
+  const isConfirmedLate = letter.error.includes("resume the saga");
+  const next = isConfirmedLate
+    ? `Since then, ${letter.error}.`
+    : "Resume it to finish compensating.";
+  return { ...at, ...cause, text: `${text} ${next}` };
 }
 
 function withoutDetails({ hops: _hops, isDeadEnd: _end, ...cause }: FollowedCause): DiagnosedCause {
@@ -95,8 +121,9 @@ function endText(instance: InstanceFacts): string {
   if (isTerminated(graphOf(chart), instance))
     return `was terminated in ${where}, without compensation`;
   if (status === "cancelled") return "was cancelled with compensation";
-  if (phase === "failed") return `failed in ${where}`;
-  return `finished in ${where}${phase === "compensated" ? " after compensation" : ""}`;
+  if (phase === "failed") return `ended in the dead-letter state ${where}`;
+  if (phase === "compensated") return `did not succeed: it ended in the state ${where}`;
+  return where === "completed" ? "completed" : `ended in the state ${where}`;
 }
 
 function looseLetter(letter: LetterFacts): DiagnosedCause {

@@ -24,6 +24,8 @@ export interface DiagnosedCause {
   readonly subject: string;
   /** The dead letter to dry-run and replay. */
   readonly letterId?: string;
+  /** The machine is a saga that failed. If it has compensated, the status is still `finished`. */
+  readonly isFailedSaga?: true;
   /** Equal for causes that end at the same fact, however they were reached. */
   readonly root: string;
 }
@@ -39,12 +41,13 @@ export interface Diagnosis {
   readonly causes: readonly DiagnosedCause[];
 }
 
-/** Keep the most urgent causes, one per root. Earlier ones win. */
+/** Keep the most urgent causes, one per root. Failed sagas win, then earlier ones. */
 export function toDiagnosis(found: readonly [DiagnosedCause, ...DiagnosedCause[]]): Diagnosis {
   const status =
     DIAGNOSIS_STATUSES.find((each) => found.some((cause) => cause.status === each)) ?? "unknown";
   const distinct = found
     .filter((cause) => cause.status === status)
+    .sort((one, other) => Number(other.isFailedSaga ?? false) - Number(one.isFailedSaga ?? false))
     .filter((cause, at, all) => all.findIndex(({ root }) => root === cause.root) === at);
   const isAmbiguous = distinct.length > 1 && (status === "blocked" || status === "retrying");
   const causes = isAmbiguous ? distinct : distinct.slice(0, 1);

@@ -8,6 +8,7 @@ import {
 } from "./awaited-events.ts";
 import { isTerminated } from "./cancellation.ts";
 import { type DiagnosedCause, type DiagnosisStatus, statesText } from "./diagnosis.ts";
+import { failureClause } from "./failure-text.ts";
 import { type OwnCause, ownCauses } from "./own-causes.ts";
 import { awaitedRequest, sagaWaitCause } from "./saga-waits.ts";
 import type { InstanceFacts, Position, RouteFacts, SubjectFacts } from "./subject-facts.ts";
@@ -185,8 +186,11 @@ function deadEnd(facts: SubjectFacts, visit: Visit, states: readonly string[]): 
   const aborted = { cancelled: terminated ? "was terminated" : "was cancelled", failed: "failed" }[
     phase
   ];
-  const how = aborted ?? (status === "active" ? "is" : "finished");
-  const text = `${nameOf(facts, visit)} can no longer publish it: it ${how} in ${statesText(states)}.`;
+  const failure = visit.instance?.failure;
+  const where = statesText(states);
+  const ended = status === "active" ? `is in ${where}` : `ended in the state ${where}`;
+  const how = failure ? failureClause(failure) : aborted ? `${aborted} in ${where}` : ended;
+  const text = `${nameOf(facts, visit)} can no longer publish it: it ${how}.`;
   const cause = {
     ...causeOf(visit, "blocked", text),
     root: `end ${visit.machineId} ${visit.subject}`,

@@ -1,6 +1,7 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
+import type { FailureReview } from "../failures/review-failure.ts";
 
 /** Names an instance. */
 export interface Position {
@@ -33,6 +34,18 @@ export interface InstanceFacts extends Position {
   readonly heldBecause?: string | undefined;
   /** It is an active saga that has accepted a cancellation. */
   readonly isCancelling?: boolean | undefined;
+  /** Set for a saga that has ended because a step or a compensation failed. */
+  readonly failure?: FailureFacts | undefined;
+}
+
+/** Why a saga failed, and what it undid. Errors are masked and include their causes. */
+export interface FailureFacts extends FailureReview {
+  /** Absent if a compensation failed after a cancellation, or if the history has expired. */
+  readonly step?: string;
+  readonly error?: string;
+  readonly failedCompensation?: { readonly step: string; readonly error: string };
+  /** The steps without a compensation, which a restart can be allowed to repeat. */
+  readonly repeatable: readonly string[];
 }
 
 /** A service call that has not returned. */

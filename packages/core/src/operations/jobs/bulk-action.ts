@@ -12,6 +12,7 @@ export type BulkAction =
   | { readonly kind: "resume"; readonly call?: string }
   | { readonly kind: "cancel" }
   | { readonly kind: "compensate" }
+  | { readonly kind: "restart"; readonly repeat?: readonly string[] }
   | {
       readonly kind: "migrate";
       readonly version?: string;
@@ -37,7 +38,7 @@ export function parseBulkAction({ kind, ...parameters }: BulkAction): BulkAction
   return parseInstanceAction(kind, parameters) as BulkAction;
 }
 
-/** Actions apply to active instances. Resume also applies to those that ended in a dead-letter state. */
+/** Actions apply to active instances, except restart, which applies only to failed sagas. Resume also applies to instances that ended in a dead-letter state. */
 export function appliesToFailed({ kind }: Pick<BulkAction, "kind">): boolean {
   return kind === "resume";
 }

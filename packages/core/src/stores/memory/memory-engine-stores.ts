@@ -54,6 +54,7 @@ function memoryUpkeepStore(db: MemoryDatabase, { project }: MemoryWorker): Upkee
     rollUpTallies: async () => undefined,
     // Only the console searches, and it reads PostgreSQL.
     indexFields: async () => false,
+    groupFailures: async () => false,
     forgetExpiredReceipts: async () =>
       db.transaction(() => {
         const expired = db.receipts.rows().filter(({ expiresAtMs }) => expiresAtMs <= db.nowMs());

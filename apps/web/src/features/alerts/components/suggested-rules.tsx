@@ -9,6 +9,7 @@ import { useAfterChange } from "./edit-dialog.tsx";
 
 const SUGGESTIONS: readonly (readonly [Signal, string])[] = [
   ["new-letter", "A consumer dead-lettered work in the last 5 minutes."],
+  ["failed-sagas", "A step fails three times as often as in the day before."],
   ["no-worker", "A project has no live worker."],
   ["source-failing", "No worker has been able to read one for 30 seconds."],
   ["oldest-waiting", "An event has been pending for a minute."],

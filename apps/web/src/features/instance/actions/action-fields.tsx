@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, type SelectHTMLAttributes, useId, useState } from "react";
 import { eventWords } from "@/lib/event-words.ts";
 import { useTRPC } from "@/trpc/react.tsx";
+import { RepeatSteps } from "@/trpc/repeat-steps.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { callNameOf, hasUnstorableResult, type Moment } from "../instance.ts";
@@ -31,6 +32,15 @@ export function ActionFields({ kind, ...props }: FieldsProps & { readonly kind: 
       return null;
     case "cancel":
       return <TerminateFields {...props} />;
+    case "restart":
+      return (
+        <RepeatSteps
+          machineId={props.moment.instance.machineId}
+          subject={props.moment.instance.subject}
+          value={props.form.repeat}
+          onChange={(repeat) => props.onChange({ repeat })}
+        />
+      );
     case "rewind":
       return <RewindFields {...props} />;
     case "migrate":

@@ -14,6 +14,7 @@ export type ActionKind =
   | "skip"
   | "compensate"
   | "cancel"
+  | "restart"
   | "rewind"
   | "migrate";
 
@@ -60,6 +61,13 @@ export const ACTIONS = {
     verb: "Terminate the instance",
     means:
       "Stops the instance at once, in its current state. Nothing is compensated, and it accepts no more events.",
+  },
+  restart: {
+    label: "Restart",
+    glyph: "replay",
+    verb: "Restart the saga",
+    means:
+      "Runs a failed saga again from its first step, with its original input and new idempotency keys.",
   },
   rewind: {
     label: "Rewind",
@@ -121,6 +129,7 @@ export function likelyAction({
   isLive,
 }: Pick<Moment, "instance" | "isLive">): ActionKind {
   if (!isLive) return "rewind";
+  if (instance.phase === "compensated" && instance.states.join() === "failed") return "restart";
   if (openCalls(instance).some(hasUnstorableResult)) return "skip";
   return openCalls(instance).some(({ status }) => status === "dead") ? "resume" : "send";
 }

@@ -14,6 +14,8 @@ export interface ActionForm {
   readonly version: string;
   /** New path by old one; empty where a state keeps its path. */
   readonly states: Readonly<Record<string, string>>;
+  /** Steps that a restart may run twice. */
+  readonly repeat: readonly string[];
 }
 
 /** A form that says nothing. */
@@ -26,6 +28,7 @@ export const EMPTY_FORM: ActionForm = {
   revision: "",
   version: "",
   states: {},
+  repeat: [],
 };
 
 type Common = "machineId" | "subject" | "dryRun" | "reason" | "ifRevision";
@@ -53,6 +56,8 @@ export function readForm(kind: ActionKind, form: ActionForm): ReadForm {
     case "compensate":
     case "cancel":
       return order({ kind });
+    case "restart":
+      return order(form.repeat.length === 0 ? { kind } : { kind, repeat: [...form.repeat] });
     case "rewind":
       return readRewind(form);
     case "migrate":

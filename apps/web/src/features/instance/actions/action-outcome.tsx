@@ -21,7 +21,7 @@ export function ActionOutcome(props: {
   const other = useOtherVersion(moment, report);
   const preview = useMemo(() => buildPreview(moment, report, other), [moment, report, other]);
   // They say what is and is not compensated, which must be visible without scrolling.
-  const isChecksFirst = report.kind === "compensate";
+  const isChecksFirst = report.kind === "compensate" || report.kind === "restart";
   return (
     <>
       <VerdictBanner verdict={verdictOf(report)} className="px-4" />

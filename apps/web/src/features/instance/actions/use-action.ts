@@ -52,6 +52,8 @@ export function useAction({ machineId, subject }: InstanceKey): ActionDoor {
           return operations.compensate.mutate(whom);
         case "cancel":
           return operations.cancel.mutate(whom);
+        case "restart":
+          return operations.restart.mutate({ ...whom, ...withoutKind(order) });
         case "rewind":
           return operations.rewind.mutate({ ...whom, ...withoutKind(order) });
         case "migrate":

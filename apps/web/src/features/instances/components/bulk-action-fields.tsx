@@ -9,6 +9,7 @@ import type { BulkForm } from "../bulk-form.ts";
 
 const KINDS = [
   { value: "resume", label: "Resume" },
+  { value: "restart", label: "Restart" },
   { value: "send", label: "Send" },
   { value: "migrate", label: "Migrate" },
   { value: "compensate", label: "Cancel and compensate" },
@@ -17,6 +18,7 @@ const KINDS = [
 
 const EFFECTS = {
   resume: "Retries the failed step of each active or failed instance.",
+  restart: "Runs each failed saga again from its first step, with new idempotency keys.",
   send: "Sends one event to each active instance.",
   migrate: "Moves each active instance to another version of the chart.",
   compensate:

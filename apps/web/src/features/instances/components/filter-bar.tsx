@@ -137,6 +137,16 @@ export function FilterBar(props: {
         <option value="oldest">Oldest first</option>
       </Select>
       <UrgentStatuses filter={filter} facets={facets} choices={choices} onChange={change} />
+      {filter.failure && (
+        <Button
+          size="sm"
+          after="x"
+          title="Remove this filter"
+          onClick={() => change({ failure: undefined })}
+        >
+          One group of failed sagas
+        </Button>
+      )}
       {isNarrowed(filter) && (
         <Button kind="ghost" size="sm" onClick={onClear}>
           Clear filters

@@ -57,6 +57,8 @@ export const instanceFilterSchema = z.object({
   field: z.string().max(200).optional(),
   /** The id under which `project check --save` stored a group of instances. */
   preview: z.string().max(200).optional(),
+  /** The fingerprint of a group of failed sagas. */
+  failure: z.string().max(200).optional(),
 });
 
 /** See `instanceFilterSchema`. */
@@ -85,6 +87,11 @@ export function previewKeys(id: string): Prisma.Sql {
     JOIN sagascope.letter_selection_item m ON m.selection_no = s.no WHERE s.id = ${id} AND s.machine_id IS NOT NULL`;
 }
 
+/** A query for `machine_id` and `subject` of the sagas in a group of failures. */
+export function failureKeys(fingerprint: string): Prisma.Sql {
+  return Prisma.sql`SELECT machine_id, subject FROM sagascope.saga_failure WHERE fingerprint = ${fingerprint}`;
+}
+
 /** Whether a filter asks for more than where instances stand and whether they need a person. */
 export function isConditional({
   age,
@@ -95,17 +102,18 @@ export function isConditional({
   q,
   value,
   preview,
+  failure,
 }: InstanceFilter): boolean {
   return (
     age !== undefined ||
     ended !== undefined ||
-    Boolean(from || before || state || q || value || preview)
+    Boolean(from || before || state || q || value || preview || failure)
   );
 }
 
 /** What a filter asks of a row `i` beside where it stands: its age, its end, its state, its subject. */
 export function conditionOf(
-  { age, from, before, ended, field, value, preview }: InstanceFilter,
+  { age, from, before, ended, field, value, preview, failure }: InstanceFilter,
   patterns: SubjectPatterns | undefined,
   states: readonly string[] | undefined,
 ): Prisma.Sql {
@@ -117,6 +125,7 @@ export function conditionOf(
     states && Prisma.sql`i.states && ${[...states]}::text[]`,
     value && fieldCondition(field, value),
     preview && Prisma.sql`(i.machine_id, i.subject) IN (${previewKeys(preview)})`,
+    failure && Prisma.sql`(i.machine_id, i.subject) IN (${failureKeys(failure)})`,
     patterns && subjectCondition(patterns),
   ].filter((part) => part instanceof Prisma.Sql);
   return parts.length === 0 ? Prisma.sql`true` : Prisma.join(parts, " AND ");

@@ -10,6 +10,7 @@ import {
   type ChartName,
   conditionOf,
   endedCondition,
+  failureKeys,
   type InstanceFilter,
   type Place,
   placeOf,
@@ -75,8 +76,11 @@ export async function chooseSource(
   if (filter.preview) return { ...source, by: "field", fieldKeys: previewKeys(filter.preview) };
   const candidates = await candidateKeys(prisma, filter);
   if (candidates) return { ...source, by: "field", fieldKeys: candidates };
-  if (filter.value) {
-    const keys = fieldKeys(filter.field, filter.value);
+  for (const keys of [
+    filter.failure && failureKeys(filter.failure),
+    filter.value && fieldKeys(filter.field, filter.value),
+  ]) {
+    if (!keys) continue;
     const count = await countUpTo(prisma, Prisma.sql`${keys} LIMIT ${RARE_MAX + 1}`);
     if (count <= RARE_MAX) return { ...source, by: "field", fieldKeys: keys };
   }

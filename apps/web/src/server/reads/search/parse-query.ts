@@ -3,6 +3,7 @@ export type SearchKind =
   | "subject"
   | "instance"
   | "conversation"
+  | "failure"
   | "letter"
   | "envelope"
   | "type"

@@ -12,6 +12,7 @@ import { instanceFilterSchema } from "../../reads/instances/instance-filter.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 const REASON_MAX = 1_000;
+const STEPS_MAX = 1_000;
 const SUBJECTS_MAX = 10_000;
 
 const name = z.string().min(1).max(1_024);
@@ -23,6 +24,7 @@ const action = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("resume"), call: name.optional() }),
   z.strictObject({ kind: z.literal("compensate") }),
   z.strictObject({ kind: z.literal("cancel") }),
+  z.strictObject({ kind: z.literal("restart"), repeat: z.array(name).max(STEPS_MAX).optional() }),
   z.strictObject({
     kind: z.literal("migrate"),
     version: name.optional(),
@@ -45,7 +47,7 @@ const startInput = z.object({
   ratePerSecond: z.number().optional(),
 });
 
-/** Sending to, resuming, compensating, terminating or migrating many instances. `replayJobs.get`, `list` and `items` read these jobs too. */
+/** Sending to, resuming, compensating, terminating, restarting or migrating many instances. `replayJobs.get`, `list` and `items` read these jobs too. */
 export const instanceJobsRouter = router({
   /** Freeze the instances that a filter finds, with the action. Nothing changes. */
   preview: protectedProcedure("operate")

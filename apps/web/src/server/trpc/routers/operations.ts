@@ -5,6 +5,7 @@ import { startInstance } from "../../operations/start-instance.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 const REASON_MAX = 1_000;
+const STEPS_MAX = 1_000;
 
 const name = z.string().min(1).max(1_024);
 const revision = z.int().min(1);
@@ -97,6 +98,16 @@ export const operationsRouter = router({
       runInstanceCommand(ctx, ctx.actor, {
         ...order,
         action: { kind: "rewind", revision: to, ifRevision },
+      }),
+    ),
+
+  /** Run a failed saga again from its first step. */
+  restart: protectedProcedure("operate")
+    .input(orderInput.extend({ repeat: z.array(name).max(STEPS_MAX).optional() }))
+    .mutation(({ ctx, input: { repeat, ifRevision, ...order } }) =>
+      runInstanceCommand(ctx, ctx.actor, {
+        ...order,
+        action: { kind: "restart", repeat, ifRevision },
       }),
     ),
 

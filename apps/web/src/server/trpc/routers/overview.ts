@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { listRisenGroups } from "../../reads/failed-sagas/list-groups.ts";
 import { fittingRange } from "../../reads/overview/fitting-range.ts";
 import { getOverview } from "../../reads/overview/get-overview.ts";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
@@ -15,6 +16,7 @@ export const overviewRouter = router({
       return {
         ...(await getOverview(ctx.prisma, range, now, { isLimitedRole })),
         range,
+        risenFailures: await listRisenGroups(ctx.prisma, now),
         hasOnlySources: await hasOnlySources(ctx.pool, isLimitedRole),
         hasInstances:
           (await ctx.prisma.instance.findFirst({

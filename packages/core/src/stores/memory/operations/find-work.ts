@@ -1,6 +1,7 @@
+import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
-import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
+import type { EarlierCall, InstanceWork, OpenCall, SagaPast } from "../../../ports/records.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import { toTimerRecord } from "../lanes/to-timer-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -79,4 +80,26 @@ export function findCalls(
     wasOver: wasOver(row),
     ...lateOutputOf(lateOf(row)),
   }));
+}
+
+/** See {@link SagaPast}. */
+export function findPast(db: MemoryDatabase, { machineId, subject }: InstanceKey): SagaPast {
+  const calls = db.effects
+    .rows()
+    .filter((row) => row.machineId === machineId && row.subject === subject)
+    .filter(({ kind, ref }) => kind === "invoke" || ref.startsWith("compensate_"))
+    .sort((first, second) => first.revision - second.revision || first.id - second.id)
+    .map((row) => {
+      const { ref, idempotencyKey, deaths, errors, call } = toEffectRecord(db, row);
+      const { hasSucceededLate = false } = lateOutputOf([row.late ?? null]);
+      return {
+        ...{ ref, idempotencyKey, deaths, errors, hasSucceededLate },
+        status: row.status,
+        stepIdempotencyKey: call.stepIdempotencyKey,
+      };
+    });
+  const isCancelRequested = db.events
+    .rows()
+    .some((row) => row.subject === subject && defaultEventName(row.type) === CANCEL_EVENT);
+  return { calls, isCancelRequested };
 }

@@ -8,7 +8,7 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import type { CommandRow, HistoryRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
-import { findCalls, findWork } from "./find-work.ts";
+import { findCalls, findPast, findWork } from "./find-work.ts";
 import { toLetterRecord } from "./to-letter-record.ts";
 
 /** Long enough for any dry run; a worker that dies holds a command no longer. */
@@ -45,6 +45,7 @@ export function memoryCommandStore(db: MemoryDatabase, { project }: MemoryWorker
       return row === undefined ? undefined : toRevision(row);
     },
     findCalls: async (key, refs, upToRevision) => findCalls(db, key, refs, upToRevision),
+    findPast: async (key) => findPast(db, key),
 
     finishCommand: async (commandId, status, result) => {
       db.transaction(() =>

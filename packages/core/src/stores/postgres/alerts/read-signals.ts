@@ -1,11 +1,14 @@
 import type { AlertReading } from "../../../alerts/alert-rule.ts";
 import { RATIO_ENDED_MIN } from "../../../alerts/alert-rule.ts";
 import { LATE_MS, SETTLE_MS, WORKER_ALIVE_MS } from "../../../alerts/raised-within.ts";
+import { listFailureRises } from "../saga-failures/list-failure-rises.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { listInputs } from "../workers/list-inputs.ts";
 
 /** Letters count as new for so long. */
 const NEW_LETTER_MS = 300_000;
+/** A rise in failed sagas is over after this long without a further one. */
+const RISE_ONGOING_MINUTES = 5;
 
 /** Letters that came, or came back, lately. */
 const NEW_LETTERS = `
@@ -91,6 +94,7 @@ async function readSignals(sql: Sql): Promise<readonly AlertReading[]> {
     ...(await read(NO_WORKER)),
     ...(await read(COMPENSATION_RATIO)),
     ...(await readFailingSources(sql)),
+    ...(await readFailedSagas(sql)),
   ];
 }
 
@@ -101,4 +105,13 @@ async function readFailingSources(sql: Sql): Promise<readonly AlertReading[]> {
     if (failingMs !== null) seconds.set(name, Math.max(failingMs / 1_000, seconds.get(name) ?? 0));
   }
   return [...seconds].map(([subject, value]) => ({ signal: "source-failing", subject, value }));
+}
+
+async function readFailedSagas(sql: Sql): Promise<readonly AlertReading[]> {
+  const counts = new Map<string, number>();
+  for (const { machineId, count, minutesAgo } of await listFailureRises(sql)) {
+    if (minutesAgo < RISE_ONGOING_MINUTES)
+      counts.set(machineId, count + (counts.get(machineId) ?? 0));
+  }
+  return [...counts].map(([subject, value]) => ({ signal: "failed-sagas", subject, value }));
 }

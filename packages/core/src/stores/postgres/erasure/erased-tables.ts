@@ -149,6 +149,7 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   audit: "the chain is permanent; customer data is in audit_value",
   audit_value: "cleared last, together with the erasure's own entry",
   dead_letter_occurrence: "deleted with its dead letter",
+  saga_failure: "deleted with its instance",
   erasure: "plans that name the customer are cleared last",
   erased_message: "salted digests that expire",
   alert: "its subject and summary name a machine, project or source, and a number",

@@ -6,6 +6,7 @@ import { postgresImportedLetters } from "../dead-letters/postgres-imported-lette
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
 import type { SqlPool } from "../sql.ts";
 import { COMMAND_LEASE_MS, claimCommands } from "./claim-commands.ts";
+import { findPast } from "./find-past.ts";
 import { findRevision } from "./find-revision.ts";
 import { findCalls, findWork } from "./find-work.ts";
 
@@ -44,6 +45,7 @@ export function postgresCommandStore(
     findWork: (key) => findWork(sql, owner.project, key),
     findRevision: (key, revision) => findRevision(sql, key, revision),
     findCalls: (key, refs, upToRevision) => findCalls(sql, key, refs, upToRevision),
+    findPast: (key) => findPast(sql, key),
 
     finishCommand: async (commandId, status, result) => {
       await sql.query("finish command", FINISH_COMMAND, [

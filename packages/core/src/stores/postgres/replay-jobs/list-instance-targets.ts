@@ -21,6 +21,10 @@ export interface InstanceTargetFilter {
   readonly subjects?: readonly string[];
   /** The id under which `project check --save` stored a group of instances. */
   readonly preview?: string;
+  /** The fingerprint of a group of failed sagas. */
+  readonly failure?: string;
+  /** Only instances that started at or after this instant, in ISO 8601. */
+  readonly from?: string;
 }
 
 /** One more than a selection holds, so that freezing can refuse it. */
@@ -28,7 +32,11 @@ const LIST_TARGETS = `
   SELECT i.subject, i.revision FROM sagascope.instance i
   WHERE i.chart_id = ANY (ARRAY(
       SELECT id FROM sagascope.machine_version WHERE machine_id = $1 AND ($2::text IS NULL OR version = $2)))
-    AND (i.status = 'active' OR ($3 AND i.status = 'done' AND i.phase = 'failed'))
+    AND ($10 OR i.status = 'active' OR ($3 AND i.status = 'done' AND i.phase = 'failed'))
+    AND ((NOT $10 AND $11::text IS NULL) OR i.subject IN (
+      SELECT f.subject FROM sagascope.saga_failure f
+      WHERE f.machine_id = $1 AND ($11::text IS NULL OR f.fingerprint = $11)))
+    AND ($12::timestamptz IS NULL OR i.started_at >= $12)
     AND ($4::text IS NULL OR EXISTS (SELECT FROM unnest(i.states) s WHERE s = $4 OR starts_with(s, $4 || '.')))
     AND ($5::text IS NULL OR i.phase = $5) AND ($6::text[] IS NULL OR i.subject = ANY ($6))
     AND ($8::text IS NULL OR i.subject IN (
@@ -42,9 +50,10 @@ const LIST_TARGETS = `
 /** The instances that match a filter and that an action can apply to, oldest first. */
 export function listInstanceTargets(
   sql: Sql,
-  { machine, version, state, phase, subjects, field, value, preview }: InstanceTargetFilter,
+  filter: InstanceTargetFilter,
   action: Pick<BulkAction, "kind">,
 ): Promise<readonly InstanceTarget[]> {
+  const { machine, version, state, phase, subjects, field, value, preview } = filter;
   const key = value === undefined ? undefined : fieldKeyOf(value);
   const values = [
     machine,
@@ -56,6 +65,9 @@ export function listInstanceTargets(
     field,
     key,
     preview,
+    action.kind === "restart",
+    filter.failure,
+    filter.from,
   ];
   return sql.query<InstanceTarget>(
     "list instances to select",

@@ -1,6 +1,6 @@
 import type { Chart } from "../../../charts/chart.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
-import { errorLineOf } from "../../../dead-letters/error-line.ts";
+import { errorChainText } from "../../../dead-letters/error-chain.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { graphOf } from "../../../operations/diagnosis/awaited-events.ts";
@@ -17,9 +17,9 @@ import type {
 } from "../../../operations/diagnosis/subject-facts.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
+import { type FailedInstance, readFailureFacts } from "./read-failure-facts.ts";
 import { READ_SUBJECT } from "./subject-statement.ts";
 
-const ERROR_CHARACTERS_MAX = 300;
 const CHARTS_MAX = 2_000;
 const READ_CHARTS =
   "SELECT machine_id || ' ' || content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY ($1)";
@@ -45,10 +45,11 @@ interface Version {
 
 interface Row extends Pick<SubjectFacts, "events" | "observers"> {
   readonly instances: readonly (Stored<
-    Omit<InstanceFacts, "chart" | "version" | "calls" | "isCancelling" | "wakeAt">
+    Omit<InstanceFacts, "chart" | "version" | "calls" | "isCancelling" | "wakeAt" | "failure">
   > & {
     readonly chartId: number;
     readonly snapshot: unknown;
+    readonly failed: Pick<FailedInstance, "snapshot" | "calls"> | null;
     readonly calls: readonly (WithErrors<CallFacts> & { readonly call: unknown })[];
   })[];
   readonly letters: readonly (WithErrors<LetterFacts> & { readonly title: string })[];
@@ -69,6 +70,14 @@ export async function readSubjectFacts(
   if (row === undefined) throw new Error("the subject was not read"); // a SELECT without FROM
   const redaction = await readDisplayRedaction(sql);
   const versions = await withCharts(sql, row.versions);
+  const failures = await Promise.all(
+    row.instances.map(({ failed, ...instance }) => {
+      const chart = versions.get(instance.chartId)?.chart;
+      if (failed === null || chart === undefined) return undefined;
+      const redactor = redaction.of(instance.machineId);
+      return readFailureFacts(sql, { ...instance, ...failed, chart }, redactor);
+    }),
+  );
   return {
     subject,
     events: row.events,
@@ -78,12 +87,13 @@ export async function readSubjectFacts(
       const chart = versions.get(chartId)?.chart;
       return chart === undefined ? [] : { ...machine, chart, topic: topic ?? undefined };
     }),
-    instances: row.instances.flatMap(({ chartId, snapshot, ...instance }) => {
+    instances: row.instances.flatMap(({ chartId, snapshot, failed: _failed, ...instance }, at) => {
       const version = versions.get(chartId);
       if (version === undefined) return [];
       return {
         ...instance,
         ...version,
+        failure: failures[at],
         startedAt: new Date(instance.startedAt),
         updatedAt: new Date(instance.updatedAt),
         timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,
@@ -123,9 +133,7 @@ function lastError(errors: unknown, redactor: Redactor, context?: unknown): stri
     ? errors.at(-1)
     : undefined;
   if (!last) return undefined;
-  const masked = redactor.redactErrorText(String(last.message || last.name || "Error"), context);
-  const line = errorLineOf(masked).replace(/[\s\p{Cc}]+/gu, " ");
-  return line.length > ERROR_CHARACTERS_MAX ? `${line.slice(0, ERROR_CHARACTERS_MAX)}…` : line;
+  return errorChainText(last, (text) => redactor.redactErrorText(text, context));
 }
 
 async function withCharts(sql: Sql, versions: readonly Version[]) {

@@ -1,4 +1,5 @@
 import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
+import { pastCallsSql } from "../operations/find-past.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 
@@ -32,7 +33,7 @@ const CALLS = `
 const STEPS = `
   FROM sagascope.history h WHERE h.machine_id = i.machine_id AND h.subject = i.subject`;
 
-/** The snapshot is returned only if it may hold a cancellation or the end of a sleep. */
+/** The snapshot is returned only if it may hold a cancellation, the end of a sleep or the failure of a saga. */
 const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
@@ -40,6 +41,10 @@ const INSTANCES = `
          (SELECT s.snapshot FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,
+         (SELECT json_build_object('snapshot', s.snapshot, 'calls', ${list(pastCallsSql("s.machine_id", "s.subject"))})
+          FROM sagascope.instance s
+          WHERE i.status = 'done' AND i.states IN ('{failed}', '{compensationFailed}')
+            AND s.machine_id = i.machine_id AND s.subject = i.subject) AS failed,
          ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
          (SELECT min(t.due_at) FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject) AS "timerDueAt",

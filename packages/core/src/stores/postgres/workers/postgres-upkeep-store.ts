@@ -5,6 +5,7 @@ import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts
 import { expireErasures } from "../erasure/find-erasure.ts";
 import { NOW } from "../now.ts";
 import { forgetOldSamples, recordPipes } from "../pipes/record-pipes.ts";
+import { groupFailures } from "../saga-failures/group-failures.ts";
 import { indexFields } from "../search/index-fields.ts";
 import type { SqlPool } from "../sql.ts";
 
@@ -68,6 +69,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
       } while (folded === FOLDED_MAX);
     },
     indexFields: () => indexFields(sql, project),
+    groupFailures: () => groupFailures(sql),
     rollUpTallies: async () => {
       await sql.query("roll up tallies", "SELECT sagascope.roll_up_letter_tallies()");
     },

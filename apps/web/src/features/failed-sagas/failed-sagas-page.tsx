@@ -1,0 +1,128 @@
+"use client";
+
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { formatPlural } from "@/lib/format-number.ts";
+import { useHeldList } from "@/lib/use-held-list.ts";
+import { useUrlParams } from "@/lib/use-url-params.ts";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { Button } from "@/ui/button.tsx";
+import { Card } from "@/ui/card.tsx";
+import { EmptyState } from "@/ui/empty-state.tsx";
+import { HeldList } from "@/ui/held-list.tsx";
+import { Note } from "@/ui/note.tsx";
+import { PageTitle } from "@/ui/page-title.tsx";
+import { Segmented } from "@/ui/segmented.tsx";
+import { type FailureGroup, RANGES, rangeWords } from "./failure-group.ts";
+import { GroupRow } from "./group-row.tsx";
+import { RestartDialog } from "./restart-dialog.tsx";
+
+const REFRESH_MS = 2_000;
+
+/** Sagas that have failed, by failed step and error. */
+export function FailedSagasPage() {
+  const trpc = useTRPC();
+  const url = useUrlParams();
+  const machine = url.get("machine");
+  const range = RANGES.find(({ value }) => value === url.get("ended"))?.value ?? "all";
+  const ended = range === "all" ? undefined : range;
+  const query = useLiveQuery(
+    trpc.failedSagas.groups.queryOptions({ machine, ended }),
+    { anyInstance: true },
+    // Grouping follows a failure by a moment and sends no notification.
+    { intervalMs: REFRESH_MS, pollWhile: ({ ungrouped }) => ungrouped > 0 },
+  );
+  const { rows, hold } = useHeldList(query, {
+    rowsOf: ({ groups }) => groups,
+    idOf: ({ fingerprint }) => fingerprint,
+    hasMore: ({ groups, groupCount }) => groupCount > groups.length,
+  });
+  const me = useQuery(
+    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
+  );
+  const mayOperate = me.data?.permissions.includes("operate") ?? false;
+  const [chosen, setChosen] = useState<FailureGroup>();
+  const { data } = query;
+  const scope = machine === undefined ? "" : ` of ${machine}`;
+  const showAll = () => url.set({ machine: undefined, ended: undefined }, "push");
+  return (
+    <>
+      <PageTitle
+        title="Failed sagas"
+        sub={
+          data && data.sagaCount > 0
+            ? `${formatPlural(data.sagaCount, "saga")}${scope} failed${rangeWords(ended)}, in ${formatPlural(data.groupCount, "group")} by step and error.`
+            : "Grouped by failed step and error."
+        }
+      />
+      <div className="flex flex-none flex-wrap items-center gap-2.5">
+        <Segmented
+          label="Time range"
+          options={RANGES}
+          value={range}
+          onChange={(value) => url.set({ ended: value === "all" ? undefined : value }, "push")}
+        />
+        {machine !== undefined && (
+          <Button size="sm" onClick={() => url.set({ machine: undefined }, "push")}>
+            Show all machines
+          </Button>
+        )}
+        {data && data.ungrouped > 0 && rows.length > 0 && (
+          <span className="text-12 text-ink-3">
+            {formatPlural(data.ungrouped, "more saga")} not grouped yet
+          </span>
+        )}
+      </div>
+      <Card label="Failed sagas" className="flex min-h-0 flex-1 flex-col">
+        <QueryView query={query} what="failed sagas" consequence="Sagas are unaffected." rows={6}>
+          {({ groups, groupCount, ungrouped }) =>
+            rows.length > 0 ? (
+              <HeldList hold={hold}>
+                <ul className="min-h-0 flex-1 overflow-auto">
+                  {rows.map((group) => (
+                    <GroupRow
+                      key={group.fingerprint}
+                      group={group}
+                      ended={ended}
+                      onRestart={mayOperate ? () => setChosen(group) : undefined}
+                    />
+                  ))}
+                </ul>
+                {groupCount > groups.length && (
+                  <p className="px-3.5 py-2 text-12 text-ink-3">
+                    Only the {groups.length} most recent groups are listed.
+                  </p>
+                )}
+              </HeldList>
+            ) : ungrouped > 0 ? (
+              <Note
+                kind="info"
+                className="m-3.5"
+                title={`${formatPlural(ungrouped, "failed saga")} not grouped yet.`}
+              >
+                A running worker groups them within seconds.
+              </Note>
+            ) : machine !== undefined || ended !== undefined ? (
+              <EmptyState
+                title={`No failed sagas${scope}${rangeWords(ended)}.`}
+                because="filtered"
+                action={<Button onClick={showAll}>Show all</Button>}
+              />
+            ) : (
+              <EmptyState title="No failed sagas." checkedAt={new Date(query.dataUpdatedAt)}>
+                A saga is listed here when one of its steps fails, until it is restarted or expires.
+              </EmptyState>
+            )
+          }
+        </QueryView>
+      </Card>
+      <RestartDialog
+        group={rows.find(({ fingerprint }) => fingerprint === chosen?.fingerprint) ?? chosen}
+        ended={ended}
+        onClose={() => setChosen(undefined)}
+      />
+    </>
+  );
+}

@@ -1,0 +1,25 @@
+import type { RouterInputs, RouterOutputs } from "@/trpc/react.tsx";
+
+export type FailureGroup = RouterOutputs["failedSagas"]["groups"]["groups"][number];
+export type Ended = NonNullable<RouterInputs["failedSagas"]["groups"]["ended"]>;
+
+/** The time ranges of the page. `words` follows "failed at charge". */
+export const RANGES = [
+  { value: "15m", label: "15 min", words: " in the last 15 minutes" },
+  { value: "1h", label: "1 h", words: " in the last hour" },
+  { value: "24h", label: "24 h", words: " in the last 24 hours" },
+  { value: "7d", label: "7 d", words: " in the last 7 days" },
+  { value: "all", label: "All", words: "" },
+] as const;
+
+/** The filter of the instance list, and of a restart, for exactly the sagas that a group counts. */
+export function filterOfGroup(
+  { machineId, fingerprint }: FailureGroup,
+  ended: Ended | undefined,
+): { readonly machine: string; readonly failure: string; readonly ended: Ended | undefined } {
+  return { machine: machineId, failure: fingerprint, ended };
+}
+
+export function rangeWords(ended: Ended | undefined): string {
+  return RANGES.find(({ value }) => value === ended)?.words ?? "";
+}

@@ -1,0 +1,92 @@
+import { useMutation } from "@tanstack/react-query";
+import { useRouter } from "next/navigation";
+import { useState } from "react";
+import { failedWhere } from "@/lib/failure-words.ts";
+import { formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import { NotDone } from "@/trpc/not-done.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { RepeatSteps } from "@/trpc/repeat-steps.tsx";
+import { Button } from "@/ui/button.tsx";
+import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Note } from "@/ui/note.tsx";
+import { type Ended, type FailureGroup, filterOfGroup, rangeWords } from "./failure-group.ts";
+
+const TITLE = "Restart failed sagas";
+
+/** Freezes a group with the action `restart`, and opens its dry run. Open while there is a group. */
+export function RestartDialog(props: {
+  readonly group: FailureGroup | undefined;
+  readonly ended: Ended | undefined;
+  readonly onClose: () => void;
+}) {
+  const { group, ended, onClose } = props;
+  return (
+    <Dialog open={group !== undefined} onClose={onClose} label={TITLE}>
+      <DialogHeader title={TITLE} onClose={onClose} />
+      {group && <Form key={group.fingerprint} group={group} ended={ended} />}
+    </Dialog>
+  );
+}
+
+function Form(props: { readonly group: FailureGroup; readonly ended: Ended | undefined }) {
+  const { group, ended } = props;
+  const trpc = useTRPC();
+  const router = useRouter();
+  // The group's latest saga changes during an outage; the choices must not.
+  const [subject] = useState(group.subject);
+  const [repeat, setRepeat] = useState<readonly string[]>([]);
+  const dryRun = useMutation(
+    trpc.instanceJobs.dryRun.mutationOptions({
+      onSuccess: ({ id }) => router.push(paths.replayJob(id)),
+    }),
+  );
+  const preview = useMutation(
+    trpc.instanceJobs.preview.mutationOptions({
+      onSuccess: ({ id, hash, instances }) => {
+        if (instances > 0) dryRun.mutate({ selectionId: id, hash });
+      },
+    }),
+  );
+  const error = preview.error ?? dryRun.error;
+  const action = { kind: "restart", repeat: repeat.length > 0 ? [...repeat] : undefined } as const;
+  return (
+    <>
+      <div className="grid min-h-0 gap-3 overflow-y-auto px-5 py-4 wrap-anywhere">
+        <p>
+          <b className="font-strong">{formatPlural(group.count, `${group.machineId} saga`)}</b>{" "}
+          failed {failedWhere(group)}
+          {rangeWords(ended)}: {group.title}
+        </p>
+        <p className="text-ink-2">
+          Each runs again from its first step, with its original input and new idempotency keys, so
+          fix the cause first. The dry run refuses a saga that is not fully compensated, that was
+          cancelled, or whose parent machine has moved on.
+        </p>
+        <RepeatSteps
+          machineId={group.machineId}
+          subject={subject}
+          value={repeat}
+          onChange={setRepeat}
+        />
+        {preview.data?.instances === 0 && (
+          <Note kind="warn" title="No saga is left in this group." />
+        )}
+        {error && <NotDone title="The dry run did not start." error={error} />}
+      </div>
+      <footer className="flex flex-none items-center gap-2.5 border-t border-line px-5 py-3">
+        <span className="min-w-0 flex-1 text-12 text-ink-3">
+          Nothing changes until you apply the dry run.
+        </span>
+        <Button
+          kind="solid"
+          glyph="flask"
+          disabled={preview.isPending || dryRun.isPending || dryRun.isSuccess}
+          onClick={() => preview.mutate({ ...filterOfGroup(group, ended), action })}
+        >
+          Start dry run
+        </Button>
+      </footer>
+    </>
+  );
+}

@@ -1,0 +1,53 @@
+import { listFailureGroups } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
+import type { PrismaClient } from "@sagascope/database";
+import { failedWhere } from "@/lib/failure-words.ts";
+import { formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import { readRedaction } from "../redacted.ts";
+import { errorQueryOf, showsWords } from "./error-words.ts";
+import type { SearchHit } from "./search-hit.ts";
+
+/** Matches that are read: one outage gives all its sagas the same error. */
+const MATCHES_MAX = 1_000;
+
+interface Match {
+  readonly fingerprint: string;
+  readonly machineId: string;
+  readonly subject: string;
+  readonly error: string;
+  readonly at: Date;
+}
+
+/** Groups of failed sagas by the words of their errors. Words that only one saga of a group has, such as an id, find that saga. */
+export async function findFailures(prisma: PrismaClient, text: string): Promise<SearchHit[]> {
+  const query = errorQueryOf(text);
+  if (query === undefined) return [];
+  const found = await prisma.$queryRaw<Match[]>`
+    SELECT fingerprint, machine_id AS "machineId", subject, error, failed_at AS at FROM sagascope.saga_failure
+    WHERE error IS NOT NULL AND sagascope.error_words(error, '[]') @@ ${query}::tsquery LIMIT ${MATCHES_MAX}`;
+  if (found.length === 0) return [];
+  const redaction = await readRedaction(prisma);
+  const matches = found
+    .map((one) => ({ ...one, error: redaction.of(one.machineId).redactText(one.error) }))
+    .filter(({ error }) => showsWords(error, text));
+  const fingerprints = [...new Set(matches.map(({ fingerprint }) => fingerprint))];
+  const { groups } = await listFailureGroups(fromPrisma(prisma), { fingerprints });
+  return groups.map((group) => {
+    const { fingerprint, machineId } = group;
+    const [only, ...others] = matches.filter((one) => one.fingerprint === fingerprint);
+    const hit = { kind: "failure", id: fingerprint, exact: false } as const;
+    if (only !== undefined && others.length === 0 && found.length < MATCHES_MAX) {
+      const { subject, error: title, at } = only;
+      const subtitle = `${subject}: ${machineId} failed ${failedWhere(group)}`;
+      return { ...hit, title, subtitle, at, href: paths.instance(machineId, subject) };
+    }
+    return {
+      ...hit,
+      title: group.title,
+      subtitle: `${formatPlural(group.count, `${machineId} saga`)} failed ${failedWhere(group)}`,
+      href: paths.instances({ machine: machineId, failure: fingerprint }),
+      at: group.lastAt,
+    };
+  });
+}

@@ -1,0 +1,13 @@
+import { z } from "zod";
+import { listGroups } from "../../reads/failed-sagas/list-groups.ts";
+import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
+import { readProcedure, router } from "../init.ts";
+
+export const failedSagasRouter = router({
+  /** Failed sagas by failed step and error. `instances.list` and `instanceJobs.preview` take a fingerprint as `failure`. */
+  groups: readProcedure()
+    .input(
+      z.object({ machine: z.string().max(200).optional(), ended: overviewRangeSchema.optional() }),
+    )
+    .query(({ ctx, input }) => listGroups(ctx.prisma, input)),
+});

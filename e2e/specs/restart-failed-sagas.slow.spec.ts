@@ -1,0 +1,62 @@
+import { expect, test } from "../fixtures/test.ts";
+import { instanceJobDialogs } from "../pages/instance-job-dialogs.ts";
+
+/** Enough to be a rise beside the sagas of other specs. */
+const ORDERS = Array.from({ length: 20 }, (_, n) => `outage-${n + 1}`);
+
+test("finds the sagas of an outage from the Overview, reads why they failed, and restarts them", async ({
+  page,
+  instance,
+  instances,
+  till,
+  world,
+}) => {
+  const carriedOut = async (order: string) =>
+    (await world.calls(order))
+      .filter(({ carriedOut, operation }) => carriedOut > 0 && operation !== "mail/messages")
+      .map(({ operation }) => operation);
+  const [reserve, charge] = ["warehouse/reservations", "card/captures"];
+  const failedRun = [reserve, charge, "card/refunds", "warehouse/releases"];
+  await world.change({ carrier: { down: true } });
+  for (const order of ORDERS) await till.startSaga(order);
+
+  await page.goto("/");
+  const need = page
+    .getByRole("region", { name: "Needs attention" })
+    .getByRole("listitem")
+    .filter({ hasText: `${ORDERS.length} fulfil sagas failed at ship` });
+  await expect(need).toContainText("carrier answered 503", { timeout: 60_000 });
+  await world.change({ carrier: { down: false } });
+  await need.getByRole("link", { name: "Open group" }).click();
+
+  const group = page
+    .getByRole("region", { name: "Failed sagas" })
+    .getByRole("listitem")
+    .filter({ hasText: "carrier answered 503" });
+  await group.getByRole("link", { name: `${ORDERS.length} sagas` }).click();
+  await expect(instances.rows).toHaveCount(ORDERS.length + 1);
+  await page.goBack();
+  await group.getByRole("link", { name: /^outage-/ }).click();
+  await expect(instance.diagnosis).toContainText(
+    "fulfil failed at step ship (carrier answered 503). Compensated: charge, reserve.",
+  );
+  await page.goBack();
+
+  const job = instanceJobDialogs(page);
+  await group.getByRole("button", { name: "Restart…" }).click();
+  await page.getByRole("button", { name: "Start dry run" }).click();
+  await expect(job.rows.filter({ hasText: "would be" })).toHaveCount(ORDERS.length);
+  for (const order of ORDERS) expect(await carriedOut(order)).toEqual(failedRun);
+  await job.review.click();
+  await job.reason.fill("the carrier is back");
+  await job.apply.click();
+  await expect(job.title).toHaveText(`Bulk restart of ${ORDERS.length} instances`);
+
+  await instances.open("?machine=fulfil&phase=completed&q=outage");
+  await expect(instances.rows).toHaveCount(ORDERS.length + 1, { timeout: 30_000 });
+  for (const order of ORDERS)
+    expect(await carriedOut(order)).toEqual([...failedRun, reserve, charge, "carrier/shipments"]);
+  await page.getByRole("link", { name: "Failed sagas" }).click();
+  await expect(page.getByRole("region", { name: "Failed sagas" })).toContainText(/failed/);
+  await expect(group).toHaveCount(0);
+});

@@ -1,0 +1,23 @@
+import type { FailureFacts } from "./subject-facts.ts";
+
+/** How a saga failed, after its name: `failed at step charge (card answered 503)`. */
+export function failureClause({ step, error, failedCompensation }: FailureFacts): string {
+  const failed = step === undefined ? "failed" : `failed at step ${step} (${error})`;
+  if (failedCompensation === undefined) return failed;
+  return `${failed}, and the compensation of ${failedCompensation.step} failed (${failedCompensation.error})`;
+}
+
+/** What a failed saga did and did not undo, as sentences. */
+export function compensationText(failure: FailureFacts): string {
+  const { compensated, outstanding, irreversible, unknown } = failure;
+  const left = [...outstanding, ...irreversible.map((step) => `${step} (has no compensation)`)];
+  const sentences = [
+    ...(compensated.length === 0 ? [] : [`Compensated: ${compensated.join(", ")}.`]),
+    ...(left.length === 0 ? [] : [`Not compensated: ${left.join(", ")}.`]),
+    ...(unknown.length === 0
+      ? []
+      : [`May have taken effect, and not compensated: ${unknown.join(", ")}.`]),
+  ];
+  if (sentences.length === 0) return "No step needed compensation.";
+  return sentences.join(" ");
+}

@@ -1,0 +1,94 @@
+import { describe, expect, it } from "vitest";
+import { parseChart } from "../../charts/parse-chart.ts";
+import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { failureTitle, groupFailure } from "./failure-group.ts";
+import { minutesSinceRise, RISE_MINUTES } from "./failure-rise.ts";
+import { reviewFailure, type StepFailure } from "./review-failure.ts";
+
+const group = (message: string, more: Partial<StepFailure> = {}) =>
+  groupFailure(
+    "fulfil",
+    { step: "charge", reason: "error", type: "Error", message, ...more },
+    (text) => text,
+  );
+
+describe("a group of failed sagas", () => {
+  it("ignores ids and amounts, and its title has none", () => {
+    const one = group("card answered 503 for order-42 of 12.90");
+    expect(group("card answered 503 for order-43 of 7").fingerprint).toBe(one.fingerprint);
+    expect(failureTitle(one)).toBe("card answered 503 for <id> of <n>");
+  });
+
+  it("is split by step, status code, underlying error and compensation", () => {
+    const message = "card answered 503";
+    const groups = [
+      group(message),
+      group("card answered 402"),
+      group(message, { step: "ship" }),
+      group(message, { reason: "compensation" }),
+      group(message, { causes: [{ name: "Error", message: "getaddrinfo ENOTFOUND bank" }] }),
+    ];
+    expect(new Set(groups.map(({ fingerprint }) => fingerprint)).size).toBe(groups.length);
+    expect(groups.at(-1)?.error).toBe("card answered 503: getaddrinfo ENOTFOUND bank");
+  });
+
+  it("does not depend on how many items of a forEach failed", () => {
+    const items = { type: "ItemsFailedError", causes: [{ name: "Error", message: "sold out" }] };
+    expect(group("1 of 3 items failed: a[0]: sold out", items)).toEqual(
+      group("2 of 3 items failed: a[0]: sold out; a[1]: sold out", items),
+    );
+  });
+});
+
+describe("a rise in failed sagas", () => {
+  const steady = (count: number) => Array.from({ length: RISE_MINUTES }, () => count);
+  const day = (share: number) => ({ failedBefore: 100_000 * share, endedBefore: 100_000 });
+
+  it.each([
+    ["the usual share", { failed: steady(17), ended: steady(100), ...day(0.17) }, undefined],
+    [
+      "the usual share of more traffic",
+      { failed: steady(170), ended: steady(1_000), ...day(0.17) },
+      undefined,
+    ],
+    [
+      "a new machine's declined cards",
+      { failed: steady(17), ended: steady(100), ...day(0), endedBefore: 0 },
+      undefined,
+    ],
+    ["single cases", { failed: steady(0).with(58, 4), ended: steady(4), ...day(0) }, undefined],
+    [
+      "an outage that is over",
+      { failed: steady(0).with(39, 90), ended: steady(100), ...day(0.01) },
+      20,
+    ],
+    ["an outage of a quiet machine", { failed: steady(1), ended: steady(1), ...day(0.01) }, 0],
+    [
+      "an outage where most sagas fail anyway",
+      { failed: steady(100), ended: steady(100), ...day(0.6) },
+      0,
+    ],
+  ])("%s", (_, counts, minutes) => {
+    expect(minutesSinceRise(counts)).toBe(minutes);
+  });
+});
+
+describe("a saga that failed before unknown outcomes were recorded", () => {
+  const chart = parseChart(
+    sagaBuilder("fulfil").step("charge", { invoke: "charge", compensate: "refund" }).build(),
+  );
+
+  it.each([
+    [{ name: "Error", message: "socket hang up", code: "ECONNRESET" }, ["charge"]],
+    [{ name: "Error", message: "card answered 504" }, ["charge"]],
+    [{ name: "Error", message: "card answered 503" }, []],
+  ])("is judged by its stored error %o", (error, unknown) => {
+    const context = { results: {}, compensated: [], error: { step: "charge", reason: "error" } };
+    const call = {
+      ...{ ref: "charge", status: "failed", idempotencyKey: "k", deaths: 0 },
+      ...{ stepIdempotencyKey: undefined, hasSucceededLate: false },
+      errors: [{ ...error, at: "", attempt: 1 }],
+    };
+    expect(reviewFailure(chart, { context }, [call])?.unknown).toEqual(unknown);
+  });
+});

@@ -1,0 +1,49 @@
+import { causeOf } from "../../dead-letters/cause.ts";
+import { errorChainText } from "../../dead-letters/error-chain.ts";
+import { normaliseMessage } from "../../dead-letters/normalise-message.ts";
+import { statusCodesOf } from "../../dead-letters/status-codes.ts";
+import type { StepFailure } from "./review-failure.ts";
+
+const TITLE_CHARACTERS_MAX = 200;
+
+/** The group of a failed saga, and its own error. */
+export interface GroupedFailure extends Pick<StepFailure, "step" | "reason"> {
+  /** Equal for one machine, step and reason, and errors that dead letters would group together. */
+  readonly fingerprint: string;
+  /** Masked, with its causes. */
+  readonly error: string;
+}
+
+/** A `forEach` is grouped by its first failed item, since its own message lists the items. */
+export function groupFailure(
+  machineId: string,
+  { step, reason, type, message, causes = [] }: StepFailure,
+  mask: (text: string) => string,
+): GroupedFailure {
+  const chain = [{ name: type, message }, ...causes];
+  const isOfItems = type === "ItemsFailedError" && causes.length > 0;
+  const [first = { name: type, message: "" }, ...rest] = chain
+    .slice(isOfItems ? 1 : 0)
+    .map((one) => ({ name: one.name, message: mask(one.message) }));
+  const error = { ...first, causes: rest };
+  const { fingerprint } = causeOf({ consumer: machineId, reason, eventType: step, error });
+  return { fingerprint, step, reason, error: errorChainText(error, (text) => text) };
+}
+
+/** What all errors of a group say: one of them without its ids, quoted values and numbers, but with its status codes. */
+export function failureTitle({ reason, error }: Pick<GroupedFailure, "reason" | "error">): string {
+  if (reason === "timeout") return "timed out";
+  const codes = error.split(": ").flatMap((part) => statusCodesOf(part));
+  const spelled = (code: string) =>
+    code.replace(/\d/g, (digit) => "ABCDEFGHIJ"[Number(digit)] ?? "");
+  // Letters survive the normalisation, so the codes are spelled with them meanwhile.
+  const hidden = codes.reduce(
+    (text, code) => text.replace(new RegExp(`\\b${code}\\b`, "g"), `\uE000${spelled(code)}\uE000`),
+    error,
+  );
+  const title = codes.reduce(
+    (text, code) => text.replaceAll(`\uE000${spelled(code)}\uE000`, code),
+    normaliseMessage(hidden),
+  );
+  return [...title].slice(0, TITLE_CHARACTERS_MAX).join("");
+}

@@ -1,0 +1,142 @@
+import { transitionEventType } from "../../charts/graph.ts";
+import type { MachineRuntime } from "../../dispatcher/machine-runtime.ts";
+import { buildStepCommit } from "../../dispatcher/planning/build-step-commit.ts";
+import { takeStep } from "../../dispatcher/planning/take-step.ts";
+import { defaultEventName } from "../../envelope/event-names.ts";
+import { startInstance } from "../../instances/step.ts";
+import type { StepResult } from "../../instances/step-result.ts";
+import type { JsonObject } from "../../kernel/json.ts";
+import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
+import { outboundTopicOf } from "../../projects/define-project.ts";
+import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
+import { describeStep } from "../describe-step.ts";
+import { declaresType } from "../diagnosis/awaited-events.ts";
+import { type Finding, finding } from "../findings.ts";
+import type { RestartAction } from "../instance-action.ts";
+import type { OperationDependencies } from "../operation-dependencies.ts";
+import {
+  causeOf,
+  commonFindings,
+  donePlan,
+  failureOf,
+  type InstancePlan,
+  refusedPlan,
+  reportOf,
+  type Situation,
+  versionFinding,
+} from "../situation.ts";
+import { type Parent, restartFindings } from "./restart-findings.ts";
+
+/** The types that a saga publishes when a step fails, is compensated, or ends it. */
+const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;
+
+type Restart = Situation<RestartAction>;
+
+/** What a restart depends on besides the instance and its open work. */
+export interface RestartFacts {
+  readonly past: SagaPast;
+  readonly parents: readonly Parent[];
+}
+
+/** @throws {StoreUnavailableError} if the store cannot be reached */
+export async function loadRestartFacts(
+  deps: OperationDependencies,
+  { instance, lookup }: Omit<Situation, "action">,
+): Promise<RestartFacts> {
+  const past = await deps.commands.findPast(instance);
+  const parents = lookup.kind === "found" ? await loadParents(deps, instance, lookup.runtime) : [];
+  return { past, parents };
+}
+
+/**
+ * Run a failed saga again from its first step, with its input and on its own version, as a new revision. Unlike a rewind to revision
+ * 1, it needs no stored history and evaluates conditions and wake times again. Every call and request gets a new idempotency key:
+ * under the old one, a provider would return the charge that has since been refunded.
+ */
+export function planRestart(situation: Restart, { past, parents }: RestartFacts): InstancePlan {
+  const { env, command, action, instance, lookup } = situation;
+  const report = reportOf(situation, [
+    ...commonFindings(situation),
+    versionFinding(lookup),
+    ...(lookup.kind === "missing"
+      ? []
+      : sagaOutlineOf(lookup.runtime.compiled) === undefined
+        ? [finding("Saga", "refusal", "only a saga can be restarted")]
+        : [
+            ...restartFindings(situation, lookup.runtime, past, parents),
+            ...olderVersionFindings(situation, lookup.runtime),
+          ]),
+  ]);
+  if (report.refusals.length > 0 || lookup.kind === "missing")
+    return refusedPlan(command, { ...report, warnings: [] });
+  const { runtime } = lookup;
+  try {
+    const step = firstStep(runtime, instance);
+    const cause = causeOf(situation, "operator.restart");
+    const commit = buildStepCommit(env, runtime, instance.subject, instance, step, cause, []);
+    const done = {
+      ...report,
+      ...describeStep(env, instance.machineId, instance, { outcome: "processed", step }),
+      outcome: "processed" as const,
+      effects: commit.effects.map(({ kind, src, ref, idempotencyKey }) => ({
+        ...{ kind, src, ref, idempotencyKey },
+      })),
+    };
+    return donePlan(command, done, commit, action.repeat ? { repeat: action.repeat } : {});
+  } catch (error) {
+    return refusedPlan(command, { ...report, error: failureOf(situation, error) }, "failed");
+  }
+}
+
+/** The empty `stepCalls` replaces the failed run's keys and request ids. */
+function firstStep({ compiled }: MachineRuntime, { snapshot }: InstanceRecord): StepResult {
+  const { input = null } = (snapshot as { readonly context: JsonObject }).context;
+  const [type] = Object.keys(compiled.chart.states?.idle?.on ?? {});
+  const step =
+    type === undefined
+      ? startInstance(compiled, input)
+      : takeStep(compiled, undefined, { type, payload: input });
+  return { ...step, snapshot: { ...(step.snapshot as JsonObject), stepCalls: {} } };
+}
+
+function olderVersionFindings({ env }: Restart, own: MachineRuntime): readonly Finding[] {
+  const current = env.machines.current(own.machineId);
+  if (current.kind === "missing" || current.runtime.chartId === own.chartId) return [];
+  const detail = `it runs again on its own chart (version ${own.version}), not on the current one`;
+  return [finding("Older chart", "warning", detail)];
+}
+
+async function loadParents(
+  { routes, project, lanes, env, prepareCharts }: OperationDependencies,
+  { machineId: own, subject }: InstanceRecord,
+  { compiled: { chart }, definition }: MachineRuntime,
+): Promise<readonly Parent[]> {
+  const topic = outboundTopicOf(definition);
+  const completion = transitionEventType(chart.id, "completed");
+  const isTopicKeyed = project?.topics.some((one) => one.name === topic && one.keyFrom);
+  const taken = routes.filter(
+    (route) => route.topic === topic && route.machine !== own && declaresType(chart, route.type),
+  );
+  const keys = [...new Set(taken.map(({ machine }) => machine))].map((machineId) => ({
+    machineId,
+    subject,
+  }));
+  if (keys.length === 0) return [];
+  const loaded = await lanes.load(keys, []);
+  await prepareCharts(keys.flatMap((key) => loaded.instance(key)?.chartId ?? []));
+  return keys.map((key) => {
+    const its = taken.filter(({ machine }) => machine === key.machineId);
+    const isKeyed = isTopicKeyed || its.some(({ keyFrom }) => keyFrom !== undefined);
+    const instance = isKeyed ? undefined : loaded.instance(key);
+    const lookup = instance && env.machines.version(key.machineId, instance.chartId);
+    const ofSuccess = its.filter(({ type }) => !FAILURE_TYPE.test(type));
+    const takesBoth = ofSuccess.length > 0 && ofSuccess.length < its.length;
+    return {
+      machineId: key.machineId,
+      events: ofSuccess.map(({ type, event }) => event ?? defaultEventName(type)),
+      needsResult: takesBoth || its.some(({ type }) => type === completion),
+      instance,
+      runtime: lookup?.kind === "found" ? lookup.runtime : undefined,
+    };
+  });
+}

@@ -1,0 +1,282 @@
+import { describe, expect, it } from "vitest";
+import type { ServiceCall } from "../../charts/logic.ts";
+import { defineProject } from "../../projects/define-project.ts";
+import { RetryPolicy } from "../../sagas/retry-policy.ts";
+import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { operate } from "../../testing/fixtures/operation-bench.ts";
+import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
+import type { InstanceReport } from "../instance-report.ts";
+
+const MINUTE_MS = 60_000;
+const [FAILED, COMPLETED] = ["xsm.order.transition.failed", "xsm.order.transition.completed"];
+const RESTART = { kind: "restart" } as const;
+const KEY = { machineId: "order", subject: "o-1" };
+const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 100, jitter: "none" });
+const withCode = (code: string) => Object.assign(new Error("request failed"), { code });
+
+type Call = Pick<ServiceCall, "idempotencyKey" | "stepIdempotencyKey">;
+
+/** Like a payment provider, it answers a known key from its cache, even if that charge has since been refunded. */
+function fakeProvider() {
+  const answered = new Set<string>();
+  const provider = {
+    held: new Set<string>(),
+    /** How the next requests end: refused, or carried out with the answer lost. */
+    faults: [] as ("refused" | "lost")[],
+    isDown: false,
+    async take({ idempotencyKey }: Call) {
+      const fault = provider.isDown ? "refused" : provider.faults.shift();
+      if (fault === "refused") throw withCode("ECONNREFUSED");
+      if (!answered.has(idempotencyKey)) provider.held.add(idempotencyKey);
+      answered.add(idempotencyKey);
+      if (fault === "lost") throw withCode("ECONNRESET");
+      return { id: idempotencyKey };
+    },
+    async undo({ stepIdempotencyKey = "" }: Call) {
+      if (provider.isDown) throw withCode("ECONNREFUSED");
+      provider.held.delete(stepIdempotencyKey);
+    },
+  };
+  return provider;
+}
+
+function shop(charge: object = {}, ship: object = {}) {
+  const [bank, carrier] = [fakeProvider(), fakeProvider()];
+  const inputs: unknown[] = [];
+  const machine = sagaBuilder("order")
+    .step("charge", {
+      invoke: (call) => {
+        inputs.push(call.context.input);
+        return bank.take(call);
+      },
+      compensate: bank.undo,
+      retry,
+      ...charge,
+    })
+    .step("ship", { invoke: carrier.take, retry, ...ship })
+    .machine();
+  return { bank, carrier, inputs, machine };
+}
+
+async function failed(arrange: (world: ReturnType<typeof shop>) => void, world = shop()) {
+  const bench = sagaBench(() => world.machine);
+  arrange(world);
+  await bench.client.start("order", "o-1", { total: 5 });
+  await bench.advance(MINUTE_MS);
+  const restart = async (action: object = {}, dryRun = false) => {
+    const report = (await bench.act({ ...RESTART, ...action }, { dryRun })) as InstanceReport;
+    await bench.advance(MINUTE_MS);
+    return report;
+  };
+  const phase = async () => (await bench.inspect.history(KEY)).at(-1)?.phase;
+  return { ...world, bench, restart, phase };
+}
+
+const carrierDown = ({ carrier }: ReturnType<typeof shop>) => {
+  carrier.isDown = true;
+};
+
+describe("restarting a failed saga", () => {
+  it("charges again after the refund, once, although it is restarted twice", async () => {
+    const { bank, carrier, inputs, restart, phase } = await failed(carrierDown);
+    expect([bank.held.size, await phase()]).toEqual([0, "compensated"]);
+    carrier.isDown = false;
+
+    expect(await restart({}, true)).toMatchObject({ outcome: "processed", refusals: [] });
+    expect([bank.held.size, await phase()]).toEqual([0, "compensated"]);
+    await restart();
+    expect((await restart()).refusals).toEqual(["it has completed"]);
+
+    expect([bank.held.size, carrier.held.size, await phase()]).toEqual([1, 1, "completed"]);
+    expect(inputs).toEqual([{ total: 5 }, { total: 5 }]);
+  });
+
+  it("refunds the new charge if it fails again, and can then be restarted again", async () => {
+    const { bank, carrier, restart, phase } = await failed(carrierDown);
+    await restart();
+    expect([bank.held.size, await phase()]).toEqual([0, "compensated"]);
+    carrier.faults = ["refused"];
+    carrier.isDown = false;
+    await restart();
+    expect([bank.held.size, carrier.held.size, await phase()]).toEqual([1, 1, "completed"]);
+  });
+
+  it("is refused while it runs again", async () => {
+    const { bench } = await failed(carrierDown);
+    await bench.act(RESTART);
+    expect(await bench.act(RESTART)).toMatchObject({ refusals: ["it is running"] });
+  });
+
+  it("is refused until a failed compensation has been resumed", async () => {
+    const world = shop({}, { invoke: async () => Promise.reject(new Error("no van")) });
+    const undo = world.bank.held.delete.bind(world.bank.held);
+    const { bank, bench, restart } = await failed(({ bank }) => {
+      bank.held.delete = () => {
+        throw new Error("refunds are closed");
+      };
+    }, world);
+    expect((await restart()).refusals).toEqual(["its compensation is incomplete: resume it first"]);
+    bank.held.delete = undo;
+    await bench.act({ kind: "resume" });
+    expect([(await restart({}, true)).refusals, bank.held.size]).toEqual([[], 0]);
+  });
+
+  it("is refused until a charge whose answer was lost has been compensated", async () => {
+    const { bank, bench, restart } = await failed(({ bank }) => {
+      bank.faults = ["lost", "refused"];
+    });
+    expect((await restart()).refusals).toEqual([
+      "step 'charge' may have taken effect and was not compensated",
+      "replay its dead letter to compensate the step first",
+    ]);
+    expect(bank.held.size).toBe(1);
+    await bench.replay();
+    expect((await restart()).refusals).toEqual([]);
+    expect(bank.held.size).toBe(1);
+  });
+
+  it("accepts a lost answer that the saga compensated itself", async () => {
+    const { bank, restart, phase } = await failed(
+      ({ bank }) => {
+        bank.faults = ["lost", "refused"];
+      },
+      shop({ compensateOnFailure: true }),
+    );
+    await restart();
+    expect([bank.held.size, await phase()]).toEqual([1, "completed"]);
+  });
+
+  it("is refused if an earlier attempt of a step without a compensation may have taken effect", async () => {
+    const { carrier, bench, restart } = await failed(({ carrier }) => {
+      carrier.faults = ["lost", "refused"];
+    });
+    expect(await bench.reported()).toEqual([]);
+    expect((await restart()).refusals).toEqual([
+      expect.stringMatching(/^step 'ship' may have taken effect and was not compensated/),
+    ]);
+    expect(carrier.held.size).toBe(1);
+  });
+
+  it("is refused if a step without a compensation timed out", async () => {
+    const bench = sagaBench((clock) =>
+      sagaBuilder("order")
+        .step("ship", { invoke: () => clock.sleep(100 * MINUTE_MS), timeoutMs: 1_000 })
+        .machine(),
+    );
+    await bench.client.start("order", "o-1");
+    await bench.advance(2_000);
+    expect(((await bench.act(RESTART)) as InstanceReport).refusals).toEqual([
+      expect.stringMatching(/^step 'ship' may have/),
+    ]);
+  });
+
+  it("repeats a completed step without a compensation only if it is named", async () => {
+    const { bank, carrier, restart } = await failed(carrierDown, shop({ compensate: undefined }));
+    carrier.isDown = false;
+    expect((await restart()).refusals).toEqual([
+      expect.stringMatching(/^step 'charge' took effect and has no compensation/),
+    ]);
+    expect((await restart({ repeat: ["charge", "chrage"] })).refusals).toEqual([
+      "'chrage' is not a step without a compensation",
+    ]);
+    expect(bank.held.size).toBe(1);
+    expect((await restart({ repeat: ["charge"] })).warnings).toContain(
+      "step 'charge' took effect and has no compensation, and runs again",
+    );
+    expect(bank.held.size).toBe(2);
+  });
+
+  it("is refused after a cancellation that the failed saga ignored", async () => {
+    const { bench, restart } = await failed(carrierDown);
+    await bench.client.cancel("order", "o-1");
+    await bench.runUntilQuiet();
+    expect((await restart()).refusals).toEqual(["a cancellation was requested for this subject"]);
+  });
+
+  it("calls every item of a forEach again, and only if none is left uncompensated", async () => {
+    const run = async (faults: ("refused" | "lost")[]) => {
+      const stock = fakeProvider();
+      const bench = sagaBench(() =>
+        sagaBuilder("order")
+          .forEach("reserve", {
+            items: () => [1, 2, 3],
+            invoke: (call) => {
+              if (call.index === 2) stock.faults = faults.splice(0);
+              return stock.take(call);
+            },
+            compensate: stock.undo,
+            retry: new RetryPolicy({ maxAttempts: 1 }),
+          })
+          .machine(),
+      );
+      await bench.client.start("order", "o-1");
+      await bench.advance(MINUTE_MS);
+      const { outcome } = (await bench.act(RESTART)) as InstanceReport;
+      await bench.advance(MINUTE_MS);
+      return [outcome, stock.held.size];
+    };
+    expect(await run(["refused"])).toEqual(["processed", 3]);
+    expect(await run(["lost"])).toEqual(["refused", 1]);
+  });
+
+  it("sends a request with a new id, and refuses one that was never answered", async () => {
+    const bench = sagaBench(() =>
+      sagaBuilder("order")
+        .request("open", {
+          service: "accounts",
+          command: "account.open",
+          success: "account.opened",
+          timeoutMs: 1_000,
+        })
+        .machine(),
+    );
+    await bench.client.start("order", "o-1");
+    await bench.advance(MINUTE_MS);
+    expect(await bench.act(RESTART)).toMatchObject({ outcome: "refused" });
+    await bench.act({ ...RESTART, repeat: ["open"] });
+    const ids = bench.database.events
+      .rows()
+      .filter(({ type }) => type === "account.open")
+      .map(({ envelope }) => JSON.parse(envelope).requestid);
+    expect(new Set(ids).size).toBe(2);
+  });
+
+  it.each([
+    ["cancelled", [expect.stringMatching(/^machine 'checkout' has ended in 'cancelled'/)], 0],
+    ["refunding", [expect.stringMatching(/^machine 'checkout' no longer waits/)], 0],
+    ["review", [], 1],
+  ])("with a parent that went to %s on the failure", async (target, refusals, charges) => {
+    const { bank, carrier, machine } = shop();
+    const chart = {
+      id: "checkout",
+      initial: "open",
+      states: {
+        open: { on: { [FAILED]: target, [COMPLETED]: "done" } },
+        review: { on: { [COMPLETED]: "done" } },
+        refunding: { on: { [FAILED]: "cancelled" } },
+        cancelled: { type: "final" },
+        done: { type: "final" },
+      },
+    };
+    const engine = createMemoryEngine(
+      defineProject({
+        name: "shop",
+        topics: [{ name: "events", onUnknown: "ignore" }],
+        machines: [machine, { chart, logic: {} }],
+        routes: [FAILED, COMPLETED].map((type) => ({
+          ...{ topic: "events", type, event: type, machine: "checkout" },
+        })),
+      }),
+    );
+    carrier.isDown = true;
+    await engine.client.start("order", "o-1");
+    await engine.advance(MINUTE_MS);
+    carrier.isDown = false;
+
+    expect((await operate(engine, RESTART)).refusals).toEqual(refusals);
+    expect(bank.held.size).toBe(charges);
+    const parent = await engine.inspect.history({ machineId: "checkout", subject: "o-1" });
+    expect(parent.at(-1)?.states).toEqual([charges === 1 ? "done" : target]);
+  });
+});

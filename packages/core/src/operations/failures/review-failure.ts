@@ -1,0 +1,129 @@
+import type { Chart } from "../../charts/chart.ts";
+import { requestsOf } from "../../charts/saga-requests.ts";
+import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import { statusCodesOf } from "../../dead-letters/status-codes.ts";
+import { isJsonObject, type JsonObject } from "../../kernel/json.ts";
+import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
+import { groupRefOf } from "../../ports/item-groups.ts";
+import type { PastCall } from "../../ports/records.ts";
+import { outlineOfChart, type SagaOutline } from "../../sagas/saga-outline.ts";
+import type { SagaFailure } from "../../sagas/saga-types.ts";
+
+/** The error that ended a saga, with the `cause` chain of the call that threw it. Not masked. */
+export interface StepFailure extends SagaFailure, Pick<ErrorRecord, "causes"> {}
+
+/** What a failed saga has left in the outside world, by step name. */
+export interface FailureReview {
+  /** In the order in which they were compensated. */
+  readonly compensated: readonly string[];
+  /** They took effect and have no compensation. */
+  readonly irreversible: readonly string[];
+  /** They took effect, and their compensation failed or did not run. */
+  readonly outstanding: readonly string[];
+  /** They may have taken effect, and were not compensated. */
+  readonly unknown: readonly string[];
+}
+
+/** The failure in a saga's snapshot; undefined if it has none, or if the snapshot is of another machine. */
+export function failureIn(
+  snapshot: unknown,
+  calls: readonly Pick<PastCall, "ref" | "errors">[] = [],
+): StepFailure | undefined {
+  const { error, compensated } = contextOf(snapshot);
+  if (!isJsonObject(error) || typeof error.step !== "string" || !Array.isArray(compensated))
+    return undefined;
+  const { step } = error;
+  const reason = String(error.reason ?? "error") as SagaFailure["reason"];
+  const failure = { step, reason, type: String(error.type), message: String(error.message ?? "") };
+  const ref = reason === "compensation" ? `compensate_${step}` : step;
+  const thrown = calls.findLast((call) => call.ref === ref)?.errors.at(-1);
+  return thrown?.message === failure.message ? { ...failure, causes: thrown.causes } : failure;
+}
+
+/**
+ * Compare what a saga that has ended did with what it undid.
+ *
+ * @param calls - all of the instance's calls, oldest first
+ */
+export function reviewFailure(
+  chart: Chart,
+  snapshot: unknown,
+  calls: readonly PastCall[],
+): FailureReview | undefined {
+  const saga = outlineOfChart(chart);
+  const failure = failureIn(snapshot);
+  if (saga === undefined || failure === undefined) return undefined;
+  const context = contextOf(snapshot);
+  const compensated = (context.compensated as readonly unknown[]).map(String);
+  const completed = Object.keys(isJsonObject(context.results) ? context.results : {});
+  const hasCompensation = (step: string) => saga.compensations.some((one) => one.step === step);
+  const bare = stepsWithoutCompensation(chart);
+  // A `forEach` that failed has no result, but some of its items may have succeeded.
+  const tookEffect = (step: string) =>
+    completed.includes(step) ||
+    calls.some(({ ref, status }) => status === "done" && groupRefOf(ref) === step);
+  const isUnanswered =
+    failure.reason === "timeout" && bare.includes(failure.step) && !tookEffect(failure.step);
+  const isOld = isJsonObject(snapshot) && snapshot.stepCalls === undefined;
+  const doubtful = (call: PastCall) =>
+    mayHaveTakenEffect(call) || (isOld && call.errors.some(looksUndecided));
+  const unsettled = unsettledSteps(saga, calls, [...completed, ...compensated], doubtful);
+  return {
+    compensated,
+    irreversible: bare.filter(tookEffect),
+    outstanding: completed.filter((step) => hasCompensation(step) && !compensated.includes(step)),
+    unknown: [...new Set([...unsettled, ...(isUnanswered ? [failure.step] : [])])],
+  };
+}
+
+/** The steps that call a service or send a command, and have no compensation. */
+export function stepsWithoutCompensation(chart: Chart): readonly string[] {
+  const saga = outlineOfChart(chart);
+  if (saga === undefined) return [];
+  const steps = new Set([...saga.steps.keys(), ...requestsOf(chart).map(({ step }) => step)]);
+  return [...steps].filter((name) => !saga.compensations.some(({ step }) => step === name));
+}
+
+/**
+ * The steps with an idempotency key that may have taken effect, and that neither succeeded nor was compensated.
+ *
+ * @param accounted - steps whose latest key the saga has a result or a compensation for, even one that an operator supplied
+ */
+function unsettledSteps(
+  saga: SagaOutline,
+  calls: readonly PastCall[],
+  accounted: readonly string[],
+  isDoubtful: (call: PastCall) => boolean,
+): readonly string[] {
+  const settledKeys = new Set([
+    ...calls
+      .filter(({ status }) => status === "done")
+      .flatMap(({ idempotencyKey, stepIdempotencyKey }) => [idempotencyKey, stepIdempotencyKey]),
+    ...accounted.map((step) => calls.findLast(({ ref }) => ref === step)?.idempotencyKey),
+  ]);
+  return calls
+    .filter((call) => !settledKeys.has(call.idempotencyKey) && isDoubtful(call))
+    .map(({ ref }) => groupRefOf(ref))
+    .filter((step) => saga.steps.has(step));
+}
+
+function mayHaveTakenEffect({ status, deaths, errors, hasSucceededLate }: PastCall): boolean {
+  const isLost = errors.some(({ outcomeUnknown }) => outcomeUnknown);
+  return status === "cancelled" || deaths > 0 || hasSucceededLate || isLost;
+}
+
+/** Releases before 0.3 recorded neither `stepCalls` nor `outcomeUnknown`, so their errors are judged by what was stored of them. */
+function looksUndecided({ causes = [], ...error }: ErrorRecord): boolean {
+  const chain = [error, ...causes].reduceRight<object | undefined>(
+    (cause, { name, code, message }) => ({
+      ...{ name, code, cause },
+      status: Number(statusCodesOf(message)[0]),
+    }),
+    undefined,
+  );
+  return isOutcomeUnknown(chain);
+}
+
+function contextOf(snapshot: unknown): JsonObject {
+  return isJsonObject(snapshot) && isJsonObject(snapshot.context) ? snapshot.context : {};
+}

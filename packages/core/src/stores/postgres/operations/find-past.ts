@@ -1,0 +1,39 @@
+import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
+import type { JsonObject } from "../../../kernel/json.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
+import { lateOutputOf } from "../../../ports/late-output.ts";
+import type { PastCall, SagaPast } from "../../../ports/records.ts";
+import type { Sql } from "../sql.ts";
+
+/** A row of {@link pastCallsSql}. */
+export interface PastCallRow extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate"> {
+  readonly late: JsonObject | null;
+  /** Only of a compensation. */
+  readonly call: { readonly stepIdempotencyKey?: string } | null;
+}
+
+/** A query for all service calls of the instance with these two SQL expressions as its key. A replayed compensation is an action. */
+export const pastCallsSql = (machineId: string, subject: string): string => `
+  SELECT e.ref, e.status, e.idempotency_key AS "idempotencyKey", e.deaths, e.errors, e.late,
+         CASE WHEN starts_with(e.ref, 'compensate_') THEN e.call END AS call
+  FROM sagascope.effect e WHERE e.machine_id = ${machineId} AND e.subject = ${subject}
+    AND (e.kind = 'invoke' OR starts_with(e.ref, 'compensate_'))
+  ORDER BY e.revision, e.id`;
+
+/** A saga that compensates or has failed ignores a cancellation, so only the event is left of it. */
+const FIND_CANCELLATION = `
+  SELECT FROM sagascope.event WHERE subject = $1 AND (type = '${CANCEL_EVENT}' OR type LIKE 'xsm.%.${CANCEL_EVENT}') LIMIT 1`;
+
+export function toPastCall({ late, call, ...row }: PastCallRow): PastCall {
+  const { hasSucceededLate = false } = lateOutputOf([late]);
+  return { ...row, hasSucceededLate, stepIdempotencyKey: call?.stepIdempotencyKey };
+}
+
+/** See {@link SagaPast}. */
+export async function findPast(sql: Sql, { machineId, subject }: InstanceKey): Promise<SagaPast> {
+  const [calls, cancellations] = await Promise.all([
+    sql.query<PastCallRow>("list past calls", pastCallsSql("$1", "$2"), [machineId, subject]),
+    sql.query("find a cancellation", FIND_CANCELLATION, [subject]),
+  ]);
+  return { calls: calls.map(toPastCall), isCancelRequested: cancellations.length > 0 };
+}

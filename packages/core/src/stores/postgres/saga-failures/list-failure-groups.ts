@@ -1,0 +1,83 @@
+import { failureTitle, type GroupedFailure } from "../../../operations/failures/failure-group.ts";
+import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import type { Sql } from "../sql.ts";
+
+const GROUPS_MAX = 200;
+
+/** The sagas of one machine that failed at one step with one kind of error, and have not been restarted since. */
+export interface FailureGroup extends GroupedFailure {
+  readonly machineId: string;
+  /** The error without ids and values. `error` is that of the latest saga. */
+  readonly title: string;
+  readonly count: number;
+  readonly firstAt: Date;
+  readonly lastAt: Date;
+  /** Of the latest saga. */
+  readonly subject: string;
+}
+
+/** Omitted fields match everything. */
+export interface FailureFilter {
+  readonly machine?: string | undefined;
+  readonly fingerprints?: readonly string[] | undefined;
+  /** Count only sagas that failed at or after this time. */
+  readonly since?: Date | undefined;
+}
+
+/** Groups, most recent first. The totals include groups beyond the limit of the list. */
+export interface FailureGroups {
+  readonly groups: readonly FailureGroup[];
+  readonly groupCount: number;
+  readonly sagaCount: number;
+  /** Sagas that no worker has grouped yet. They are in no other count. */
+  readonly ungrouped: number;
+}
+
+/** The counts read only `saga_failure_group_idx`. */
+const LIST_GROUPS = `
+  SELECT g.*, l.*, count(*) OVER ()::int AS "groupCount", sum(g.count) OVER ()::int AS "sagaCount"
+  FROM (
+    SELECT fingerprint, count(*)::int AS count, min(failed_at) AS "firstAt", max(failed_at) AS "lastAt"
+    FROM sagascope.saga_failure
+    WHERE fingerprint IS NOT NULL AND ($2::text[] IS NULL OR fingerprint = ANY ($2::text[]))
+      AND failed_at >= coalesce($3::timestamptz, '-infinity')
+    GROUP BY fingerprint) g
+  CROSS JOIN LATERAL (
+    SELECT machine_id AS "machineId", subject, step, reason, error FROM sagascope.saga_failure
+    WHERE fingerprint = g.fingerprint ORDER BY failed_at DESC LIMIT 1) l
+  WHERE $1::text IS NULL OR l."machineId" = $1
+  ORDER BY g."lastAt" DESC LIMIT ${GROUPS_MAX}`;
+
+const COUNT_UNGROUPED = `
+  SELECT count(*)::int AS count FROM sagascope.saga_failure
+  WHERE fingerprint IS NULL AND ($1::text IS NULL OR machine_id = $1) AND failed_at >= coalesce($2::timestamptz, '-infinity')`;
+
+type Row = Omit<FailureGroup, "title"> & Pick<FailureGroups, "groupCount" | "sagaCount">;
+
+/** Failed sagas by failed step and error. Errors are masked by the current rules, which may be stricter than when they were grouped. */
+export async function listFailureGroups(
+  sql: Sql,
+  { machine, fingerprints, since }: FailureFilter = {},
+): Promise<FailureGroups> {
+  const [rows, [ungrouped], redaction] = await Promise.all([
+    sql.query<Row>("list failure groups", LIST_GROUPS, [
+      machine ?? null,
+      fingerprints ?? null,
+      since ?? null,
+    ]),
+    sql.query<{ count: number }>("read ungrouped count", COUNT_UNGROUPED, [
+      machine ?? null,
+      since ?? null,
+    ]),
+    readDisplayRedaction(sql),
+  ]);
+  return {
+    groups: rows.map(({ groupCount: _groups, sagaCount: _sagas, ...group }) => {
+      const error = redaction.of(group.machineId).redactText(group.error);
+      return { ...group, error, title: failureTitle({ reason: group.reason, error }) };
+    }),
+    groupCount: rows[0]?.groupCount ?? 0,
+    sagaCount: rows[0]?.sagaCount ?? 0,
+    ungrouped: ungrouped?.count ?? 0,
+  };
+}

@@ -1,0 +1,45 @@
+import type { Chart } from "../../../charts/chart.ts";
+import { errorChainText } from "../../../dead-letters/error-chain.ts";
+import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import type { FailureFacts, Position } from "../../../operations/diagnosis/subject-facts.ts";
+import {
+  failureIn,
+  reviewFailure,
+  type StepFailure,
+  stepsWithoutCompensation,
+} from "../../../operations/failures/review-failure.ts";
+import { type PastCallRow, toPastCall } from "../operations/find-past.ts";
+import { findRevision } from "../operations/find-revision.ts";
+import type { Sql } from "../sql.ts";
+
+/** An instance that has ended in `failed` or `compensationFailed`. */
+export interface FailedInstance extends Position {
+  readonly revision: number;
+  readonly chart: Chart;
+  readonly snapshot: unknown;
+  readonly calls: readonly PastCallRow[];
+}
+
+/** Why a saga failed and what it undid, masked; undefined for any other machine. */
+export async function readFailureFacts(
+  sql: Sql,
+  instance: FailedInstance,
+  redactor: Redactor,
+): Promise<FailureFacts | undefined> {
+  const { chart, snapshot, revision } = instance;
+  const calls = instance.calls.map(toPastCall);
+  const last = failureIn(snapshot, calls);
+  const review = reviewFailure(chart, snapshot, calls);
+  if (last === undefined || review === undefined) return undefined;
+  const shown = (failure: StepFailure) => ({
+    step: failure.step,
+    error: errorChainText(failure, (text) => redactor.redactErrorText(text, snapshot)),
+  });
+  const facts = { ...review, repeatable: stepsWithoutCompensation(chart) };
+  if (last.reason !== "compensation") return { ...facts, ...shown(last) };
+  // The failure of a compensation replaces the step's in the context.
+  const before = await findRevision(sql, instance, revision - 1);
+  const first = failureIn(before?.snapshot, calls);
+  const isOfStep = first !== undefined && !["compensation", "cancelled"].includes(first.reason);
+  return { ...facts, ...(isOfStep ? shown(first) : {}), failedCompensation: shown(last) };
+}
