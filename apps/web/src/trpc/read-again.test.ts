@@ -36,6 +36,21 @@ describe("readAgain", () => {
     expect(queryClient.getQueryData(KEY)).toBe("completed");
   });
 
+  it("shows a slow answer although more changes arrive, and then reads once for all of them", async () => {
+    const { queryClient, reads } = watchedQuery();
+    reads[0]?.resolve("41");
+    void readAgain(queryClient, KEY);
+    await vi.waitFor(() => expect(reads).toHaveLength(2));
+    const later = [readAgain(queryClient, KEY), readAgain(queryClient, KEY)];
+    await new Promise(setImmediate);
+    reads[1]?.resolve("55");
+    await vi.waitFor(() => expect(reads).toHaveLength(3));
+    expect(queryClient.getQueryData(KEY)).toBe("55");
+    reads[2]?.resolve("70");
+    await Promise.all(later);
+    expect([queryClient.getQueryData(KEY), reads.length]).toEqual(["70", 3]);
+  });
+
   it("reads at once what was read before", async () => {
     const { queryClient, reads } = watchedQuery();
     reads[0]?.resolve("packing");

@@ -1,19 +1,16 @@
 import type { QueryClient, QueryFilters, QueryKey } from "@tanstack/react-query";
 
 /**
- * Read a query again because something of it changed. A first read that is under way is waited for: it may have looked
- * before the change, and TanStack does not start a read without data anew when it is invalidated.
+ * Read a query again because it changed. A read in flight may be older than the change, so another follows it. It is not cancelled:
+ * if changes arrive faster than the server answers, no read would ever finish.
  */
 export async function readAgain(queryClient: QueryClient, queryKey: QueryKey): Promise<void> {
   await readAllAgain(queryClient, { queryKey, exact: true });
 }
 
-/** The same of every query of a filter: of all that are asked under a path, say. */
+/** The same for every query that matches a filter, such as all under one path. */
 export async function readAllAgain(queryClient: QueryClient, filter: QueryFilters): Promise<void> {
-  const first = queryClient
-    .getQueryCache()
-    .findAll(filter)
-    .filter(({ state }) => state.data === undefined);
-  await Promise.all(first.map(({ promise }) => promise?.catch(() => {})));
-  await queryClient.invalidateQueries(filter);
+  const queries = queryClient.getQueryCache().findAll(filter);
+  await Promise.all(queries.map(({ promise }) => promise?.catch(() => {})));
+  await queryClient.invalidateQueries(filter, { cancelRefetch: false });
 }

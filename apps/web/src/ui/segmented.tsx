@@ -40,7 +40,7 @@ export function Segmented<Value extends string>(props: {
           onClick={() => props.onChange(value)}
           className={cx(
             "inline-flex h-6 items-center justify-center gap-1.5 rounded-1 text-12 font-medium whitespace-nowrap",
-            props.fill ? "flex-1" : "px-[9px]",
+            props.fill ? "flex-1 px-1.5" : "px-[9px]",
             value === props.value
               ? "bg-surface text-ink ring ring-line-strong"
               : "text-ink-2 hover:text-ink",

@@ -216,7 +216,7 @@ function LettersPane(props: {
             count={count}
             onFrozen={(id) => url.set({ selection: id }, "push")}
           >
-            <Pager url={url} page={query.data} isFirst={isFirst} />
+            <Pager url={url} page={query.data} shownCount={rows.length} isFirst={isFirst} />
           </ChosenBar>
         )}
       </Card>

@@ -1,4 +1,4 @@
-import { cleanup, screen } from "@testing-library/react";
+import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { drawWithAnswers, SILENCE } from "@/trpc/testing/draw-with-answers.tsx";
 import { InstancesPage } from "./instances-page.tsx";
@@ -50,6 +50,33 @@ describe("InstancesPage", () => {
     address.search = "q=order-42";
     draw(<InstancesPage views={null} />);
     expect(screen.getByRole("option", { name: "order" })).toBe(option);
+  });
+
+  it.each([
+    [3, "3 matching instances, on every page: machine label."],
+    [1, "Not included: 1 ticked instance outside this list."],
+  ])("does not target %i rows that were ticked under another filter", async (ticked, words) => {
+    HTMLDialogElement.prototype.showModal = function show() {
+      this.open = true;
+    };
+    address.search = "machine=locker&cols=machine";
+    const { draw } = drawWithAnswers(<InstancesPage views={null} />, {
+      "session.me": () => ({ permissions: ["operate"] }),
+      "instances.list": ({ filter: { machine } }: { filter: { machine: string } }) => ({
+        rows: [1, 2, 3].map((n) => ({ machineId: machine, subject: `${machine}-${n}` })),
+        ...{ count: 3, countMax: 10, more: false },
+      }),
+    });
+    const boxes = await screen.findAllByLabelText(/^Select locker-/);
+    for (const box of boxes.slice(0, ticked)) fireEvent.click(box);
+    fireEvent.click(await screen.findByText("Bulk action…"));
+    const target = () => screen.getByText(/The dry run leaves out/).textContent;
+    expect(target()).toMatch(new RegExp(`^${ticked} selected instances? of locker: locker-1`));
+    address.search = "machine=label&cols=machine";
+    draw(<InstancesPage views={null} />);
+    await screen.findByText("label-1");
+    expect(target()).toContain(words);
+    expect(target()).not.toContain("locker");
   });
 
   it("leads back to the first page from an empty one further on", async () => {

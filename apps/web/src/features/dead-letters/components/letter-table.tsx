@@ -9,6 +9,9 @@ import { machineWords, resolutionWords, splitTitle } from "../letter-words.ts";
 import type { Chosen } from "../use-chosen.ts";
 import { currentSend, SendChip } from "./send-status.tsx";
 
+/** Beside the preview, which names the machine, the error needs the room. */
+const MACHINE_HIDDEN = "max-narrow:hidden wide:max-huge:hidden";
+
 /** A letter of the list. */
 export type LetterRow = RouterOutputs["deadLetters"]["list"]["rows"][number];
 
@@ -41,7 +44,7 @@ export function LetterTable(props: {
             <Th>Subject</Th>
             <Th>Error</Th>
             <Th className="max-narrow:hidden">Type</Th>
-            <Th className="max-narrow:hidden">Machine</Th>
+            <Th className={MACHINE_HIDDEN}>Machine</Th>
             <Th end>Captured</Th>
           </tr>
         </thead>
@@ -79,10 +82,10 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
       </Td>
       <Td className="w-full max-w-0">
         <span className="flex items-center gap-1.5">
-          <span className="min-w-0 flex-1 truncate" title={row.causeTitle}>
+          <span className="min-w-12 flex-1 truncate" title={row.causeTitle}>
             {splitTitle(row.causeTitle).text}
           </span>
-          <span className="flex flex-none gap-1.5 empty:hidden max-narrow:hidden">
+          <span className="flex min-w-0 gap-1.5 overflow-hidden empty:hidden max-narrow:hidden">
             {send && <SendChip send={send} />}
             {row.occurrences > 1 && send && <Chip>{row.occurrences} failures</Chip>}
             {row.occurrences > 1 && !send && (
@@ -99,7 +102,7 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
       <Td className="mono max-w-36 truncate text-ink-2 max-narrow:hidden" title={row.eventType}>
         {row.eventType}
       </Td>
-      <Td className="max-w-28 truncate text-ink-2 max-narrow:hidden" title={machineWords(row)}>
+      <Td className={`max-w-28 truncate text-ink-2 ${MACHINE_HIDDEN}`} title={machineWords(row)}>
         {machineWords(row)}
       </Td>
       <Td end className="text-ink-3">

@@ -7,9 +7,11 @@ import { Button } from "@/ui/button.tsx";
 export function Pager(props: {
   readonly url: UrlParams;
   readonly page: RouterOutputs["deadLetters"]["list"] | undefined;
+  /** A held list may show other rows than its latest page has. */
+  readonly shownCount: number;
   readonly isFirst: boolean;
 }) {
-  const { url, page, isFirst } = props;
+  const { url, page, shownCount, isFirst } = props;
   if (!page) return null;
   const next = page.nextCursor;
   return (
@@ -17,7 +19,7 @@ export function Pager(props: {
       <span title={page.lookedEnough ? LOOKED_ENOUGH : undefined}>
         {page.lookedEnough
           ? `${formatPlural(page.rows.length, "match", "matches")} among the next 20,000 dead letters`
-          : `${formatCount(page.rows.length)} shown`}
+          : `${formatCount(shownCount)} shown`}
       </span>
       {!isFirst && (
         <Button size="sm" onClick={() => url.set({ after: undefined }, "push")}>

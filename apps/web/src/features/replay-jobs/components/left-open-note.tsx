@@ -47,8 +47,8 @@ export function LeftOpenNote({ job, mayRetry }: { readonly job: Job; readonly ma
       title={`${items} failed${job.held > 0 ? " or had to wait behind a failure" : ""} in this job.`}
       action={action}
     >
-      The job does not retry them{job.state === "paused" && ", even if you resume it"}. Once the
-      cause is fixed, retry them in a new job, which starts with a dry run.
+      A job does not retry its failures{job.state === "paused" && ", even if you resume it"}. Once
+      the cause is fixed, retry in a new job, which starts with a dry run.
       {retry.data === null && (
         <b role="status" className="block font-strong">
           Nothing is left to retry: they have been {isInstances ? "deleted" : "resolved"} since.
