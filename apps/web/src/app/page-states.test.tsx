@@ -6,6 +6,7 @@ import { ChannelsPage } from "@/features/alerts/channels-page.tsx";
 import { AuditPage } from "@/features/audit/audit-page.tsx";
 import { LetterPage } from "@/features/dead-letters/letter-page.tsx";
 import { LettersPage } from "@/features/dead-letters/letters-page.tsx";
+import { FailedSagasPage } from "@/features/failed-sagas/failed-sagas-page.tsx";
 import { OverviewPage } from "@/features/overview/overview-page.tsx";
 import { PipesPage } from "@/features/pipes/pipes-page.tsx";
 import { JobPage } from "@/features/replay-jobs/job-page.tsx";
@@ -34,6 +35,7 @@ const PAGES: readonly (readonly [string, ReactNode, RegExp])[] = [
   ["dead letters", <LettersPage key="page" />, /^No (matching )?dead letters/],
   ["causes", <LettersPage key="page" />, /^No (matching )?dead letters/],
   ["the dead letter", <LetterPage key="page" id="l-1" renderChart={() => null} />, /not found/],
+  ["failed sagas", <FailedSagasPage key="page" />, /^No failed sagas/],
   ["replay jobs", <JobsPage key="page" />, /^No replay jobs/],
   ["the job", <JobPage key="page" id="j-1" />, /not found/],
 ];

@@ -249,8 +249,8 @@ export interface CommandStore {
     refs: readonly string[],
     upToRevision: number,
   ): Promise<readonly EarlierCall[]>;
-  /** What a restart must know about an instance's earlier runs. */
-  findPast(key: InstanceKey): Promise<SagaPast>;
+  /** What a restart must know about an instance's earlier runs. Without it, restarts are refused. */
+  findPast?(key: InstanceKey): Promise<SagaPast>;
   finishCommand(
     commandId: string,
     status: "done" | "refused" | "failed",

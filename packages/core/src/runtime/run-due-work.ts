@@ -119,6 +119,10 @@ async function maintain(options: EngineOptions, timeUp: AbortSignal): Promise<vo
   const tasks = [
     () => stores.upkeep.foldCounts(),
     () => stores.upkeep.foldTallies(),
+    async () => {
+      let hasMore = true;
+      while (hasMore) hasMore = (await stores.upkeep.groupFailures?.()) === true && !timeUp.aborted;
+    },
     () => purgeExpired(retention, logger, timeUp),
   ];
   for (const task of tasks) {

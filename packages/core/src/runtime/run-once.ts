@@ -27,7 +27,6 @@ import {
 } from "./run-result.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
 import { followStoreClock } from "./store-clock.ts";
-import { hasSagas } from "./upkeep.ts";
 
 /** Service calls at once in a run by hand. */
 export const DEFAULT_CONCURRENCY = 16;
@@ -118,11 +117,6 @@ export function assembleOnceRunner(options: OnceRunnerOptions): {
     if (options.project.machines.some(({ searchable }) => searchable?.length)) {
       await context.stores.upkeep.indexFields?.().catch((error: unknown) => {
         options.logger.warn("searchable fields could not be indexed", { error });
-      });
-    }
-    if (hasSagas(options.project)) {
-      await context.stores.upkeep.groupFailures?.().catch((error: unknown) => {
-        options.logger.warn("failed sagas could not be grouped", { error });
       });
     }
     // The process may end after a run. On a simulated clock a sink may wait for it to be moved, which is up to the test.

@@ -16,7 +16,7 @@ const FIELDS_MS = 1_000;
 const FAILURES_MS = 2_000;
 
 /** Whether `sagaBuilder` wrote any of a project's machines. */
-export function hasSagas({ machines }: Pick<Project, "machines">): boolean {
+function hasSagas({ machines }: Pick<Project, "machines">): boolean {
   return machines.some(({ logic }) => logic.actions?.sagaRecord !== undefined);
 }
 

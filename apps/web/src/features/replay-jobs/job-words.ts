@@ -219,6 +219,8 @@ export function itemLook(
   if (sentAt) return { label: "would be sent", tone: "teal" };
   if (kind === "compensate" && outcome === "processed")
     return { ...look, label: dryRun ? "would be cancelled" : "cancellation accepted" };
+  if (kind === "restart" && outcome === "processed")
+    return { ...look, label: dryRun ? "would be restarted" : "restarted" };
   if (
     kind === "replay" &&
     reason === "unknown_outcome" &&

@@ -34,7 +34,7 @@ type Restart = Situation<RestartAction>;
 
 /** What a restart depends on besides the instance and its open work. */
 export interface RestartFacts {
-  readonly past: SagaPast;
+  readonly past: SagaPast | undefined;
   readonly parents: readonly Parent[];
 }
 
@@ -43,7 +43,7 @@ export async function loadRestartFacts(
   deps: OperationDependencies,
   { instance, lookup }: Omit<Situation, "action">,
 ): Promise<RestartFacts> {
-  const past = await deps.commands.findPast(instance);
+  const past = await deps.commands.findPast?.(instance);
   const parents = lookup.kind === "found" ? await loadParents(deps, instance, lookup.runtime) : [];
   return { past, parents };
 }

@@ -27,12 +27,13 @@ const refuse = (name: string, why: string): Finding => finding(name, "refusal", 
 export function restartFindings(
   situation: Restart,
   { compiled: { chart } }: MachineRuntime,
-  past: SagaPast,
+  past: SagaPast | undefined,
   parents: readonly Parent[],
 ): readonly Finding[] {
   const { instance, action } = situation;
   const notFailed = whyNotFailed(instance);
   if (notFailed !== undefined) return [refuse("Saga", notFailed)];
+  if (past === undefined) return [refuse("Store", "this store cannot list a saga's earlier calls")];
   const review = reviewFailure(chart, instance.snapshot, past.calls);
   if (review === undefined) return [refuse("Saga", "only a saga can be restarted")];
   const bare = stepsWithoutCompensation(chart);
