@@ -19,7 +19,7 @@ const PAGES: readonly Faces[] = [
     name: "Overview",
     path: "/",
     empty: { tables: ["machine"], says: "No machine is registered yet." },
-    viewer: { sees: "Retries", lacks: [] },
+    viewer: { sees: "Queues and workers", lacks: ["Start an instance"] },
   },
   {
     name: "Queues and workers",

@@ -38,6 +38,11 @@ export function useMayAdminister(): boolean | undefined {
   return useMe().data?.permissions.includes("administer");
 }
 
+/** Whether the user may act on instances; false while that is unknown. */
+export function useMayOperate(): boolean {
+  return useMe().data?.permissions.includes("operate") ?? false;
+}
+
 function useMe() {
   const trpc = useTRPC();
   return useQuery(trpc.session.me.queryOptions());

@@ -6,6 +6,7 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { ChartView } from "@/trpc/chart-view.tsx";
+import { useMayOperate } from "@/trpc/for-admins.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { type DrawnChart, useCharts } from "@/trpc/use-charts.ts";
@@ -76,6 +77,7 @@ export function MachinePage({ machineId, renderChart }: MachinePageProps) {
                 </option>
               ))}
             </Select>
+            <StartLink machineId={machineId} />
             <ButtonLink glyph="instances" href={paths.instances({ machine: machineId, version })}>
               Instances
             </ButtonLink>
@@ -210,5 +212,14 @@ function Figures(props: {
         <VersionsCard machine={machine} />
       </div>
     </>
+  );
+}
+
+function StartLink({ machineId }: { readonly machineId: string }) {
+  if (!useMayOperate()) return null;
+  return (
+    <ButtonLink glyph="plus" href={paths.machines({ start: machineId })}>
+      Start an instance
+    </ButtonLink>
   );
 }

@@ -4,7 +4,7 @@ import { Page } from "@/features/shell/page.tsx";
 
 export const metadata: Metadata = { title: "Machines" };
 
-/** `/machines?range=` */
+/** `/machines?range=&start=` */
 export default function Machines() {
   return (
     <Page crumbs={[{ label: "Machines" }]}>

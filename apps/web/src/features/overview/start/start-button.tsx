@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useUrlParams } from "@/lib/use-url-params.ts";
+import { useMayOperate } from "@/trpc/for-admins.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -18,10 +19,9 @@ export function StartButton(props: {
   readonly kind?: "solid";
 }) {
   const { machineIds, machineId = machineIds[0], kind } = props;
-  const trpc = useTRPC();
   const url = useUrlParams();
-  const me = useQuery(trpc.session.me.queryOptions());
-  if (machineId === undefined || !me.data?.permissions.includes("operate")) return null;
+  const mayOperate = useMayOperate();
+  if (machineId === undefined || !mayOperate) return null;
   const chosen = machineIds.find((id) => id === url.get("start"));
   const choose = (start: string | undefined) => url.set({ start });
   return (

@@ -98,7 +98,7 @@ describe("asyncapi.get", () => {
       publishedAt: [{ from: "payment.capturing", event: "done.invoke.capture" }],
     });
     expect(answer.consumers).toEqual([{ type: "payment.captured", sink: "ledger" }]);
-    expect(answer.servers).toMatchObject([{ name: "queue", protocol: "postgresql" }]);
+    expect(answer.servers.map(({ protocol }) => protocol)).toEqual(["http", "postgresql"]);
     expect(JSON.parse(answer.json)).toMatchObject({ asyncapi: "3.0.0" });
     expect(answer.yaml).toContain("asyncapi: 3.0.0");
   });

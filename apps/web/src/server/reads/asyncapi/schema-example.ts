@@ -18,7 +18,7 @@ interface Samples {
 }
 
 /** Imported schemas are not ours: nested references or a backtracking pattern could otherwise block the console. */
-const TIME_MAX_MS = 3_000;
+const CPU_MAX_MS = 2_000;
 const CHARACTERS_MAX = 100_000;
 /** The sampler builds a long string or array in one step, which the time limit cannot interrupt. */
 const HUGE = /"min(Length|Items)":(\d{5,}|[\d.]+e)/;
@@ -55,10 +55,21 @@ export function exampleOf(
     return { value: first, problem: mismatchWords(check(first)) };
   };
   try {
-    return runInNewContext("run()", { run }, { timeout: TIME_MAX_MS }) as SchemaExample;
+    return withinCpuLimit(run) ?? none("the schema is too complex");
+  } catch {
+    return none("it is not a usable JSON Schema");
+  }
+}
+
+/** Undefined if it needs too much CPU time. Node can only limit elapsed time, so on a busy machine it gets another, longer attempt. */
+function withinCpuLimit<Result>(run: () => Result, timeout = 1.5 * CPU_MAX_MS): Result | undefined {
+  const before = process.cpuUsage();
+  try {
+    return runInNewContext("run()", { run }, { timeout }) as Result;
   } catch (error) {
-    const isTimeout = Object(error).code === "ERR_SCRIPT_EXECUTION_TIMEOUT";
-    return none(isTimeout ? "the schema is too complex" : "it is not a usable JSON Schema");
+    if (Object(error).code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw error;
+    const { user, system } = process.cpuUsage(before);
+    return (user + system) / 1_000 >= CPU_MAX_MS ? undefined : withinCpuLimit(run, timeout * 2);
   }
 }
 
