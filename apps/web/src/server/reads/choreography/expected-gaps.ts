@@ -1,15 +1,28 @@
 import { defaultEventName } from "@sagascope/core";
+import type { Chart } from "@sagascope/core/charts";
 import { machineOfTopic, requestsOf, START_EVENT } from "@sagascope/core/internal";
-import type { ChoreographyFacts } from "./choreography-map.ts";
 
-type Route = ChoreographyFacts["routes"][number];
+type TopicType = { readonly topic: string; readonly type: string };
+type Route = TopicType & { readonly machine: string; readonly event?: string };
+
+/** The facts of a choreography that explain a missing producer or consumer. */
+interface GapFacts {
+  readonly machines: readonly {
+    readonly machineId: string;
+    readonly project: string;
+    readonly chart: Chart;
+    readonly startEvent?: string | undefined;
+  }[];
+  readonly schedules?: readonly (TopicType | { readonly machine: string })[];
+  readonly seen: readonly TopicType[];
+}
 
 /**
  * Whether `sagaBuilder` publishes this type only to report the saga's progress or outcome. Nothing has to consume those, unlike the
  * command of a request step.
  */
 export function isSagaProgress(
-  { machines }: ChoreographyFacts,
+  { machines }: GapFacts,
   { machine, type }: { readonly machine: string; readonly type: string },
 ): boolean {
   const chart = machines.find(({ machineId }) => machineId === machine)?.chart;
@@ -20,7 +33,7 @@ export function isSagaProgress(
 }
 
 /** Whether a route needs no producer: the project did not declare it, or a schedule or client supplies its event. */
-export function needsNoProducer(facts: ChoreographyFacts, route: Route): boolean {
+export function needsNoProducer(facts: GapFacts, route: Route): boolean {
   const { machine, topic, type, event = defaultEventName(type) } = route;
   const own = facts.machines.find(({ machineId }) => machineId === machine);
   const isDefault = topic === `${own?.project}.commands` && type === `xsm.${machine}.${event}`;
