@@ -1,5 +1,5 @@
 import type { ChartGraph } from "@sagascope/core/internal/charts";
-import { formatDuration } from "@/lib/format-duration.ts";
+import { formatAge, formatDuration } from "@/lib/format-duration.ts";
 import { formatKnownCount } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
@@ -51,7 +51,8 @@ export function showsEnded({ isFinal, active }: StateRow): boolean {
 
 /** An occupied state shows its present instances: during an outage, the median of past stays says nothing about them. */
 function timeTextOf({ longestWaitMs, duration }: StateRow): string | undefined {
-  if (longestWaitMs !== undefined) return `oldest ${formatDuration(longestWaitMs)}`;
+  if (longestWaitMs !== undefined)
+    return `oldest ${longestWaitMs < 1_000 ? "<1 s" : formatAge(longestWaitMs)}`;
   return duration && `median ${formatDuration(duration.medianMs)}`;
 }
 
