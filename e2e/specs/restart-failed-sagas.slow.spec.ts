@@ -57,6 +57,8 @@ test("finds the sagas of an outage from the Overview, reads why they failed, and
   for (const order of ORDERS)
     expect(await carriedOut(order)).toEqual([...failedRun, reserve, charge, "carrier/shipments"]);
   await page.getByRole("link", { name: "Failed sagas" }).click();
-  await expect(page.getByRole("region", { name: "Failed sagas" })).toContainText(/failed/);
+  await expect(page.getByRole("region", { name: "Failed sagas" })).toContainText(
+    /No failed sagas|Latest:/,
+  );
   await expect(group).toHaveCount(0);
 });

@@ -76,8 +76,8 @@ function effectFindings(
   };
   const undone =
     compensated.length === 0
-      ? "no compensation ran"
-      : `compensated '${compensated.join("', then '")}'`;
+      ? "the failed run compensated no step"
+      : `the failed run compensated '${compensated.join("', then '")}'`;
   return [
     finding("Compensation", "fine", undone),
     ...outstanding.map((step) => refuse("Not compensated", `step '${step}' was not compensated`)),
