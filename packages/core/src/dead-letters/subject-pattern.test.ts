@@ -8,7 +8,9 @@ const matches = (text: string, subject: string): boolean =>
 it.each([
   ["Order 358", "order-358", true],
   ['"order #35"', "acme:ORDER_358", true],
-  ["order358", "order-358", true],
+  ["#358", "order-358", true],
+  ["order-358", "order_358", false],
+  ["order 4 2", "order-42", false],
   ["order-4-2", "order-42", false],
   ["order-42", "order-4-2", false],
   ["order-4-", "order-42", false],

@@ -6,13 +6,15 @@ const QUOTES = /^[\s"'`‘’“”„«»#]+|[\s"'`‘’“”„«»]+$/g;
 const WORDS = /\d+|[^ -@[-`{-~]+/g;
 
 /**
- * A regular expression, to be used case-insensitively, for the subjects that contain a text. As in the console's search, quotes and
- * separators are ignored: `Order #42` finds `order-42`. Two numbers stay apart, and a text that begins or ends with a
- * separator, such as `order-4-`, is matched only as written.
+ * A regular expression, to be used case-insensitively, for the subjects that contain a text. As in the console's search, a phrase
+ * ignores quotes and separators: `Order #42` finds `order-42`. Two numbers stay apart. A single word is matched as written, because
+ * scripts select dead letters to replay or purge with it, and `order-42` must not select those of `order_42`.
  */
 export function subjectPattern(text: string): string {
   const plain = text.replace(QUOTES, "").replace(/\s+/g, " ");
-  if (plain === "" || AT_EDGE.test(plain)) return text.replace(SEPARATORS, "\\$&");
+  const asWritten = (word: string): string => word.replace(SEPARATORS, "\\$&");
+  if (plain === "" || AT_EDGE.test(plain)) return asWritten(text);
+  if (!plain.includes(" ")) return asWritten(plain);
   return (plain.match(WORDS) ?? []).reduce((pattern, word) => {
     const repeat = /\d$/.test(pattern) && /^\d/.test(word) ? "+" : "*";
     return `${pattern}${SEPARATOR}${repeat}${word}`;

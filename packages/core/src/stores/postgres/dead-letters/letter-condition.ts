@@ -16,7 +16,7 @@ export interface LetterSearch {
   readonly capturedFrom?: Date;
   /** An exact range, used instead of `capturedFrom`. Counts then read the dead letters in the range rather than the tallies. */
   readonly capturedWithin?: { readonly from?: Date; readonly before?: Date };
-  /** A part of the subject, ignoring case and separators. */
+  /** A part of the subject; see {@link subjectPattern}. */
   readonly subject?: string;
 }
 
