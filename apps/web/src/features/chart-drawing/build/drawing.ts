@@ -30,7 +30,16 @@ export interface DrawingEdge {
   /** Containers whose default entry this is; a dot marks where the arrow crosses their outline. */
   readonly enters: readonly string[];
   /** Its role in a saga, which decides where it attaches. */
-  readonly course?: "step" | "undo" | "fail" | "wait" | "retry" | "exhausted" | "undoFail";
+  readonly course?:
+    | "step"
+    | "skip"
+    | "within"
+    | "undo"
+    | "fail"
+    | "wait"
+    | "retry"
+    | "exhausted"
+    | "undoFail";
   readonly transitions: readonly string[];
   /** What its label says; long names are cut, and many transitions counted. */
   readonly lines: readonly string[];

@@ -8,7 +8,8 @@ export const LABEL_LINE = 14;
 const TEXT_LEFT = 29;
 
 const NAME_PX = 12;
-const MONO_PX = 11;
+/** Drawn at 11 px, but font hinting can round each glyph up. */
+const MONO_PX = 11.5;
 const LABEL_PX = 11;
 const RIGHT = 9;
 /** Wide enough for `since 12:31:05`. */

@@ -50,12 +50,12 @@ export function sagaCourses(
   const stageOf = (path: string) => path.split(".").slice(0, 2).join(".");
   return (edge) => {
     const [from, to] = [stageOf(edge.from), stageOf(edge.to)];
-    if (from === to) return undefined;
+    if (from === to) return "within";
     if (line.includes(from) && line[line.indexOf(from) + 1] === to) return "step";
     if (to === "compensationFailed") return "undoFail";
     if (to === `${from}Retrying`) return "wait";
     if (from === `${to}Retrying`) return "retry";
-    if (to !== "failed" && !to.startsWith("compensating.")) return undefined;
+    if (to !== "failed" && !to.startsWith("compensating.")) return "skip";
     if (from.startsWith("compensating.")) return "undo";
     return line.includes(from) ? "fail" : "exhausted";
   };

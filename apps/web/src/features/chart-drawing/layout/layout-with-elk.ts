@@ -9,7 +9,7 @@ import { placeLabels } from "./place-labels.ts";
 const STATES_MAX = 30;
 const ARROWS_MAX = 48;
 /** If ELK does not answer within this time, the chart is laid out without it. */
-const ELK_MS_MAX = 20_000;
+const ELK_MS_MAX = 60_000;
 
 /**
  * Lays out a chart with ELK's layered algorithm, left to right and if possible also top to bottom, nested containers included. `undefined` for charts that are too

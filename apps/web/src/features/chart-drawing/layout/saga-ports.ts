@@ -8,6 +8,11 @@ type Anchor = readonly [side: Side, left?: number];
 /** Where each kind of arrow of a saga leaves and arrives. Steps connect in the middle of their sides, which keeps them in one line. */
 const ANCHORS: Readonly<Record<NonNullable<DrawingEdge["course"]>, readonly [Anchor, Anchor]>> = {
   step: [["EAST"], ["WEST"]],
+  skip: [
+    ["NORTH", 66],
+    ["NORTH", 28],
+  ],
+  within: [["EAST"], ["WEST"]],
   undo: [["WEST"], ["EAST"]],
   fail: [
     ["SOUTH", 14],
