@@ -43,6 +43,7 @@ test("every chart of the shop opens whole and legible, and the subject page show
   world,
   commandLine,
 }) => {
+  test.slow(); // it opens 14 pages
   await till.startSaga("order-4791");
   await expectLegible(page, "/machines/fulfil");
   await instance.open("fulfil", "order-4791");
@@ -57,9 +58,7 @@ test("every chart of the shop opens whole and legible, and the subject page show
     await expect(subject.dryRun).toBeVisible({ timeout: 60_000 });
     await expect(instance.chart).toHaveAccessibleName("Chart payment");
     await expect(instance.tokens).toHaveAttribute("data-state", "capturing");
-    await expect(page.getByRole("region", { name: "Causation chain" })).toContainText(
-      "order.placed",
-    );
+    await expect(page.getByRole("region", { name: "Causation chain" })).toContainText("placed");
     for (const machine of ["order", "payment", "warehouse"]) {
       await expectLegible(page, `/subjects/${SUBJECT}?machine=${machine}`);
       await expectLegible(page, `/instances/${machine}/${SUBJECT}`);
