@@ -154,7 +154,7 @@ it("names a command that nothing delivers as the root cause", async () => {
   await (await startBilling("lonely")).start("l-1");
   await diagnosed(
     "l-1",
-    "lonely is blocked in steps.charge.waiting: it waits for a reply to charge from payments, but no relay, feed or route on topic lonely delivers the command.",
+    "lonely has stopped in steps.charge.waiting: it waits for a reply to charge from payments, but no relay, feed or route on topic lonely delivers the command.",
   );
 });
 

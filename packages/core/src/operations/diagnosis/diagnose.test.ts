@@ -120,7 +120,7 @@ describe("diagnose", () => {
       causes: [{ machineId: "payment", letterId: "letter-1" }],
     });
     expect(instances.map((one) => one.diagnosis.summary).slice(1)).toEqual([
-      "payment is blocked in capturing: capturePayment failed 4 times (503).",
+      "payment has stopped in capturing: capturePayment failed 4 times (503).",
       `warehouse is waiting for payment.captured. ${CANNOT}`,
     ]);
   });
@@ -181,7 +181,7 @@ describe("diagnose", () => {
     const { revision } = instance;
     const letter = { ...LETTER, source: "state", eventType: "after.5", reason, error, revision };
     expect(diagnosed([instance], { letters: [letter] }).diagnosis?.summary).toBe(
-      `payment is blocked in idle: ${clause}.`,
+      `payment has stopped in idle: ${clause}.`,
     );
   });
 
@@ -189,7 +189,7 @@ describe("diagnose", () => {
     const error = "step 'pay' of machine 'payment' failed: no card";
     const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined, error };
     expect(diagnosed([at("payment", "idle")], { letters: [letter] }).diagnosis?.summary).toBe(
-      "payment is blocked in idle: processing pay failed 4 times (no card).",
+      "payment has stopped in idle: processing pay failed 4 times (no card).",
     );
   });
 

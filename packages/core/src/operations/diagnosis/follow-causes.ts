@@ -169,7 +169,7 @@ function fromOwn(facts: SubjectFacts, visit: Visit, own: OwnCause): FollowedCaus
   const lead =
     visit.wanted !== undefined
       ? `${name} ${status === "blocked" ? "cannot publish it" : "has not published it yet"}`
-      : `${name} is ${status === "blocked" ? "blocked " : ""}in ${where}`;
+      : `${name} ${status === "blocked" ? "has stopped" : "is"} in ${where}`;
   return { ...causeOf(visit, status, `${lead}: ${clause}.${cancellationNote(visit)}`), ...rest };
 }
 

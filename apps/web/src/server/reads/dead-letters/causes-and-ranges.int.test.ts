@@ -142,7 +142,8 @@ describe("the dead letters of an outage", () => {
 
   it.each([
     ["Order 358", 2],
-    ["order_3", 4],
+    ["order 3", 4],
+    ["order_3", 0],
     ["order-3-", 0],
     ["(", 0],
   ])(
