@@ -170,19 +170,21 @@ module.exports = {
       name: "web-ui-knows-no-domain",
       severity: "error",
       from: { path: "^apps/web/src/(ui|lib)/", pathNot: TESTS },
-      to: { path: "^apps/web/src/(?!ui/|lib/)|^packages/(?!core/src/kernel/json-text)|^prisma/" },
+      to: {
+        path: "^apps/web/src/(?!ui/|lib/)|^packages/(?!core/src/kernel/(json-text|display-status))|^prisma/",
+      },
     },
     {
       name: "web-client-imports-only-server-types",
       severity: "error",
       comment:
-        "charts/, choreography/, json-text and odd-keys are the parts of core that run in a browser",
+        "charts/, choreography/, json-text, odd-keys and display-status are the parts of core that run in a browser",
       from: {
         path: "^apps/web/src/(features|trpc|ui)/",
         pathNot: `^apps/web/src/trpc/server\\.tsx?$|${TESTS}|${WEB_TESTING}`,
       },
       to: {
-        path: "^apps/web/src/server/|^packages/core/(?!src/((charts|choreography)/|kernel/(odd-keys|json-text)))|^prisma/",
+        path: "^apps/web/src/server/|^packages/core/(?!src/((charts|choreography)/|kernel/(odd-keys|json-text|display-status)))|^prisma/",
         dependencyTypesNot: ["type-only"],
       },
     },

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { marked, Renderer } from "marked";
+import { Marked, Renderer, type RendererObject } from "marked";
 
 /** No dots, so a page cannot name a file outside `docs/`. */
 const PAGE = /^[\w-]{1,100}(\/[\w-]{1,100}){0,3}$/;
@@ -22,7 +22,8 @@ export async function readManualPage(
   const markdown = await readFile(/* turbopackIgnore: true */ file, "utf8");
   return {
     title: /^# (.+)$/m.exec(markdown)?.[1] ?? page,
-    html: marked(markdown, { renderer: rendererFor(page), mangle: false })
+    html: new Marked({ renderer: rendererFor(page) })
+      .parse(markdown, { async: false })
       // Code and tables scroll sideways, so the keyboard must reach them.
       .replaceAll(/<(pre|table)>/g, '<$1 tabindex="0">'),
   };
@@ -37,16 +38,23 @@ function findDocs(from: string): string | undefined {
 }
 
 /** Links to other pages stay in the console. Links to other files of the repository become text, and images are left out. */
-function rendererFor(page: string): Renderer {
-  const renderer = new Renderer();
-  const link = renderer.link.bind(renderer);
-  renderer.link = (href, title, text) => {
-    if (/^(https?:|#)/.test(href)) return link(href, title, text);
-    const { pathname, hash } = new URL(href, `http://console/docs/${page}`);
-    const [, target] = /^(\/docs\/.+)\.md$/.exec(pathname) ?? [];
-    return target === undefined ? text : link(`${target}${hash}`, title, text);
+function rendererFor(page: string): RendererObject {
+  return {
+    link(token) {
+      if (/^(https?:|#)/.test(token.href)) return false;
+      const { pathname, hash } = new URL(token.href, `http://console/docs/${page}`);
+      const [, target] = /^(\/docs\/.+)\.md$/.exec(pathname) ?? [];
+      if (target === undefined) return this.parser.parseInline(token.tokens);
+      return Renderer.prototype.link.call(this, { ...token, href: `${target}${hash}` });
+    },
+    heading({ depth, text, tokens }) {
+      const id = text
+        .toLowerCase()
+        .replaceAll(/[^\w -]/g, "")
+        .replaceAll(" ", "-");
+      return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+    },
+    image: () => "",
+    html: ({ text }) => (text.startsWith("<!--") ? "" : text.replaceAll("<", "&lt;")),
   };
-  renderer.image = () => "";
-  renderer.html = (html) => (html.startsWith("<!--") ? "" : html.replaceAll("<", "&lt;"));
-  return renderer;
 }

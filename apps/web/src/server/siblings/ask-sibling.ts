@@ -15,8 +15,14 @@ const ANSWER_BYTES_MAX = 1_048_576;
 export type SiblingAnswer = SearchAnswer | { readonly failed: string };
 
 const KINDS = {
-  ...{ subject: "subject", instance: "instance", conversation: "conversation", letter: "letter" },
-  ...{ envelope: "envelope", type: "type", machine: "machine" },
+  subject: "subject",
+  instance: "instance",
+  conversation: "conversation",
+  letter: "letter",
+  failure: "failure",
+  envelope: "envelope",
+  type: "type",
+  machine: "machine",
 } as const satisfies { [Kind in SearchKind]: Kind };
 
 const hit = z.object({

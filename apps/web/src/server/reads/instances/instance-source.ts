@@ -12,29 +12,12 @@ import {
   endedCondition,
   failureKeys,
   type InstanceFilter,
-  type Place,
   placeOf,
   previewKeys,
 } from "./instance-filter.ts";
+import type { InstanceSource } from "./matching-instances.ts";
 import { fieldKeys } from "./searchable-fields.ts";
 import { readStatusSql } from "./status-sql.ts";
-
-/**
- * How the rows of a filter are found. What is rare is found by its own index and sorted; what is common is met soon by
- * walking in the order of the list. Choosing here, by a bounded look, keeps a wrong estimate of the database from
- * turning a list into a walk over everything.
- */
-export interface InstanceSource {
-  readonly by: "keys" | "field" | "subject" | "ended" | "state" | "place" | "order";
-  /** See `attentionKeys`. */
-  readonly keys?: Prisma.Sql;
-  readonly place: Place | undefined;
-  /** See `fieldKeys`, `previewKeys` and `candidateKeys`. */
-  readonly fieldKeys?: Prisma.Sql;
-  /** The state that is asked for and those inside it, part of the condition too. */
-  readonly states: readonly string[] | undefined;
-  readonly condition: Prisma.Sql;
-}
 
 /** More than these are common: walking meets them. */
 export const RARE_MAX = 20_000;

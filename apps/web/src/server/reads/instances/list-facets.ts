@@ -9,7 +9,8 @@ import {
   sumOfFilter,
 } from "./build-facets.ts";
 import { type ChartName, type InstanceFilter, PHASES, STATUSES } from "./instance-filter.ts";
-import { chooseSource, type InstanceSource, listChartNames } from "./instance-source.ts";
+import { chooseSource, listChartNames } from "./instance-source.ts";
+import type { InstanceSource } from "./matching-instances.ts";
 import { INSTANCE_OF_KEY, matchingInstances } from "./matching-instances.ts";
 import { readStatusSql } from "./status-sql.ts";
 

@@ -1,5 +1,22 @@
 import { Prisma } from "@sagascope/database";
-import type { InstanceSource } from "./instance-source.ts";
+import type { Place } from "./instance-filter.ts";
+
+/**
+ * How the rows of a filter are found. What is rare is found by its own index and sorted; what is common is met soon by
+ * walking in the order of the list. Choosing here, by a bounded look, keeps a wrong estimate of the database from
+ * turning a list into a walk over everything.
+ */
+export interface InstanceSource {
+  readonly by: "keys" | "field" | "subject" | "ended" | "state" | "place" | "order";
+  /** See `attentionKeys`. */
+  readonly keys?: Prisma.Sql;
+  readonly place: Place | undefined;
+  /** See `fieldKeys`, `previewKeys` and `candidateKeys`. */
+  readonly fieldKeys?: Prisma.Sql;
+  /** The state that is asked for and those inside it, part of the condition too. */
+  readonly states: readonly string[] | undefined;
+  readonly condition: Prisma.Sql;
+}
 
 /** Whether a list begins with what started last, or first. */
 export type InstanceOrder = "newest" | "oldest";
