@@ -1,6 +1,6 @@
 /**
  * What the console's reads cost over a database that `bench/seed.ts` filled; see bench/README.md.
- * `DATABASE_URL=… npx tsx bench/reads.ts [--runs 20] [--only search,list]`
+ * `DATABASE_URL=… npx tsx bench/reads.ts [--runs 20] [--only search,list] [--matching 503,order-4242]`
  */
 import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
@@ -13,7 +13,11 @@ import { type MeasuredRead, measuredReads } from "./reading/measured-reads.ts";
 import { envelopeId } from "./seeding/seed-statements.ts";
 
 const { values } = parseArgs({
-  options: { runs: { type: "string", default: "20" }, only: { type: "string" } },
+  options: {
+    runs: { type: "string", default: "20" },
+    only: { type: "string" },
+    matching: { type: "string" },
+  },
 });
 const RUNS = Number(values.runs);
 const CONNECTIONS = 10; // as many as the console has
@@ -83,7 +87,9 @@ const { rows: seeded } = await pool.query(
 );
 const { rows: some } = await pool.query<{ id: string }>(`SELECT ${envelopeId("4242")} AS id`);
 const reads = measuredReads(some[0]?.id ?? "").filter(
-  ({ kind }) => values.only === undefined || values.only.split(",").includes(kind),
+  ({ kind, what }) =>
+    (values.only?.split(",").includes(kind) ?? true) &&
+    (values.matching?.split(",").some((part) => what.includes(part)) ?? true),
 );
 const figures: Figure[] = [];
 const loadBefore = loadavg();

@@ -8,6 +8,13 @@ import type { SubjectPatterns } from "./subject-patterns.ts";
 
 /** Matches of an error text that are read: one outage gives a million dead letters the same text. */
 const BY_ERROR_MAX = 50;
+/** The index lists all matches before it returns one, so an outage's text is first looked for in this many of the newest dead letters. */
+const NEWEST_MAX = 32;
+/**
+ * The last word may be unfinished, so the index collects the rows of all words that begin with it. Beyond `work_mem` it keeps only
+ * their pages, and the server then parses the errors of other rows on them. This is enough for about 8 GB of dead letters.
+ */
+const INDEX_MEMORY = "64MB";
 
 const SELECT = {
   id: true,
@@ -31,8 +38,9 @@ export async function findLetters(
   patterns: SubjectPatterns,
   limit: number,
 ): Promise<SearchHit[]> {
+  const masking = readRedaction(prisma);
   const [redaction, named, byError] = await Promise.all([
-    readRedaction(prisma),
+    masking,
     prisma.deadLetter.findMany({
       where: {
         OR: [
@@ -46,17 +54,9 @@ export async function findLetters(
       orderBy: [{ resolvedAt: { sort: "asc", nulls: "first" } }, { lastSeenAt: "desc" }],
       take: limit,
     }),
-    findByError(prisma, text),
+    findByError(prisma, text, masking, limit),
   ]);
-  const others = byError.filter(({ id, machineId, causeTitle, errors }) => {
-    const shown = letterErrors(errors, redaction.of(machineId ?? undefined));
-    const words = shown.map(({ stack: _stack, at: _at, attempt: _attempt, ...error }) =>
-      JSON.stringify(Object.values(error)),
-    );
-    return (
-      !named.some((one) => one.id === id) && showsWords([causeTitle, ...words].join(" "), text)
-    );
-  });
+  const others = byError.filter(({ id }) => !named.some((one) => one.id === id));
   return [...named, ...others].slice(0, limit).map((letter) => ({
     kind: "letter",
     id: letter.id,
@@ -68,16 +68,46 @@ export async function findLetters(
   }));
 }
 
-async function findByError(prisma: PrismaClient, text: string) {
+async function findByError(
+  prisma: PrismaClient,
+  text: string,
+  masking: ReturnType<typeof readRedaction>,
+  limit: number,
+) {
   const query = errorQueryOf(text);
   if (query === undefined) return [];
-  const found = await prisma.$queryRaw<{ id: string }[]>`
+  const newest = await prisma.$queryRaw<{ id: string }[]>`
+    SELECT id FROM (SELECT id, cause_title, errors FROM sagascope.dead_letter WHERE resolved_at IS NULL
+                    ORDER BY captured_at DESC, id LIMIT ${NEWEST_MAX}) newest
+    WHERE sagascope.error_words(cause_title, errors) @@ ${query}::tsquery`;
+  const shown = newest.length < limit ? [] : await readShown(prisma, newest, text, await masking);
+  if (shown.length >= limit) return shown;
+  // The setting is evaluated once, before the scan, and ends with the statement's transaction.
+  const indexed = await prisma.$queryRaw<{ id: string }[]>`
     SELECT id FROM sagascope.dead_letter
-    WHERE resolved_at IS NULL AND sagascope.error_words(cause_title, errors) @@ ${query}::tsquery LIMIT ${BY_ERROR_MAX}`;
+    WHERE (SELECT set_config('work_mem', ${INDEX_MEMORY}, true)) IS NOT NULL
+      AND resolved_at IS NULL AND sagascope.error_words(cause_title, errors) @@ ${query}::tsquery LIMIT ${BY_ERROR_MAX}`;
+  return readShown(prisma, indexed, text, await masking);
+}
+
+/** Those of the dead letters whose errors still hold the words when they are masked, most recently seen first. */
+async function readShown(
+  prisma: PrismaClient,
+  found: readonly { readonly id: string }[],
+  text: string,
+  redaction: Awaited<ReturnType<typeof readRedaction>>,
+) {
   if (found.length === 0) return [];
-  return prisma.deadLetter.findMany({
+  const letters = await prisma.deadLetter.findMany({
     where: { id: { in: found.map(({ id }) => id) } },
     select: SELECT,
     orderBy: { lastSeenAt: "desc" },
+  });
+  return letters.filter(({ machineId, causeTitle, errors }) => {
+    const shown = letterErrors(errors, redaction.of(machineId ?? undefined));
+    const words = shown.map(({ stack: _stack, at: _at, attempt: _attempt, ...error }) =>
+      JSON.stringify(Object.values(error)),
+    );
+    return showsWords([causeTitle, ...words].join(" "), text);
   });
 }

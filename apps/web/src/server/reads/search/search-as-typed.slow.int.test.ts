@@ -181,6 +181,28 @@ describe("search, as people type", () => {
     ).toEqual([]);
   });
 
+  it("finds an outage's dead letters among the newest, and older ones through the index", async () => {
+    const ids = Array.from({ length: 40 }, (_, n) => `outage-${n}`);
+    for (const [n, id] of ids.entries()) {
+      const errors = failure(n === 0 ? "depot flooded early" : "depot flooded");
+      await seedLetter(database.prisma, {
+        id,
+        consumer: "payment",
+        subject: "s",
+        eventType: "pay",
+        errors,
+        capturedAt: new Date(Date.now() + n * 1_000),
+      });
+    }
+    const newest = await found("depot floo", "letter");
+    expect(newest).toHaveLength(8);
+    expect(ids.slice(-32)).toEqual(expect.arrayContaining(newest));
+    expect(await found("depot earl", "letter")).toEqual(["outage-0"]);
+    const scoped = narrowDoors(database.pool, ["order"]).prisma;
+    expect(await found("depot floo", "letter", scoped)).toEqual([]);
+    await database.prisma.deadLetter.deleteMany({ where: { id: { in: ids } } });
+  });
+
   it("indexes an error that holds a NUL or a very long word", async () => {
     const errors = JSON.stringify(failure(`nul\u0000byte \ud800 ${"x".repeat(5_000)}`));
     const { rows } = await database.pool.query(
