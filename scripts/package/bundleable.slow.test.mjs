@@ -98,6 +98,21 @@ it.each([
   ]);
 });
 
+it("loads heavy dependencies when they are first used, synchronously", async () => {
+  const program = `
+    const { createClient, defineProject, sagaBuilder } = require("sagascope");
+    const loaded = () => ["ajv", "croner", "pg"].filter((name) => Object.keys(require.cache).some((file) => file.split(/[\\\\/]/).includes(name)));
+    const atImport = loaded();
+    const saga = sagaBuilder("order").step("pay", { invoke: async () => 1 }).machine();
+    defineProject({ name: "shop", machines: [saga], schedules: [{ name: "nightly", cron: "0 3 * * *", machine: "order" }] });
+    createClient({ databaseUrl: "postgres://app@${host}/app" });
+    console.log(JSON.stringify([atImport, loaded()]));`;
+
+  const { stdout } = await promisify(execFile)(process.execPath, ["-e", program], { cwd: folder });
+
+  expect(JSON.parse(stdout)).toEqual([[], expect.arrayContaining(["croner", "pg"])]);
+});
+
 describe("sagascope/client", () => {
   let code;
   beforeAll(async () => {

@@ -6,6 +6,7 @@ import ts from "typescript";
 import { sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
 import { fromRoot, ROOT } from "../steps/paths.mjs";
 import { makeBundleable, REQUIRE_SHIM } from "./bundleable.mjs";
+import { deferRequires } from "./deferred-requires.mjs";
 import { readManifest, VENDORED } from "./manifest.mjs";
 
 const OPTIONAL_PEERS = Object.keys(readManifest(".").peerDependencies);
@@ -39,7 +40,7 @@ export function compile(dist, targets, programs = []) {
     else {
       const source = relink(file, readFileSync(file, "utf8"));
       const code = shared.has(file)
-        ? makeBundleable(toCommonjs(source), relativeSpecifier(output, shim))
+        ? makeBundleable(deferRequires(toCommonjs(source)), relativeSpecifier(output, shim))
         : transformSync(source, { loader: "ts", format: "esm" }).code;
       writeFileSync(output, code);
     }

@@ -1,46 +1,44 @@
 // `sagascope`: what a project author needs. The root package.json lists the other entry points.
-export {
-  assign,
-  type Chart,
-  type Client,
-  cancel,
-  createClient,
-  createEnvelope,
-  type DataSchema,
-  decodeEnvelope,
-  defineMachine,
-  defineProject,
-  durableCall,
-  type Envelope,
-  encodeEnvelope,
-  engineNow,
-  enqueueActions,
-  fromXState,
-  type Guard,
-  InvalidChartError,
-  InvalidProjectError,
-  type JsonObject,
-  type JsonValue,
-  type MachineDefinition,
-  type MachineLogic,
-  type NewEnvelope,
-  NonRetryableError,
-  NoResultError,
-  type Project,
-  type ProjectDefinition,
-  RetryAfterError,
-  RetryPolicy,
-  type RetryPolicyOptions,
-  type Route,
-  raise,
-  readEnvelope,
-  type SagaBuilder,
-  type SagaCall,
-  type SagaStepOptions,
-  SagascopeError,
-  type Service,
-  type ServiceCall,
-  type StartResult,
-  sagaBuilder,
-  saveProgress,
+// Values come from their own files, because the index of `@sagascope/core` loads the whole engine.
+export type {
+  Chart,
+  Client,
+  DataSchema,
+  Envelope,
+  Guard,
+  JsonObject,
+  JsonValue,
+  MachineDefinition,
+  MachineLogic,
+  NewEnvelope,
+  Project,
+  ProjectDefinition,
+  RetryPolicyOptions,
+  Route,
+  SagaBuilder,
+  SagaCall,
+  SagaStepOptions,
+  Service,
+  ServiceCall,
+  StartResult,
 } from "@sagascope/core";
+export { assign, cancel, enqueueActions, raise } from "xstate";
+export { InvalidChartError } from "../../core/src/charts/errors.ts";
+export { NoResultError } from "../../core/src/client/errors.ts";
+export { createEnvelope } from "../../core/src/envelope/create-envelope.ts";
+export { decodeEnvelope } from "../../core/src/envelope/decode-envelope.ts";
+export { encodeEnvelope } from "../../core/src/envelope/encode-envelope.ts";
+export { readEnvelope } from "../../core/src/envelope/read-envelope.ts";
+export { durableCall } from "../../core/src/instances/actors/remote-actors.ts";
+export { engineNow } from "../../core/src/kernel/engine-time.ts";
+export { SagascopeError } from "../../core/src/kernel/errors.ts";
+export { NonRetryableError } from "../../core/src/kernel/non-retryable.ts";
+export { RetryAfterError } from "../../core/src/kernel/retry-after.ts";
+export { saveProgress } from "../../core/src/kernel/save-progress.ts";
+export { defineMachine } from "../../core/src/projects/define-machine.ts";
+export { defineProject } from "../../core/src/projects/define-project.ts";
+export { InvalidProjectError } from "../../core/src/projects/errors.ts";
+export { fromXState } from "../../core/src/projects/from-xstate.ts";
+export { RetryPolicy } from "../../core/src/sagas/retry-policy.ts";
+export { sagaBuilder } from "../../core/src/sagas/saga-builder.ts";
+export { createClient } from "../../core/src/stores/create-client.ts";
