@@ -53,6 +53,8 @@ async function startSagas(application: BenchEngine, from: number, to: number): P
 }
 
 async function soak(databaseUrl: string, application: BenchEngine): Promise<readonly object[]> {
+  const { rows: settings } = await application.pool.query("SHOW autovacuum");
+  if (settings[0]?.autovacuum !== "on") throw new Error("turn on autovacuum, or every table grows");
   await application.pool.query(PARTITION_BY_MINUTE);
   const worker = fork(WORKER, [databaseUrl], { execArgv: ["--expose-gc", "--import", AS_WORKER] });
   worker.once("exit", () => interrupt.abort());
@@ -75,6 +77,7 @@ async function soak(databaseUrl: string, application: BenchEngine): Promise<read
       const sample = {
         minute: samples.length + 1,
         heapMb: now.heapBytes / 1e6,
+        heapReservedMb: now.heapReservedBytes / 1e6,
         rssMb: now.rssBytes / 1e6,
         stepsPerSecond: (now.steps - last.steps) / 60,
         cpuMicrosPerStep: (now.cpuMicros - last.cpuMicros) / (now.steps - last.steps),

@@ -7,6 +7,7 @@ import { KEEP_MS, PURGE_MS, shortRetention } from "./short-retention.ts";
 /** Memory is read after a full collection. Steps and CPU time are totals, without the time of those collections. */
 export interface SoakReadings {
   readonly heapBytes: number;
+  readonly heapReservedBytes: number;
   readonly rssBytes: number;
   readonly steps: number;
   readonly cpuMicros: number;
@@ -28,9 +29,10 @@ let collectingMicros = 0;
 process.on("message", () => {
   const before = cpuMicros();
   globalThis.gc?.();
-  const { heapUsed, rss } = process.memoryUsage();
+  const { heapUsed, heapTotal, rss } = process.memoryUsage();
   const readings: SoakReadings = {
     heapBytes: heapUsed,
+    heapReservedBytes: heapTotal,
     rssBytes: rss,
     steps: engine.commits(),
     cpuMicros: before - collectingMicros,
