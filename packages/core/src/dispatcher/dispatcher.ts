@@ -6,6 +6,7 @@ import type { RelayDefinition } from "../projects/project.ts";
 import { runBatch } from "./batches/batch.ts";
 import type { BatchResult } from "./batches/batch-result.ts";
 import { createInstanceCache } from "./batches/instance-cache.ts";
+import { createLaneRuns, type Followers } from "./batches/lane-runs.ts";
 import {
   isForgotten,
   isRelayOutage,
@@ -94,6 +95,8 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
 
   const nowMs = () => performance.now();
   const logHeld = createHeldWorkLog(logger, nowMs);
+  const batchDeps = { env, store, prepareCharts, cache, redeliveries };
+  const runs = createLaneRuns({ ...batchDeps, following: lanes.following, nowMs });
   const isQuiet = () => batches + asides + offers.underWay() + ready.length === 0;
 
   const pumpNow = (): void => {
@@ -136,9 +139,13 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     for (const work of commands) void aside(() => command(work));
     if (toOffer.length > 0) void aside(() => relay(toOffer));
     if (batch.length === 0) return;
-    const ids = batch.filter((work) => work.kind === "delivery").map(({ delivery }) => delivery.id);
+    const followers = runs.find(batch, limits.batchMax - batch.length);
+    const ids = batch
+      .concat(followers?.works ?? [])
+      .filter((work) => work.kind === "delivery")
+      .map(({ delivery }) => delivery.id);
     try {
-      await commitBatch(batch, () => claim.begin(ids));
+      await commitBatch(batch, () => claim.begin(ids), followers);
     } catch (error) {
       failed("a batch could not be committed", error);
       for (const work of batch) retryLater(work);
@@ -147,8 +154,12 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     }
   };
 
-  const commitBatch = async (batch: readonly BatchWork[], hold: () => Promise<void>) => {
-    const outcome = await runBatch({ env, store, prepareCharts, cache, redeliveries }, batch, hold);
+  const commitBatch = async (
+    batch: readonly BatchWork[],
+    hold: () => Promise<void>,
+    followers?: Followers,
+  ) => {
+    const outcome = await runBatch(batchDeps, batch, hold, followers);
     traceResults(outcome.results);
     const settling = { lanes, effects, nowMs: nowMs(), holdMs: HOLD_MS };
     const isCrowded = lanes.heldDeliveries() > limits.heldMax / 2;

@@ -105,13 +105,18 @@ function effectsOf(
   );
 }
 
+/** A copy for users' logic, which may change it in place. A frozen context is known to be JSON, so its strings can be shared. */
+export function copyContext(context: JsonObject): JsonObject {
+  return Object.isFrozen(context) ? cloneJson(context) : JSON.parse(JSON.stringify(context));
+}
+
 /** The context while it changes; logic that nobody vouches for works on copies. */
 function createContextRun(machine: CompiledMachine, plan: StepPlan, start: ReplayStart) {
   const { self } = machine.internals;
   const hasAssigns = plan.acts.some(({ kind }) => kind === "assign");
   const isShielded = hasAssigns && !plan.isPure;
   const event = isShielded ? cloneJson(start.event as never) : start.event;
-  let context: JsonObject = isShielded ? JSON.parse(JSON.stringify(start.context)) : start.context;
+  let context = isShielded ? copyContext(start.context) : start.context;
   const isFrozen = Object.isFrozen(start.context);
   let written: JsonObject | undefined = isFrozen && !hasAssigns ? start.context : undefined;
 

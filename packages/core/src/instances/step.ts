@@ -13,7 +13,7 @@ import { stepDeferring } from "./deferred-events.ts";
 import { StepFailedError, type StepFailure } from "./errors.ts";
 import { interpretStep, restore } from "./interpret-step.ts";
 import { chartEventName, type EngineEvent, type MachineEvent } from "./machine-events.ts";
-import { replay } from "./step-plan.ts";
+import { copyContext, replay } from "./step-plan.ts";
 import type { StepPlan } from "./step-plan-types.ts";
 import { INIT_EVENT } from "./step-record.ts";
 import type { StepResult } from "./step-result.ts";
@@ -98,7 +98,7 @@ function stepOnce(machine: CompiledMachine, snapshot: JsonValue, event: MachineE
     const told = cloneJson(event as MachineEvent & JsonObject);
     let plans: Map<string, StepPlan> | undefined;
     const { result, plan } = interpretStep(machine, memory, event, told, (scope) => {
-      const { restored, from } = restore(machine, memory, snapshot, shielded(context), scope);
+      const { restored, from } = restore(machine, memory, snapshot, copyContext(context), scope);
       plans = from.plans;
       if (restored.status !== "active") return restored;
       const next = machine.internals.interpreter.transition(restored, told, scope);
@@ -112,11 +112,6 @@ function stepOnce(machine: CompiledMachine, snapshot: JsonValue, event: MachineE
     }
     return result;
   });
-}
-
-/** Logic of users may change the context in place; that must not reach the caller's snapshot. */
-function shielded(context: JsonObject): JsonObject {
-  return JSON.parse(JSON.stringify(context));
 }
 
 /** Whatever is thrown, as the failure of a step. */

@@ -84,7 +84,8 @@ export interface LaneStore {
   load(instances: readonly InstanceKey[], receipts: readonly ReceiptKey[]): Promise<LoadedWork>;
 
   /**
-   * Write commits of different lanes in one transaction and lease the effects they create to this worker.
+   * Write commits in one transaction and lease the effects they create to this worker. Commits of one lane are adjacent, consecutive
+   * steps of an existing instance, which set no timers, cancel nothing and settle only their own delivery or call.
    *
    * @throws {CommitConflictError} if any part no longer fits; then nothing was written
    * @throws {StoreUnavailableError} if the store cannot be reached: then it may or may not be written, and doing it again

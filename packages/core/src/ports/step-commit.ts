@@ -238,6 +238,16 @@ export interface StepCommit {
   readonly audit: readonly AuditEntry[];
 }
 
+/** Whether `next` is the step of the same instance that follows `commit`'s. */
+export function isNextStep(commit: StepCommit | undefined, next: StepCommit | undefined): boolean {
+  return (
+    commit?.instance !== undefined &&
+    next?.instance?.expectedRevision === commit.instance.revision &&
+    next.subject === commit.subject &&
+    next.machineId === commit.machineId
+  );
+}
+
 /** A commit that only settles its cause. */
 export function settleOnly(
   lane: { readonly machineId: string; readonly subject: string },

@@ -8,6 +8,7 @@ import type { PlanEnvironment } from "../planning/plan-environment.ts";
 import { type PreparedWork, planWork, planWriteFailure } from "../planning/plan-work.ts";
 import type { BatchResult } from "./batch-result.ts";
 import type { InstanceCache } from "./instance-cache.ts";
+import type { Followers, PlannedWork } from "./lane-runs.ts";
 import { type LoadDependencies, type Loaded, load, loadUnknown } from "./load-batch.ts";
 import { prepareAll } from "./prepare-work.ts";
 import { laneKey, laneOf } from "./work.ts";
@@ -28,11 +29,6 @@ export interface BatchDependencies extends LoadDependencies {
 
 type LaneWork = PreparedWork["work"];
 
-interface PlannedWork {
-  readonly item: PreparedWork;
-  readonly plan: Plan;
-}
-
 /** Tries of one piece of work whose row moved between reading and writing. */
 const CONFLICT_TRIES_MAX = 3;
 
@@ -44,19 +40,21 @@ const NOTHING_WRITTEN: CommittedSteps = { effects: [], hasDeliveries: false };
  * others as they are.
  *
  * @param hold - recorded before anything is planned: what a crash from here on may have touched
+ * @param followers - have a result only if they were committed
  * @throws {StoreUnavailableError} if the store cannot be reached; nothing was counted
  */
 export async function runBatch(
   deps: BatchDependencies,
   works: readonly LaneWork[],
   hold: () => Promise<void>,
+  followers?: Followers,
 ): Promise<BatchOutcome> {
   const prepared = await prepareAll(deps, works);
   const [loaded] = await Promise.all([loadUnknown(deps, prepared), hold()]);
   const known = prepared.map((item) => ({ item, plan: planSafely(deps, item, loaded.work) }));
   try {
     const planned = await planAgainWhereDoubtful(deps, known, loaded);
-    return await commit(deps, planned);
+    return await (followers ? commitRuns(deps, planned, followers) : commit(deps, planned));
   } catch (error) {
     if (isOutage(error)) throw error;
     deps.redeliveries.seen();
@@ -65,6 +63,22 @@ export async function runBatch(
     return isDoubtful
       ? runOnFreshView(deps, prepared)
       : runEachAlone(deps, prepared, error, works.length === 1);
+  }
+}
+
+/** If the runs cannot be committed, the batch goes on as if it had no followers. */
+async function commitRuns(
+  deps: BatchDependencies,
+  planned: readonly PlannedWork[],
+  followers: Followers,
+): Promise<BatchOutcome> {
+  const runs = await followers.extend(planned);
+  try {
+    return await commit(deps, runs);
+  } catch (error) {
+    if (isOutage(error) || runs.length === planned.length) throw error;
+    followers.failed();
+    return commit(deps, planned);
   }
 }
 

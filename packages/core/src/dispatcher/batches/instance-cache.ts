@@ -49,7 +49,8 @@ export function createInstanceCache(max = INSTANCES_MAX): InstanceCache {
       for (const { machineId, subject, instance } of commits) {
         if (instance === undefined) continue;
         const name = laneKey({ machineId, subject });
-        if (instance.status === "active") put(name, toRecord(machineId, subject, instance));
+        if (instance.status === "active")
+          put(name, instanceAfter({ machineId, subject }, instance));
         else instances.delete(name);
       }
     },
@@ -58,9 +59,9 @@ export function createInstanceCache(max = INSTANCES_MAX): InstanceCache {
   };
 }
 
-function toRecord(
-  machineId: string,
-  subject: string,
+/** The instance as a commit leaves it. */
+export function instanceAfter(
+  { machineId, subject }: InstanceKey,
   written: NonNullable<StepCommit["instance"]>,
 ): InstanceRecord {
   const { chartId, revision, status, phase, states, snapshot, correlationId } = written;

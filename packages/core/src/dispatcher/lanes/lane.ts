@@ -1,4 +1,5 @@
 import type { DeliveryRecord } from "../../ports/records.ts";
+import type { BatchWork } from "../batches/sort-work.ts";
 import { type LaneName, laneKey, type Work } from "../batches/work.ts";
 
 /** Results, timers and commands go before deliveries. The store returns a timer only once no earlier event is pending. */
@@ -125,6 +126,35 @@ function headOf({ queue, notBeforeMs }: Lane, nowMs: number): Work | undefined {
   const [delivery] = queue;
   if (delivery === undefined || notBeforeMs > nowMs || isSuspect(delivery)) return undefined;
   return { kind: "delivery", delivery };
+}
+
+/** The answers behind an answer, or the deliveries behind a delivery, up to the first work that is different or was tried before. */
+export function followingIn(
+  { urgent, queue }: Lane,
+  current: Work,
+  countMax: number,
+): readonly BatchWork[] {
+  const following: BatchWork[] = [];
+  if (isAnswer(current)) {
+    for (const { work, notBeforeMs } of urgent) {
+      if (following.length >= countMax || notBeforeMs > 0 || !isAnswer(work)) break;
+      following.push(work);
+    }
+  } else if (current.kind === "delivery" && urgent.length === 0 && queue[0] === current.delivery) {
+    for (const delivery of queue.slice(1, countMax + 1)) {
+      if (delivery.attempts > 0 || delivery.dueInMs > 0 || isSuspect(delivery)) break;
+      following.push({ kind: "delivery", delivery });
+    }
+  }
+  return following;
+}
+
+function isAnswer(work: Work): work is Extract<Work, { readonly kind: "effect-result" }> {
+  return (
+    work.kind === "effect-result" &&
+    work.effect.kind === "invoke" &&
+    work.outcome.kind === "answered"
+  );
 }
 
 /** Almost always at the end; a row that committed late goes before those with a higher id. */

@@ -1,7 +1,9 @@
 import type { DeliveryRecord } from "../../ports/records.ts";
+import type { BatchWork } from "../batches/sort-work.ts";
 import { type LaneName, laneKey, laneOf, type Work, workKey } from "../batches/work.ts";
 import {
   createLane,
+  followingIn,
   insertInOrder,
   isDelivery,
   isDoingDelivery,
@@ -48,6 +50,8 @@ export interface Lanes {
    * @param only - `results` leaves everything but the results of service calls
    */
   takeReady(limit: number, nowMs: number, only?: "results"): readonly Work[];
+  /** What the lane of work that was taken would do next, of the same kind. It stays in the lane until {@link Lanes.finish}. */
+  following(work: Work, countMax: number): readonly BatchWork[];
   /** Work that is due and may have ended a worker: handed out more often than it was tried. */
   findSuspect(nowMs: number): Suspect | undefined;
   take(suspect: Suspect): Work;
@@ -145,6 +149,8 @@ export function createLanes(): Lanes {
       const key = workKey(work);
       if (heldKeys.delete(key) && work.kind === "timer") timers -= 1;
       heldEffects.delete(key);
+      const at = lane.current === work ? -1 : lane.urgent.findIndex((next) => next.work === work);
+      if (at >= 0) lane.urgent.splice(at, 1);
       return;
     }
     const at = lane.queue.findIndex(({ id }) => id === work.delivery.id);
@@ -223,6 +229,8 @@ export function createLanes(): Lanes {
       }
       return taken;
     },
+
+    following: (work, countMax) => followingIn(laneOfWork(work), work, countMax),
 
     findSuspect(nowMs) {
       for (const lane of ready.suspects()) {

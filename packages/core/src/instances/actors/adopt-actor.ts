@@ -3,6 +3,7 @@ import { PROMISE_RESOLVE } from "../../charts/xstate/actor-kind.ts";
 import type { ActorSource } from "../../charts/xstate/loaded-machine.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import { createStepRecord, type StepRecord } from "../step-record.ts";
+import { withEndedCalls } from "./ended-calls.ts";
 import { sessionIdOf } from "./instance-id.ts";
 import { executeAction, recordEmit, recordMessage } from "./record-work.ts";
 import { reducerTransition } from "./reducer-logic.ts";
@@ -132,7 +133,7 @@ function restoreSnapshot(stored: unknown): never {
 function machineLogic(machine: AnyStateMachine): AnyActorLogic {
   const { transition, getInitialSnapshot, getPersistedSnapshot, start } = machine;
   return {
-    transition,
+    transition: (snapshot, event, scope) => withEndedCalls(transition(snapshot, event, scope)),
     getInitialSnapshot,
     getPersistedSnapshot,
     start,
@@ -147,15 +148,19 @@ function machineLogic(machine: AnyStateMachine): AnyActorLogic {
 
 /** Stands in for a promise or callback, which runs after the commit. */
 function callLogic(run: TreeRun, node: TreeNode): AnyActorLogic {
+  const end = (snapshot: object): object => {
+    run.endedCalls.push(node);
+    return snapshot;
+  };
   return {
     getInitialSnapshot: (_scope, input) => ({ status: "active", input }),
     getPersistedSnapshot: (snapshot) => snapshot,
     restoreSnapshot,
     transition(snapshot, event) {
       if (snapshot.status !== "active") return snapshot;
-      if (event.type === PROMISE_RESOLVE) return { status: "done", output: event.data };
-      if (event.type === ACTOR_REJECT) return { status: "error", error: event.data };
-      if (event.type === "xstate.stop") return { status: "stopped" };
+      if (event.type === PROMISE_RESOLVE) return end({ status: "done", output: event.data });
+      if (event.type === ACTOR_REJECT) return end({ status: "error", error: event.data });
+      if (event.type === "xstate.stop") return end({ status: "stopped" });
       if (node.source?.kind === "callback") guarded(run, () => recordMessage(run, node, event));
       return snapshot;
     },

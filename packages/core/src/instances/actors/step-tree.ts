@@ -16,11 +16,14 @@ import { createStepRecord, endMicrostep, forgetFinalExits } from "../step-record
 import type { PlannedEffect, StepResult } from "../step-result.ts";
 import { unpackOutput } from "./actor-call.ts";
 import { ACTOR_REJECT, adoptActor } from "./adopt-actor.ts";
+import { hideEndedCalls } from "./ended-calls.ts";
 import { keepErrorMasks } from "./error-masks.ts";
+import { keepLiveTree, keptItsShape, type LiveTree, listsAll, takeLiveTree } from "./live-trees.ts";
 import { plannedCall } from "./record-work.ts";
 import { storeTree } from "./store-tree.ts";
 import {
   guarded,
+  isCall,
   isLive,
   type LiveActor,
   nodeOf,
@@ -30,6 +33,7 @@ import {
 } from "./tree-run.ts";
 import { dropDelayed } from "./tree-scheduler.ts";
 import { DELAYED_EVENT, type TreeSnapshot, valuesOf } from "./tree-snapshot.ts";
+import { type ChildList, createChildList } from "./tree-text.ts";
 
 /**
  * One step of an XState machine and its children: restore the actors, deliver the event, and store them once they are at rest.
@@ -46,32 +50,35 @@ export function stepTree(
   event: EngineEvent & { readonly input?: JsonValue },
   instanceId = stored?.id,
 ): StepResult {
-  const run: TreeRun = {
+  const live = stored && takeLiveTree(machine, stored);
+  const run: TreeRun = Object.assign(live?.run ?? { nodes: new Map() }, {
     root: tree,
     record: createStepRecord(machine, event, event),
-    nodes: new Map(),
     actions: [],
+    endedCalls: [],
     delayed: new Map(Object.entries(stored?.delayed ?? {})),
     nextSerial: stored?.actors ?? 1,
     isRestoring: stored !== undefined,
     ...{ instanceId, relays: 0, isOver: false },
-  };
+  });
   try {
-    return keepErrorMasks(runStep(run, stored, event), stored);
+    const root = live && stored ? resume(live, stored) : start(run, stored, event);
+    run.isRestoring = false;
+    return keepErrorMasks(runStep(run, root, stored, event, live), stored);
   } finally {
     run.isOver = true;
   }
 }
 
-function runStep(
+/** Create or restore the actors. */
+function start(
   run: TreeRun,
   stored: TreeSnapshot | undefined,
-  event: EngineEvent & { readonly input?: JsonValue },
-): StepResult {
-  const { machine } = run.record;
+  event: { readonly input?: JsonValue },
+): TreeNode {
   const onEvent = (inspected: InspectionEvent): void => inspect(run, inspected);
   const actor = createActor(run.root.machine, {
-    id: run.instanceId ?? machine.id,
+    id: run.instanceId ?? run.record.machine.id,
     inspect: onEvent,
     ...(stored === undefined ? { input: event.input } : { snapshot: stored as never }),
   });
@@ -79,24 +86,61 @@ function runStep(
   (actor.system as unknown as { _sendInspectionEvent: unknown })._sendInspectionEvent = onEvent;
   actor.subscribe({ error: () => undefined }); // otherwise XState rethrows on a timer
   if (stored !== undefined) restoreValues(run);
-  const root = run.nodes.get(actor) as TreeNode;
   if (stored === undefined || stored.status === "active") actor.start();
-  run.isRestoring = false;
-  const wereRunning = stored === undefined ? [] : runningCalls(run);
-  const ended = stored?.status === "active" ? deliver(run, root, event) : undefined;
-  stopReplacedInvokes(run);
+  return run.nodes.get(actor) as TreeNode;
+}
+
+/** Go on with the previous step's actors. Values come from the snapshot, as after a restore. */
+function resume({ run, ended }: LiveTree, stored: TreeSnapshot): TreeNode {
+  const root = run.nodes.values().next().value as TreeNode;
+  root.record = run.record;
+  root.stored = stored;
+  if (ended !== undefined) ended.stored = stored.children?.[ended.actor.id]?.snapshot;
+  const options = reviveOptionsOf(run);
+  for (const { actor, stored: own } of ended === undefined ? [root] : [root, ended]) {
+    if (own !== undefined) Object.assign(actor.getSnapshot(), valuesOf(own, options));
+  }
+  return root;
+}
+
+function runStep(
+  run: TreeRun,
+  root: TreeNode,
+  stored: TreeSnapshot | undefined,
+  event: EngineEvent,
+  live: LiveTree | undefined,
+): StepResult {
+  const before = root.actor.getSnapshot();
+  const wereRunning = stored === undefined ? [] : live ? storedAsActive(root) : runningCalls(run);
+  const ended = stored?.status === "active" ? deliver(run, root, event, wereRunning) : undefined;
+  const isSameShape =
+    keptItsShape(run, root, before, ended) && (live !== undefined || listsAll(root));
+  if (!isSameShape) stopReplacedInvokes(run);
   if (run.failure !== undefined) throw run.failure.error;
-  const { status, error } = actor.getSnapshot();
-  if (status === "error") throw failureOf(machine, event, error);
-  const stopped = wereRunning.filter((node) => node !== ended && !isLive(node));
-  return resultOf(run, root, stopped);
+  const { status, error } = root.actor.getSnapshot();
+  if (status === "error") throw failureOf(run.record.machine, event, error);
+  if (!isSameShape) {
+    const stopped = wereRunning.filter((node) => node !== ended && !isLive(node));
+    return resultOf(run, root, stopped);
+  }
+  const children = live && (live.children ?? createChildList(live.stored.children ?? {}));
+  const result = resultOf(run, root, [], children);
+  keepLiveTree({ run, ended, children, stored: result.snapshot as unknown as TreeSnapshot });
+  return result;
+}
+
+/** The running calls of a live tree, without asking each actor. */
+function storedAsActive({ children }: TreeNode): readonly TreeNode[] {
+  return children.filter(({ stored }) => stored?.status === "active");
 }
 
 function inspect(run: TreeRun, inspected: InspectionEvent): void {
   if (inspected.type === "@xstate.actor") adoptActor(run, inspected.actorRef as LiveActor);
   if (inspected.type !== "@xstate.microstep") return;
+  const snapshot = inspected.snapshot as AnyMachineSnapshot;
   const { record } = run.nodes.get(inspected.actorRef) ?? run;
-  guarded(run, () => endMicrostep(record, (inspected.snapshot as AnyMachineSnapshot).context));
+  guarded(run, () => endMicrostep(record, snapshot.context));
+  if (snapshot.status === "done") hideEndedCalls(run, snapshot);
 }
 
 function restoreValues(run: TreeRun): void {
@@ -116,10 +160,15 @@ function restoreValues(run: TreeRun): void {
 }
 
 /** @returns the promise or callback that the event ends */
-function deliver(run: TreeRun, root: TreeNode, event: EngineEvent): TreeNode | undefined {
+function deliver(
+  run: TreeRun,
+  root: TreeNode,
+  event: EngineEvent,
+  running: readonly TreeNode[],
+): TreeNode | undefined {
   const { type, actorId, address } = event;
   if (actorId !== undefined) {
-    const call = runningCalls(run).find(({ ref }) => ref === actorId);
+    const call = running.find(({ ref }) => ref === actorId);
     call?.actor.send(
       event.error === undefined
         ? { type: PROMISE_RESOLVE, data: unpackOutput(event.output, reviveOptionsOf(run)) }
@@ -179,19 +228,24 @@ function stopReplacedInvokes({ nodes }: TreeRun): void {
 }
 
 function runningCalls({ nodes }: TreeRun): readonly TreeNode[] {
-  return [...nodes.values()].filter(
-    (node) => (node.source?.kind === "promise" || node.source?.kind === "callback") && isLive(node),
-  );
+  return [...nodes.values()].filter((node) => isCall(node) && isLive(node));
 }
 
-function resultOf(run: TreeRun, root: TreeNode, stopped: readonly TreeNode[]): StepResult {
+function resultOf(
+  run: TreeRun,
+  root: TreeNode,
+  stopped: readonly TreeNode[],
+  unchanged?: ChildList,
+): StepResult {
   const { record } = run;
-  const live = new Set([...run.nodes.values()].filter(isLive).map(({ serial }) => serial));
-  dropDelayed(run, ({ from, to }) => !live.has(from) || !live.has(to));
+  if (run.delayed.size > 0) {
+    const live = new Set([...run.nodes.values()].filter(isLive).map(({ serial }) => serial));
+    dropDelayed(run, ({ from, to }) => !live.has(from) || !live.has(to));
+  }
   for (const { actor, loaded, record: own } of run.nodes.values()) {
     if (loaded !== undefined) endMicrostep(own, actor.getSnapshot().context ?? {});
   }
-  const snapshot = storeTree(run, root);
+  const snapshot = storeTree(run, root, unchanged);
   const { _nodes: nodes, tags, status } = root.actor.getSnapshot() as AnyMachineSnapshot;
   if (status === "done") forgetFinalExits(record, nodes.length - 1);
   return {
@@ -213,7 +267,9 @@ function resultOf(run: TreeRun, root: TreeNode, stopped: readonly TreeNode[]): S
 
 /** Callbacks start before the events that are sent to them. */
 function effectsOf(run: TreeRun): readonly PlannedEffect[] {
-  const started = runningCalls(run).filter(({ stored }) => stored === undefined);
+  const started = [...run.nodes.values()].filter(
+    (node) => node.stored === undefined && isCall(node) && isLive(node),
+  );
   const actions = run.actions.filter(({ receiver }) => receiver === undefined || isLive(receiver));
   return [
     ...started.map((node) => plannedCall(run, node)),

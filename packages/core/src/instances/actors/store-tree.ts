@@ -3,19 +3,27 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import { isLive, nameOf, storeIn, type TreeNode, type TreeRun } from "./tree-run.ts";
 import type { StoredActor, StoredChild, TreeSnapshot } from "./tree-snapshot.ts";
+import type { ChildList, Children } from "./tree-text.ts";
 
 /**
  * The tree at the end of a step.
  *
+ * @param unchanged - the root's children as they were stored, if only `run.endedCalls` differ from them
  * @throws {NotDurableError} naming the path of a value that cannot be stored, or an id that two running actors share
  */
-export function storeTree(run: TreeRun, root: TreeNode): TreeSnapshot {
+export function storeTree(run: TreeRun, root: TreeNode, unchanged?: ChildList): TreeSnapshot {
   const delayed = run.delayed.size === 0 ? {} : { delayed: Object.fromEntries(run.delayed) };
   const id = run.instanceId === undefined ? {} : { id: run.instanceId };
-  return Object.assign(storeActor(run, root), id, { actors: run.nextSerial }, delayed);
+  for (const node of run.endedCalls) unchanged?.replace(node.actor.id, storeChild(run, node));
+  return Object.assign(
+    storeActor(run, root, unchanged?.toObject()),
+    id,
+    { actors: run.nextSerial },
+    delayed,
+  );
 }
 
-function storeActor(run: TreeRun, node: TreeNode): StoredActor {
+function storeActor(run: TreeRun, node: TreeNode, children?: Children): StoredActor {
   const snapshot = node.actor.getSnapshot() as AnyMachineSnapshot;
   const status = snapshot.status === "active" && !isLive(node) ? "stopped" : snapshot.status;
   const { context, output, error, value } = snapshot;
@@ -34,13 +42,15 @@ function storeActor(run: TreeRun, node: TreeNode): StoredActor {
     ...(node.parent === undefined ? {} : { serial: node.serial }),
     ...(isMachine ? { value: value as JsonValue } : {}),
     ...(json as JsonObject),
-    ...(isMachine ? { children: storeChildren(run, node), historyValue: historyOf(snapshot) } : {}),
+    ...(isMachine
+      ? { children: children ?? storeChildren(run, node), historyValue: historyOf(snapshot) }
+      : {}),
     ...(revive.length === 0 ? {} : { revive }),
   };
 }
 
 /** XState lists a child under one id only, so one that was spawned without an id may be running and not listed. */
-function storeChildren(run: TreeRun, parent: TreeNode): Record<string, StoredChild> {
+function storeChildren(run: TreeRun, parent: TreeNode): Children {
   const listed = new Set<unknown>(Object.values(parent.actor.getSnapshot().children));
   const kept = new Map<string, TreeNode>();
   for (const node of parent.children) {

@@ -39,9 +39,9 @@ export interface TreeNode {
   readonly loaded: LoadedMachine | undefined;
   readonly children: TreeNode[];
   /** What it was restored from; undefined if this step created it. */
-  readonly stored: StoredActor | undefined;
+  stored: StoredActor | undefined;
   /** A machine's own record, which shares the lists of transitions and publications with the root's. */
-  readonly record: StepRecord;
+  record: StepRecord;
 }
 
 /** One step of an actor tree: XState's own actors run it, and everything that would leave the process is recorded instead. */
@@ -53,6 +53,8 @@ export interface TreeRun {
   readonly delayed: Map<string, StoredDelayed>;
   /** Side effects in order; an event for a callback is dropped if the callback stops in this step. */
   readonly actions: { readonly effect: PlannedEffect; readonly receiver?: TreeNode }[];
+  /** Promises and callbacks that have ended or were stopped in this step. */
+  readonly endedCalls: TreeNode[];
   /** See `TreeSnapshot.id`. */
   readonly instanceId: string | undefined;
   nextSerial: number;
@@ -89,9 +91,12 @@ export function serialOf({ nodes }: TreeRun, actor: object): number | undefined 
 /** How stored values get their actors and classes back. Call it after the tree is restored. */
 export function reviveOptionsOf(run: TreeRun): ReviveOptions {
   const { classes, warn } = run.root;
-  const bySerial = new Map([...run.nodes.values()].map(({ serial, actor }) => [serial, actor]));
+  let bySerial: ReadonlyMap<number, LiveActor> | undefined;
   return {
-    actorOf: (serial, id) => bySerial.get(serial) ?? stoppedActor(serial, id),
+    actorOf(serial, id) {
+      bySerial ??= new Map([...run.nodes.values()].map((node) => [node.serial, node.actor]));
+      return bySerial.get(serial) ?? stoppedActor(serial, id);
+    },
     restoring: {
       classes,
       report(loss, problem) {
@@ -120,6 +125,11 @@ export function storeIn(
 /** What error messages call an actor. */
 export function nameOf(run: TreeRun, { source }: TreeNode): string {
   return source === undefined ? `machine '${run.root.chart.id}'` : `actor '${source.name}'`;
+}
+
+/** Whether it is a promise or a callback. */
+export function isCall({ source }: TreeNode): boolean {
+  return source?.kind === "promise" || source?.kind === "callback";
 }
 
 /** Whether an actor and all above it are running. */

@@ -1,3 +1,4 @@
+import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
 import { toArrayLiteral } from "../statement.ts";
 
 /** Texts that are made once: an instance and its history hold the same snapshot, and like steps the same states and transitions. */
@@ -9,7 +10,7 @@ export interface SharedTexts {
 
 /** For one batch of commits. A weak map for all of them would be simpler, and costs the collector more than it saves. */
 export function createSharedTexts(): SharedTexts {
-  return { json: onceEach<unknown>(JSON.stringify), list: onceEach(toArrayLiteral) };
+  return { json: onceEach(jsonTextOf), list: onceEach(toArrayLiteral) };
 }
 
 function onceEach<Value>(textOf: (value: Value) => string): (value: Value) => string {

@@ -1,4 +1,4 @@
-import type { StepCommit } from "../../../ports/step-commit.ts";
+import { isNextStep, type StepCommit } from "../../../ports/step-commit.ts";
 import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
 import { STEP_COLUMNS } from "../history/step-columns.ts";
 import { type LargeStep, writeLargeSteps } from "../history/write-large-steps.ts";
@@ -24,7 +24,8 @@ export function writeHistory(
 ): readonly Statement[] {
   const small: Row[] = [];
   const large: LargeStep[] = [];
-  for (const { machineId, subject, history, previousSnapshot } of commits) {
+  for (const [at, commit] of commits.entries()) {
+    const { machineId, subject, history, previousSnapshot } = commit;
     if (history === undefined) continue;
     const text = texts.json(history.snapshot);
     const row = [
@@ -43,8 +44,11 @@ export function writeHistory(
       text,
       history.timeMs ?? null,
     ];
-    if (text.length < LARGE_SNAPSHOT_LENGTH) small.push(row);
-    else large.push({ row, text, previousSnapshot });
+    // Consecutive steps go into one statement, so that their times are in order.
+    const isNext = isNextStep(commits[at - 1], commit);
+    const isAlone = !isNext && !isNextStep(commit, commits[at + 1]);
+    if (text.length < LARGE_SNAPSHOT_LENGTH && isAlone) small.push(row);
+    else large.push({ row, text, previousSnapshot, isNext });
   }
   const statements = small.length === 0 ? [] : [insertHistory(small, workerId)];
   if (large.length > 0) statements.push(writeLargeSteps(workerId, large));

@@ -1,4 +1,4 @@
-import type { StepCommit } from "../../../ports/step-commit.ts";
+import { isNextStep, type StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import { overRows, type Row } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
@@ -25,7 +25,7 @@ const insertInstances = overRows(
 );
 
 /** Compare-and-set: a revision that moved meanwhile writes nothing. */
-const updateInstances = overRows("move instances", COLUMNS, (rows) =>
+const updateInstances = overRows("move instances", { ...COLUMNS, expected: "int" }, (rows) =>
   checked(
     "instance",
     `
@@ -34,8 +34,8 @@ const updateInstances = overRows("move instances", COLUMNS, (rows) =>
       snapshot = i.snapshot, updated_at = clock_timestamp(),
       finished_at = CASE WHEN i.status <> 'active' THEN clock_timestamp() END
   FROM ${rows} i
-  WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND t.revision = i.revision - 1`,
-    9,
+  WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND t.revision = i.expected`,
+    10,
   ),
 );
 
@@ -53,14 +53,21 @@ export function createInstances(
   return [insertInstances(rows, project)];
 }
 
-/** Fails if an instance moved meanwhile. */
+/** Fails if an instance moved meanwhile. Of consecutive steps of one instance, only the last one's snapshot is written. */
 export function moveInstances(
   texts: SharedTexts,
   commits: readonly StepCommit[],
 ): readonly Statement[] {
   const moved = writing(commits).filter((commit) => commit.instance.expectedRevision > 0);
   if (moved.length === 0) return [];
-  const rows = moved.map((commit) => rowOf(texts, commit));
+  const rows: Row[] = [];
+  let expected: number | undefined;
+  for (const [at, commit] of moved.entries()) {
+    expected ??= commit.instance.expectedRevision;
+    if (isNextStep(commit, moved[at + 1])) continue;
+    rows.push([...rowOf(texts, commit), expected]);
+    expected = undefined;
+  }
   return [updateInstances(rows, rows.length)];
 }
 

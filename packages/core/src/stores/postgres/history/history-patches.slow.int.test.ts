@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { JsonValue } from "../../../kernel/json.ts";
 import { HistoryCorruptError } from "../../../ports/errors.ts";
 import type { StepCommit } from "../../../ports/step-commit.ts";
-import { commitOf, historyWrite } from "../../../testing/fixtures/commit-makers.ts";
+import { commitOf, historyWrite, instanceWrite } from "../../../testing/fixtures/commit-makers.ts";
 import { sized } from "../../../testing/fixtures/soak.ts";
 import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { createSharedTexts } from "../commit/shared-texts.ts";
@@ -38,6 +38,7 @@ const counted = (step: number, length = 5_000) => ({ context: { step, text: nois
 
 const stepOf = (subject: string, revision: number, snapshot: JsonValue, previous?: JsonValue) =>
   commitOf(subject, [], {
+    instance: instanceWrite(1, revision),
     history: { ...historyWrite(1, revision), snapshot },
     previousSnapshot: previous,
   });
@@ -50,6 +51,14 @@ async function write(from: number, to: number, snapshotAt: (revision: number) =>
     await commit([stepOf("o-1", n, snapshotAt(n), n === 1 ? undefined : snapshotAt(n - 1))]);
   }
 }
+
+/** The same in one commit. */
+const writeTogether = (from: number, to: number, snapshotAt: (revision: number) => JsonValue) =>
+  commit(
+    Array.from({ length: to - from + 1 }, (_, at) =>
+      stepOf("o-1", from + at, snapshotAt(from + at), snapshotAt(from + at - 1)),
+    ),
+  );
 
 /** As the released version writes a step. */
 const writeAsReleased = (subject: string, revision: number, snapshot: JsonValue) =>
@@ -158,6 +167,26 @@ describe("history of large snapshots", () => {
     ]);
     await write(3, 4, counted);
     expect((await depths()).slice(2)).toEqual([PATCH_DEPTH_MAX, null]);
+  });
+
+  it("patches the steps of one commit against each other, within the same limits", async () => {
+    const replacing = (n: number) => ({ fixed: noise(0, 3_000), replaced: noise(n, 1_000) });
+    const snapshotAt = (n: number) => (n === 12 ? { small: n } : replacing(n));
+    await writeTogether(1, 2, snapshotAt); // no row before it
+    await writeTogether(3, 4, snapshotAt); // continues the chain
+    await writeTogether(5, 14, snapshotAt); // outweighs it
+    const _ = null;
+    expect(await depths()).toEqual([_, 1, 2, 3, _, 1, 2, 3, _, 1, 2, _, _, 1]);
+    expect(await snapshots()).toEqual(Array.from({ length: 14 }, (_, n) => snapshotAt(n + 1)));
+  });
+
+  it("begins a commit's steps with a whole snapshot if the last would exceed the greatest length", async () => {
+    await write(1, 2, counted);
+    await run("UPDATE sagascope.history SET patch_depth = $1 WHERE revision = 2", [
+      PATCH_DEPTH_MAX - 2,
+    ]);
+    await writeTogether(3, 5, counted);
+    expect((await depths()).slice(2)).toEqual([null, 1, 2]);
   });
 
   it("keeps two instances of a reused subject apart", async () => {

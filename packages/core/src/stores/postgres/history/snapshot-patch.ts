@@ -21,14 +21,20 @@ export interface SnapshotPatch {
   readonly patch: TextPatch;
 }
 
+/** The JSON text of a snapshot, and its {@link hashSnapshot}. */
+export interface HashedText {
+  readonly text: string;
+  readonly hash: string;
+}
+
 /** Identifies the JSON text of a snapshot. */
 export function hashSnapshot(text: string): string {
   return createHash("sha256").update(text).digest().toString("base64url", 0, HASH_BYTES);
 }
 
-/** The patch between two snapshots' JSON texts; `hash` is that of the second. */
-export function buildSnapshotPatch(base: string, text: string, hash: string): SnapshotPatch {
-  return { value: MARKER, base: hashSnapshot(base), hash, patch: diffText(base, text) };
+/** The patch between two snapshots' JSON texts. */
+export function buildSnapshotPatch(base: HashedText, { text, hash }: HashedText): SnapshotPatch {
+  return { value: MARKER, base: base.hash, hash, patch: diffText(base.text, text) };
 }
 
 /** Whether a parsed value of `history.snapshot` is a patch. */

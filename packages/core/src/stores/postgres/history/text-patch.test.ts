@@ -32,12 +32,32 @@ describe("diffText", () => {
     );
   });
 
+  it("restores a long text in which ranges were moved, repeated or replaced", () => {
+    const base = JSON.stringify(lines(150)).replaceAll("fragile", "😀😁") + "ab".repeat(1_000);
+    const place = fc.nat(base.length);
+    const range = fc
+      .tuple(place, place)
+      .map(([a, b]) => base.slice(Math.min(a, b), Math.max(a, b)));
+    fc.assert(
+      fc.property(fc.array(fc.oneof(range, piece), { maxLength: 6 }), (parts) => {
+        const text = parts.join("");
+        expect(applyPatch(base, diffText(base, text))).toBe(text);
+        expect(applyPatch(text, diffText(text, base))).toBe(base);
+      }),
+      { numRuns: sized(300, 20_000) },
+    );
+  });
+
   const items = lines(1_000);
   it.each([
     ["nothing", { step: 1, items, last: 1 }],
     ["both ends", { step: 22, items, last: 22 }],
     ["a sliding window", { step: 2, items: lines(1_001).slice(1), last: 2 }],
     ["the order of keys", { last: 1, items, step: 1 }],
+    [
+      "the first and the last third",
+      { items: [...items.slice(667), ...items.slice(333, 667), ...items.slice(0, 333)] },
+    ],
     ["scattered items", { step: 2, items: items.filter((_, n) => n % 300 !== 7), last: 2 }],
   ])("needs under 1 percent of the text for a change of %s", (_name, next) => {
     const text = JSON.stringify(next);

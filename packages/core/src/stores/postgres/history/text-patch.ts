@@ -5,6 +5,8 @@ export type TextPatch = readonly (string | readonly [start: number, length: numb
 const BLOCK = 32;
 /** Long matches are compared natively, this many characters at a time. */
 const STRIDE = 256;
+/** A shorter gap between matches is left to the rolling hash. */
+const ANCHOR_GAP_MIN = 1_024;
 const MULTIPLIER = 31;
 /** Weight of the character that leaves the rolling hash. */
 const OUTGOING = Array.from({ length: BLOCK }).reduce<number>((w) => Math.imul(w, MULTIPLIER), 1);
@@ -29,14 +31,24 @@ export function diffText(base: string, text: string): TextPatch {
 
   const prefix = matchForward(base, 0, text, 0, text.length);
   const suffix = matchBackward(base, base.length, text, text.length, prefix);
-  const end = text.length - suffix;
-  copy(0, 0, prefix);
-  const blocks = end - done < BLOCK ? new Map() : indexBlocks(base, prefix, base.length - suffix);
-  for (let match = findMatch(base, blocks, text, prefix, end); match !== undefined; ) {
-    copy(match.at, match.from, match.length);
-    match = findMatch(base, blocks, text, match.at + match.length, end);
+  const [end, baseEnd] = [text.length - suffix, base.length - suffix];
+  const first = { at: 0, from: 0, length: prefix };
+  const last = { at: end, from: baseEnd, length: suffix };
+  const anchors = [first, ...anchorsBetween(base, text, first, last), last];
+  const blocks = new Map<number, number>();
+  for (const [place, { from }] of anchors.entries()) {
+    const before = anchors[place - 1];
+    if (before !== undefined) indexBlocks(blocks, base, before.from + before.length, from);
   }
-  copy(end, base.length - suffix, suffix);
+  let start = 0;
+  for (const anchor of anchors) {
+    for (let match = findMatch(base, blocks, text, start, anchor.at); match !== undefined; ) {
+      copy(match.at, match.from, match.length);
+      match = findMatch(base, blocks, text, match.at + match.length, anchor.at);
+    }
+    copy(anchor.at, anchor.from, anchor.length);
+    start = anchor.at + anchor.length;
+  }
   if (done < text.length) parts.push(text.slice(done));
   return parts;
 }
@@ -56,14 +68,41 @@ interface Match {
   readonly length: number;
 }
 
-/** The start of the first block with each hash. */
-function indexBlocks(base: string, start: number, end: number): ReadonlyMap<number, number> {
-  const blocks = new Map<number, number>();
+/**
+ * Long matches between two others, in order. Most steps change a few places, and what is between them is found by native search and
+ * comparison, several times faster than by the rolling hash. Each takes a quarter of its gap or more, which bounds the time.
+ */
+function anchorsBetween(base: string, text: string, left: Match, right: Match): readonly Match[] {
+  const [start, baseStart] = [left.at + left.length, left.from + left.length];
+  const gap = right.at - start;
+  if (gap < ANCHOR_GAP_MIN) return [];
+  const middle = start + (gap >> 1);
+  const found = base.slice(baseStart, right.from).indexOf(text.slice(middle, middle + STRIDE));
+  if (found < 0) return [];
+  const from = baseStart + found;
+  const ahead = matchForward(
+    base,
+    from,
+    text,
+    middle,
+    Math.min(right.at, middle + right.from - from),
+  );
+  const behind = matchBackward(base, from, text, middle, Math.max(start, middle - found));
+  if (ahead + behind < gap / 4) return [];
+  const anchor = { at: middle - behind, from: from - behind, length: behind + ahead };
+  return [
+    ...anchorsBetween(base, text, left, anchor),
+    anchor,
+    ...anchorsBetween(base, text, anchor, right),
+  ];
+}
+
+/** Add the start of the first block with each hash. */
+function indexBlocks(blocks: Map<number, number>, base: string, start: number, end: number): void {
   for (let at = start; at + BLOCK <= end; at += BLOCK) {
     const key = hashBlock(base, at) & KEY_MASK;
     if (!blocks.has(key)) blocks.set(key, at);
   }
-  return blocks;
 }
 
 /** The first indexed block in `text` between `start` and `end`, extended in both directions. */

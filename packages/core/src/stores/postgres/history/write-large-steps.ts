@@ -1,7 +1,8 @@
+import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import { overRows, type Row } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
-import { buildSnapshotPatch, hashSnapshot } from "./snapshot-patch.ts";
+import { buildSnapshotPatch, type HashedText, hashSnapshot } from "./snapshot-patch.ts";
 import { STEP_COLUMNS } from "./step-columns.ts";
 
 /** Bounds the rows that restoring one snapshot reads. */
@@ -20,27 +21,43 @@ const IN_SAME_PARTITION = `
  * The server chooses between the patch and the whole snapshot, because only it knows the previous row: that may have expired, or
  * have been written by an older version. A whole snapshot is stored once the patches since the last one would outweigh it, so
  * whole snapshots take no more space than the patches, and a read replays no more than the size of its snapshot.
+ *
+ * Consecutive steps in one statement form a segment, of which only the first may be stored whole. Each row of a segment repeats the
+ * lookup of the row before the segment, so that all reach the same decision.
  */
 const insertLargeSteps = overRows(
   "write history",
-  { ...STEP_COLUMNS, hash: "text", base: "text", patch: "json" },
+  {
+    ...STEP_COLUMNS,
+    hash: "text",
+    patch: "json",
+    place: "int", // in the segment, from 0
+    bytes: "int", // of the segment's patches behind the first step, up to this one
+    base: "text", // this and the following are the same for a whole segment
+    first_bytes: "int",
+    depth_max: "int",
+    bytes_max: "int",
+  },
   (rows) => `
   WITH now AS MATERIALIZED (SELECT clock_timestamp() AS at)
   INSERT INTO sagascope.history
     (machine_id, subject, revision, chart_id, cause_kind, cause_id, cause_seq, event, transitions, entered, states, phase,
      snapshot, snapshot_hash, patch_depth, patch_bytes, at, time_ms, worker_id)
   SELECT h.machine_id, h.subject, h.revision, h.chart_id, h.cause_kind, h.cause_id, h.cause_seq, h.event, h.transitions, h.entered,
-         h.states, h.phase, CASE WHEN chain.depth IS NULL THEN h.snapshot ELSE h.patch END,
-         h.hash, chain.depth, chain.bytes, (SELECT at FROM now), h.time_ms, $18
+         h.states, h.phase, CASE WHEN h.place = 0 AND chain.depth IS NULL THEN h.snapshot ELSE h.patch END, h.hash,
+         nullif(coalesce(chain.depth, 0) + h.place, 0), nullif(coalesce(chain.bytes, 0) + h.bytes, 0),
+         (SELECT at FROM now), h.time_ms, $23
   FROM ${rows} h
   LEFT JOIN LATERAL (
-    SELECT coalesce(p.patch_depth, 0) + 1 AS depth, coalesce(p.patch_bytes, 0) + octet_length(h.patch::text) AS bytes
+    SELECT coalesce(p.patch_depth, 0) + 1 AS depth, coalesce(p.patch_bytes, 0) + h.first_bytes AS bytes
     FROM sagascope.history p
-    WHERE p.machine_id = h.machine_id AND p.subject = h.subject AND p.revision = h.revision - 1 AND p.snapshot_hash = h.base
-      AND ${IN_SAME_PARTITION}
+    WHERE p.machine_id = h.machine_id AND p.subject = h.subject AND p.revision = h.revision - h.place - 1
+      AND p.snapshot_hash = h.base AND ${IN_SAME_PARTITION}
     LIMIT 1
-  ) chain ON chain.depth <= ${PATCH_DEPTH_MAX} AND chain.bytes <= octet_length(h.snapshot::text)`,
+  ) chain ON chain.depth <= h.depth_max AND chain.bytes <= h.bytes_max`,
 );
+
+const SNAPSHOT_COLUMN = Object.keys(STEP_COLUMNS).indexOf("snapshot");
 
 /** A step whose snapshot is worth patching. */
 export interface LargeStep {
@@ -49,19 +66,58 @@ export interface LargeStep {
   /** Its snapshot as JSON. */
   readonly text: string;
   readonly previousSnapshot: JsonValue | undefined;
+  /** It continues the step before it in the list. */
+  readonly isNext: boolean;
+}
+
+interface Member extends HashedText {
+  readonly row: Row;
+  /** Undefined if the step has no base, or its patch would save too little. */
+  readonly patch: { readonly base: string; readonly json: string } | undefined;
+  /** Of the patches behind the segment's first step, up to this one. */
+  readonly bytes: number;
 }
 
 /** Store each snapshot as a patch against the previous step's where that is safe and smaller, and otherwise whole. */
 export function writeLargeSteps(workerId: string, steps: readonly LargeStep[]): Statement {
-  return insertLargeSteps(steps.map(withPatch), workerId);
+  const segments: Member[][] = [];
+  for (const { row, text, previousSnapshot, isNext } of steps) {
+    const segment = isNext ? (segments.at(-1) ?? []) : [];
+    const last = segment.at(-1);
+    const own = hashed(text);
+    const base =
+      last ?? (previousSnapshot === undefined ? undefined : hashed(jsonTextOf(previousSnapshot)));
+    const patch = base && patchOf(base, own);
+    const bytes = (last?.bytes ?? 0) + Buffer.byteLength(patch?.json ?? "");
+    if (last && patch && bytes <= text.length && segment.length <= PATCH_DEPTH_MAX) {
+      segment.push({ row, patch, bytes, ...own });
+    } else {
+      // The server does not see the rows that it is inserting, so a later segment of a run begins whole.
+      segments.push([{ row, patch: last ? undefined : patch, bytes: 0, ...own }]);
+    }
+  }
+  return insertLargeSteps(segments.flatMap(rowsOf), workerId);
 }
 
-function withPatch({ row, text, previousSnapshot }: LargeStep): Row {
-  const hash = hashSnapshot(text);
-  if (previousSnapshot !== undefined) {
-    const patch = buildSnapshotPatch(JSON.stringify(previousSnapshot), text, hash);
-    const json = JSON.stringify(patch);
-    if (json.length <= text.length / 2) return [...row, hash, patch.base, json];
-  }
-  return [...row, hash, null, "null"];
+function hashed(text: string): HashedText {
+  return { text, hash: hashSnapshot(text) };
+}
+
+function patchOf(base: HashedText, own: HashedText): Member["patch"] {
+  const json = JSON.stringify(buildSnapshotPatch(base, own));
+  return json.length <= own.text.length / 2 ? { base: base.hash, json } : undefined;
+}
+
+function rowsOf(segment: readonly Member[]): readonly Row[] {
+  const [first, last] = [segment[0], segment.at(-1)] as [Member, Member];
+  const shared = [
+    first.patch?.base ?? null,
+    Buffer.byteLength(first.patch?.json ?? ""),
+    PATCH_DEPTH_MAX - (segment.length - 1),
+    Buffer.byteLength(last.text) - last.bytes,
+  ];
+  return segment.map(({ row, hash, patch, bytes }, place) => [
+    ...(place === 0 ? row : row.with(SNAPSHOT_COLUMN, "null")),
+    ...[hash, patch?.json ?? "null", place, bytes, ...shared],
+  ]);
 }

@@ -1,0 +1,138 @@
+import { jsonTextOf } from "../../instances/actors/tree-text.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import type { StepCommit } from "../../ports/step-commit.ts";
+import type { Plan } from "../planning/plan.ts";
+import type { PlanEnvironment } from "../planning/plan-environment.ts";
+import { type PreparedWork, planWork } from "../planning/plan-work.ts";
+import { type InstanceCache, instanceAfter } from "./instance-cache.ts";
+import { type LoadDependencies, loadUnknown } from "./load-batch.ts";
+import { prepareAll } from "./prepare-work.ts";
+import type { BatchWork } from "./sort-work.ts";
+import { laneOf } from "./work.ts";
+
+/** Characters of JSON from which rewriting a snapshot costs more than the rest of a step. */
+const LARGE_LENGTH = 2_048;
+/** Planning blocks the event loop, and the other lanes of the batch wait for it. */
+const PLANNING_MS = 50;
+/** After a run could not be committed, so that the step at fault is not planned again behind each one before it. */
+const PAUSE_MS = 5_000;
+
+/** A piece of work and the decision on it. */
+export interface PlannedWork {
+  readonly item: PreparedWork;
+  readonly plan: Plan;
+}
+
+/**
+ * Runs: consecutive steps of one large instance in one commit, which writes the instance once. Each step keeps its own history row,
+ * receipt and settlement. The work behind a run's first step stays in its lane until it is committed.
+ */
+export interface LaneRuns {
+  /** The work that may follow this batch's, or undefined if there is none. */
+  find(batch: readonly BatchWork[], countMax: number): Followers | undefined;
+}
+
+/** What may join one batch. */
+export interface Followers {
+  readonly works: readonly BatchWork[];
+  /** The plans, each followed by those of its run. A run ends before the first work that is not a plain step. */
+  extend(planned: readonly PlannedWork[]): Promise<readonly PlannedWork[]>;
+  /** The extended batch was not committed. */
+  failed(): void;
+}
+
+interface RunDependencies extends LoadDependencies {
+  readonly env: PlanEnvironment;
+  readonly store: LoadDependencies["store"] & Parameters<typeof prepareAll>[0]["store"];
+  readonly cache: Pick<InstanceCache, "find">;
+  /** The work that its lane would do next, in order. */
+  readonly following: (work: BatchWork, countMax: number) => readonly BatchWork[];
+  readonly nowMs: () => number;
+}
+
+export function createLaneRuns(deps: RunDependencies): LaneRuns {
+  let pausedUntilMs = Number.NEGATIVE_INFINITY;
+  const failed = (): void => {
+    pausedUntilMs = deps.nowMs() + PAUSE_MS;
+  };
+  return {
+    find(batch, countMax) {
+      if (deps.nowMs() < pausedUntilMs) return undefined;
+      const byFirst = new Map<BatchWork, readonly BatchWork[]>();
+      let room = countMax;
+      for (const work of batch) {
+        if (room <= 0) break;
+        const following = deps.following(work, room);
+        if (following.length === 0 || !isLarge(deps, work)) continue;
+        byFirst.set(work, following);
+        room -= following.length;
+      }
+      if (byFirst.size === 0) return undefined;
+      const works = [...byFirst.values()].flat();
+      return { works, extend: (planned) => extend(deps, planned, byFirst), failed };
+    },
+  };
+}
+
+function isLarge({ cache }: RunDependencies, work: BatchWork): boolean {
+  const instance = cache.find(laneOf(work));
+  return typeof instance === "object" && jsonTextOf(instance.snapshot).length >= LARGE_LENGTH;
+}
+
+async function extend(
+  deps: RunDependencies,
+  planned: readonly PlannedWork[],
+  byFirst: ReadonlyMap<BatchWork, readonly BatchWork[]>,
+): Promise<readonly PlannedWork[]> {
+  const untilMs = deps.nowMs() + PLANNING_MS;
+  const all: PlannedWork[] = [];
+  for (const first of planned) {
+    all.push(first);
+    let instance = instanceAfterPlain(first.plan);
+    const receipts = new Set([first.plan.commit?.receipt?.key]);
+    for (const work of byFirst.get(first.item.work) ?? []) {
+      if (instance?.status !== "active" || deps.nowMs() > untilMs) break;
+      const next = await planOn(deps, instance, work);
+      const receipt = next?.plan.commit?.receipt?.key;
+      instance = next && instanceAfterPlain(next.plan);
+      if (!next || !instance || (receipt !== undefined && receipts.has(receipt))) break;
+      receipts.add(receipt);
+      all.push(next);
+    }
+  }
+  return all;
+}
+
+/** Undefined if it fails: the work then meets that failure in its own turn. */
+async function planOn(
+  deps: RunDependencies,
+  instance: InstanceRecord,
+  work: BatchWork,
+): Promise<PlannedWork | undefined> {
+  try {
+    const prepared = await prepareAll(deps, [work]);
+    const loaded = await loadUnknown({ ...deps, cache: { find: () => instance } }, prepared);
+    const [item] = prepared;
+    return item && { item, plan: planWork(deps.env, item, loaded.work) };
+  } catch {
+    return undefined;
+  }
+}
+
+function instanceAfterPlain({ outcome, commit }: Plan): InstanceRecord | undefined {
+  if (outcome !== "processed" || commit?.instance === undefined) return undefined;
+  return isPlain(commit) ? instanceAfter(commit, commit.instance) : undefined;
+}
+
+/**
+ * A store writes a commit by kind of row, not step by step. That gives the same result for steps that only add rows and settle their
+ * own cause; one that cancels a call or replaces a timer could miss what an earlier step of the commit wrote.
+ */
+function isPlain(commit: StepCommit): boolean {
+  const { cancelledEffects, timers, cancelledTimers, deadLetters, audit, settlements } = commit;
+  return (
+    [cancelledEffects, timers, cancelledTimers, deadLetters, audit].every(
+      ({ length }) => length === 0,
+    ) && settlements.every(({ kind }) => kind === "delivery-done" || kind === "effect-done")
+  );
+}

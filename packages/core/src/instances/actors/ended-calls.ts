@@ -1,0 +1,24 @@
+// XState stops each child of a machine that is done, and copies the list of children for each. That takes seconds after a large
+// fan-out, although calls that have ended need no stop. They are therefore left out of the list until the transition returns.
+import type { AnyMachineSnapshot } from "xstate";
+import { isCall, type TreeRun } from "./tree-run.ts";
+
+const wholeLists = new WeakMap<object, AnyMachineSnapshot["children"]>();
+
+/** Call it after the last microstep of a machine that is done. */
+export function hideEndedCalls({ nodes }: TreeRun, snapshot: AnyMachineSnapshot): void {
+  const all = Object.entries<object>(snapshot.children);
+  const left = all.filter(([, actor]) => {
+    const node = nodes.get(actor);
+    return node === undefined || !isCall(node) || node.actor.getSnapshot().status === "active";
+  });
+  if (left.length === all.length) return;
+  wholeLists.set(snapshot, snapshot.children);
+  snapshot.children = Object.fromEntries(left);
+}
+
+/** The result of a transition, with the calls that {@link hideEndedCalls} left out. */
+export function withEndedCalls(snapshot: AnyMachineSnapshot): AnyMachineSnapshot {
+  const children = snapshot.status === "done" ? wholeLists.get(snapshot) : undefined;
+  return children === undefined ? snapshot : Object.assign(snapshot, { children });
+}

@@ -1,0 +1,72 @@
+import type { AnyMachineSnapshot } from "xstate";
+import type { CompiledMachine } from "../../charts/compile-chart.ts";
+import { isCall, type TreeNode, type TreeRun } from "./tree-run.ts";
+import type { TreeSnapshot } from "./tree-snapshot.ts";
+import type { ChildList } from "./tree-text.ts";
+
+/** Smaller trees are cheap to restore. */
+const ACTORS_MIN = 32;
+/** Live actors take about ten times the memory of stored ones. */
+const TREES_MAX = 8;
+
+/** The actors of a step, and the snapshot that it stored. */
+export interface LiveTree {
+  readonly run: TreeRun;
+  readonly stored: TreeSnapshot;
+  /** The children of `stored`; undefined until a second step needs them. */
+  readonly children: ChildList | undefined;
+  /** The call that the step ended. */
+  readonly ended: TreeNode | undefined;
+}
+
+/** By the `children` object of the stored snapshot, which no other step's snapshot has. The oldest is first. */
+const trees = new Map<object, LiveTree>();
+
+/**
+ * Whether a step left a restored tree as restoring it again would, apart from its values: the root is in the same states, with the
+ * same children, which are all promises or callbacks, and only the call that the event ended has changed.
+ */
+export function keptItsShape(
+  run: TreeRun,
+  root: TreeNode,
+  before: AnyMachineSnapshot,
+  ended: TreeNode | undefined,
+): boolean {
+  const after = root.actor.getSnapshot() as AnyMachineSnapshot;
+  return (
+    root.children.length >= ACTORS_MIN &&
+    after.status === "active" &&
+    after._nodes === before._nodes &&
+    after.historyValue === before.historyValue &&
+    after.children === before.children &&
+    run.endedCalls.every((node) => node === ended) &&
+    root.children.every((node) => isCall(node) && node.stored !== undefined)
+  );
+}
+
+/** Whether the root lists each of its children. XState loses one whose id is `__proto__`. */
+export function listsAll({ actor, children }: TreeNode): boolean {
+  return Object.keys(actor.getSnapshot().children).length === children.length;
+}
+
+/** Keep the actors of a tree that {@link keptItsShape} for the step that follows. */
+export function keepLiveTree(tree: LiveTree): void {
+  trees.set(tree.stored.children ?? {}, tree);
+  const [oldest = {}] = trees.keys();
+  if (trees.size > TREES_MAX) trees.delete(oldest);
+}
+
+/** The actors that stored this very snapshot, once: a step changes them, whether or not it is committed. */
+export function takeLiveTree(machine: CompiledMachine, stored: TreeSnapshot): LiveTree | undefined {
+  const { children, status, value, historyValue, id } = stored;
+  const tree = children && trees.get(children);
+  if (children === undefined || tree === undefined) return undefined;
+  trees.delete(children);
+  const isSame =
+    tree.run.record.machine === machine &&
+    tree.stored.status === status &&
+    tree.stored.value === value &&
+    tree.stored.historyValue === historyValue &&
+    tree.stored.id === id;
+  return isSame ? tree : undefined;
+}

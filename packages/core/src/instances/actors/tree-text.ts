@@ -1,0 +1,52 @@
+import type { StoredChild } from "./tree-snapshot.ts";
+
+/** The children of a stored actor, by id. */
+export type Children = Readonly<Record<string, StoredChild>>;
+
+/** The JSON text of the objects that {@link createChildList} made. Stored children are never changed. */
+const texts = new WeakMap<object, string>();
+
+/** Children of which each step replaces few, so that the others are converted to JSON only once. */
+export interface ChildList {
+  /** Replace a child that the list has. */
+  replace(id: string, child: StoredChild): void;
+  /** A new object with the current children. */
+  toObject(): Children;
+}
+
+export function createChildList(initial: Children): ChildList {
+  const ids = Object.keys(initial);
+  const children = Object.values(initial);
+  const members = ids.map((id, at) => memberText(id, JSON.stringify(children[at])));
+  const places = new Map(ids.map((id, at) => [id, at]));
+  return {
+    replace(id, child) {
+      const at = places.get(id);
+      if (at === undefined) throw new Error(`the snapshot has no child '${id}'`);
+      children[at] = child;
+      members[at] = memberText(id, JSON.stringify(child));
+    },
+    toObject() {
+      // Without a prototype it is a hash table from the start, and `__proto__` is an ordinary key. A spread takes five times as long.
+      const object = Object.create(null);
+      for (let at = 0; at < ids.length; at += 1) object[ids[at] as string] = children[at];
+      texts.set(object, `{${members.join(",")}}`);
+      return Object.setPrototypeOf(object, Object.prototype);
+    },
+  };
+}
+
+/** What `JSON.stringify` returns, reusing the text of a snapshot's children where it is known. */
+export function jsonTextOf(value: unknown): string {
+  const { children } = (value ?? {}) as { readonly children?: object };
+  const known = children === undefined ? undefined : texts.get(children);
+  if (known === undefined) return JSON.stringify(value);
+  const members = Object.entries(value as object)
+    .filter(([, part]) => part !== undefined)
+    .map(([key, part]) => memberText(key, key === "children" ? known : JSON.stringify(part)));
+  return `{${members.join(",")}}`;
+}
+
+function memberText(key: string, text: string): string {
+  return `${JSON.stringify(key)}:${text}`;
+}
