@@ -30,7 +30,9 @@ requireKnown(
 const entrants = roster.filter(isEntered);
 
 function isEntered({ name, need }: Entrant): boolean {
-  const isAsked = options.only.length === 0 || options.only.some((only) => name.startsWith(only));
+  const isChosenBy = (only: string): boolean =>
+    roster.some((entrant) => entrant.name === only) ? name === only : name.startsWith(only);
+  const isAsked = options.only.length === 0 || options.only.some(isChosenBy);
   if (!isAsked) return false;
   if (need === undefined || given[need] !== undefined) return true;
   console.error(`${name} is left out: ${need} is not set`);

@@ -6,7 +6,7 @@ import type { Task } from "./measurement.ts";
 export interface ComparisonOptions {
   readonly rounds: number;
   readonly tasks: readonly Task[];
-  /** Contenders whose names begin with one of these; everyone when there is none. */
+  /** Full names of contenders, or else prefixes of names; everyone when there is none. */
   readonly only: readonly string[];
   /** Names the file of results. */
   readonly what: string;
