@@ -29,6 +29,8 @@ export interface InstanceReport extends OperationReport {
   readonly outcome: InstanceOutcome;
   /** The step that the instance is put back to. */
   readonly fromRevision?: number;
+  /** Of a restart: the step at which the saga had failed. */
+  readonly failedStep?: string;
   /** Chart versions, where the instance changes its own. */
   readonly versions?: { readonly from: string; readonly to: string };
   /** Where active states go in the other version. */

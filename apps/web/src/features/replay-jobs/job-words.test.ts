@@ -36,6 +36,14 @@ describe("words about a job", () => {
     expect(itemLook(refused, { kind: "replay", dryRun: true }).label).toBe("would be refused");
     expect(itemLook(refused, { kind: "replay", dryRun: false }).label).toBe("refused");
     const done = { state: "succeeded", outcome: "processed" };
+    const restart = { kind: "restart", dryRun: false } as const;
+    expect(
+      [
+        { state: "open", outcome: null },
+        { state: "succeeded", outcome: "past_failed_step" },
+        { state: "failed", outcome: "failed_again" },
+      ].map((item) => itemLook(item, restart).label),
+    ).toEqual(["awaiting outcome", "past the failed step", "failed again"]);
     expect(itemLook(done, { kind: "resolve", dryRun: false }).label).toBe("resolved");
     expect(
       itemLook({ state: "held", outcome: null }, { kind: "replay", dryRun: false }).label,

@@ -120,7 +120,7 @@ export function sharesOf(job: Job): readonly Share[] {
     { label: failedWords(job), count: failed, tone: "red" },
     { label: "held back", count: held, tone: "amber" },
     { label: "skipped", count: skipped, tone: "plain" },
-    { label: "in flight", count: open, tone: "blue" },
+    { label: openWords(job), count: open, tone: "blue" },
     { label: "waiting", count: waiting, tone: "faint" },
   ];
 }
@@ -129,6 +129,11 @@ export function sharesOf(job: Job): readonly Share[] {
 export function succeededWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
   if (dryRun) return "passed";
   return kind === "resolve" ? "resolved" : "succeeded";
+}
+
+/** A restarted saga is in flight until it fails again or gets past the step that had failed. */
+function openWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
+  return kind === "restart" && !dryRun ? "awaiting outcome" : "in flight";
 }
 
 function failedWords({ dryRun }: Pick<Job, "dryRun">): string {
@@ -169,7 +174,7 @@ export function whichOptions(
     ["failed", failedWords(job), failed],
     ["held", "Held back", held],
     ["skipped", "Skipped", skipped],
-    ["open", "In flight", open],
+    ["open", openWords(job), open],
     ["waiting", "Waiting", waiting],
   ];
   return counted
@@ -199,6 +204,8 @@ const ITEM_STATES: Readonly<Record<string, { readonly label: string; readonly to
 
 const OUTCOMES: Readonly<Record<string, { readonly dry: string; readonly real: string }>> = {
   ...REPLAY_OUTCOMES,
+  past_failed_step: { dry: "unknown", real: "past the failed step" },
+  failed_again: REPLAY_OUTCOMES.dead_lettered,
   lost: { dry: "unknown", real: "unknown" },
 };
 
@@ -214,6 +221,7 @@ export function itemLook(
   { kind, dryRun }: Pick<Job, "kind" | "dryRun">,
 ): { readonly label: string; readonly tone: Tone } {
   const look = ITEM_STATES[state] ?? { label: state, tone: "plain" as const };
+  if (state === "open") return { ...look, label: openWords({ kind, dryRun }) };
   if (outcome === null) return look;
   if (replay) return { label: replay.label.toLowerCase(), tone: SEND_LOOKS[replay.state].tone };
   if (sentAt) return { label: "would be sent", tone: "teal" };
@@ -260,7 +268,9 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   held: "An earlier dead letter of this subject failed.",
   skipped: "Already resolved or deleted.",
   ignored: "The chart has no transition for it in the current state.",
-  lost: "The command was deleted before its result was recorded.",
+  lost: "The command or its instance was deleted before the result was recorded.",
+  failed_again: "See the instance for its error.",
+  cancelled: "It was cancelled before its outcome was known.",
   failed: "No error was recorded; see the dead letter’s history.",
 };
 

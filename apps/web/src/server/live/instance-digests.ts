@@ -38,7 +38,7 @@ const TIMERS = `SELECT ref, due_at, due_at < ${NOW}, due_at < ${LATE} FROM sagas
 const INSTANCES = `
   SELECT i.xmin, i.machine_id, i.revision, ${heldBecause("i")}, ${digest(CALLS)}, ${digest(TIMERS)},
     (SELECT min(revision) FROM sagascope.history WHERE ${OF_INSTANCE}),
-    (SELECT i.status = 'active' AND time_budget_ms < extract(epoch FROM ${LATE} - i.started_at) * 1000
+    (SELECT i.status = 'active' AND time_budget_ms < extract(epoch FROM ${LATE} - coalesce(i.resumed_at, i.started_at)) * 1000
      FROM sagascope.machine_version WHERE id = i.chart_id)
   FROM sagascope.instance i WHERE i.subject = s.subject`;
 

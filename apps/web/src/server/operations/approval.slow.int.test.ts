@@ -1,8 +1,8 @@
-import type { Engine } from "@sagascope/core";
+import { defineProject, type Engine, sagaBuilder } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { tablesMentioning } from "../../../../../packages/core/src/testing/fixtures/tables-mentioning.ts";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import type { Actor } from "../access/actor.ts";
@@ -202,6 +202,49 @@ it("binds the command line with direct database access, and an earlier release",
   await as("bob").approvals.decideOperate(approval(request.id));
   const started = await start();
   expect(started).toMatchObject({ code: 0, stdout: expect.stringMatching(/approved by\s+bob@/) });
+});
+
+it("restarts failed sagas only after approval, and only with the approved canary", async () => {
+  let calls = 0;
+  const saga = sagaBuilder("booking", { startEvent: "BOOK" })
+    .step("book", {
+      async invoke() {
+        if (++calls === 1) throw new Error("sold out");
+      },
+    })
+    .machine();
+  const project = defineProject({
+    name: "travel",
+    topics: ["bookings", { name: "events", onUnknown: "ignore" }],
+    machines: [{ ...saga, services: { book: { attemptsMax: 1 } } }],
+    routes: [{ topic: "bookings", type: "BOOK", machine: "booking" }],
+  });
+  const travel = await startTestEngine(database, project, { timings: { effectLeaseMs: 120_000 } });
+  onTestFinished(() => travel.stop());
+  await publish(database.pool, "bookings", "BOOK", "trip");
+  await eventually(
+    "a failed saga",
+    async () => (await database.prisma.sagaFailure.findFirst()) ?? undefined,
+  );
+  const { id, hash } = await as("ada").instanceJobs.preview({
+    machine: "booking",
+    action: { kind: "restart", repeat: ["book"] },
+  });
+  const run = { selectionId: id, hash, reason: "seats are back" };
+  await expect(as("ada").instanceJobs.start(run)).rejects.toThrow("finished dry run");
+  await finished(await as("ada").instanceJobs.dryRun(run));
+  const request = approval(await requested(as("ada").instanceJobs.start(run)));
+  await expect(as("ada").approvals.decideOperate(request)).rejects.toThrow("another person");
+  await as("bob").approvals.decideOperate(request);
+  await requested(as("ada").instanceJobs.start({ ...run, canary: 0 }));
+  expect(calls).toBe(1);
+
+  expect(await finished(await as("ada").instanceJobs.start(run))).toMatchObject({
+    approvedBy: "bob@example.com",
+    succeeded: 1,
+    outcomes: { completed: 1 },
+  });
+  expect(calls).toBe(2);
 });
 
 it("erases after approval, and leaves the name in no request", async () => {

@@ -88,6 +88,10 @@ describe("a bulk action on instances", () => {
       waiting: 3,
       ratePerSecond: 500,
     });
+    const withNewBudget = await database.prisma.instance.count({
+      where: { subject: { in: [...subjects] }, resumedAt: { not: null } },
+    });
+    expect(withNewBudget).toBe(1);
     expect(await api().replayJobs.items({ id: job.id })).toMatchObject([
       { why: expect.stringContaining("503") },
     ]);

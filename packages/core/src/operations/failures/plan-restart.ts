@@ -26,6 +26,7 @@ import {
   versionFinding,
 } from "../situation.ts";
 import { type Parent, restartFindings } from "./restart-findings.ts";
+import { failureIn } from "./review-failure.ts";
 
 /** The types that a saga publishes when a step fails, is compensated, or ends it. */
 const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;
@@ -74,8 +75,10 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
     const step = firstStep(runtime, instance);
     const cause = causeOf(situation, "operator.restart");
     const commit = buildStepCommit(env, runtime, instance.subject, instance, step, cause, []);
+    const failure = failureIn(instance.snapshot);
     const done = {
       ...report,
+      ...(failure && failure.reason !== "compensation" && { failedStep: failure.step }),
       ...describeStep(env, instance.machineId, instance, { outcome: "processed", step }),
       outcome: "processed" as const,
       effects: commit.effects.map(({ kind, src, ref, idempotencyKey }) => ({

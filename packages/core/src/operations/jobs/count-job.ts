@@ -1,4 +1,7 @@
 import type { ReplayJobRecord } from "../../ports/replay-jobs.ts";
+import { RESTART_SUCCESSES } from "../failures/restart-outcome.ts";
+
+const SUCCESSES: readonly string[] = ["processed", "duplicate", "requested", ...RESTART_SUCCESSES];
 
 /** A letter of a job whose command has ended. */
 export interface EndedLetter {
@@ -12,9 +15,7 @@ export function isSuccess(
   { status, outcome }: EndedLetter,
 ): boolean {
   if (status !== "done") return false;
-  return (
-    ["processed", "duplicate", "requested"].includes(outcome) || (dryRun && outcome === "retrying")
-  );
+  return SUCCESSES.includes(outcome) || (dryRun && outcome === "retrying");
 }
 
 /** A job after some of its letters have ended. @param held - letters that are left alone because of them */

@@ -9,6 +9,7 @@ const facts: AttentionFacts = {
   ...{ status: "active", phase: "running", timeBudgetMs: null },
   displayStatus: "active",
   startedAt: at(-60),
+  resumedAt: null,
   effects: [],
   timers: [],
 };
@@ -47,6 +48,11 @@ describe("attentionOf", () => {
   it("calls overdue what is older than its timeouts add up to, unless it undoes", () => {
     const old = { ...facts, timeBudgetMs: 1_000, timers: [{ dueAt: at(1) }] };
     expect(attentionOf(old, now)).toEqual({ kind: "overdue", since: at(-59) });
+    expect(attentionOf({ ...old, resumedAt: at(-1) }, now)).toBeUndefined();
+    expect(attentionOf({ ...old, resumedAt: at(-9) }, now)).toEqual({
+      kind: "overdue",
+      since: at(-8),
+    });
     expect(attentionOf({ ...old, phase: "compensating" }, now)).toBeUndefined();
   });
 });

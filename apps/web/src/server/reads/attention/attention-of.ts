@@ -6,6 +6,8 @@ export interface AttentionFacts {
   readonly status: string;
   readonly phase: string;
   readonly startedAt: Date;
+  /** When an operator last restarted, resumed or rewound it. */
+  readonly resumedAt: Date | null;
   /** What the timeouts of its machine add up to; null if they have no sum. */
   readonly timeBudgetMs: number | null;
   readonly effects: readonly {
@@ -51,7 +53,7 @@ function isRunning({ leasedUntil }: { readonly leasedUntil: Date | null }, now: 
   return leasedUntil !== null && leasedUntil > now;
 }
 
-function endOf({ phase, startedAt, timeBudgetMs }: AttentionFacts): Date[] {
+function endOf({ phase, startedAt, resumedAt, timeBudgetMs }: AttentionFacts): Date[] {
   if (phase !== "running" || timeBudgetMs === null) return [];
-  return [new Date(startedAt.getTime() + timeBudgetMs)];
+  return [new Date((resumedAt ?? startedAt).getTime() + timeBudgetMs)];
 }

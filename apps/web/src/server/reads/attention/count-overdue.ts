@@ -26,7 +26,7 @@ export const OVERDUE_INSTANCES = Prisma.sql`
       SELECT machine_id, subject, due_at FROM sagascope.effect
       WHERE status = 'pending' AND queue = '' AND (leased_until IS NULL OR leased_until < clock_timestamp())
       UNION ALL
-      SELECT i.machine_id, i.subject, i.started_at + v.time_budget_ms * interval '1 millisecond'
+      SELECT i.machine_id, i.subject, coalesce(i.resumed_at, i.started_at) + v.time_budget_ms * interval '1 millisecond'
       FROM sagascope.machine_version v
       JOIN sagascope.instance i ON i.chart_id = v.id AND i.status = 'active' AND i.phase = 'running'
         AND i.started_at < statement_timestamp() - v.time_budget_ms * interval '1 millisecond') AS due

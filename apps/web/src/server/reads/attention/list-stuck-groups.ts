@@ -19,7 +19,7 @@ export interface StuckGroup {
 export async function fromStuckInstances(prisma: PrismaClient): Promise<Prisma.Sql> {
   return Prisma.sql`
     FROM (
-      SELECT i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at, i.updated_at
+      SELECT i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at, i.resumed_at, i.updated_at
       FROM sagascope.instance i
       WHERE i.status = 'active'
         AND NOT EXISTS (

@@ -1,7 +1,7 @@
 import { defineProject, type Engine, type ServiceCall, sagaBuilder } from "@sagascope/core";
 import { fromPgPool } from "@sagascope/core/postgres";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { createSignalReader } from "../../../../../../packages/core/src/stores/postgres/alerts/read-signals.ts";
 import { groupFailures } from "../../../../../../packages/core/src/stores/postgres/saga-failures/group-failures.ts";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
@@ -14,7 +14,14 @@ const OUTAGE = Array.from({ length: 12 }, (_, n) => `order-${n + 1}`);
 const TITLE = "fetch failed for <id>: carrier answered 503";
 
 /** The bank answers a known key from its cache, even after a refund. */
-const world = { isCarrierDown: true, answered: new Set<string>(), charged: new Set<string>() };
+const world = {
+  isCarrierDown: true,
+  answered: new Set<string>(),
+  charged: new Set<string>(),
+  /** The carrier answers once this has settled. */
+  carrierDelay: Promise.resolve(),
+  mailDelay: Promise.resolve(),
+};
 
 const fulfil = sagaBuilder<{ readonly password: string }>("fulfil", { startEvent: "START" })
   .step("charge", {
@@ -30,12 +37,14 @@ const fulfil = sagaBuilder<{ readonly password: string }>("fulfil", { startEvent
   })
   .step("ship", {
     async invoke({ subject }: Pick<ServiceCall, "subject">) {
+      await world.carrierDelay;
       if (!world.isCarrierDown) return;
       const cause = new Error("carrier answered 503");
       const outcomeUnknown = subject === "order-12";
       throw Object.assign(new Error(`fetch failed for ${subject}`, { cause }), { outcomeUnknown });
     },
   })
+  .step("notify", { invoke: () => world.mailDelay })
   .machine();
 
 let database: WebTestDatabase;
@@ -58,6 +67,24 @@ const ended = ({ id }: { readonly id: string }) =>
     const job = await api().replayJobs.get({ id });
     return job.state === "running" || job.open > 0 ? undefined : job;
   });
+
+/** Holds a service's answers until the returned function is called. */
+function delay(service: "carrierDelay" | "mailDelay"): () => void {
+  let release = (): void => undefined;
+  world[service] = new Promise((resolve) => {
+    release = resolve;
+  });
+  onTestFinished(release);
+  return release;
+}
+
+const selectOutage = async () => {
+  const { id, hash } = await api().instanceJobs.preview({
+    ...(await outageFilter()),
+    action: { kind: "restart" },
+  });
+  return { selectionId: id, hash };
+};
 
 beforeAll(async () => {
   database = await openTestDatabase();
@@ -171,17 +198,75 @@ describe("failed sagas", () => {
     expect(await groups()).toEqual(before);
   });
 
+  it("get a new time budget when restarted, and only the canary is charged again during the outage", async () => {
+    await database.pool.query(`
+      UPDATE sagascope.instance SET started_at = started_at - interval '1 day';
+      UPDATE sagascope.machine_version SET time_budget_ms = 3600000`);
+    const { id: selectionId, hash } = await api().instanceJobs.preview({
+      machine: "fulfil",
+      subjects: OUTAGE.slice(0, 11),
+      action: { kind: "restart" },
+    });
+    const before = world.answered.size;
+    const chargedAgain = () => [...world.answered].slice(before).map((key) => key.split("/")[1]);
+    const answer = delay("carrierDelay");
+    const reason = "too early";
+    const { id } = await api().instanceJobs.start({ selectionId, hash, reason, canary: 2 });
+    await eventually("the canary's charges", async () => chargedAgain()[1]);
+    const polled = new Date();
+    await eventually(
+      "a later poll of the job",
+      async () =>
+        (await database.prisma.replayJob.findFirst({ where: { id, lookedAt: { gt: polled } } })) ??
+        undefined,
+    );
+    const waiting = { state: "running", canaryPassed: false, open: 2, succeeded: 0, waiting: 9 };
+    expect(await api().replayJobs.get({ id })).toMatchObject(waiting);
+
+    const lateness = async () => ({
+      rows: (await api().instances.list({ filter: { phase: "running" } })).rows.map(
+        ({ displayStatus, attention }) => [displayStatus, attention?.kind],
+      ),
+      listed: (await api().instances.list({ filter: { attention: "overdue" } })).count,
+      signal: (await createSignalReader(fromPgPool(database.pool))()).find(
+        ({ signal }) => signal === "overdue",
+      )?.value,
+    });
+    const rows = (...row: unknown[]) => [row, row];
+    expect(await lateness()).toEqual({ rows: rows("active", undefined), listed: 0 });
+    await database.pool.query(
+      "UPDATE sagascope.instance SET resumed_at = resumed_at - interval '2 hours'",
+    );
+    expect(await lateness()).toEqual({ rows: rows("overdue", "overdue"), listed: 2, signal: 2 });
+
+    answer();
+    expect(await ended({ id })).toMatchObject({
+      ...{ state: "paused", why: "2 of the first 2 failed", outcomes: { failed_again: 2 } },
+      ...{ succeeded: 0, failed: 2, waiting: 9 },
+    });
+    await grouped(OUTAGE.length + 2);
+    expect(chargedAgain()).toHaveLength(2);
+    expect(world.charged.size).toBe(1);
+    const shown = await runHere({ DATABASE_URL: database.url }, ["replay-job", "show", id]);
+    expect(shown.stdout).toMatch(/succeeded\s+0\n/);
+    const why = expect.stringMatching(/^latest failure, at ship: .*carrier answered 503$/);
+    expect(await api().replayJobs.items({ id })).toMatchObject([{ why }, { why }]);
+    await api().instanceJobs.change({ id, change: "cancel", reason });
+  });
+
+  it("pause a restart job without a canary at its failure limit", async () => {
+    const run = { ...(await selectOutage()), reason: "too early", canary: 0, parallel: 1 };
+    const { id } = await api().instanceJobs.start(run);
+    const job = await ended({ id });
+    expect(job).toMatchObject({ state: "paused", succeeded: 0, failed: 10, waiting: 2 });
+    await api().instanceJobs.change({ id, change: "cancel", reason: run.reason });
+    await grouped(OUTAGE.length + 2);
+  });
+
   it("are restarted as a group, each charged once, except one whose outcome is unknown", async () => {
     const filter = await outageFilter();
     world.isCarrierDown = false;
-    const select = async () => {
-      const { id, hash } = await api().instanceJobs.preview({
-        ...filter,
-        action: { kind: "restart" },
-      });
-      return { selectionId: id, hash };
-    };
-    const [first, second] = [await select(), await select()];
+    const [first, second] = [await selectOutage(), await selectOutage()];
     const cli = ["instances", "select", "restart", "--machine", "fulfil", "--failure"];
     expect(
       (await runHere({ DATABASE_URL: database.url }, [...cli, filter.failure])).stdout,
@@ -195,12 +280,15 @@ describe("failed sagas", () => {
     expect(charges()).toEqual(["closed"]);
 
     const reason = "the carrier is back";
+    const sendMail = delay("mailDelay");
     const jobs = await Promise.all(
       [first, second].map(async (one) =>
         ended(await api().instanceJobs.start({ ...one, reason, canary: 0, pauseShare: 1 })),
       ),
     );
     expect(jobs.reduce((total, { succeeded }) => total + succeeded, 0)).toBe(11);
+    expect(jobs.reduce((total, job) => total + (job.outcomes.past_failed_step ?? 0), 0)).toBe(11);
+    sendMail();
     await eventually("completed sagas", async () =>
       (await database.prisma.instance.count({ where: { phase: "completed" } })) === 11
         ? true

@@ -17,6 +17,7 @@ export const rowSelect = {
   states: true,
   correlationId: true,
   startedAt: true,
+  resumedAt: true,
   updatedAt: true,
   finishedAt: true,
   machineVersion: { select: { version: true, timeBudgetMs: true } },
@@ -108,7 +109,7 @@ export async function describeInstances(
     const graph = graphs.get(row.chartId);
     const { timeBudgetMs } = row.machineVersion;
     const facts = { ...row, timeBudgetMs, effects: ownEffects, timers: ownTimers };
-    const { chartId: _chart, machineVersion, finishedAt, ...shown } = row;
+    const { chartId: _chart, resumedAt: _resumed, machineVersion, finishedAt, ...shown } = row;
     return {
       ...shown,
       version: machineVersion.version,

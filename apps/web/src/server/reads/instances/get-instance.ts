@@ -127,7 +127,7 @@ export async function getInstance(
     ]);
   const graph = graphs.get(row.chartId);
   const readAt = new Date();
-  const { machineVersion, snapshot, finishedAt, ...shownColumns } = row;
+  const { machineVersion, snapshot, finishedAt, resumedAt: _resumed, ...shownColumns } = row;
   const { timeBudgetMs } = machineVersion;
   const facts = { ...row, timeBudgetMs, effects: calls.rows, timers };
   return {

@@ -80,7 +80,7 @@ async function countRanges(
 }
 
 async function groupRows(prisma: PrismaClient, source: InstanceSource): Promise<StandingCount[]> {
-  const columns = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at`;
+  const columns = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at, i.resumed_at`;
   const found = matchingInstances(source, { columns, ...LOOK });
   const rows = await prisma.$queryRaw<Omit<StandingCount, "atLeast">[]>`
     SELECT chart_id AS "chartId", status, phase, ${await readStatusSql(prisma)} AS "displayStatus", count(*)::int AS count

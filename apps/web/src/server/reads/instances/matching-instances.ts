@@ -35,7 +35,7 @@ export interface Wanted {
 
 /** What is carried along until the rows that are wanted are known: everything but the snapshot. */
 const NARROW = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.correlation_id, i.started_at,
-  i.updated_at, i.finished_at`;
+  i.updated_at, i.finished_at, i.resumed_at`;
 
 /**
  * The instance of each key `k`, by one look at the primary key: a join is free to read all instances instead, and does so

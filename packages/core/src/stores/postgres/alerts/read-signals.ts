@@ -38,7 +38,7 @@ const OVERDUE = `
     WHERE project IN (SELECT project FROM sagascope.machine)
       AND status = 'pending' AND queue = '' AND (leased_until IS NULL OR leased_until < statement_timestamp())
     UNION ALL
-    SELECT i.machine_id, i.subject, i.started_at + v.time_budget_ms * interval '1 ms'
+    SELECT i.machine_id, i.subject, coalesce(i.resumed_at, i.started_at) + v.time_budget_ms * interval '1 ms'
     FROM sagascope.machine_version v
     JOIN sagascope.instance i ON i.chart_id = v.id AND i.status = 'active' AND i.phase = 'running'
       AND i.started_at < statement_timestamp() - (v.time_budget_ms + ${LATE_MS}) * interval '1 ms') AS due

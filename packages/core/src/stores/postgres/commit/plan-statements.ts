@@ -17,7 +17,7 @@ import { writeCounts } from "./write-counts.ts";
 import { resolveLetters, resolveLettersOfEffects, writeDeadLetters } from "./write-dead-letters.ts";
 import { askedEffects, writeEffects } from "./write-effects.ts";
 import { writeHistory } from "./write-history.ts";
-import { createInstances, moveInstances } from "./write-instances.ts";
+import { createInstances, moveInstances, restartTimeBudgets } from "./write-instances.ts";
 import { writeReceipts } from "./write-receipts.ts";
 import { cancelTimers, endFiredTimers, writeTimers } from "./write-timers.ts";
 
@@ -46,6 +46,7 @@ export function planStatements(
     ),
     ...createInstances(committer.project, texts, commits),
     ...moveInstances(texts, commits),
+    ...restartTimeBudgets(commits),
     ...writeHistory(committer.workerId, texts, commits),
     ...writeStepEvents(gather(commits, ({ events }) => events)),
     ...writeWaits(committer, commits),

@@ -39,6 +39,23 @@ const updateInstances = overRows("move instances", { ...COLUMNS, expected: "int"
   ),
 );
 
+/** With an effect id, only if that is a call which the instance waits for: a replayed action does not move it. */
+const markResumed = overRows(
+  "restart time budgets",
+  { machine_id: "text", subject: "text", effect_id: "bigint" },
+  (rows) => `
+  UPDATE sagascope.instance t SET resumed_at = clock_timestamp()
+  FROM ${rows} i
+  WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND t.status = 'active'
+    AND (i.effect_id IS NULL OR EXISTS (SELECT FROM sagascope.effect e WHERE e.id = i.effect_id AND e.kind = 'invoke'))`,
+);
+
+const RESUMING_EVENTS: ReadonlySet<string> = new Set([
+  "operator.restart",
+  "operator.resume",
+  "operator.rewind",
+]);
+
 type WithInstance = StepCommit & { readonly instance: NonNullable<StepCommit["instance"]> };
 
 /** Fails if an instance appeared meanwhile. */
@@ -69,6 +86,17 @@ export function moveInstances(
     expected = undefined;
   }
   return [updateInstances(rows, rows.length)];
+}
+
+/** An instance whose work an operator starts again gets its whole time budget again. */
+export function restartTimeBudgets(commits: readonly StepCommit[]): readonly Statement[] {
+  const rows: Row[] = [];
+  for (const { machineId, subject, history, settlements } of commits) {
+    if (history && RESUMING_EVENTS.has(history.event)) rows.push([machineId, subject, null]);
+    for (const settlement of settlements)
+      if (settlement.kind === "effect-again") rows.push([machineId, subject, settlement.effectId]);
+  }
+  return rows.length === 0 ? [] : [markResumed(rows)];
 }
 
 function writing(commits: readonly StepCommit[]): readonly WithInstance[] {

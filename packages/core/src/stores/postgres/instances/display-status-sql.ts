@@ -32,7 +32,7 @@ const IS_OVERDUE = `
     SELECT FROM sagascope.effect e
     WHERE ${OWN("e")} AND e.status = 'pending' AND e.queue = '' AND e.due_at < ${LATE}
       AND (e.leased_until IS NULL OR e.leased_until < statement_timestamp()))
-  OR (i.phase = 'running' AND i.started_at < ${LATE} - (
+  OR (i.phase = 'running' AND coalesce(i.resumed_at, i.started_at) < ${LATE} - (
     SELECT v.time_budget_ms FROM sagascope.machine_version v WHERE v.id = i.chart_id) * interval '1 ms')`;
 
 const HAS_UNKNOWN_OUTCOME = `

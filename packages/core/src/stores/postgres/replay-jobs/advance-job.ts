@@ -73,7 +73,7 @@ async function advance(
     ended: seen.ended,
     handedOut,
     state: decision.state,
-    ...(decision.isWaiting && { isWaiting: true }),
+    ...((decision.isWaiting || seen.isWaiting) && { isWaiting: true }),
   };
   return claimed.length === 0 ? advanced : { ...advanced, claimed };
 }

@@ -2,6 +2,7 @@ import { isSuccess, withEnded, withSent } from "../../../operations/jobs/count-j
 import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import { WITHOUT_CONSUMER } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
+import { judgeRestarts } from "./judge-restarts.ts";
 import { holdBack, passTurns } from "./pass-turns.ts";
 import { updateItems } from "./update-items.ts";
 
@@ -41,12 +42,19 @@ export async function endItems(
   readonly job: ReplayJobRecord;
   readonly ended: number;
   readonly sources: readonly string[];
+  /** Everything in flight is a restarted saga that has been undecided for some time. */
+  readonly isWaiting?: boolean;
 }> {
-  const rows =
+  const found =
     job.counts.open === 0
       ? []
       : await sql.query<EndedRow>("list ended letters of job", LIST_ENDED, [jobNo]);
-  if (rows.length === 0) return { job, ended: 0, sources: [] };
+  const { ended: rows, isWaiting } =
+    job.kind === "restart" && !job.dryRun
+      ? await judgeRestarts(sql, jobNo, found)
+      : { ended: found, isWaiting: false };
+  if (rows.length === 0)
+    return { job, ended: 0, sources: [], isWaiting: isWaiting && found.length === job.counts.open };
   const ended = rows.map((row) => ({
     ...row,
     state: isSuccess(job, row) ? "succeeded" : "failed",

@@ -37,6 +37,9 @@ const WHY_OF_INSTANCE = `
   CASE WHEN i.subject IS NULL THEN NULL
        WHEN i.state = 'skipped' THEN 'the instance changed or was deleted after it was selected'
        WHEN i.outcome = 'ignored' THEN c.result -> 'warnings' ->> 0
+       WHEN i.outcome = 'failed_again' THEN (
+         SELECT 'latest failure, at ' || f.step || ': ' || f.error FROM sagascope.saga_failure f
+         WHERE f.subject = i.subject AND f.machine_id = c.target ->> 'machineId')
        WHEN i.outcome = 'dead_lettered' THEN (
          SELECT d.errors -> -1 ->> 'message' FROM sagascope.dead_letter d
          WHERE d.subject = i.subject AND d.machine_id = c.target ->> 'machineId' AND d.last_seen_at >= c.requested_at

@@ -43,7 +43,8 @@ afterAll(() => database.drop());
 /** Empty tables, and two old partitions of a day each: 40 and 39 days ago. */
 beforeEach(async () => {
   await run(`TRUNCATE sagascope.event, sagascope.history, sagascope.delivery, sagascope.inbox, sagascope.effect,
-    sagascope.instance, sagascope.instance_field, sagascope.dead_letter, sagascope.dead_letter_occurrence, sagascope.feed, sagascope.feed_cursor,
+    sagascope.instance, sagascope.instance_field, sagascope.saga_failure,
+    sagascope.dead_letter, sagascope.dead_letter_occurrence, sagascope.feed, sagascope.feed_cursor,
     sagascope.feed_stream, sagascope.feed_pending, sagascope.feed_position`);
   for (const { name } of (await run(OLD_PARTITIONS)).rows) {
     await run(`DROP TABLE sagascope.${name}`);
@@ -283,6 +284,21 @@ describe("retention of everything else", () => {
       "young",
     ]);
     expect(await count("effect")).toBe(1);
+  });
+
+  it("deletes a recorded saga failure with its instance, and not before", async () => {
+    await putInstance("expired", "done", 40);
+    await putInstance("young", "done", 1);
+    await putInstance("letter", "done", 40);
+    await putLetter("open", "letter");
+    await run("UPDATE sagascope.instance SET phase = 'compensated', states = '{failed}'");
+    await retention().purge({ ...EVENTS, history: DAY_MS });
+    expect(await count("saga_failure")).toBe(3);
+
+    await retention().purge({ instances: 30 * DAY_MS });
+
+    const { rows } = await run("SELECT subject FROM sagascope.saga_failure ORDER BY subject");
+    expect(rows).toEqual([{ subject: "letter" }, { subject: "young" }]);
   });
 
   it("takes history but for running instances, and receipts by their age, in small bites", async () => {
