@@ -13,6 +13,13 @@ export function instancePage(page: Page) {
   return {
     open: (machine: string, subject: string, query = "") =>
       page.goto(`/instances/${machine}/${subject}${query}`),
+    /** Load the page and its layout worker before the instance exists, for a test that must act before a held call times out. */
+    openBeforeStart: async (machine: string, subject: string) => {
+      const worker = page.waitForEvent("worker");
+      await page.goto(`/instances/${machine}/${subject}`);
+      await (await worker).evaluate("0"); // answers once its script has run
+      await page.getByText(/ has no instance for /).waitFor();
+    },
     visit: (link: string) => page.goto(link),
     title: page.getByRole("heading", { level: 1 }),
     diagnosis: page.getByRole("region", { name: "Diagnosis" }),

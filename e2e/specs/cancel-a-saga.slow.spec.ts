@@ -8,9 +8,9 @@ test("a cancelled saga waits for its running call, then refunds the card and doe
   till,
   world,
 }) => {
+  await instance.openBeforeStart("fulfil", ORDER);
   await world.hold("card");
   await till.startSaga(ORDER);
-  await instance.open("fulfil", ORDER);
   await expect(instance.state("steps.charge")).toHaveAttribute("data-mark", "active");
 
   const { kind, outcome, reason, compensate } = instance.actions;

@@ -35,9 +35,9 @@ test.describe("one instance and its story", () => {
     till,
     world,
   }) => {
+    await instance.openBeforeStart("fulfil", "order-701");
     await world.hold("card");
     await till.startSaga("order-701");
-    await instance.open("fulfil", "order-701");
     await expect(instance.state("steps.charge")).toHaveAttribute("data-mark", "active");
     await page.keyboard.press("a");
     const { dialog, outcome, reason, doIt, kind } = instance.actions;

@@ -80,9 +80,9 @@ test.describe("by keyboard alone", () => {
     till,
     world,
   }) => {
+    await instance.openBeforeStart("fulfil", "order-5810");
     await world.hold("card");
     await till.startSaga("order-5810");
-    await instance.open("fulfil", "order-5810");
     await expect(instance.state("steps.charge")).toHaveAttribute("data-mark", "active");
 
     // First, because the held call times out and ends the saga after about 16 s.

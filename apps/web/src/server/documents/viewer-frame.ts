@@ -50,7 +50,7 @@ const READABLE = `
 .panel-item--center [class*="border-blue-300"] { color: #1e3a8a !important; }
 .bg-orange-600 { background: #9a3412 !important; }
 .bg-teal-500 { background: #115e59 !important; }
-.bg-blue-500, .bg-blue-600 { background: #1d4ed8 !important; }
+.bg-blue-400, .bg-blue-500, .bg-blue-600 { background: #1d4ed8 !important; }
 .bg-green-600 { background: #166534 !important; }
 `;
 

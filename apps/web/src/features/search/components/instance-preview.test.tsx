@@ -6,6 +6,7 @@ import { InstancePreview } from "./instance-preview.tsx";
 const INSTANCE = {
   ...{ subject: "order-42", machineId: "order", version: "3", phase: "running", revision: 2 },
   ...{ startedAt: new Date(0), calls: [], timers: [], letters: [] },
+  displayStatus: "active",
 };
 
 afterEach(cleanup);
