@@ -55,6 +55,22 @@ describe("messageData", () => {
     ]);
   });
 
+  it.each<[JsonObject, string]>([
+    [{ type: "integer", exclusiveMinimum: 0, maximum: Number.MAX_SAFE_INTEGER }, "greater than 0"],
+    [{ minimum: Number.MIN_SAFE_INTEGER, exclusiveMaximum: 10 }, "less than 10"],
+    [{ minimum: 0, maximum: 100, multipleOf: 5 }, "minimum 0; maximum 100; multiple of 5"],
+    [{ minimum: 0, exclusiveMinimum: true }, "greater than 0"],
+    [{ type: "object", minProperties: 1 }, "minProperties 1"],
+    [{ uniqueItems: true, items: { enum: ["a", "b"] } }, 'no duplicates; each item: "a", "b"'],
+    [
+      { anyOf: [{ type: "number", exclusiveMinimum: 0 }, { type: "null" }] },
+      "number (greater than 0) or null",
+    ],
+  ])("shows the constraints of %j", (field, meaning) => {
+    const { fields } = messageData({}, { payload: { properties: { field } } });
+    expect(fields.map((each) => each.meaning)).toEqual([meaning]);
+  });
+
   it("shows a schema that refers to itself once, and cuts one without end", () => {
     const [tree] = dataOf({
       GO: { type: "object", properties: { left: { $ref: "#" }, right: { $ref: "#" } } },

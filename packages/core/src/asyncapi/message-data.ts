@@ -1,5 +1,6 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { flattened, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
+import { constraintWords } from "./constraint-words.ts";
 import type { OutlineMessage } from "./outline.ts";
 
 /** One field of a message's data, in reading order. */
@@ -33,8 +34,6 @@ export interface MessageData {
 
 const FIELDS_MAX = 300;
 const DEPTH_MAX = 6;
-const VALUES_MAX = 8;
-const BOUNDS = ["minimum", "maximum", "minLength", "maxLength", "pattern", "minItems", "maxItems"];
 
 /** Lay out what a message carries as a table of fields. Pure; a schema that refers to itself is shown once. */
 export function messageData(
@@ -88,7 +87,7 @@ function* fieldsOf(
       depth,
       type: typeWords(document, schema),
       isRequired: listOf(required).includes(name),
-      meaning: meaningOf(schema),
+      meaning: meaningOf(document, schema),
     };
     const isList = schema.items !== undefined;
     yield* fieldsOf(document, isList ? schema.items : inner, isList ? `${at}[]` : at, depth + 1, [
@@ -107,20 +106,26 @@ function typeWords(document: JsonObject, schema: JsonObject): string {
   return type === undefined ? "any" : [type].flat().join(" or ");
 }
 
-function meaningOf(schema: JsonObject): string {
-  const { description, title, enum: values, const: constant } = schema;
+function meaningOf(document: JsonObject, schema: JsonObject): string {
+  const { description, title, items, oneOf, anyOf } = schema;
   const words =
     typeof description === "string" ? description : typeof title === "string" ? title : "";
-  const allowed = Array.isArray(values)
-    ? `${values
-        .slice(0, VALUES_MAX)
-        .map((value) => JSON.stringify(value))
-        .join(", ")}${values.length > VALUES_MAX ? ", …" : ""}`
-    : constant === undefined
-      ? ""
-      : `always ${JSON.stringify(constant)}`;
-  const bounds = BOUNDS.flatMap((bound) =>
-    schema[bound] === undefined ? [] : `${bound} ${String(schema[bound])}`,
-  );
-  return [words, allowed, ...bounds].filter((part) => part !== "").join("; ");
+  const ofItems = constraintWords(flattened(document, items));
+  return [
+    words,
+    ...constraintWords(schema),
+    ofItems.length === 0 ? "" : `each item: ${ofItems.join(", ")}`,
+    listOf(oneOf ?? anyOf)
+      .map((option) => optionWords(document, flattened(document, option)))
+      .join(" or "),
+  ]
+    .filter((part) => part !== "")
+    .join("; ");
+}
+
+/** One alternative of a union, such as a nullable field. */
+function optionWords(document: JsonObject, option: JsonObject): string {
+  const type = typeWords(document, option);
+  const constraints = constraintWords(option);
+  return constraints.length === 0 ? type : `${type} (${constraints.join(", ")})`;
 }
