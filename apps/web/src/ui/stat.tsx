@@ -10,7 +10,7 @@ export function Stat(props: {
   readonly label: string;
   readonly value: string;
   readonly detail?: ReactNode;
-  /** What is counted, where the label alone does not say. */
+  /** A tooltip: what is counted, where the label alone does not say. */
   readonly definition?: string;
   readonly href: string;
   readonly trend?: ReactNode;
@@ -19,6 +19,7 @@ export function Stat(props: {
   return (
     <Link
       href={props.href}
+      title={props.definition}
       className={cx("block min-w-0 px-3.5 pt-3 pb-2 hover:bg-surface-2", props.className)}
     >
       <div className="flex items-center gap-1.5 text-12 font-medium text-ink-2">
@@ -27,9 +28,6 @@ export function Stat(props: {
       </div>
       <div className="mt-0.5 text-26 font-semibold tracking-[-.03em]">{props.value}</div>
       {props.detail && <div className="truncate text-11 text-ink-3">{props.detail}</div>}
-      {props.definition && (
-        <div className="mt-1 text-11 leading-3.5 text-ink-3">{props.definition}</div>
-      )}
       {props.trend && <div className="mt-[7px]">{props.trend}</div>}
     </Link>
   );

@@ -3,7 +3,7 @@ import { sentence } from "@/lib/sentence.ts";
 const REASONS: Readonly<Record<string, string>> = {
   max_attempts: "all attempts failed",
   unknown_event: "no route for this event type",
-  corrupt: "the message cannot be decoded",
+  corrupt: "the message is malformed or does not fit its schema",
   instance_done: "the instance had already finished",
   no_instance: "its instance was never started",
   idempotency_mismatch: "the id was already used for different content",

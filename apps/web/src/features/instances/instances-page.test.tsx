@@ -30,6 +30,13 @@ describe("InstancesPage", () => {
     expect(await screen.findByText("No instances yet.")).toBeDefined();
   });
 
+  it("points from an empty list of Failed instances to Failed sagas", async () => {
+    address.search = "is=failed&machine=pay";
+    drawWithAnswers(<InstancesPage views={null} />, answers);
+    const link = await screen.findByRole("link", { name: "Open Failed sagas" });
+    expect(link.getAttribute("href")).toBe("/failed-sagas?machine=pay");
+  });
+
   it("keeps a filter's choices, without their old counts, while they are recounted", async () => {
     const machines = [{ value: "order", count: 3, atLeast: false }];
     const none = {

@@ -8,7 +8,7 @@ import { useUrlParams } from "@/lib/use-url-params.ts";
 import { answerOf, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { Button } from "@/ui/button.tsx";
+import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { ExportMenu } from "@/ui/export-menu.tsx";
@@ -143,9 +143,20 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
               <EmptyState
                 title="No matching instances."
                 because="filtered"
-                action={<Button onClick={clear}>Clear filters</Button>}
+                action={
+                  <span className="flex flex-wrap justify-center gap-2">
+                    {filter.is === "failed" && (
+                      <ButtonLink href={paths.failedSagas({ machine: filter.machine })}>
+                        Open Failed sagas
+                      </ButtonLink>
+                    )}
+                    <Button onClick={clear}>Clear filters</Button>
+                  </span>
+                }
               >
                 Filters: {filterWords(filter)}.
+                {filter.is === "failed" &&
+                  " A saga that failed and was undone has the status Compensated, and is listed under Failed sagas."}
               </EmptyState>
             ) : (
               <EmptyState title="No instances yet." because="filtered">

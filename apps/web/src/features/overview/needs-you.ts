@@ -81,7 +81,7 @@ function causeNeeds({ causes }: Overview): Need[] {
     state: "dead",
     what: cause.title,
     detail: isGrowing(cause)
-      ? `in ${cause.consumer} is growing: ${formatPlural(cause.lately, "dead letter")} in two hours`
+      ? `in ${cause.consumer} is growing: ${formatPlural(cause.lately, "dead letter")} in the last two hours`
       : `in ${cause.consumer}: ${formatPlural(cause.letters, "dead letter")}`,
     since: cause.lastAt,
     action: { label: "Open cause", href: paths.deadLetters({ cause: cause.fingerprint }) },

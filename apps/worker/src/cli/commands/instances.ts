@@ -10,6 +10,8 @@ import { fieldsText, tableText, timeText } from "../table-text.ts";
 import { diagnosisText, statusText } from "./diagnose.ts";
 
 const LIST_LIMIT = 50;
+const NONE_FAILED =
+  "no instances have the status Failed; a saga that failed and was undone is Compensated: see 'sagascope instances failures'";
 /** The values of `--phase`. */
 export const PHASES = [
   "running",
@@ -81,7 +83,7 @@ export const instancesList: Command = {
       throw new UsageError("this console is too old for --status: upgrade it, or use --phase");
     }
     const instances = found.map(toSummary);
-    output.result({ count: instances.length, instances }, listText(found));
+    output.result({ count: instances.length, instances }, listText(found, filter.is));
   },
 };
 
@@ -153,7 +155,7 @@ function versionText(version: string | undefined): string {
   return version ?? "-";
 }
 
-function listText(instances: readonly ListedInstance[]): string {
+function listText(instances: readonly ListedInstance[], status: DisplayStatus | undefined): string {
   return tableText(
     ["MACHINE", "SUBJECT", "STATE", "STATUS", "REVISION", "STARTED", "VERSION"],
     instances.map((instance) => [
@@ -165,6 +167,6 @@ function listText(instances: readonly ListedInstance[]): string {
       timeText(instance.startedAt),
       versionText(instance.version),
     ]),
-    "no instances",
+    status === "failed" ? NONE_FAILED : "no instances",
   );
 }

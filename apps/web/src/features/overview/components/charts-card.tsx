@@ -42,10 +42,11 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
   );
 }
 
-function EndsCard({ overview, range }: Props) {
-  const { charts, completed, compensated, failed, outcomeUnknown } = overview;
-  const ended = completed.count + compensated.count + failed.count + outcomeUnknown;
-  const share = ended === 0 ? "none ended" : `${formatPercent(completed.count / ended)} completed`;
+/** Both the chart and its headline count endings, not instances. */
+function EndsCard({ overview: { charts }, range }: Props) {
+  const completed = sum(charts.completed);
+  const ended = completed + sum(charts.compensated) + sum(charts.failed);
+  const share = ended === 0 ? "none ended" : `${formatPercent(completed / ended)} completed`;
   const series: readonly ChartSeries[] = [
     { label: "completed", tone: "green", values: charts.completed },
     { label: "compensated", tone: "violet", values: charts.compensated },
@@ -54,13 +55,14 @@ function EndsCard({ overview, range }: Props) {
   return (
     <ChartCard
       title="Outcomes"
-      sub={RANGE_WORDS[range]}
+      sub={`endings in ${RANGE_WORDS[range]}`}
       value={share}
+      hint="A saga that failed and was restarted or resumed counts each time it ends. The list shows it once."
       href={paths.instances({ status: "done", ended: range })}
       legend={series}
     >
       <TimeChart
-        label="Instances ended"
+        label="Endings by outcome"
         sinceMs={charts.sinceMs}
         bucketMs={charts.bucketMs}
         series={series}
@@ -71,7 +73,7 @@ function EndsCard({ overview, range }: Props) {
 }
 
 function RetriesCard({ overview: { charts }, range }: Props) {
-  const times = charts.triedAgain.reduce((sum, count) => sum + count, 0);
+  const times = sum(charts.triedAgain);
   const series: readonly ChartSeries[] = [
     { label: "retried", tone: "amber", values: charts.triedAgain },
     { label: "dead letters", tone: "red", values: charts.deadLettered },
@@ -94,6 +96,10 @@ function RetriesCard({ overview: { charts }, range }: Props) {
       />
     </ChartCard>
   );
+}
+
+function sum(counts: readonly number[]): number {
+  return counts.reduce((total, count) => total + count, 0);
 }
 
 /** What each machine and relay did in a range. */

@@ -12,10 +12,10 @@ import type { Overview } from "../overview.ts";
 type Machine = Overview["machines"][number];
 
 const PARTS = [
-  { key: "calling", label: "active", tone: "blue" },
-  { key: "waiting", label: "waiting or blocked", tone: "teal" },
+  { key: "calling", label: "calling a service", tone: "blue" },
+  { key: "waiting", label: "waiting", tone: "teal" },
   { key: "compensating", label: "compensating", tone: "violet" },
-  { key: "attention", label: "stuck or overdue", tone: "amber" },
+  { key: "attention", label: "held, stuck or overdue", tone: "amber" },
 ] as const satisfies readonly (Omit<Share, "count"> & { key: keyof Machine["where"] })[];
 
 /** One line a machine: where its instances are, how they ended, how long they took. */
@@ -48,7 +48,7 @@ export function MachinesCard({
               <tr>
                 <Th>Machine</Th>
                 <Th end>In flight</Th>
-                <Th className="w-56">Status</Th>
+                <Th className="w-56">Activity</Th>
                 <Th end>Completed</Th>
                 <Th end>Compensated</Th>
                 <Th end>Dead letters</Th>

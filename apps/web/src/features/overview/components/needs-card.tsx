@@ -19,7 +19,7 @@ export function NeedsCard({ overview }: { readonly overview: Overview }) {
       {needs.length === 0 ? (
         <EmptyState title="No action needed." checkedAt={overview.at} />
       ) : (
-        <ul className="max-h-60 overflow-y-auto">
+        <ul className="max-h-60 overflow-y-auto max-narrow:max-h-96">
           {needs.map((need) => (
             <NeedRow key={need.key} need={need} />
           ))}
@@ -31,7 +31,7 @@ export function NeedsCard({ overview }: { readonly overview: Overview }) {
 
 function NeedRow({ need }: { readonly need: Need }) {
   return (
-    <li className="flex min-h-11 items-center gap-3 border-line px-3.5 not-last:border-b">
+    <li className="flex min-h-11 items-center gap-x-3 border-line px-3.5 not-last:border-b max-narrow:flex-wrap">
       <StateGlyph state={need.state} size="md" />
       <span
         className="my-1.5 line-clamp-3 min-w-0 flex-1 wrap-anywhere"
@@ -39,12 +39,14 @@ function NeedRow({ need }: { readonly need: Need }) {
       >
         <b className="font-strong">{need.what}</b> <span className="text-ink-2">{need.detail}</span>
       </span>
-      {need.since && (
-        <Time at={need.since} show="age" className="text-12 whitespace-nowrap text-ink-3" />
-      )}
-      <ButtonLink href={need.action.href} size="sm" className="w-22">
-        {need.action.label}
-      </ButtonLink>
+      <span className="flex flex-none items-center justify-end gap-3 max-narrow:mb-2 max-narrow:basis-full">
+        {need.since && (
+          <Time at={need.since} show="age" className="text-12 whitespace-nowrap text-ink-3" />
+        )}
+        <ButtonLink href={need.action.href} size="sm" className="w-22">
+          {need.action.label}
+        </ButtonLink>
+      </span>
     </li>
   );
 }

@@ -59,7 +59,7 @@ export function NumbersCard({
       <Stat
         state="stuck"
         label="Stuck"
-        definition={STATUS_TEXTS.stuck.meaning}
+        definition={`When an instance is stuck: ${STATUS_TEXTS.stuck.meaning}`}
         value={formatCount(stuck.count)}
         detail={
           stuck.oldestAt

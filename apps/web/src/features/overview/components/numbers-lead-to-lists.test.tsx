@@ -61,8 +61,17 @@ describe("the numbers of the overview", () => {
 
   it("define what is counted as stuck", () => {
     render(<NumbersCard overview={overview} range="1h" />);
-    expect(screen.getByRole("link", { name: /^Stuck/ }).textContent).toContain(
-      "no event can move it",
+    const tile = screen.getByRole("link", { name: /^Stuck/ });
+    expect(tile.title).toContain("no event can move it");
+    expect(tile.textContent).not.toContain("no event can move it");
+  });
+
+  it("agree with the Outcomes chart after failed sagas were restarted", () => {
+    const none = { count: 0, trend: [0, 0] };
+    const charts = { ...overview.charts, completed: [0, 25], compensated: [25, 0], failed: [0, 0] };
+    render(
+      <ChartsRow overview={{ ...overview, compensated: none, failed: none, charts }} range="1h" />,
     );
+    expect(screen.getByRole("link", { name: /^50\s% completed$/ })).toBeDefined();
   });
 });
