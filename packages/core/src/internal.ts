@@ -254,6 +254,7 @@ export { withSampledInstances } from "./stores/postgres/projects/sample-instance
 export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";
 export { findSelection, type SelectionView } from "./stores/postgres/replay-jobs/find-selection.ts";
 export {
+  countLeftToRetry,
   freezeFailedInstances,
   freezeFailedLetters,
 } from "./stores/postgres/replay-jobs/freeze-failed.ts";

@@ -67,3 +67,28 @@ it("does not offer to apply a dry run in which no instance would succeed", async
   expect(screen.queryByRole("button", { name: /^Apply/ })).toBeNull();
   expect(await screen.findByRole("columnheader", { name: "Machine" })).toBeDefined();
 });
+
+it.each([
+  [1, true],
+  [0, false],
+])("with %i failures left to retry, offers a retry: %s", async (left, isOffered) => {
+  drawWithAnswers(<JobPage id="j-1" />, {
+    "session.me": () => ({ permissions: ["operate"], role: "operator" }),
+    "replayJobs.get": () => ({ ...JOB, dryRun: false, succeeded: 0, failed: 1 }),
+    "replayJobs.items": () => [],
+    "replayJobs.leftToRetry": () => left,
+  });
+  await screen.findByText(isOffered ? "Retry failed" : /^Nothing is left to retry/);
+  expect(screen.queryByText("Retry failed") !== null).toBe(isOffered);
+  expect(screen.queryByText(/the cause is fixed/) !== null).toBe(isOffered);
+});
+
+it("names a group of failed sagas by its step and error", async () => {
+  const filter = { machine: "pay", failure: "b0d9", failedStep: "ship", failedWith: "timed out" };
+  drawWithAnswers(<JobPage id="j-1" />, {
+    "session.me": () => ({ permissions: [], role: "viewer" }),
+    "replayJobs.get": () => ({ ...JOB, filter }),
+    "replayJobs.items": () => [],
+  });
+  expect(await screen.findByText("machine pay, failed at ship, error: timed out")).toBeDefined();
+});

@@ -36,6 +36,9 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
   failedIn: "failed in job",
   preview: "deploy preview",
   failure: "group of failed sagas",
+  failedStep: "failed at",
+  failedCompensation: "failed while compensating",
+  failedWith: "error:",
   subjects: "selected manually:",
   consideredMax: "incomplete: the filter considered only",
 };
@@ -43,6 +46,7 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
 /** The filter that a job's instances were selected by. */
 export function instanceFilterWords(filter: Job["filter"]): string {
   return Object.entries(filter)
+    .filter(([name]) => name !== "failure" || !("failedWith" in filter))
     .map(([name, value]) => `${FILTER_NAMES[name] ?? name} ${String(value)}`)
     .join(", ");
 }

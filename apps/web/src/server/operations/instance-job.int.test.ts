@@ -116,8 +116,12 @@ describe("a bulk action on instances", () => {
       purpose: "resume",
       sample: selection.sample.slice(0, 1),
     });
+    expect(await apiWith({ machines: ["payment"] }).replayJobs.leftToRetry(job)).toBe(1);
+    expect(await apiWith({ machines: ["order"] }).replayJobs.leftToRetry(job)).toBe(0);
     const retry = await api().instanceJobs.start({ ...named(failed), reason: "retry" });
     expect(await settled(retry)).toMatchObject({ state: "done", succeeded: 1 });
+    expect(await api().replayJobs.leftToRetry(job)).toBe(0);
+    expect(await api().instanceJobs.selectFailed(job)).toMatchObject({ instances: 0 });
     await expect(api().replayJobs.selectFailed({ id: job.id })).rejects.toThrow(
       "not a real replay",
     );
@@ -277,6 +281,7 @@ describe("retrying a replay job", () => {
     await expect(
       apiWith({ machines: ["order"] }).replayJobs.selectFailed({ id: job.id }),
     ).rejects.toMatchObject({ code: "FORBIDDEN" });
+    expect(await api().replayJobs.leftToRetry({ id: job.id })).toBe(1);
     shop.cardIsDown = false;
     const retry = await api().replayJobs.start({
       ...named(failed),
@@ -284,5 +289,6 @@ describe("retrying a replay job", () => {
     });
     expect(await settled(retry)).toMatchObject({ state: "done", succeeded: 1 });
     expect(await api().replayJobs.selectFailed({ id: job.id })).toMatchObject({ letters: 0 });
+    expect(await api().replayJobs.leftToRetry({ id: job.id })).toBe(0);
   });
 });

@@ -137,6 +137,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "replayJobs.change": "replay",
   "replayJobs.get": "view",
   "replayJobs.items": "view",
+  "replayJobs.leftToRetry": "view",
   "replayJobs.list": "view",
   "replayJobs.preview": "dryRun",
   "replayJobs.rehearse": "dryRun",

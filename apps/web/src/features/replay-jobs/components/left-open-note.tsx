@@ -3,14 +3,18 @@ import { useRouter } from "next/navigation";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
-import { useTRPCClient } from "@/trpc/react.tsx";
+import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
+import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import { isOfInstances } from "../instance-job-words.ts";
 import type { Job } from "../job-words.ts";
 
+const REFRESH_MS = 2_000;
+
 /** A job attempts each item once. This offers the dry run of a new job for those that failed or were held back. */
 export function LeftOpenNote({ job, mayRetry }: { readonly job: Job; readonly mayRetry: boolean }) {
+  const trpc = useTRPC();
   const client = useTRPCClient();
   const router = useRouter();
   const isInstances = isOfInstances(job);
@@ -29,9 +33,30 @@ export function LeftOpenNote({ job, mayRetry }: { readonly job: Job; readonly ma
     onSuccess: (href) => href && router.push(href),
   });
   const count = job.failed + (job.failedAgain ?? 0) + job.held;
-  if (job.kind === "resolve" || job.dryRun || count === 0) return null;
+  const hasFailures = job.kind !== "resolve" && !job.dryRun && count > 0;
+  const isRunning = job.state === "running";
+  const left = useLiveQuery(
+    trpc.replayJobs.leftToRetry.queryOptions(
+      { id: job.id },
+      { enabled: hasFailures && !isRunning },
+    ),
+    { deadLetters: true },
+    { intervalMs: REFRESH_MS },
+  );
+  if (!hasFailures) return null;
   const items = formatPlural(count, isInstances ? "instance" : "dead letter");
-  const action = mayRetry && job.state !== "running" && (
+  const title = `${items} failed${job.held > 0 ? " or had to wait behind a failure" : ""} in this job.`;
+  if (!isRunning && (left.data === 0 || retry.data === null)) {
+    return (
+      <Note kind="info" title={title}>
+        <span role="status">
+          Nothing is left to retry: they have since been{" "}
+          {isInstances ? "retried successfully or deleted" : "resolved"}.
+        </span>
+      </Note>
+    );
+  }
+  const action = mayRetry && !isRunning && (
     <Button
       size="sm"
       glyph="replay"
@@ -42,18 +67,9 @@ export function LeftOpenNote({ job, mayRetry }: { readonly job: Job; readonly ma
     </Button>
   );
   return (
-    <Note
-      kind="info"
-      title={`${items} failed${job.held > 0 ? " or had to wait behind a failure" : ""} in this job.`}
-      action={action}
-    >
+    <Note kind="info" title={title} action={action}>
       A job does not retry its failures{job.state === "paused" && ", even if you resume it"}. Once
       the cause is fixed, retry in a new job, which starts with a dry run.
-      {retry.data === null && (
-        <b role="status" className="block font-strong">
-          Nothing is left to retry: they have been {isInstances ? "deleted" : "resolved"} since.
-        </b>
-      )}
       {retry.error && (
         <NotDone className="mt-2" title="They could not be selected." error={retry.error} />
       )}

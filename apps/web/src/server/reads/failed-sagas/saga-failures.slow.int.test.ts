@@ -273,6 +273,10 @@ describe("failed sagas", () => {
     ).toContain(first.hash);
     const dryRun = await ended(await api().instanceJobs.dryRun(first));
     expect(dryRun).toMatchObject({ succeeded: 11, failed: 1 });
+    expect(dryRun.filter).toMatchObject({
+      failedStep: "ship",
+      failedWith: expect.stringContaining("carrier answered 503"),
+    });
     expect(JSON.stringify(await api().replayJobs.items({ id: dryRun.id }))).toContain(
       "step 'ship' may have taken effect",
     );

@@ -1,4 +1,5 @@
 import {
+  countLeftToRetry,
   countWouldSucceed,
   freezeFailedLetters,
   JOB_CHANGES,
@@ -111,6 +112,11 @@ export const replayJobsRouter = router({
   selectSucceeded: protectedProcedure("dryRun")
     .input(z.object({ id }))
     .mutation(({ ctx, input }) => previewSelection(ctx.pool, ctx.actor, { succeededIn: input.id })),
+
+  /** How many of a job's failures a retry would still select. */
+  leftToRetry: readProcedure()
+    .input(z.object({ id }))
+    .query(({ ctx, input }) => countLeftToRetry(fromPg(ctx.pool), input.id)),
 
   /** Freeze the open dead letters that failed or were held back in a job, for another replay. Nothing changes. */
   selectFailed: protectedProcedure("dryRun")

@@ -1,7 +1,7 @@
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import type { BulkAction, InstanceTarget } from "../../../operations/jobs/bulk-action.ts";
 import type { LetterSelection } from "../../../ports/replay-jobs.ts";
-import type { SqlPool } from "../sql.ts";
+import type { Sql, SqlPool } from "../sql.ts";
 import { freezeInstances, type InstanceSelection } from "./freeze-instances.ts";
 import { freezeSelection } from "./freeze-selection.ts";
 
@@ -14,14 +14,39 @@ export interface RetryRequest {
 const FIND_REPLAY = `SELECT project FROM sagascope.replay_job WHERE id = $1 AND kind = 'replay' AND NOT dry_run`;
 
 const FIND_INSTANCE_JOB = `
-  SELECT j.no, j.kind, s.machine_id AS "machineId", s.parameters
+  SELECT j.kind, s.machine_id AS "machineId", s.parameters
   FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
   WHERE j.id = $1 AND s.machine_id IS NOT NULL AND NOT j.dry_run`;
 
-const LIST_FAILED_INSTANCES = `
-  SELECT n.subject, n.revision FROM sagascope.replay_item i
-  JOIN sagascope.instance n ON n.machine_id = $2 AND n.subject = i.subject
-  WHERE i.job_no = $1 AND i.state IN ('failed', 'held', 'skipped') AND i.state = 'failed' ORDER BY i.ordinal`;
+/** The instances that failed in job `$1`, except those for which a retry of it, or a retry of that retry, has succeeded. */
+const FAILED_INSTANCES = `
+  FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
+  JOIN sagascope.replay_item i ON i.job_no = j.no
+  JOIN sagascope.instance n ON n.machine_id = s.machine_id AND n.subject = i.subject
+  WHERE j.id = $1 AND i.state IN ('failed', 'held', 'skipped') AND i.state = 'failed'
+    AND i.subject NOT IN (
+      WITH RECURSIVE retry AS (
+        SELECT origin.id, origin.no FROM sagascope.replay_job origin WHERE origin.id = $1
+        UNION ALL
+        SELECT later.id, later.no FROM retry
+        JOIN sagascope.letter_selection chosen ON chosen.machine_id IS NOT NULL AND chosen.filter ->> 'failedIn' = retry.id
+        JOIN sagascope.replay_job later ON later.selection_no = chosen.no AND NOT later.dry_run)
+      SELECT done.subject FROM retry JOIN sagascope.replay_item done ON done.job_no = retry.no
+      WHERE done.subject IS NOT NULL AND done.state = 'succeeded')`;
+
+const LIST_FAILED_INSTANCES = `SELECT n.subject, n.revision ${FAILED_INSTANCES} ORDER BY i.ordinal`;
+
+const COUNT_LEFT = `
+  SELECT ((SELECT count(*) ${FAILED_INSTANCES}) + (
+    SELECT count(*) FROM sagascope.replay_item i JOIN sagascope.dead_letter l ON l.id = i.letter_id
+    WHERE i.job_no = (SELECT no FROM sagascope.replay_job WHERE id = $1)
+      AND (i.state IN ('failed', 'held') OR i.failed_again_at IS NOT NULL) AND l.resolved_at IS NULL))::int AS count`;
+
+/** How many dead letters or instances a retry of a job would select. */
+export async function countLeftToRetry(sql: Sql, jobId: string): Promise<number> {
+  const [row] = await sql.query<{ count: number }>("count left to retry", COUNT_LEFT, [jobId]);
+  return row?.count ?? 0;
+}
 
 /**
  * Freeze for another replay the dead letters that failed or were held back in a job, and are still open.
@@ -40,7 +65,7 @@ export async function freezeFailedLetters(
 }
 
 /**
- * Freeze the instances for which a job failed, at their current revisions, with the job's action.
+ * Freeze the instances for which a job failed and no retry has succeeded, at their current revisions, with the job's action.
  *
  * @throws {OperationRefusedError} if the job is not a real job on instances
  */
@@ -49,7 +74,6 @@ export async function freezeFailedInstances(
   { jobId, actor }: RetryRequest,
 ): Promise<InstanceSelection> {
   const [job] = await sql.query<{
-    readonly no: number;
     readonly kind: string;
     readonly machineId: string;
     readonly parameters: object | null;
@@ -57,10 +81,9 @@ export async function freezeFailedInstances(
   if (job === undefined) {
     throw new OperationRefusedError(`job '${jobId}' is not a real job on instances`);
   }
-  const { no, kind, machineId, parameters } = job;
+  const { kind, machineId, parameters } = job;
   const targets = await sql.query<InstanceTarget>("list failed instances", LIST_FAILED_INSTANCES, [
-    no,
-    machineId,
+    jobId,
   ]);
   const action = { ...parameters, kind } as BulkAction; // `freezeInstances` validates it
   return freezeInstances(sql, { machineId, action, targets, filter: { failedIn: jobId }, actor });

@@ -11,6 +11,7 @@ import {
 import type { BulkActionKind } from "../../../ports/replay-jobs.ts";
 import { requireVersion } from "../projects/find-chart.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import { listFailureGroups } from "../saga-failures/list-failure-groups.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
 
@@ -90,7 +91,11 @@ export async function freezeInstances(
   const hash = createHash("sha256")
     .update(JSON.stringify([machineId, action, subjects, revisions]))
     .digest("hex");
-  const filter = JSON.stringify(redactor.redact(JSON.parse(JSON.stringify(request.filter))).value);
+  const described = {
+    ...request.filter,
+    ...(await describeFailure(sql, machineId, request.filter)),
+  };
+  const filter = JSON.stringify(redactor.redact(JSON.parse(JSON.stringify(described))).value);
   const id = newId();
   const selection = await sql.transaction("freeze instances", async (tx) => {
     await tx.query("allow a long statement", LONG_STATEMENT);
@@ -101,6 +106,16 @@ export async function freezeInstances(
   if (selection === undefined)
     throw new OperationRefusedError(`${kind}: no machine '${machineId}'`);
   return selection;
+}
+
+/** The step and error of the filter's group of failed sagas. They are stored because a restart empties the group. */
+async function describeFailure(sql: Sql, machine: string, filter: object): Promise<JsonObject> {
+  if (!("failure" in filter) || typeof filter.failure !== "string") return {};
+  const { groups } = await listFailureGroups(sql, { machine, fingerprints: [filter.failure] });
+  const [group] = groups;
+  if (group === undefined) return {};
+  const stepKey = group.reason === "compensation" ? "failedCompensation" : "failedStep";
+  return { [stepKey]: group.step, failedWith: group.title };
 }
 
 /** A frozen selection of instances; undefined also for one of dead letters, and for a saved preview, which has no action. */
