@@ -34,7 +34,7 @@ describe("answersOf", () => {
 
   it("names missing code, not the awaited event or call, as what blocks a held instance", () => {
     const way = read(makeMoment({ calls: [makeCall()], heldBecause: "no code" })).at(-1);
-    expect(way).toMatch(/^missing code \| Held: the worker cannot run version/);
+    expect(way).toMatch(/^a worker with its code \| Held: the worker cannot run version/);
   });
 
   it("does not call a completed instance blocked by a late event's dead letter", () => {
@@ -76,7 +76,7 @@ describe("answersOf", () => {
       errors: [{ name: "E", message: "card answered 503", at: at(9), attempt: 5 }],
     });
     const [, , , way] = read(makeMoment({ calls: [dead] }));
-    expect(way).toBe("reserveStock failed after 5 attempts | card answered 503");
+    expect(way).toBe("an operator: reserveStock failed after 5 attempts | card answered 503");
     const [, , , afterwards] = read(
       makeMoment({ status: "done", states: ["completed"], calls: [dead] }),
     );
@@ -103,12 +103,13 @@ describe("answersOf", () => {
 
   it("says whom an idle instance waits for", () => {
     const [, , , way] = read(makeMoment({ states: ["idle"] }, [makeStep(1, { states: ["idle"] })]));
-    expect(way).toMatch(/^waiting for START/);
+    expect(way).toMatch(/^START \|/);
+    expect(answersOf(makeMoment(), at(30)).at(-1)?.question).toBe("Waiting for");
   });
 
   it("says that nothing will move it", () => {
     const [, , , way] = read(makeMoment({ states: ["charge"], attention: { kind: "stuck" } }));
-    expect(way).toMatch(/^stuck/);
+    expect(way).toMatch(/^an operator \| Stuck/);
   });
 
   it("says that it has ended", () => {

@@ -16,7 +16,7 @@ import {
   waitsForLimit,
 } from "./instance.ts";
 
-/** What a person wants to know of an order, in words: where, why, what next, what is in the way. */
+/** What a person wants to know of an order, in words: where, why, what next, what it waits for. */
 export function answersOf(moment: Moment, now: Date): Answer[] {
   return [
     whereItIs(moment),
@@ -133,12 +133,12 @@ function whatMayCome({ reachability, isLive, instance }: Moment): Answer {
 
 function whatIsInTheWay(moment: Moment, now: Date): Answer {
   const { instance, isLive } = moment;
-  const question = "Blocked by";
+  const question = "Waiting for";
   if (!isLive)
     return { question, answer: "not evaluated for past steps", detail: "Follow live to see." };
   if (instance.heldBecause !== undefined) {
     const detail = `Held: the worker cannot run version ${instance.version}.`;
-    return { question, answer: "missing code", detail, tone: "red" };
+    return { question, answer: "a worker with its code", detail, tone: "red" };
   }
   const open = instance.calls.filter(({ status }) => status === "pending" || status === "dead");
   const group = open.find(({ items }) => items !== undefined);
@@ -147,7 +147,13 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
   const letter =
     instance.displayStatus !== "completed" && // a late event blocks nothing
     instance.letters.find(({ own, resolvedAt }) => own && resolvedAt === null);
-  if (letter) return { question, answer: "an open dead letter", detail: letter.title, tone: "red" };
+  if (letter)
+    return {
+      question,
+      answer: "an operator to resolve its dead letter",
+      detail: letter.title,
+      tone: "red",
+    };
   if (instance.status !== "active") {
     const hasFailed = instance.phase === "compensated" || instance.phase === "failed";
     const detail = hasFailed ? "It has ended without succeeding." : "It has ended.";
@@ -156,8 +162,8 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
   if (instance.attention?.kind === "stuck") {
     return {
       question,
-      answer: "stuck",
-      detail: "No event, timer or service call can advance it.",
+      answer: "an operator",
+      detail: "Stuck: no event, timer or service call can advance it.",
       tone: "amber",
     };
   }
@@ -170,27 +176,30 @@ function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
   const said = error ? `last error: ${error}` : "no response yet";
   if (hasUnstorableResult(call)) {
     return {
-      answer: `the result of ${callNameOf(call)} cannot be stored`,
+      answer: `an operator: the result of ${callNameOf(call)} cannot be stored`,
       detail: "The call succeeded: supply its result.",
       tone: "red",
     };
   }
   if (state === "dead") {
     return {
-      answer: `${callNameOf(call)} failed after ${call.attempts} attempts`,
+      answer: `an operator: ${callNameOf(call)} failed after ${call.attempts} attempts`,
       detail: error ?? "A dead letter is open.",
       tone: "red",
     };
   }
   if (call.items) return { answer: `the items of ${call.ref}`, detail: itemsText(call.items) };
   if (waitsForLimit(call, now)) {
-    return { answer: `${call.src} waits for a limit`, detail: error ? said : "No action needed." };
+    return {
+      answer: `capacity under the limits of ${call.src}`,
+      detail: error ? said : "No action needed.",
+    };
   }
   if (state === "waiting") {
     return {
       answer: (
         <>
-          {call.src} is retried in <Countdown dueAt={call.dueAt} />
+          a retry of {call.src} in <Countdown dueAt={call.dueAt} />
         </>
       ),
       detail: said,
@@ -219,9 +228,7 @@ function waitInTheWay({ instance, reachability }: Moment): Omit<Answer, "questio
       {eventWords(timer.label)}: <Countdown dueAt={timer.dueAt} />
     </>
   );
-  if (names !== "")
-    return { answer: `waiting for ${names}`, detail, tone: late ? "amber" : undefined };
-  if (timer)
-    return { answer: <>waiting for its timer, {detail}</>, tone: late ? "amber" : undefined };
+  if (names !== "") return { answer: names, detail, tone: late ? "amber" : undefined };
+  if (timer) return { answer: <>its timer, {detail}</>, tone: late ? "amber" : undefined };
   return { answer: "nothing", detail: "No action needed." };
 }

@@ -12,6 +12,17 @@ const INSTANCE = {
 afterEach(cleanup);
 
 describe("InstancePreview", () => {
+  it.each([
+    ["active", "an event"],
+    ["done", "nothing"],
+  ])("says what an instance that is %s waits for", async (status, words) => {
+    drawWithAnswers(<InstancePreview machineId="order" subject="order-42" />, {
+      "instances.get": () => ({ ...INSTANCE, status }),
+      "instances.history": () => ({ steps: [], more: false }),
+    });
+    expect((await screen.findByText("waiting for")).nextElementSibling?.textContent).toBe(words);
+  });
+
   it("tells steps that could not be read from none", async () => {
     drawWithAnswers(<InstancePreview machineId="order" subject="order-42" />, {
       "instances.get": () => INSTANCE,

@@ -70,12 +70,21 @@ function StepLine({ step, isLast }: { readonly step: Step; readonly isLast: bool
   );
 }
 
-function factsOf(instance: Instance) {
+function awaitedBy(instance: Instance): string {
   const call = instance.calls.findLast(({ status }) => status === "pending" || status === "dead");
+  if (instance.heldBecause !== undefined) return "a worker with its code";
+  if (call?.status === "dead") return `an operator (${call.src})`;
+  if (call) return `${call.src}, attempt ${call.attempts}`;
+  if (instance.attention?.kind === "stuck") return "an operator";
+  if (instance.status !== "active") return "nothing";
+  return instance.timers.length > 0 ? "an event or its timer" : "an event";
+}
+
+function factsOf(instance: Instance) {
   const [timer] = instance.timers;
   const open = instance.letters.filter(({ resolvedAt }) => resolvedAt === null).length;
   return [
-    ["blocked by", call ? `${call.src}, attempt ${call.attempts}` : "nothing"],
+    ["waiting for", awaitedBy(instance)],
     [
       "timer",
       timer ? (
