@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { longNameOfStep, nameOfStep, toneOfStep } from "./step-tone.ts";
-import { makeStep } from "./testing/make-instance.ts";
+import { nameOfStep, toneOfStep } from "./step-tone.ts";
+import { makeMoment, makeStep, SAGA_GRAPH } from "./testing/make-instance.ts";
 
 const STEPS = [
   makeStep(1, { states: ["steps.reserve"] }),
@@ -27,15 +27,15 @@ describe("toneOfStep", () => {
 });
 
 describe("nameOfStep", () => {
-  it("is the states' own names", () => {
-    expect(nameOfStep(STEPS[2])).toBe("reserve");
-    expect(nameOfStep({ states: ["a.b", "c"] })).toBe("b, c");
+  it("names a saga's compensation as its chart does", () => {
+    const names = STEPS.map((step) => nameOfStep(step, SAGA_GRAPH));
+    expect(names).toEqual(["reserve", "charge", "undo reserve"]);
   });
-});
 
-describe("longNameOfStep", () => {
-  it("tells a state from the one that undoes it", () => {
-    expect(STEPS.map(longNameOfStep)).toEqual(["reserve", "charge", "compensating.reserve"]);
-    expect(longNameOfStep({ states: ["x.compensating.b.c", "c"] })).toBe("compensating.b.c, c");
+  it("uses the states' own names in other charts, and keeps compensations apart", () => {
+    const { graph } = makeMoment();
+    expect(nameOfStep({ states: ["a.b", "c"] }, graph)).toBe("b, c");
+    expect(nameOfStep({ states: ["compensating.refund"] }, graph)).toBe("compensating.refund");
+    expect(nameOfStep({ states: ["x.compensating.b.c", "c"] }, graph)).toBe("compensating.b.c, c");
   });
 });

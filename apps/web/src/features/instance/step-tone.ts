@@ -1,3 +1,4 @@
+import type { ChartGraph } from "@sagascope/core/internal/charts";
 import type { Step } from "./instance.ts";
 
 /** How a step's dot is drawn: by the state it arrived in, or as failed if that state's service failed. */
@@ -10,14 +11,21 @@ export function toneOfStep(steps: readonly Step[], step: Step): StepTone {
   return step.phase.startsWith("compensat") ? "compensating" : "plain";
 }
 
-/** The states that a step arrived in, each by its own name, which is the last part of its path. */
-export function nameOfStep({ states }: Pick<Step, "states">): string {
-  return states.map((path) => path.split(".").at(-1)).join(", ");
+/** The states that a step arrived in, by name. */
+export function nameOfStep({ states }: Pick<Step, "states">, graph: ChartGraph): string {
+  return states.map((path) => nameOfState(path, graph)).join(", ");
 }
 
-/** The same with room for it: a state that undoes another says so, since both have one name. */
-export function longNameOfStep({ states }: Pick<Step, "states">): string {
-  return states.map((path) => /(^|\.)(compensating\..+|[^.]+)$/.exec(path)?.[2] ?? path).join(", ");
+/** The last part of a state's path, unless it is a compensation, which shares that with the step that it undoes. */
+export function nameOfState(path: string, graph: ChartGraph): string {
+  return undoWords(path, graph) ?? /(^|\.)(compensating\..+|[^.]+)$/.exec(path)?.[2] ?? path;
+}
+
+/** A saga's compensation as its chart names it: `undo debit`. In other charts, `compensating.refund` does not undo a refund. */
+export function undoWords(path: string, graph: ChartGraph): string | undefined {
+  const [, step, rest] = /^compensating\.([^.]+)(.*)$/.exec(path) ?? [];
+  const isUndo = step !== undefined && graph.states.some((one) => one.path === `steps.${step}`);
+  return isUndo ? `undo ${step}${rest}` : undefined;
 }
 
 function isBroughtByFailure({ event, transitions }: Step): boolean {

@@ -1,7 +1,7 @@
 import { cleanup, render, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import type { Step } from "../instance.ts";
-import { makeStep } from "../testing/make-instance.ts";
+import { makeStep, SAGA_GRAPH } from "../testing/make-instance.ts";
 import { StepEntry } from "./step-entry.tsx";
 
 afterEach(cleanup);
@@ -14,7 +14,15 @@ const ENVELOPES = [
 function draw(more: Partial<Step>): string {
   const step = makeStep(1, more);
   const entry = { kind: "step", step, failed: false, afterMs: undefined, at: step.at } as const;
-  render(<StepEntry entry={entry} correlationId="c-1" isSelected onSelect={() => undefined} />);
+  render(
+    <StepEntry
+      graph={SAGA_GRAPH}
+      entry={entry}
+      correlationId="c-1"
+      isSelected
+      onSelect={() => undefined}
+    />,
+  );
   return screen.getByRole("button").textContent ?? "";
 }
 
@@ -60,4 +68,13 @@ it.each<[string, Partial<Step>]>([
   ["ended as cancelled", { event: "done.invoke.compensate_reserve", phase: "cancelled" }],
 ])("distinguishes a cancellation from a termination: %s", (words, step) => {
   expect(draw({ revision: 2, ...step })).toContain(words);
+});
+
+it.each([
+  ["steps.charge", "compensating.reserve", "charge → undo reserve"],
+  ["compensating.charge", "compensating.reserve", "undo charge → undo reserve"],
+  ["compensating.reserve", "failed", "undo reserve → failed"],
+])("names compensations as the chart does: %s to %s", (from, to, words) => {
+  const transitions = [{ id: "t", event: "e", from, to: [to], actions: [] }];
+  expect(draw({ transitions, entered: [to], states: [to] })).toContain(words);
 });

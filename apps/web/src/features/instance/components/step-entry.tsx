@@ -11,13 +11,15 @@ import { DiffView } from "@/ui/diff-view.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { TimelineEntry } from "../build-timeline.ts";
-import type { Step } from "../instance.ts";
+import type { Moment, Step } from "../instance.ts";
+import { nameOfState, undoWords } from "../step-tone.ts";
 
 type StepOf = Extract<TimelineEntry, { kind: "step" }>;
 
 /** One step: what moved it, where from and where to; the one that is looked at shows what it changed and announced. */
 export function StepEntry(props: {
   readonly entry: StepOf;
+  readonly graph: Moment["graph"];
   readonly correlationId: string;
   readonly isSelected: boolean;
   readonly onSelect: () => void;
@@ -46,7 +48,7 @@ export function StepEntry(props: {
           <span className="flex gap-2">
             <span className="min-w-0 flex-1 truncate">
               <b className="font-strong">{eventWords(step.event)}</b>{" "}
-              <span className="text-ink-2">{wayOf(step)}</span>
+              <span className="text-ink-2">{wayOf(step, props.graph)}</span>
             </span>
             <Time at={step.at} show="ms" className="flex-none text-12 text-ink-2" />
           </span>
@@ -93,7 +95,7 @@ function publishedWords({ published: { length }, morePublished }: Step): string 
 }
 
 /** From the state that was left to those that are active then; a step without a transition stayed. */
-function wayOf(step: Step): string {
+function wayOf(step: Step, graph: Moment["graph"]): string {
   if (step.event === TERMINATE_EVENT)
     return `in ${step.states.join(" and ")}, without compensation`;
   // A saga accepts a cancellation at its root, which names no state.
@@ -102,11 +104,13 @@ function wayOf(step: Step): string {
   if (step.entered.length === 0 && first?.to.length)
     return `${first.from} → ${first.to.join(" and ")}`;
   const from = first?.from ?? "";
-  const to = step.states.map((path) => relativePath(path, from)).join(" and ");
+  const to = step.states
+    .map((path) => undoWords(path, graph) ?? relativePath(path, from))
+    .join(" and ");
   if (step.withoutEffect === "deferred") return `deferred in ${to}`;
   if (step.withoutEffect === "ignored") return `had no effect in ${to}`;
   if (first === undefined && step.revision > 1) return `stays in ${to}`;
-  return from ? `${from.split(".").at(-1)} → ${to}` : `→ ${to}`;
+  return from ? `${nameOfState(from, graph)} → ${to}` : `→ ${to}`;
 }
 
 function factsOf(step: Step, afterMs: number | undefined): string {

@@ -5,7 +5,7 @@ import { useHydrated } from "@/lib/use-hydrated.ts";
 import { IconButton } from "@/ui/button.tsx";
 import type { Moment, Step } from "../instance.ts";
 import { revisionAfter, revisionBefore } from "../neighbour-steps.ts";
-import { longNameOfStep, nameOfStep, type StepTone, toneOfStep } from "../step-tone.ts";
+import { nameOfStep, type StepTone, toneOfStep, undoWords } from "../step-tone.ts";
 
 const DOTS_MAX = 14; // more than these no longer have room for their names
 
@@ -18,7 +18,7 @@ interface StepSliderProps {
 
 /** The way through an instance's steps; at its end the page follows live. */
 export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
-  const { steps, step, isLive, instance } = moment;
+  const { steps, step, isLive, instance, graph } = moment;
   const at = steps.findIndex(({ revision }) => revision === step?.revision);
   const [count, focusCount] = useFocusPlace<HTMLDivElement>();
   if (!step) return null;
@@ -41,9 +41,9 @@ export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
         />
       </div>
       {steps.length <= DOTS_MAX ? (
-        <Dots steps={steps} current={step} onSelect={onSelect} />
+        <Dots graph={graph} steps={steps} current={step} onSelect={onSelect} />
       ) : (
-        <Range steps={steps} at={at} onSelect={onSelect} />
+        <Range graph={graph} steps={steps} at={at} onSelect={onSelect} />
       )}
       <div {...count} className="-m-1.5 w-35 flex-none p-1.5 text-right text-12">
         <b className="block font-strong">
@@ -72,6 +72,7 @@ export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
 }
 
 function Dots(props: {
+  readonly graph: Moment["graph"];
   readonly steps: readonly Step[];
   readonly current: Step;
   readonly onSelect: StepSliderProps["onSelect"];
@@ -102,7 +103,7 @@ function Dots(props: {
                   : "max-w-full truncate text-ink-2",
               )}
             >
-              {step === props.current ? longNameOfStep(step) : nameOfStep(step)}
+              {nameOfStep(step, props.graph)}
             </span>
           </button>
         </li>
@@ -139,6 +140,7 @@ const DOT_TONES = {
 } as const;
 
 function Range(props: {
+  readonly graph: Moment["graph"];
   readonly steps: readonly Step[];
   readonly at: number;
   readonly onSelect: StepSliderProps["onSelect"];
@@ -158,7 +160,9 @@ function Range(props: {
         disabled={!hydrated}
         className="min-w-0 flex-1 accent-(--ink)"
       />
-      <span className="mono w-36 truncate text-12">{step?.states.join(", ")}</span>
+      <span className="mono w-36 truncate text-12">
+        {step?.states.map((path) => undoWords(path, props.graph) ?? path).join(", ")}
+      </span>
     </label>
   );
 }

@@ -51,6 +51,7 @@ export function TimelinePanel(props: {
           <li key={keyOf(entry)}>
             {entry.kind === "step" ? (
               <StepEntry
+                graph={moment.graph}
                 entry={entry}
                 correlationId={moment.instance.correlationId}
                 isSelected={entry.step.revision === moment.step?.revision}

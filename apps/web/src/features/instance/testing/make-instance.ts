@@ -1,5 +1,5 @@
 import { type Chart, parseChart } from "@sagascope/core/charts";
-import { chartGraph } from "@sagascope/core/internal/charts";
+import { type ChartGraph, chartGraph } from "@sagascope/core/internal/charts";
 import { buildMoment } from "../build-moment.ts";
 import type { Call, DrawnChart, Instance, Moment, Step } from "../instance.ts";
 
@@ -21,6 +21,18 @@ export const CHART: Chart = parseChart({
     failed: { type: "final" },
   },
 });
+
+/** The steps and compensations of a saga, without their transitions. */
+export const SAGA_GRAPH: ChartGraph = chartGraph(
+  parseChart({
+    id: "fulfil",
+    initial: "steps",
+    states: {
+      steps: { initial: "reserve", states: { reserve: {}, charge: {} } },
+      compensating: { initial: "charge", states: { reserve: {}, charge: {} } },
+    },
+  }),
+);
 
 export function makeStep(revision: number, more: Partial<Step> = {}): Step {
   return {
