@@ -4,6 +4,8 @@ import { formatDuration } from "./format-duration.ts";
 export const CANCEL_EVENT = "sagascope.cancel";
 /** The event that history records for "Terminate". */
 export const TERMINATE_EVENT = "operator.cancel";
+/** The event that history records for "Restart", as the first step of the new run. */
+export const RESTART_EVENT = "operator.restart";
 
 /**
  * A chart's event as people say it: `done.invoke.reserve` as `done.reserve`, `error.platform.charge` as `error.charge`,

@@ -35,7 +35,7 @@ describe("buildFacts", () => {
     const facts = buildFacts(makeMoment({ calls, timers: [timer], letters: [letter] }), at(30));
     expect(facts.timers).toMatchObject([{ state: "reserve", label: "after.5000", running: true }]);
     expect(facts.effects).toMatchObject([{ state: "reserve", src: "reserveStock", attempt: 1 }]);
-    expect(facts.effects[0]?.error).toHaveLength(28);
+    expect(facts.effects[0]?.error).toBe(error.message);
     expect(facts.letters).toEqual(["reserve"]);
   });
 

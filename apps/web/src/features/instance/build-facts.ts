@@ -1,6 +1,7 @@
 import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
 import { pastTimers } from "./build-past-timers.ts";
 import { type Call, lastErrorOf, type Moment, stateOfCall } from "./instance.ts";
+import { restartOf } from "./restart-of.ts";
 
 /** What a drawing of the chart has to know about an instance, as of the step that is looked at. */
 export interface ChartFacts {
@@ -30,20 +31,21 @@ export interface ChartFacts {
   readonly now: Date;
 }
 
-const ERROR_WORDS_MAX = 28; // what fits on one line of a node
-
-/** Leave out what came after the step: letters lie in the present only. */
+/** Leaves out earlier runs of a restarted saga, and what came after the step. Dead letters are known only for the present. */
 export function buildFacts(moment: Moment, now: Date): ChartFacts {
   const { instance, graph, steps, step, isLive, states, reachability } = moment;
   const revision = step?.revision ?? instance.revision;
-  const calls = instance.calls.filter((call) => call.revision <= revision);
+  const restart = restartOf(moment);
+  const isShown = (each: { readonly revision: number }): boolean =>
+    each.revision >= (restart?.revision ?? 0) && each.revision <= revision;
+  const calls = instance.calls.filter(isShown);
   return {
     graph,
     activeStates: states,
     reachability,
     status: isLive ? statusOf(instance) : "active",
-    history: steps.filter((each) => each.revision <= revision),
-    earlier: moment.earlier,
+    history: steps.filter(isShown),
+    earlier: restart ? undefined : moment.earlier,
     timers: isLive
       ? instance.timers.map((timer) => ({ ...timer, running: true }))
       : timersThen(moment),
@@ -70,12 +72,7 @@ function timersThen(moment: Moment): ChartFacts["timers"] {
 function effectFact(graph: ChartGraph, call: Call): ChartFacts["effects"] {
   const state = stateOfCall(graph, call);
   if (state === undefined) return [];
-  const error = lastErrorOf(call);
-  return [{ state, src: call.src, attempt: call.attempts, error: error && cutWords(error) }];
-}
-
-function cutWords(text: string): string {
-  return text.length <= ERROR_WORDS_MAX ? text : `${text.slice(0, ERROR_WORDS_MAX - 1).trimEnd()}…`;
+  return [{ state, src: call.src, attempt: call.attempts, error: lastErrorOf(call) }];
 }
 
 /** The states whose call gave up, or, for other letters of the instance, those that hold the token. */

@@ -7,6 +7,7 @@ import { type Steps, useSteps } from "@/trpc/story/use-steps.ts";
 import { useCharts } from "@/trpc/use-charts.ts";
 import { buildFacts } from "./build-facts.ts";
 import { buildMoment } from "./build-moment.ts";
+import { RestartNotice } from "./components/restart-notice.tsx";
 import type { DrawnChart, Instance } from "./instance.ts";
 import type { ChartSlot } from "./instance-page.tsx";
 import { type InstanceKey, useInstance } from "./use-instance.ts";
@@ -46,9 +47,15 @@ function Current(props: {
 }) {
   const { instance, drawn, render } = props;
   const { steps, earlier } = props.story;
-  const facts = useMemo(
-    () => buildFacts(buildMoment(instance, drawn, { steps, earlier }, undefined), instance.readAt),
+  const moment = useMemo(
+    () => buildMoment(instance, drawn, { steps, earlier }, undefined),
     [instance, drawn, steps, earlier],
   );
-  return render({ facts, attention: instance.attention, structureHash: drawn.structureHash });
+  const facts = useMemo(() => buildFacts(moment, instance.readAt), [moment, instance.readAt]);
+  return (
+    <>
+      <RestartNotice moment={moment} className="mx-3.5 mt-2.5" />
+      {render({ facts, attention: instance.attention, structureHash: drawn.structureHash })}
+    </>
+  );
 }

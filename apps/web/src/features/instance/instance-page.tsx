@@ -22,6 +22,7 @@ import { InstanceDiagnosis } from "./components/instance-diagnosis.tsx";
 import { InstanceNotices } from "./components/instance-notices.tsx";
 import { InstanceTitle } from "./components/instance-title.tsx";
 import { LettersCard } from "./components/letters-card.tsx";
+import { RestartNotice } from "./components/restart-notice.tsx";
 import { StepSlider } from "./components/step-slider.tsx";
 import { StoryTabs } from "./components/story-tabs.tsx";
 import { TimersCard } from "./components/timers-card.tsx";
@@ -162,6 +163,7 @@ function Story(props: StoryProps) {
       {moment.isLive && (
         <InstanceDiagnosis machineId={instance.machineId} subject={instance.subject} />
       )}
+      <RestartNotice moment={moment} />
       <InstanceNotices instance={instance} />
       <Answers label="Summary" answers={answersOf(moment, instance.readAt)} />
       <ChildChoice

@@ -296,6 +296,17 @@ describe("what is read page by page", () => {
     expect(older.earlier).toBeUndefined();
   });
 
+  it("does not count the steps before a restart", async () => {
+    const { prisma } = database;
+    const where = { machineId: LONG.machineId, subject: LONG.subject, revision: 4 };
+    const { event } = await prisma.history.findFirstOrThrow({ where });
+    await prisma.history.updateMany({ where, data: { event: "operator.restart" } });
+    const { earlier } = await listHistory(prisma, LONG.machineId, LONG.subject);
+    await prisma.history.updateMany({ where, data: { event } });
+    expect(earlier?.from).toBe(4);
+    expect(earlier?.visits.map(({ count }) => count)).toEqual([1, 1]);
+  });
+
   it("goes back to the first call", async () => {
     const { prisma } = database;
     const newest = await listCalls(prisma, LONG.machineId, LONG.subject);

@@ -1,4 +1,5 @@
 import type { PrismaClient } from "@sagascope/database";
+import { RESTART_EVENT } from "../../../lib/event-words.ts";
 
 /** What happened in steps that are not listed, counted: enough to say how often each state was visited, and when last. */
 export interface Tally {
@@ -21,7 +22,7 @@ export interface Tally {
 /** Steps that one answer counts at most: some tens of milliseconds, whatever an instance has been through. */
 const COUNTED_MAX = 10_000;
 
-/** Counts an instance's steps before a revision, the newest 10,000 of them. */
+/** Counts an instance's steps before a revision, the newest 10,000 of them, and none before its last restart. */
 export async function tallySteps(
   prisma: PrismaClient,
   of: { readonly machineId: string; readonly subject: string },
@@ -30,12 +31,15 @@ export async function tallySteps(
   const [row] = await prisma.$queryRaw<
     { visits: JsonVisits; taken: JsonTaken; from: number | null }[]
   >`
-    WITH step AS MATERIALIZED (
-      SELECT revision, at, entered, transitions
+    WITH recent AS MATERIALIZED (
+      SELECT revision, at, event, entered, transitions
       FROM sagascope.history
       WHERE machine_id = ${of.machineId} AND subject = ${of.subject} AND revision < ${before}
       ORDER BY revision DESC
       LIMIT ${COUNTED_MAX}
+    ), step AS (
+      SELECT * FROM recent
+      WHERE revision >= (SELECT coalesce(max(revision), 0) FROM recent WHERE event = ${RESTART_EVENT})
     ), visit AS (
       SELECT path, count(*)::int AS count, max(at) AS at
       FROM step, unnest(entered) AS path

@@ -1,0 +1,50 @@
+import { cleanup, render } from "@testing-library/react";
+import { afterEach, describe, expect, it } from "vitest";
+import { buildFacts } from "../build-facts.ts";
+import type { Moment } from "../instance.ts";
+import { at, makeCall, makeMoment, makeStep } from "../testing/make-instance.ts";
+import { RestartNotice } from "./restart-notice.tsx";
+
+afterEach(cleanup);
+
+const STEPS = [
+  makeStep(1),
+  makeStep(2, { states: ["failed"], phase: "compensated" }),
+  makeStep(3, { event: "operator.restart" }),
+  makeStep(4, { states: ["charge"] }),
+];
+const calls = [makeCall({ attempts: 5 }), makeCall({ id: "2", revision: 3 })];
+const viewing = (revision?: number): Moment => makeMoment({ calls }, STEPS, revision);
+const read = (moment: Moment) => render(<RestartNotice moment={moment} />).container.textContent;
+
+describe("a restarted saga", () => {
+  it.each([
+    [undefined, [3, 4], [1]],
+    [3, [3], [1]],
+    [2, [1, 2], [5]],
+  ])("is drawn at step %s with only that step's run", (revision, steps, attempts) => {
+    const facts = buildFacts(viewing(revision), at(60));
+    expect(facts.history.map((step) => step.revision)).toEqual(steps);
+    expect(facts.effects.map(({ attempt }) => attempt)).toEqual(attempts);
+  });
+
+  it("drops the counted steps of an earlier run", () => {
+    const earlier = { visits: [], taken: [], from: 1 };
+    expect(buildFacts({ ...viewing(), earlier }, at(60)).earlier).toBeUndefined();
+    expect(buildFacts({ ...viewing(2), earlier }, at(60)).earlier).toBe(earlier);
+  });
+
+  it("says when it was restarted, and which run is drawn", () => {
+    expect(read(viewing())).toMatch(
+      /^Restarted .+ \(step 3\)\. The earlier run failed and was compensated\. The chart shows only the latest run\.$/,
+    );
+    expect(read(viewing(2))).toContain("The chart shows an earlier run.");
+    expect(read(makeMoment())).toBe("");
+  });
+
+  it("names the steps that were not undone", () => {
+    const sent = { id: "t", event: "done.invoke.mail", from: "steps.mail", to: [], actions: [] };
+    const steps = [makeStep(1, { transitions: [sent] }), ...STEPS.slice(1)];
+    expect(read(makeMoment({}, steps))).toContain("except for steps without a compensation: mail.");
+  });
+});

@@ -1,0 +1,43 @@
+import { RESTART_EVENT } from "@/lib/event-words.ts";
+import { Note } from "@/ui/note.tsx";
+import { Time } from "@/ui/time.tsx";
+import type { Moment, Step } from "../instance.ts";
+import { restartOf } from "../restart-of.ts";
+
+/** Says that a saga was restarted, what became of the run before, and which run the chart shows. */
+export function RestartNotice(props: { readonly moment: Moment; readonly className?: string }) {
+  const { moment, className } = props;
+  const restarts = moment.steps.filter(({ event }) => event === RESTART_EVENT);
+  const last = restarts.at(-1);
+  if (!last) return null;
+  const isSeveral = restarts.length > 1;
+  const kept = stepsNotUndone(moment, last);
+  const title = (
+    <>
+      {isSeveral ? "Last restarted" : "Restarted"} <Time at={last.at} /> (step {last.revision}).
+    </>
+  );
+  return (
+    <Note kind="info" title={title} className={className}>
+      {isSeveral
+        ? "The earlier runs failed and were compensated"
+        : "The earlier run failed and was compensated"}
+      {kept.length > 0 && `, except for steps without a compensation: ${kept.join(", ")}`}.{" "}
+      {restartOf(moment) === last
+        ? "The chart shows only the latest run."
+        : "The chart shows an earlier run."}
+    </Note>
+  );
+}
+
+/** The steps that succeeded before a restart and have no compensation. */
+function stepsNotUndone({ steps, graph }: Moment, restart: Step): string[] {
+  const succeeded = steps
+    .filter(({ revision }) => revision < restart.revision)
+    .flatMap(({ transitions }) => transitions)
+    .filter(({ event }) => event.startsWith("done.invoke."))
+    .flatMap(({ from }) => /^steps\.([^.]+)/.exec(from)?.[1] ?? []);
+  return [...new Set(succeeded)].filter(
+    (name) => !graph.states.some(({ path }) => path === `compensating.${name}`),
+  );
+}
