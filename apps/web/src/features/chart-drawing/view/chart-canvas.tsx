@@ -40,7 +40,7 @@ import { CHART_FIT_MAX, canvasStyle } from "./canvas-size.ts";
 import type { ChartDrawingProps } from "./chart-drawing-props.ts";
 import { flowEdges, flowNodes, mapColour } from "./flow-elements.ts";
 import { type MoveKey, neighbourOf, nestedOf } from "./neighbour-of.ts";
-import { openingFocus } from "./opening-focus.ts";
+import { failedStepOf, openingFocus } from "./opening-focus.ts";
 import { PlacedState } from "./placed-state.tsx";
 import { Tokens } from "./tokens.tsx";
 
@@ -281,8 +281,8 @@ function useViewport(
     observer.observe(box);
     return () => observer.disconnect();
   }, [fit, wrapper]);
-  // Follow the token while it moves, live or by the step slider, until the user pans.
-  const token = marks.tokens[0];
+  // Follow the token while it moves, live or by the step slider, until the user pans. After a failure, show the failed step.
+  const token = failedStepOf(layout, marks) ?? marks.tokens[0];
   useEffect(() => {
     if (token !== undefined && latestSelected.current === undefined && !wasMoved.current)
       show(token);

@@ -2,7 +2,9 @@ import type { Box } from "@/lib/geometry.ts";
 import type { ChartLayout } from "../layout/chart-layout.ts";
 import type { ChartMarks } from "../marks/chart-marks.ts";
 
-/** What a chart that does not fit opens on: the selected state, the active one, the fullest of a heat map, the last one visited, the first difference, or its start. */
+const FAILED_ENDS: ReadonlySet<string> = new Set(["failed", "compensated", "dead"]);
+
+/** What a chart that does not fit opens on: the selected state, the step at which a failed instance failed, the active state, the fullest of a heat map, the last one visited, the first difference, or its start. */
 export function openingFocus(
   layout: ChartLayout,
   marks: ChartMarks,
@@ -13,6 +15,7 @@ export function openingFocus(
   const { states = {}, transitions = {} } = marks.differences ?? {};
   const paths = [
     selected,
+    failedStepOf(layout, marks),
     ...marks.tokens,
     leaves.find(({ path }) => marks.states[path]?.heat?.share === 1)?.path,
     leaves
@@ -25,4 +28,22 @@ export function openingFocus(
     layout.starts[0]?.to,
   ];
   return paths.flatMap((path) => layout.nodes.find((node) => node.path === path)?.box ?? [])[0];
+}
+
+/** The state that failed last, once the instance has ended in failure. */
+export function failedStepOf(
+  { nodes }: ChartLayout,
+  { states, tokens }: ChartMarks,
+): string | undefined {
+  const hasFailed = nodes.some(
+    ({ path, kind }) =>
+      kind === "final" && tokens.includes(path) && FAILED_ENDS.has(states[path]?.mark ?? ""),
+  );
+  if (!hasFailed) return undefined;
+  const visitedMs = (path: string) => states[path]?.lastAt?.getTime() ?? 0;
+  return nodes
+    .filter(({ path, kind }) => kind !== "final" && states[path]?.mark === "failed")
+    .map(({ path }) => path)
+    .sort((one, other) => visitedMs(one) - visitedMs(other))
+    .at(-1);
 }

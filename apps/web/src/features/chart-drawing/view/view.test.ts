@@ -66,6 +66,14 @@ describe("fittingViewport", () => {
     expect(view.x).toBe(400 - layout.width);
   });
 
+  it("opens on the failed step of a saga that has failed, and on the token while it compensates", () => {
+    const boxOf = (path: string) => layout.nodes.find((node) => node.path === path)?.box;
+    const states = { "steps.charge": { mark: "failed" }, failed: { mark: "compensated" } } as const;
+    const focus = (token: string) => openingFocus(layout, { ...NO_MARKS, states, tokens: [token] });
+    expect(focus("failed")).toBe(boxOf("steps.charge"));
+    expect(focus("compensating.reserve")).toBe(boxOf("compensating.reserve"));
+  });
+
   it("opens on the first difference when there is no instance, and else on the start", () => {
     const boxOf = (path: string) => layout.nodes.find((node) => node.path === path)?.box;
     const differences = { states: { completed: "added" }, transitions: {} } as const;
