@@ -47,7 +47,7 @@ export interface EffectFact {
   readonly src: string;
   readonly attempt: number;
   readonly attemptsMax?: number;
-  /** What the last attempt threw, in a few words: `card_declined`. */
+  /** What the last attempt threw: `card_declined`. */
   readonly error?: string;
 }
 

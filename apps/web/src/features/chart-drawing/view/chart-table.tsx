@@ -77,7 +77,11 @@ export function ChartTable(props: { readonly graph: ChartGraph; readonly marks?:
                 <Td end>{mark?.visits}</Td>
                 <Td>{mark?.lastAt && <Time at={mark.lastAt} show="ms" />}</Td>
                 <Td>
-                  {mark?.fact?.kind === "text" && factWords(mark.fact, zone)}
+                  {mark?.fact?.kind === "text" && (
+                    <span className="block max-w-72 truncate" title={mark.fact.text}>
+                      {factWords(mark.fact, zone)}
+                    </span>
+                  )}
                   {mark?.timer?.running &&
                     (mark.timer.asOf ? (
                       <span className="text-teal">

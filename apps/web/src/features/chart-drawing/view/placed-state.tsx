@@ -6,7 +6,7 @@ import { useTimeZone } from "../../../lib/use-now.ts";
 import { ContainerNode } from "./container-node.tsx";
 import type { StateFlowNode } from "./flow-elements.ts";
 import { StateNode } from "./state-node.tsx";
-import { stateWords } from "./state-words.ts";
+import { factWords, stateWords } from "./state-words.ts";
 
 /**
  * A state on the canvas. A transparent button covers it, or only the title of a container, and its accessible name says
@@ -37,7 +37,7 @@ export function PlacedState({ data }: NodeProps<StateFlowNode>) {
         data-container={node.isContainer || undefined}
         data-difference={difference}
         tabIndex={data.isTabStop ? 0 : -1}
-        title={mark?.fact?.kind === "text" ? mark.fact.text : undefined}
+        title={mark?.fact && factWords(mark.fact, zone)}
         aria-label={stateWords(node, mark, zone, difference)}
         aria-description={data.description}
         aria-pressed={isSelectable ? isSelected : undefined}

@@ -10,8 +10,8 @@ import type { Fact, StateMark } from "../marks/chart-marks.ts";
 import type { Difference } from "../marks/difference.ts";
 import { DeadBadge } from "./dead-badge.tsx";
 import { DifferenceBadge } from "./difference-badge.tsx";
+import { fitFact } from "./fit-fact.ts";
 import { HeatOverlay } from "./heat-overlay.tsx";
-import { factWords } from "./state-words.ts";
 import { TimerPill } from "./timer-pill.tsx";
 
 /** Services beyond this many are counted, not named. */
@@ -64,7 +64,7 @@ export function StateNode({ node, mark, difference }: StateNodeProps) {
           </span>
         </div>
         <Invokes node={node} faint={faint} />
-        {mark?.fact && !isFinal && <FactLine fact={mark.fact} />}
+        {mark?.fact && !isFinal && <FactLine fact={mark.fact} width={node.width} />}
       </div>
       {mark?.visits !== undefined && mark.visits > 1 && <VisitCount count={mark.visits} />}
       {difference && <DifferenceBadge difference={difference} of="state" />}
@@ -117,12 +117,12 @@ function Invokes({
 
 const FACT_TONES = { red: "text-red", amber: "text-amber" } as const;
 
-function FactLine({ fact }: { readonly fact: Fact }) {
+function FactLine({ fact, width }: { readonly fact: Fact; readonly width: number }) {
   const zone = useTimeZone();
   const tone = fact.kind === "text" ? fact.tone : undefined;
   return (
     <div className={cx("truncate text-11 leading-[15px]", tone ? FACT_TONES[tone] : "text-ink-3")}>
-      {factWords(fact, zone)}
+      {fitFact(fact, width, zone)}
     </div>
   );
 }

@@ -1,0 +1,53 @@
+import { formatMoment } from "../../../lib/format-time.ts";
+import { textWidth } from "../../../lib/text-width.ts";
+import type { Fact } from "../marks/chart-marks.ts";
+import { factWords } from "./state-words.ts";
+
+/** The padding of a node, left and right together. */
+const PADDING = 17;
+/** Drawn at 11 px, but font hinting can round each glyph up. */
+const FACT_PX = 11.7;
+/** More characters than the widest node holds. */
+const LENGTH_MAX = 80;
+/** An HTTP error status, but no part of an id, an address or a duration. */
+const STATUS_CODE = /(?<![\w.:/-])[45]\d\d(?![\w-]|\.\d| m?s\b)/;
+
+/** A fact, shortened to fit a node: a time loses the word before it, and an error keeps its status code or else its end. */
+export function fitFact(
+  fact: Fact,
+  nodeWidth: number,
+  zone: string,
+  now: Date = new Date(),
+): string {
+  const fits = (text: string): boolean => textWidth(text, "label", FACT_PX) <= nodeWidth - PADDING;
+  const whole = factWords(fact, zone, now);
+  if (fits(whole)) return whole;
+  if (fact.kind !== "text") return formatMoment(fact.at, now, zone);
+  return fact.tone === "red" ? (shorterErrors(whole).find(fits) ?? whole) : whole;
+}
+
+/** Ever shorter forms of an error message. */
+function shorterErrors(message: string): string[] {
+  const code = STATUS_CODE.exec(message);
+  if (code) {
+    const start = [...message.slice(0, Math.min(code.index, LENGTH_MAX))];
+    const cuts = start.map((_, at) =>
+      start
+        .slice(0, start.length - at)
+        .join("")
+        .trimEnd(),
+    );
+    const onward = [...message.slice(code.index, code.index + LENGTH_MAX)];
+    return code.index > 0
+      ? cuts.map((cut) => `${cut}… ${code[0]}`)
+      : onward.map(
+          (_, at) =>
+            `${onward
+              .slice(0, onward.length - at)
+              .join("")
+              .trimEnd()}…`,
+        );
+  }
+  const end = [...message.trimEnd()].slice(-LENGTH_MAX);
+  return end.map((_, at) => `…${end.slice(at).join("").trimStart()}`);
+}
