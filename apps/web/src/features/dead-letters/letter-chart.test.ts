@@ -47,6 +47,12 @@ describe("letterChartOf", () => {
     ]);
   });
 
+  it("leaves out the earlier runs of a restarted saga", () => {
+    const steps = [step(1), { ...step(2), event: "operator.restart" }];
+    const { history } = letterChartOf(LETTER, CHART, steps);
+    expect(history.map(({ revision }) => revision)).toEqual([2, 3]);
+  });
+
   it("finds the transition of a state around the active one", () => {
     const { history } = letterChartOf({ ...LETTER, event: "CLOSE" }, CHART, []);
     expect(history.at(-1)?.transitions).toMatchObject([{ from: "", to: ["closed"] }]);

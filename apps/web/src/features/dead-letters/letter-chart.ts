@@ -5,6 +5,7 @@ import {
   type Reachability,
   reachabilityOf,
 } from "@sagascope/core/internal/charts";
+import { RESTART_EVENT } from "@/lib/event-words.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -45,14 +46,16 @@ export function letterChartOf(
   const graph = chartGraph(chart);
   const known = letter.states.filter((path) => graph.states.some((state) => state.path === path));
   const activeStates = known.length > 0 ? known : initialStates(graph);
-  const past = steps.filter(({ revision }) => revision <= (letter.revision ?? 0));
+  const before = steps.filter(({ revision }) => revision <= (letter.revision ?? 0));
+  const restartedAt = before.findLastIndex(({ event }) => event === RESTART_EVENT);
+  const past = before.slice(Math.max(restartedAt, 0));
   const broken = brokenTransitions(letter, graph, activeStates);
   return {
     graph,
     activeStates,
     reachability: reachabilityOf(chart, activeStates),
     status: letter.source === "state" ? "done" : "active",
-    earlier,
+    earlier: restartedAt < 0 ? earlier : undefined,
     history: [
       ...past,
       ...(broken.length === 0
