@@ -65,7 +65,7 @@ it("doctor and diagnose report held instances and their cause, until they are mi
   expect((await cli("doctor")).code).toBe(1);
   const { stdout } = await cli("diagnose", "old-1");
   expect(stdout.split(" in this deployment")[0]).toBe(
-    `old-1: held\nwalker has stopped in a: it is held ${why}`,
+    `held: walker has stopped in a: it is held ${why}`,
   );
   expect(stdout).toMatch(/^walker +1 +a +held /m);
 

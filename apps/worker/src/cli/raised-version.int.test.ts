@@ -43,7 +43,7 @@ it("a raised version fails the check, a migration restarts a child's timer, and 
   engine = await startTestEngine(database, raised);
   await cli("instances", "migrate", "order/o-1", "--no-dry-run", "--yes", "--reason", "version 2");
   await eventually("the timer", async () => (await client.get("order", "o-1"))?.value === "closed");
-  expect((await cli("diagnose", "o-1")).stdout).toContain("o-1: stuck\norder is stuck in closed");
+  expect((await cli("diagnose", "o-1")).stdout).toContain("stuck: order is stuck in closed");
   expect(await check()).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(

@@ -67,7 +67,10 @@ describe("messageData", () => {
       "number (greater than 0) or null",
     ],
   ])("shows the constraints of %j", (field, meaning) => {
-    const { fields } = messageData({}, { payload: { properties: { field } } });
+    const { fields } = messageData(
+      {},
+      { payload: { properties: { field } }, dataSchema: undefined },
+    );
     expect(fields.map((each) => each.meaning)).toEqual([meaning]);
   });
 

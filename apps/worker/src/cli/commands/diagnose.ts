@@ -18,10 +18,10 @@ export const diagnose: Command = {
     if (found.diagnosis === undefined) {
       throw new NotFoundError(`subject '${subject}' has no instance and no open dead letter`);
     }
-    const headline = found.displayStatus ? `${subject}: ${found.displayStatus}\n` : "";
+    const status = found.displayStatus ? `${found.displayStatus}: ` : "";
     invocation.output.result(
       found,
-      `${headline}${diagnosisText(found.diagnosis)}\n\n${positionsText(found)}`,
+      `${status}${diagnosisText(found.diagnosis)}\n\n${positionsText(found)}`,
     );
   },
 };
