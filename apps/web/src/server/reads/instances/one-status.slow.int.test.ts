@@ -273,9 +273,7 @@ describe("the status of every situation", () => {
     expect(await cli("instances", "show", "saga", "call-timed-out")).toMatch(
       /^status +outcome_unknown$/m,
     );
-    expect(await cli("diagnose", "event-came-late")).toMatch(
-      /^event-came-late: completed\n.*open dead letter/,
-    );
+    expect(await cli("diagnose", "event-came-late")).toMatch(/^completed: .*open dead letter/);
   });
 
   it("is the same for the runs of a schedule", async () => {

@@ -49,9 +49,7 @@ describe("a subject that a running engine got stuck on", () => {
   it("gets the same diagnosis from the command line", async () => {
     const { diagnosis, instances } = await viewer().subjects.diagnosis({ subject });
     const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
-    expect((await cli("diagnose", subject)).stdout).toContain(
-      `order-42: stuck\n${diagnosis?.summary}`,
-    );
+    expect((await cli("diagnose", subject)).stdout).toContain(`stuck: ${diagnosis?.summary}`);
     const shown = JSON.parse((await cli("instances", "show", "payment", subject, "--json")).stdout);
     expect(shown.diagnosis).toEqual(instances[1]?.diagnosis);
     expect((await cli("diagnose", "order-0")).stderr).toContain("has no instance");
