@@ -107,8 +107,8 @@ test("takes a picture of every page in light and in dark", async ({
   await openShop(till, world);
   await letters.open();
   await expect(letters.link("order-48")).toBeVisible({ timeout: 60_000 });
+  await instance.openBeforeStart("fulfil", "order-42");
   await compensate(till, world, async () => {
-    await instance.open("fulfil", "order-42");
     await expect(instance.state("steps.ship")).toHaveAttribute("data-mark", "active");
   });
   await expect(instance.state("compensating.charge")).toHaveAttribute("data-mark", "compensating");
