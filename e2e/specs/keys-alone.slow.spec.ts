@@ -85,7 +85,7 @@ test.describe("by keyboard alone", () => {
     await till.startSaga("order-5810");
     await expect(instance.state("steps.charge")).toHaveAttribute("data-mark", "active");
 
-    // First, because the held call times out and ends the saga after about 16 s.
+    // First, because the held call times out and ends the saga after about 46 s.
     await keys.press(instance.act);
     const { dialog, outcome, reason, doIt } = instance.actions;
     await expect(dialog).toBeVisible();

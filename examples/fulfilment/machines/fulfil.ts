@@ -41,7 +41,7 @@ export const fulfil: MachineDefinition = {
   },
   services: {
     // The saga has an answer to every failure. These tries keep it from giving up over a moment's trouble.
-    chargeCard: { timeoutMs: 5_000, attemptsMax: 3, backoffMs: 500 },
+    chargeCard: { timeoutMs: 15_000, attemptsMax: 3, backoffMs: 500 },
     refundCard: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
     releaseStock: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
   },
