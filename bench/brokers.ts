@@ -70,10 +70,16 @@ await removeBrokerTopic(url, topic);
 const perSecond = (ms: number) => Math.round((envelopes / ms) * 1_000);
 console.log(
   JSON.stringify({
-    ...{ broker: sender.name, envelopes, subjects, consumers: Number(values.consumers), replaced },
+    broker: sender.name,
+    envelopes,
+    subjects,
+    consumers: Number(values.consumers),
+    replaced,
     publishedPerSecond: perSecond(publishingMs),
     consumedPerSecond: perSecond(consumingMs),
-    ...{ lost: envelopes - arrived, repeated, outOfOrder },
+    lost: envelopes - arrived,
+    repeated,
+    outOfOrder,
   }),
 );
 if (arrived !== envelopes || outOfOrder > 0) process.exitCode = 1;

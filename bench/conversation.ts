@@ -107,7 +107,9 @@ async function measure(page: Page, url: string) {
   const [last] = openings.slice(-1);
   return {
     picture: { p50Ms: quantile(times, 0.5), p95Ms: quantile(times, 0.95) },
-    ...{ boxes: last?.boxes, elements: last?.elements, bytes: last?.bytes },
+    boxes: last?.boxes,
+    elements: last?.elements,
+    bytes: last?.bytes,
     frames: {
       count: frames.length,
       p50Ms: quantile(frames, 0.5),

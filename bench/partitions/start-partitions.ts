@@ -90,7 +90,10 @@ export async function startPartitions(
       await client.publish(`accounts.${subject}`, text);
     };
     return {
-      ...{ deployments, run, resend, stop },
+      deployments,
+      run,
+      resend,
+      stop,
       send(type, subject, data, id) {
         const event = { specversion: "1.0", source: "/teller", id, type, subject, data };
         return resend(subject, JSON.stringify(event));

@@ -69,7 +69,11 @@ export async function measureReplay(
     );
     const [start, jobId] = await timed(serverCpu, () =>
       startReplayJob(sql, {
-        ...{ selectionId, hash, actor, reason: "a benchmark", dryRun: false },
+        selectionId,
+        hash,
+        actor,
+        reason: "a benchmark",
+        dryRun: false,
         ...(parallel === undefined ? {} : { parallel }),
       }),
     );

@@ -25,7 +25,9 @@ test("imports the example's RabbitMQ dead-letter queue, edits one order and repl
   test.skip(await isServerMissing(TEST_RABBITMQ_URL), "RabbitMQ is not running");
   const rabbit = await startRabbitService();
   const env = {
-    ...{ ...process.env, AMQP_URL: TEST_RABBITMQ_URL, BILLING_QUEUE: rabbit.origin },
+    ...process.env,
+    AMQP_URL: TEST_RABBITMQ_URL,
+    BILLING_QUEUE: rabbit.origin,
     SAGASCOPE_DATA: house.dataDir,
     SAGASCOPE_SEAL_KEYS: readFileSync(dataFolderAt(house.dataDir).sealKeysFile, "utf8").trim(),
   };

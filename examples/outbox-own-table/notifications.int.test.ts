@@ -52,7 +52,9 @@ function underTest(pool: pg.Pool): OutboxStorageUnderTest {
       if (row === undefined) return undefined;
       return {
         state: STATES[row.state as keyof typeof STATES],
-        ...{ attempts: row.tries, deliveries: row.handed_out, lastError: row.problem },
+        attempts: row.tries,
+        deliveries: row.handed_out,
+        lastError: row.problem,
         waitsForMs: row.waits,
       };
     },

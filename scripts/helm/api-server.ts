@@ -66,7 +66,9 @@ export async function startApiServer(): Promise<ApiServer> {
   await eventually("the API server", () => call("GET", "/readyz").catch(() => false), READY_MS);
 
   const kubeconfig = {
-    ...{ apiVersion: "v1", kind: "Config", "current-context": "own" },
+    apiVersion: "v1",
+    kind: "Config",
+    "current-context": "own",
     clusters: [
       { name: "own", cluster: { server, "certificate-authority": file("apiserver.crt") } },
     ],

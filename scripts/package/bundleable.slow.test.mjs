@@ -56,7 +56,11 @@ afterAll(() => {
 
 async function bundle(contents, options) {
   const { outputFiles, warnings } = await build({
-    ...{ bundle: true, minify: true, write: false, logLevel: "silent", ...options },
+    bundle: true,
+    minify: true,
+    write: false,
+    logLevel: "silent",
+    ...options,
     stdin: { contents, resolveDir: folder },
   });
   expect(warnings).toEqual([]);

@@ -46,7 +46,8 @@ describe("listVitestFailures", () => {
 describe("listPlaywrightFailures", () => {
   it("names each failed test, however deep, and what went wrong outside of them", () => {
     const spec = (title, status) => ({
-      ...{ title, file: "a.spec.ts" },
+      title,
+      file: "a.spec.ts",
       tests: [
         {
           status,
@@ -71,7 +72,10 @@ describe("listVitestSkips", () => {
   it("names each test that is counted as skipped, in whatever file", () => {
     const test = (fullName, status) => ({ fullName, status });
     const report = {
-      ...{ numPassedTests: 1, numFailedTests: 1, numPendingTests: 2, numTodoTests: 1 },
+      numPassedTests: 1,
+      numFailedTests: 1,
+      numPendingTests: 2,
+      numTodoTests: 1,
       testResults: [
         { name: "a.test.ts", assertionResults: [test("runs", "passed"), test("waits", "skipped")] },
         {
@@ -90,7 +94,8 @@ describe("listVitestSkips", () => {
 describe("listPlaywrightSkips", () => {
   it("names each test that is counted as skipped, however deep and in each browser", () => {
     const spec = (title, ...statuses) => ({
-      ...{ title, file: "a.spec.ts" },
+      title,
+      file: "a.spec.ts",
       tests: statuses.map((status) => ({ status, results: [] })),
     });
     const report = {

@@ -36,7 +36,8 @@ function generate(config) {
     cwd: ROOT,
     encoding: "utf8",
     env: {
-      ...{ CHECKPOINT_DISABLE: "1", PRISMA_HIDE_UPDATE_MESSAGE: "1" },
+      CHECKPOINT_DISABLE: "1",
+      PRISMA_HIDE_UPDATE_MESSAGE: "1",
       PRISMA_SCHEMA_ENGINE_BINARY: SCHEMA_ENGINE, // the CLI would download one
       ...process.env,
     },

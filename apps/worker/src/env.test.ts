@@ -38,11 +38,20 @@ describe("parseEnv", () => {
 
   it("reads how much a worker does at once, and leaves the rest to the engine", () => {
     const variables = {
-      ...{ SAGASCOPE_CALLS_MAX: "4", SAGASCOPE_HELD_MAX: "100", SAGASCOPE_BATCH_MAX: "1" },
-      ...{ SAGASCOPE_BATCHES_MAX: "6", SAGASCOPE_SWEEP_MS: "50", SAGASCOPE_STOP_MS: "0" },
+      SAGASCOPE_CALLS_MAX: "4",
+      SAGASCOPE_HELD_MAX: "100",
+      SAGASCOPE_BATCH_MAX: "1",
+      SAGASCOPE_BATCHES_MAX: "6",
+      SAGASCOPE_SWEEP_MS: "50",
+      SAGASCOPE_STOP_MS: "0",
     };
     expect(parseEnv(variables).pace).toEqual({
-      ...{ callsMax: 4, heldMax: 100, batchMax: 1, batchesMax: 6, sweepMs: 50, stopMs: 0 },
+      callsMax: 4,
+      heldMax: 100,
+      batchMax: 1,
+      batchesMax: 6,
+      sweepMs: 50,
+      stopMs: 0,
     });
     expect(parseEnv({ SAGASCOPE_CALLS_MAX: "" }).pace).toEqual({});
   });

@@ -39,8 +39,13 @@ describe("a conversation's skeleton", () => {
 
   it("takes fewer than 70 bytes an envelope", () => {
     const written = Array.from({ length: 10_000 }, (_, at) => ({
-      ...{ source: "/warehouse", topic: "events", machineId: null, machineVersion: null },
-      ...{ service: "warehouse", type: `stock.level.${at % 12}`, seq: String(5_000_000 + at) },
+      source: "/warehouse",
+      topic: "events",
+      machineId: null,
+      machineVersion: null,
+      service: "warehouse",
+      type: `stock.level.${at % 12}`,
+      seq: String(5_000_000 + at),
       id: `0198c6f1-2a5c-7d40-9f0e-${String(at).padStart(12, "0")}`,
       causationId: at === 0 ? null : `0198c6f1-2a5c-7d40-9f0e-${String(at >> 3).padStart(12, "0")}`,
       atMs: 1_796_000_000_000 + at * 13,

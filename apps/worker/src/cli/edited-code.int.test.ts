@@ -45,10 +45,17 @@ it("the check finds edits that source text does not show, or says that it cannot
   const { code, stdout, stderr } = await runHere({ DATABASE_URL: url }, argv);
   const rows = [...stdout.matchAll(/^(\w+) +[\d.]+ +\d+ +\d+ +([a-z ]+)$/gm)];
   expect(Object.fromEntries(rows.map(([, id, outcome]) => [id, outcome]))).toEqual({
-    ...{ parsed: "at risk", early: "at risk", json: "at risk", compatible: "see the warning" },
-    ...{ expired: "cannot be checked", strict: "cannot be checked" },
-    ...{ late: "cannot be checked", swapped: "cannot be checked" },
-    ...{ unchanged: "continue", spawning: "continue", failing: "continue" },
+    parsed: "at risk",
+    early: "at risk",
+    json: "at risk",
+    compatible: "see the warning",
+    expired: "cannot be checked",
+    strict: "cannot be checked",
+    late: "cannot be checked",
+    swapped: "cannot be checked",
+    unchanged: "continue",
+    spawning: "continue",
+    failing: "continue",
   });
   expect(code).toBe(1);
   expect(stderr).toMatch(/parsed-1: .*'fee' in the context\): raise 'version'/);

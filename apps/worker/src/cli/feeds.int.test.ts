@@ -13,11 +13,15 @@ const seen: string[] = [];
 
 const project = (name: string) =>
   defineProject({
-    ...{ name, machines: [], routes: [] },
+    name,
+    machines: [],
+    routes: [],
     topics: [{ name: "events", onUnknown: "ignore" }],
     feeds: [
       {
-        ...{ name: "far", topic: "events", pollMs: 50 },
+        name: "far",
+        topic: "events",
+        pollMs: 50,
         sink: async (batch) => void seen.push(...batch.map(({ id }) => `${name} ${id}`)),
       },
     ],
@@ -80,14 +84,17 @@ describe("sagascope feeds", () => {
     });
     expect(await sagascope("feeds", "forget", "nobody", "--reason", "gone", "--yes")).toMatchObject(
       {
-        ...{ code: 1, remarks: /no feed 'nobody'/ },
+        code: 1,
+        remarks: /no feed 'nobody'/,
       },
     );
     expect(await sagascope(...forget, "--project", "shop")).toMatchObject({
-      ...{ code: 1, remarks: /is running it: stop that worker first/ },
+      code: 1,
+      remarks: /is running it: stop that worker first/,
     });
     expect(await sagascope(...forget, "--project", "store")).toMatchObject({
-      ...{ code: 0, out: "feed store/far was deleted" },
+      code: 0,
+      out: "feed store/far was deleted",
     });
   });
 });

@@ -22,7 +22,10 @@ const shopProject = (version: string, extra: object = {}) =>
     name: "shop",
     topics: ["commands", { name: "events", onUnknown: "ignore" }],
     routes: ["PAY", "DROP"].map((event) => ({
-      ...{ topic: "commands", machine: "till", event, type: event.toLowerCase() },
+      topic: "commands",
+      machine: "till",
+      event,
+      type: event.toLowerCase(),
     })),
     machines: [
       {

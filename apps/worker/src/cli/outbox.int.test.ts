@@ -19,7 +19,8 @@ beforeAll(async () => {
   const project = defineProject({
     name: "shop",
     topics: [{ name: "events", onUnknown: "ignore" }],
-    ...{ machines: [], routes: [] },
+    machines: [],
+    routes: [],
     relays: [{ name: "copy", topic: "events", publish: async () => undefined }],
   });
   await registerProject(fromPgPool(database.pool), project);

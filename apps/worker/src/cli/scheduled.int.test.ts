@@ -86,11 +86,9 @@ describe("sagascope publish, later", () => {
     );
     expect(rows).toMatchObject([
       {
-        ...{
-          action: "scheduled cancel",
-          outcome: "cancelled",
-          actor: expect.stringMatching(/^cli:/),
-        },
+        action: "scheduled cancel",
+        outcome: "cancelled",
+        actor: expect.stringMatching(/^cli:/),
         reason: expect.stringMatching(/^sold, (?!.*hunter2)/),
         detail: { topic: "events", key: "offer", envelopeId: "e-1", type: "due", subject: "o-1" },
       },

@@ -67,7 +67,10 @@ describe("sagascope dlq unseal", () => {
     expect(json(all.stdout).fields).toEqual([{ path: "/data/card", value: CARD }]);
     const target = `dead letter ${letterId}`;
     expect(await lastAudit()).toMatchObject({
-      ...{ action: "unseal", target, reason: "the bank asks", outcome: "unsealed" },
+      action: "unseal",
+      target,
+      reason: "the bank asks",
+      outcome: "unsealed",
       detail: { fields: ["/data/card"], keyId: "k1" },
     });
     const one = await cli(

@@ -37,7 +37,9 @@ describe("sagascope verify", () => {
 
     expect(passed.code).toBe(0);
     expect(JSON.parse(passed.stdout)).toMatchObject({
-      ...{ project: project.name, passed: true, complete: true },
+      project: project.name,
+      passed: true,
+      complete: true,
       machines: [
         { machine: "careful", findings: [{ id: "effect_left:charge", severity: "dead_letter" }] },
       ],

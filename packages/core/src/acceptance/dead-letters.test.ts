@@ -18,7 +18,10 @@ const PROJECT = defineProject({
   name: "office",
   topics: ["in", { name: "events", onUnknown: "ignore" }],
   routes: ["STAMP", "SIGN", "CLOSE"].map((event) => ({
-    ...{ topic: "in", machine: "desk", event, type: `paper.${event.toLowerCase()}` },
+    topic: "in",
+    machine: "desk",
+    event,
+    type: `paper.${event.toLowerCase()}`,
   })),
   relays: [
     {

@@ -69,7 +69,9 @@ function longestKey(): number {
 }
 
 const ofError = toErrorRecord(new Error("x".repeat(5_000)), {
-  ...{ attempt: 1, at: new Date(0), scrub: (text: string) => text },
+  attempt: 1,
+  at: new Date(0),
+  scrub: (text: string) => text,
 });
 const servers = Object.values(systemDocumentOf(project).servers as Record<string, object>);
 

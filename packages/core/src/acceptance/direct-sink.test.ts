@@ -18,7 +18,10 @@ function announcing(): { readonly project: Project; readonly relayed: unknown[] 
   const open = { on: { ...on, ADD: { actions: ["append"], meta: { publish } } } };
   const chart = { ...(counter.chart as object), states: { open, closed: { type: "final" } } };
   const project = defineProject({
-    ...{ name, topics, routes, machines: [{ ...counter, chart }] },
+    name,
+    topics,
+    routes,
+    machines: [{ ...counter, chart }],
     relays: [
       {
         name: "durable",

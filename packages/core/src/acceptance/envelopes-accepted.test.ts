@@ -24,7 +24,9 @@ const project = defineProject({
   machines: [
     {
       chart: {
-        ...{ id: "order", version: "1", initial: "open" },
+        id: "order",
+        version: "1",
+        initial: "open",
         states: { open: { on: { PAY: {} } } },
       },
       logic: {},

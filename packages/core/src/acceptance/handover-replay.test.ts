@@ -20,10 +20,13 @@ function relayProject(far: Far): Project {
   return defineProject({
     name: "app",
     topics: [{ name: "events", onUnknown: "ignore" }],
-    ...{ machines: [], routes: [] },
+    machines: [],
+    routes: [],
     relays: [
       {
-        ...{ name: "to-broker", topic: "events", attemptsMax: 1 },
+        name: "to-broker",
+        topic: "events",
+        attemptsMax: 1,
         publish: async ({ envelope }) => take(far, [JSON.parse(envelope).id]),
       },
     ],
@@ -34,10 +37,12 @@ function feedProject(far: Far): Project {
   return defineProject({
     name: "app",
     topics: [{ name: "events", onUnknown: "ignore" }],
-    ...{ machines: [], routes: [] },
+    machines: [],
+    routes: [],
     feeds: [
       {
-        ...{ name: "far", topic: "events" },
+        name: "far",
+        topic: "events",
         onPoison: { kind: "dead_letter", afterFailures: 1 },
         sink: async (batch) =>
           take(
@@ -68,7 +73,9 @@ async function givenUp(makeProject: (far: Far) => Project): Promise<Case> {
   if (letter === undefined) throw new Error("it was not given up");
   far.problem = undefined;
   return {
-    ...{ engine, far, letterId: letter.id },
+    engine,
+    far,
+    letterId: letter.id,
     async ask(request) {
       const id = engine.request({ kind: "replay", letterId: letter.id, ...request });
       await engine.runUntilQuiet();
@@ -103,8 +110,10 @@ describe.each([
     expect(far.taken).toEqual([handed]);
     expect(await engine.openLetters()).toEqual([]);
     expect((await engine.inspect.audit()).at(-1)).toMatchObject({
-      ...{ action: "replay", target: `dead letter ${letterId}` },
-      ...{ outcome: "processed", reason: REAL.reason },
+      action: "replay",
+      target: `dead letter ${letterId}`,
+      outcome: "processed",
+      reason: REAL.reason,
     });
 
     const again = await ask(REAL);
@@ -146,7 +155,8 @@ describe.each([
     const bare = defineProject({
       name: "app",
       topics: [{ name: "events", onUnknown: "ignore" }],
-      ...{ machines: [], routes: [] },
+      machines: [],
+      routes: [],
     });
     const { database, clock } = engine;
     const next = createMemoryEngine(bare, { database, clock, workerId: "next" });

@@ -140,7 +140,8 @@ describe("services that share a topic", () => {
 
 describe("a table of messages", () => {
   const row = (text: string, key?: string): NewRow => ({
-    ...{ topic: "mail", payload: new TextEncoder().encode(text) },
+    topic: "mail",
+    payload: new TextEncoder().encode(text),
     headers: { "content-type": "text/plain" },
     ...(key === undefined ? {} : { key }),
   });
@@ -151,7 +152,9 @@ describe("a table of messages", () => {
     outbox.add([row("bad", "k"), row("next", "k"), row("other", "l")]);
     const sent: string[] = [];
     const relay = createOutboxRelay<string>({
-      ...{ storage: outbox.storage, timers: clock, nowMs: () => clock.now().getTime() },
+      storage: outbox.storage,
+      timers: clock,
+      nowMs: () => clock.now().getTime(),
       attemptsMax: 1,
       publish: ({ body }) => {
         if (body === "bad") throw new Error("the broker refuses it");
@@ -182,7 +185,9 @@ describe("a table of messages", () => {
     });
     await dying.runOnce().catch(() => undefined);
     const next = createOutboxRelay<string>({
-      ...{ ...options, storage: outbox.storage, publish: ({ body }) => void sent.push(body) },
+      ...options,
+      storage: outbox.storage,
+      publish: ({ body }) => void sent.push(body),
     });
     await next.drain();
     expect(sent).toEqual(["once"]);
@@ -197,7 +202,10 @@ describe("an order of events", () => {
     let isDown = true;
     const arrived: string[] = [];
     const project = defineProject({
-      ...{ name: "app", topics: ["events"], machines: [], routes: [] },
+      name: "app",
+      topics: ["events"],
+      machines: [],
+      routes: [],
       relays: [
         {
           name: "to-broker",

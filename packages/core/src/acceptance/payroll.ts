@@ -63,7 +63,9 @@ export function payroll(bank: Bank, options: PayrollOptions = {}) {
   const machine = sagaBuilder<{ readonly payees: readonly Payee[] }>("payroll", saga)
     .forEach("pay", {
       items: ({ context }) => context.input.payees,
-      ...{ concurrency, retry, timeoutMs },
+      concurrency,
+      retry,
+      timeoutMs,
       invoke: ({ item, idempotencyKey }) => bank.pay(item.name, idempotencyKey),
       compensate: ({ item, result, stepIdempotencyKey }) =>
         bank.reverse(item.name, result === undefined ? stepIdempotencyKey : result.id),

@@ -33,7 +33,9 @@ describe("a look at alerts", () => {
     });
     const told: string[] = [];
     const options = {
-      ...{ store, owner: "one", logger: silentLogger },
+      store,
+      owner: "one",
+      logger: silentLogger,
       send: async (_channel: unknown, _message: unknown, noticeId: string) => {
         if (noticeId === "slow") await never;
         told.push(noticeId);

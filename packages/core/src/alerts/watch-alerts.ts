@@ -92,7 +92,11 @@ async function tell(options: AlertWatchOptions, notice: ClaimedNotice): Promise<
   const { id, channelId, attempts } = notice;
   if (outcome.kind !== "sent") {
     options.logger.warn("could not send an alert notification", {
-      ...{ notice: id, channel: channelId, attempts, outcome: outcome.kind, reason: outcome.error },
+      notice: id,
+      channel: channelId,
+      attempts,
+      outcome: outcome.kind,
+      reason: outcome.error,
     });
   }
   await options.store.settleNotice(id, outcome);

@@ -83,7 +83,12 @@ export function createBroker(
     const onUndecodable = settings.onUndecodable ?? options.onUndecodable;
     if (settings.logger !== undefined) watch.logTo(settings.logger);
     const subscription: SubscriptionInUse = createSubscription({
-      ...{ driver: from, topic, settings, maxBytes, watch, clock },
+      driver: from,
+      topic,
+      settings,
+      maxBytes,
+      watch,
+      clock,
       ...(onUndecodable === undefined ? {} : { onUndecodable }),
       onHandedOut: (delivery) => settledBy.set(delivery, subscription),
       onEnd: () => subscriptions.delete(subscription),

@@ -13,7 +13,9 @@ const rabbit = (headers: object, body?: string, queue = "dlq") =>
 
 it("x-death names the queue that rejected a message, not a delay queue at either end", () => {
   const rejected = {
-    ...{ queue: "billing", reason: "rejected", count: { "!": "int64", value: 3n } },
+    queue: "billing",
+    reason: "rejected",
+    count: { "!": "int64", value: 3n },
     time: { "!": "timestamp", value: 1_700_000_000n },
   };
   const deaths = [
@@ -53,13 +55,11 @@ it("reads MassTransit's fault headers and envelope, within the same virtual host
   };
   const body = '{"messageId":"m","conversationId":"c","messageType":["urn:message:Shop:Submit"]}';
   expect(rabbit(fault, body)).toMatchObject({
-    ...{
-      origin: "submit-order",
-      attempts: 5,
-      type: "Shop:Submit",
-      messageId: "m",
-      correlationId: "c",
-    },
+    origin: "submit-order",
+    attempts: 5,
+    type: "Shop:Submit",
+    messageId: "m",
+    correlationId: "c",
     error: { name: "System.TimeoutException", message: "timed out" },
   });
   expect(rabbit({ "MT-Fault-InputAddress": "rabbitmq://host/other/q" }).origin).toBeUndefined();
@@ -76,12 +76,10 @@ it("reads NServiceBus's headers and timestamps", () => {
       "NServiceBus.ConversationId": "c",
     }),
   ).toMatchObject({
-    ...{
-      origin: "Sales",
-      type: "Shop.PlaceOrder",
-      correlationId: "c",
-      error: { message: "no stock" },
-    },
+    origin: "Sales",
+    type: "Shop.PlaceOrder",
+    correlationId: "c",
+    error: { message: "no stock" },
     failedAt: new Date("2026-01-31T09:30:00.123Z"),
   });
 });
@@ -98,7 +96,9 @@ it("reads Spring Kafka's first origin, last error and binary numbers", () => {
     ["retry_topic-attempts", Buffer.from([0, 0, 0, 4])],
   ];
   expect(kafkaFailure(message(headers), "orders-dlt")).toMatchObject({
-    ...{ origin: "orders", partition: 258, attempts: 3 },
+    origin: "orders",
+    partition: 258,
+    attempts: 3,
     error: { name: "java.io.IOException", message: "last" },
   });
 });
@@ -142,6 +142,8 @@ it("reads Kafka Connect's context headers", () => {
     ([name, value]) => [`__connect.errors.${name}`, Buffer.from(value)] as const,
   );
   expect(kafkaFailure(message(headers), "dlq")).toMatchObject({
-    ...{ origin: "orders", partition: 1024, error: { name: "DataException" } },
+    origin: "orders",
+    partition: 1024,
+    error: { name: "DataException" },
   });
 });

@@ -13,7 +13,10 @@ const isUnsigned = !(await hasProgram("openssl"));
 
 const SERVERS = [
   {
-    ...{ name: "Redis Streams", scheme: "rediss", user: "default", password: PASSWORD },
+    name: "Redis Streams",
+    scheme: "rediss",
+    user: "default",
+    password: PASSWORD,
     isMissing: isUnsigned || !(await hasProgram("redis-server")),
     start: ({ certificateFile, keyFile }: TestCertificate) =>
       startOwnServer("redis-server", ({ port, folder }) => [
@@ -24,7 +27,10 @@ const SERVERS = [
       ]),
   },
   {
-    ...{ name: "NATS JetStream", scheme: "tls", user: "shop", password: PASSWORD },
+    name: "NATS JetStream",
+    scheme: "tls",
+    user: "shop",
+    password: PASSWORD,
     isMissing: isUnsigned || !(await hasProgram("nats-server")),
     start: ({ certificateFile, keyFile }: TestCertificate) =>
       startOwnServer("nats-server", ({ port, folder }) => [
@@ -34,7 +40,10 @@ const SERVERS = [
       ]),
   },
   {
-    ...{ name: "RabbitMQ", scheme: "amqps", user: "guest", password: "guest" },
+    name: "RabbitMQ",
+    scheme: "amqps",
+    user: "guest",
+    password: "guest",
     isMissing: isUnsigned || (await isRabbitMissing()),
     start: (certificate: TestCertificate) => startOwnRabbit(certificate),
   },
@@ -80,7 +89,8 @@ for (const kind of SERVERS)
           const url = `${kind.scheme}://${login}@localhost:${server.port}`;
           const [file] = trusted;
           const env = {
-            ...{ ...process.env, BROKER_URL: url },
+            ...process.env,
+            BROKER_URL: url,
             ...(file === undefined ? {} : { NODE_EXTRA_CA_CERTS: file }),
           };
           const args = ["--import", "tsx", "--input-type=module", "-e", SCRIPT];

@@ -21,7 +21,9 @@ export function addedFieldsOf(
   if (xstate === undefined) {
     const known = earlier.map(({ context }) => context);
     return (computed === undefined ? addedPaths(known, chart.context) : []).map((path) => ({
-      ...{ machine: "", path, revive: [] },
+      machine: "",
+      path,
+      revive: [],
       json: only(chart.context, path) as JsonValue,
     }));
   }

@@ -28,7 +28,10 @@ export function publicationsOf(chart: Chart): PublicationSpec[] {
     ...statePublication(chart, state),
   ]);
   const emitted = (derivedFactsOf(chart)?.emits ?? []).map(({ type, state, event }) => ({
-    ...{ type, source: "transition" as const, event, fields: null },
+    type,
+    source: "transition" as const,
+    event,
+    fields: null,
     from: state === "" ? chart.id : `${chart.id}.${state}`,
   }));
   return [...declared, ...emitted];

@@ -207,12 +207,14 @@ describe("a client on the database", () => {
     await client.start(booking, "b-stuck", { nights: -1 });
     await found("booking", "b-stuck");
     await expect(client.result(booking, "b-stuck", { timeoutMs: 0 })).rejects.toMatchObject({
-      ...{ reason: "timeout", states: ["waiting"] },
+      reason: "timeout",
+      states: ["waiting"],
       message: "booking 'b-stuck' is still in 'waiting': it is waiting for an event",
     });
     await client.send(booking, "b-stuck", { type: "APPROVE", by: "desk" });
     await expect(client.result(booking, "b-stuck")).rejects.toMatchObject({
-      ...{ reason: "stuck", deadLetterId: expect.any(String) },
+      reason: "stuck",
+      deadLetterId: expect.any(String),
       message: expect.stringMatching(
         /is stuck in 'charging': dead letter .* is open for 'invoke.charge' \(no refunds\)/,
       ),

@@ -70,7 +70,8 @@ export function timeoutOf(
   if (letter !== undefined) reasons.push(letterText(letter));
   const where = instance === undefined ? "has not started" : `is still in ${quoted(states)}`;
   return new NoResultError(`${nameOf(key)} ${where}: ${reasons.join("; ")}`, {
-    ...{ reason: "timeout", states },
+    reason: "timeout",
+    states,
     ...(letter === undefined ? {} : { deadLetterId: letter.id }),
   });
 }

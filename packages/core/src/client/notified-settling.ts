@@ -99,7 +99,9 @@ export function notifiedSettling(store: Pick<ClientStore, "read">, subscribe: Su
           Math.min(timeoutMs, TIMER_MAX_MS),
         );
         const waiter: Waiter = {
-          ...{ key, name: `${key.machineId}/${key.subject}`, isOverdue: false },
+          key,
+          name: `${key.machineId}/${key.subject}`,
+          isOverdue: false,
           end(outcome) {
             clearTimeout(timer);
             signal?.removeEventListener("abort", onAbort);

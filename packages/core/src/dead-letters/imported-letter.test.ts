@@ -29,7 +29,9 @@ function imported(
   return importedLetter(
     { message, origin: "billing", error: { name: "Error", message: "failed" }, ...failure },
     {
-      ...{ project: "ops", source: { name: "dlq", ...settings }, at: new Date() },
+      project: "ops",
+      source: { name: "dlq", ...settings },
+      at: new Date(),
       queue: { broker: "rabbitmq", from: "dlq" },
       capture: createLetterCapture({ machines: [] }, keys),
     },
@@ -124,10 +126,14 @@ it("finds the subject and correlation id where the settings say, or in a CloudEv
     typeFrom: () => JSON.parse("{"),
   };
   expect(imported('{"id":12345678901234567890}', { "x-trace": "t" }, {}, settings)).toMatchObject({
-    ...{ subject: "12345678901234567890", correlationId: "t", eventType: "" },
+    subject: "12345678901234567890",
+    correlationId: "t",
+    eventType: "",
   });
   expect(imported('{"specversion":"1.0","id":"e","type":"t","subject":"s"}')).toMatchObject({
-    ...{ subject: "s", eventType: "t", envelopeId: "e" },
+    subject: "s",
+    eventType: "t",
+    envelopeId: "e",
   });
 });
 

@@ -45,7 +45,11 @@ export function importedLetter(read: FailedMessage, context: ImportContext): New
   const error = errorOf(failed, { json: fields.json, attempts }, context);
   const letter = buildLetter(
     {
-      ...{ project, consumer: source.name, source: "external", reason: "imported", attempts },
+      project,
+      consumer: source.name,
+      source: "external",
+      reason: "imported",
+      attempts,
       workKey: importWorkKey(failed, source.replayTo ?? origin),
       ...storable({ ...namesOf(failed, fields, source), errors: [error] }),
     },

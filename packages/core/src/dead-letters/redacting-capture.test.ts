@@ -77,15 +77,13 @@ it("leaves the snapshot out for a machine that asks for it [DLQ-06]", () => {
   const snapshotOf = (machineId: string) =>
     buildLetter(
       {
-        ...{
-          project: "p",
-          consumer: machineId,
-          workKey: "w",
-          subject: "s",
-          eventType: "t",
-          attempts: 1,
-          errors: [],
-        },
+        project: "p",
+        consumer: machineId,
+        workKey: "w",
+        subject: "s",
+        eventType: "t",
+        attempts: 1,
+        errors: [],
         source: "state",
         reason: "dead_letter_state",
         machine: { machineId, chartId: 1, version: "1", structureHash: "h" },

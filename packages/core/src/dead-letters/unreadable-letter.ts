@@ -24,17 +24,24 @@ export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture)
   const { name = "Error", message = String(error) } = (error ?? {}) as Partial<Error>;
   const id = newId();
   const record = {
-    ...{
-      name,
-      message: `${capture.scrub(message, undefined, facts.known).slice(0, MESSAGE_CHARACTERS_MAX)} (${bytes} bytes)`,
-      at: at.toISOString(),
-    },
-    ...{ attempt: 1, source },
+    name,
+    message: `${capture.scrub(message, undefined, facts.known).slice(0, MESSAGE_CHARACTERS_MAX)} (${bytes} bytes)`,
+    at: at.toISOString(),
+    attempt: 1,
+    source,
   };
   return buildLetter(
     {
-      ...{ project, consumer: project, workKey: `message:${id}`, source: "envelope" },
-      ...{ reason: "corrupt", subject: "", topic, eventType: "", attempts: 1, errors: [record] },
+      project,
+      consumer: project,
+      workKey: `message:${id}`,
+      source: "envelope",
+      reason: "corrupt",
+      subject: "",
+      topic,
+      eventType: "",
+      attempts: 1,
+      errors: [record],
     },
     id,
     capture,

@@ -16,7 +16,9 @@ function billParts(version: string | undefined, factor: number, open: object = {
   const close = { target: "closed", guard: { type: "isDue", params: { since: startUp++ } } };
   return {
     chart: {
-      ...{ id: "m", ...(version && { version }), context: { createdAt: startUp++ } },
+      id: "m",
+      ...(version && { version }),
+      context: { createdAt: startUp++ },
       initial: "open",
       states: { open: { on: { CLOSE: { ...close, actions: "charge" } }, ...open }, closed: {} },
     },
@@ -228,7 +230,9 @@ describe("guard params", () => {
       setup({
         guards: { isUnder: ({ event }, params: { limit: number }) => event.amount < params.limit },
       }).createMachine({
-        ...{ id: "m", initial: "new", ...more },
+        id: "m",
+        initial: "new",
+        ...more,
         states: {
           new: {
             on: {
@@ -238,7 +242,8 @@ describe("guard params", () => {
               ],
             },
           },
-          ...{ approved: {}, review: {} },
+          approved: {},
+          review: {},
         },
       }),
     );
@@ -296,7 +301,9 @@ describe("an added context field", () => {
       const entry = (args: { context: { since?: Date } }) =>
         void years.push(args.context.since?.getUTCFullYear());
       const child = createMachine({
-        ...{ id: "child", context, initial: "a" },
+        id: "child",
+        context,
+        initial: "a",
         states: { a: { after: { 1000: "b" } }, b: { entry } },
       } as never);
       return fromXState(

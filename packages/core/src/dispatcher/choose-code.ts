@@ -63,7 +63,9 @@ function candidateOf(
   const chart = parseChart(definition.chart);
   const [before, after] = [new Set(valuesOf(stored.chart)), new Set(valuesOf(chart))];
   return {
-    ...{ definition, chart, isCurrent },
+    definition,
+    chart,
+    isCurrent,
     relation: relationOf(stored, versionOf(chart), definition.compatibleWith),
     isSameShape: hasSameShape(stored.chart, chart, definition.logic.xstate),
     distance: 2 * new Set([...before, ...after]).size - before.size - after.size,

@@ -99,7 +99,8 @@ export function compileVersion(
       // Doubtful code is no way around a refusal.
       if (hold !== undefined || (isRefused && risk !== undefined)) continue;
       return {
-        ...{ kind: "found", runtime },
+        kind: "found",
+        runtime,
         ...(relation === "compatible" && { isCompatible: true }),
         ...(risk === undefined ? {} : { risk: `${name} ${risk}` }),
         ...(warning === undefined ? {} : { warning: `${name} ${warning}` }),

@@ -79,8 +79,14 @@ export function createCallHost(
       // A callback may send for ever, so its events start a new chain.
       const depth = isCallback ? 1 : causeDepth + 1;
       const envelope = createEnvelope({
-        ...{ id, time: env.clock.now(), source: `xsm/${machineId}` },
-        ...{ type, subject, data, causationid, machineid: machineId },
+        id,
+        time: env.clock.now(),
+        source: `xsm/${machineId}`,
+        type,
+        subject,
+        data,
+        causationid,
+        machineid: machineId,
         extensions: { [DEPTH_EXTENSION]: depth, ...extensions, traceparent: call.traceparent },
       });
       await before;

@@ -60,7 +60,13 @@ function bench(attemptsMax = 5) {
   });
   const effect = (id: string, counts: Partial<EffectRecord> = {}): EffectRecord => ({
     ...effectWrite("charge", { src: "charge", idempotencyKey: id }),
-    ...{ id, token: "1", machineId: "order", subject: id, attempts: 1, deaths: 0, errors: [] },
+    id,
+    token: "1",
+    machineId: "order",
+    subject: id,
+    attempts: 1,
+    deaths: 0,
+    errors: [],
     ...counts,
   });
   const advance = async (ms: number) => {

@@ -60,7 +60,9 @@ export function createFeedCycle(options: FeedCycleOptions): FeedCycle {
   const lease = settings.requireLease
     ? createLeaseKeeper({
         leases: requireLeases(stores.leases, definition.name, stores.name),
-        ...{ partition, leaseMs: settings.leaseMs, renewMs: settings.renewMs },
+        partition,
+        leaseMs: settings.leaseMs,
+        renewMs: settings.renewMs,
         typeFilter: typeFilterOf(definition),
         nowMs: options.nowMs,
         logger,
@@ -80,8 +82,14 @@ export function createFeedCycle(options: FeedCycleOptions): FeedCycle {
   });
 
   const parts: DrainParts = {
-    ...{ partition, source, lease, handover, logger },
-    ...{ batchSize: settings.batchSize, types: definition.types, cursors: stores.cursors },
+    partition,
+    source,
+    lease,
+    handover,
+    logger,
+    batchSize: settings.batchSize,
+    types: definition.types,
+    cursors: stores.cursors,
     isStopping: () => isStopping,
   };
 

@@ -39,8 +39,12 @@ describe("the lease of a feed", () => {
 
     expect(await standby.cycle.runOnce()).toEqual({
       outcome: "lease_unavailable",
-      ...{ delivered: 0, duplicates: 0, batches: 0, skipped: 0 },
-      ...{ cursor: undefined, isHeldBack: false },
+      delivered: 0,
+      duplicates: 0,
+      batches: 0,
+      skipped: 0,
+      cursor: undefined,
+      isHeldBack: false,
     });
     expect(standby.traffic).toEqual({ acquires: 1, renewals: 0, reads: [] });
   });
@@ -79,7 +83,8 @@ describe("the lease of a feed", () => {
 
   it("is renewed by time, whatever the number of batches [LEA-16][LEA-20]", async () => {
     const scene: FeedScene = feedScene({
-      ...{ batchSize: 1, renewMs: 50 },
+      batchSize: 1,
+      renewMs: 50,
       onBatch: () => scene.clock.advance(10),
     });
     scene.publish(25);
@@ -105,7 +110,8 @@ describe("the lease of a feed", () => {
 
   it("lost on the way stops before the next batch, which is left to whoever leads now [LEA-17][RLY-27][OPS-10]", async () => {
     const scene: FeedScene = feedScene({
-      ...{ batchSize: 1, renewMs: 0 },
+      batchSize: 1,
+      renewMs: 0,
       wrapStores: (stores) => ({
         ...stores,
         leases: stores.leases && { ...stores.leases, renew: async () => false },
@@ -116,7 +122,9 @@ describe("the lease of a feed", () => {
     const { outcome, delivered, cursor } = await scene.cycle.runOnce();
 
     expect({ outcome, delivered, cursor }).toEqual({
-      ...{ outcome: "lease_lost", delivered: 1, cursor: 1n },
+      outcome: "lease_lost",
+      delivered: 1,
+      cursor: 1n,
     });
     expect(scene.cycle.state().isLeading).toBe(false);
     expect(scene.log).toMatchObject([{ level: "warn", message: expect.stringContaining("lost") }]);
@@ -127,7 +135,9 @@ describe("the lease of a feed", () => {
     scene.publish(3);
 
     expect(await scene.cycle.runOnce()).toMatchObject({
-      ...{ outcome: "lease_lost", delivered: 3, cursor: undefined },
+      outcome: "lease_lost",
+      delivered: 3,
+      cursor: undefined,
     });
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: undefined, owner: "other" }]);
   });

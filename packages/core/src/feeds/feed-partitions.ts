@@ -60,7 +60,9 @@ function createPartition(
   const both = { partition: name, settings, sink, logger };
   const cycle = createFeedCycle({ ...both, definition: feed, stores, letters, nowMs });
   const worker = createFeedWorker({
-    ...{ ...both, cycle, timers },
+    ...both,
+    cycle,
+    timers,
     mayLead: () => isItsTurn(stores, name, siblings),
   });
   return { feed, partition, cycle, sink, worker };

@@ -63,7 +63,9 @@ async function makeRunner(
   return createFeedRunner({
     project,
     stores: postgresFeedStores(fromPgPool(pool), {
-      ...{ project: project.name, workerId, workerLeaseMs: 10_000 },
+      project: project.name,
+      workerId,
+      workerLeaseMs: 10_000,
     }),
     keys: undefined,
     logger: silentLogger,
@@ -127,7 +129,9 @@ describe("a feed of several workers", () => {
 
     expect(far.seen).toHaveLength(committed);
     expect(await judgeRace(pool, "events", far.seen)).toEqual({
-      ...{ lost: 0, doubled: 0, outOfOrder: 0 },
+      lost: 0,
+      doubled: 0,
+      outOfOrder: 0,
     });
   });
 
@@ -141,7 +145,9 @@ describe("a feed of several workers", () => {
 
     expect(far.seen).toHaveLength(committed);
     expect(await judgeRace(pool, "events", far.seen)).toEqual({
-      ...{ lost: 0, doubled: 0, outOfOrder: 0 },
+      lost: 0,
+      doubled: 0,
+      outOfOrder: 0,
     });
   });
 

@@ -34,10 +34,16 @@ function house(project: ReturnType<typeof feedProject>) {
     async worker(workerId: string, hints?: FeedHints) {
       const worker = { project: project.name, workerId, leaseMs: 60_000, effectLeaseMs: 1 };
       await memoryWorkerStore(db, worker).register({
-        ...{ host: "h", pid: 1, version: "1", machines: [] },
+        host: "h",
+        pid: 1,
+        version: "1",
+        machines: [],
       });
       return createFeedRunner({
-        ...{ project, clock, timers: clock, stores: memoryFeedStores(db, worker) },
+        project,
+        clock,
+        timers: clock,
+        stores: memoryFeedStores(db, worker),
         keys: undefined,
         logger: { ...silentLogger, info: line, warn: line },
         nowMs: () => clock.now().getTime(),

@@ -237,7 +237,9 @@ describe("a feed's worker", () => {
     await scene.worker.stop(HALF_MINUTE_MS);
 
     expect({ taken, closed, leader: scene.leader() }).toEqual({
-      ...{ taken: [1], closed: 1, leader: undefined },
+      taken: [1],
+      closed: 1,
+      leader: undefined,
     });
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: 1n }]);
   });

@@ -33,7 +33,10 @@ describe("a batch that the sink refuses", () => {
 
     await expect(scene.cycle.runOnce()).rejects.toThrow();
     expect(await scene.cycle.runOnce()).toMatchObject({
-      ...{ outcome: "completed", delivered: 0, skipped: 2, cursor: 2n },
+      outcome: "completed",
+      delivered: 0,
+      skipped: 2,
+      cursor: 2n,
     });
     expect(scene.cycle.state().lastSkippedError).toMatchObject({ message: /schema 17/ });
     expect(await scene.inspect.letters()).toMatchObject([
@@ -71,7 +74,8 @@ describe("a batch that the sink refuses", () => {
         fc.boolean(),
         async (count, bad, batchSize, says) => {
           const scene = feedScene({
-            ...{ batchSize, onPoison: deadLetterAfter(1) },
+            batchSize,
+            onPoison: deadLetterAfter(1),
             onBatch: (numbers) => {
               const at = numbers.findIndex((n) => bad.includes(n));
               if (at < 0) return;

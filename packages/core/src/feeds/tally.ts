@@ -53,7 +53,13 @@ export function createTally(): Tally {
       isHeldBack = heldBack;
     },
     result: (outcome) => ({
-      ...{ outcome, delivered, duplicates, batches, skipped, cursor, isHeldBack },
+      outcome,
+      delivered,
+      duplicates,
+      batches,
+      skipped,
+      cursor,
+      isHeldBack,
     }),
   };
 }

@@ -173,7 +173,8 @@ export function createIntake(options: IntakeOptions): Intake {
   return {
     start() {
       subscription ??= subscribe({
-        ...{ windowMax: BATCH_MAX, logger },
+        windowMax: BATCH_MAX,
+        logger,
         decode: intake.decode,
         onUndecodable: ({ error }, raw) => deadLetter(error, raw),
       });

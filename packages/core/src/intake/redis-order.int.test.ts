@@ -83,8 +83,10 @@ describe.skipIf(isMissing)(
       const stored = new Set<number>();
       const project = defineProject({ name: "shop", topics: ["in"], machines: [], routes: [] });
       const intake = createIntake({
-        ...{ project: project.name, intake: { broker, from: "in" } },
-        ...{ capture: createLetterCapture(project, undefined), clock: systemClock },
+        project: project.name,
+        intake: { broker, from: "in" },
+        capture: createLetterCapture(project, undefined),
+        clock: systemClock,
         logger: silentLogger,
         lanes: { commit: () => Promise.reject(new Error("no dead letter is expected")) },
         store: {

@@ -11,7 +11,10 @@ it("passes on no trace that does not exist, where something is registered that m
   });
   expect(isTracing()).toBe(true);
   const span = openSpan(() => ({
-    ...{ name: "handle pay", kind: "consumer", traceparent: undefined, attributes: {} },
+    name: "handle pay",
+    kind: "consumer",
+    traceparent: undefined,
+    attributes: {},
   }));
   expect(span).toBeDefined();
   expect(span?.traceparent).toBeUndefined();

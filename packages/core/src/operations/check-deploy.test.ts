@@ -25,7 +25,9 @@ async function running(machine: XStateMachine) {
 function inline(ran: string[], name: string, { more = {}, version = "1" } = {}) {
   const src = fromPromise(async () => void ran.push(name));
   return createMachine({
-    ...{ id: "m", version, initial: "waiting" },
+    id: "m",
+    version,
+    initial: "waiting",
     states: {
       waiting: { on: { GO: "calling", ...more } },
       calling: { invoke: { src, onDone: "done" } },
@@ -162,7 +164,9 @@ describe("a deploy with named code only", () => {
       actions: { [action]: () => void ran.push(action), other: () => undefined },
       actors: { child },
     }).createMachine({
-      ...{ id: "m", initial: "waiting", invoke: { id: "kid", src: "child" } },
+      id: "m",
+      initial: "waiting",
+      invoke: { id: "kid", src: "child" },
       states: {
         waiting: { on: { GO: { target: "done", actions: action } } },
         done: { type: "final" },

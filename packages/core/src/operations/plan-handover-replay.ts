@@ -60,7 +60,10 @@ export function dealtWith(
   const report: ReplayReport = { ...empty, outcome: "duplicate" };
   if (command.dryRun) return { report, commit: undefined };
   const finished: Settlement = {
-    ...{ kind: "command-finished", commandId: command.id, status: "done", result: report },
+    kind: "command-finished",
+    commandId: command.id,
+    status: "done",
+    result: report,
   };
   return { report, commit: settle(letter, [finished], command, "duplicate", {}) };
 }
@@ -120,13 +123,18 @@ function handoverFailed({ env, command, letter, far, base }: Failed, thrown: unk
   const again = buildLetter(
     {
       project: env.project,
-      ...{ consumer: letter.consumer, workKey: letter.workKey, source: letter.source },
+      consumer: letter.consumer,
+      workKey: letter.workKey,
+      source: letter.source,
       reason: "max_attempts",
-      ...{ subject: letter.subject, topic: letter.topic, eventType: letter.eventType },
+      subject: letter.subject,
+      topic: letter.topic,
+      eventType: letter.eventType,
       ...(letter.envelopeId === undefined ? {} : { envelopeId: letter.envelopeId }),
       envelope: {
         ...(decoded.kind === "decoded" ? { decoded: decoded.envelope } : {}),
-        ...{ wire: parseTagged(far.text), text: far.text },
+        wire: parseTagged(far.text),
+        text: far.text,
       },
       attempts: 1,
       errors: [record],
@@ -135,7 +143,10 @@ function handoverFailed({ env, command, letter, far, base }: Failed, thrown: unk
     env.capture,
   );
   const finished: Settlement = {
-    ...{ kind: "command-finished", commandId: command.id, status: "done", result: report },
+    kind: "command-finished",
+    commandId: command.id,
+    status: "done",
+    result: report,
   };
   const commit = settle(letter, [finished], command, "dead_lettered", { to: far.name });
   return { report, commit: { ...commit, deadLetters: [again] } };

@@ -47,7 +47,8 @@ export function outboxBroker(options: OutboxBrokerOptions): Broker {
       const owner = `${OWNER}:${newId()}`;
       const claims = new Map<Arrival, ClaimedRow>();
       return createPullSource(inflow, {
-        ...{ leaseMs, idleMs: pollMs },
+        leaseMs,
+        idleMs: pollMs,
         async pull(limit) {
           const request = { owner, limit, leaseMs, order: "strict", topics: [topic] } as const;
           return (await storage.claim(request)).map((row) => toArrival(storage, claims, row));

@@ -34,8 +34,13 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
 
       expect(rows.map(({ id }) => id)).toEqual(ids);
       expect(rows[0]).toMatchObject({
-        ...{ topic: "orders", key: "k", headers: { a: "b", "x-ä": "ö" } },
-        ...{ attempts: 0, deliveries: 1, failingForMs: 0, createdAt: expect.any(Date) },
+        topic: "orders",
+        key: "k",
+        headers: { a: "b", "x-ä": "ö" },
+        attempts: 0,
+        deliveries: 1,
+        failingForMs: 0,
+        createdAt: expect.any(Date),
       });
       expect([...(rows[0]?.payload ?? [])]).toEqual([...bytes]);
       expect(rows[1]).toMatchObject({ topic: "other", key: null });

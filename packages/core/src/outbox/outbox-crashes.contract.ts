@@ -65,7 +65,9 @@ export function outboxCrashesContract(options: OutboxContractOptions): void {
 
 async function liveAsRelay(process: MortalOutbox, handle: (text: string) => Promise<void>) {
   const relay = createOutboxRelay<string>({
-    ...{ storage: process.storage, ...standing(), leaseMs: LEASE_MS },
+    storage: process.storage,
+    ...standing(),
+    leaseMs: LEASE_MS,
     deliveriesMax: DELIVERIES_MAX,
     decode: (message) => message.json() as string,
     publish: ({ body }) => handle(body),
@@ -85,7 +87,8 @@ async function queueOf(
   const queue = createOutboxQueue({ storage: process.storage, ...standing() });
   for (const topics of subscribers) {
     queue.subscribe<string>(topics, ({ body }) => handle(body), {
-      ...{ leaseMs: LEASE_MS, deliveriesMax: DELIVERIES_MAX },
+      leaseMs: LEASE_MS,
+      deliveriesMax: DELIVERIES_MAX,
       decode: (message) => message.json() as string,
     });
   }

@@ -23,7 +23,9 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
     const claim = async (fields = {}) => under.storage().claim(claimOf("a", fields));
     const texts = async () => textsOf(await claim());
     const timer = (text: string, fields: Partial<OutgoingTimer> = {}): OutgoingTimer => ({
-      ...{ ...contractMessage(text), timerId: "remind-42", delayMs: HOUR_MS },
+      ...contractMessage(text),
+      timerId: "remind-42",
+      delayMs: HOUR_MS,
       ...fields,
     });
 
@@ -43,7 +45,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       "is found by topic, in %s order [OBX-35]",
       async (order) => {
         await under.add({ ...contractMessage("later"), delayMs: HOUR_MS });
-        const request = { ...{ order, topics: ["orders"] }, limit: F_QUEUE.fetchBatchSize };
+        const request = { order, topics: ["orders"], limit: F_QUEUE.fetchBatchSize };
         expect(await claim(request)).toEqual([]);
         await under.passTime(HOUR_MS);
         expect(textsOf(await claim(request))).toEqual(["later"]);
@@ -53,7 +55,9 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
     it("is no message that is late: its age begins when it is due", async () => {
       await under.add({ ...contractMessage("later"), delayMs: HOUR_MS });
       expect(await under.storage().stats()).toEqual({
-        ...{ pending: 1, oldestPendingAgeMs: undefined, dead: 0 },
+        pending: 1,
+        oldestPendingAgeMs: undefined,
+        dead: 0,
       });
       await under.passTime(HOUR_MS + 60_000);
       const { oldestPendingAgeMs = 0 } = await under.storage().stats();

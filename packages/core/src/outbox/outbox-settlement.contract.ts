@@ -20,7 +20,11 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       return { id, row };
     };
     const letterOf = (receipt: GivenUp["receipt"]): GivenUp => ({
-      ...{ receipt, reason: "max_attempts", error: "gave up", counts: true, isResolved: false },
+      receipt,
+      reason: "max_attempts",
+      error: "gave up",
+      counts: true,
+      isResolved: false,
     });
 
     it("nothing is 0 [OBX-22]", async () => {
@@ -61,7 +65,10 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       const failure = { delayMs: 4_000, error: "RangeError: first", counts: true };
       expect(await first.retry([{ ...failure, receipt: row }])).toBe(1);
       expect(await look(id)).toMatchObject({
-        ...{ state: "pending", attempts: 1, deliveries: 1, lastError: "RangeError: first" },
+        state: "pending",
+        attempts: 1,
+        deliveries: 1,
+        lastError: "RangeError: first",
       });
       expect(await first.claim(claimOf("a"))).toEqual([]);
       await passTime(4_000);

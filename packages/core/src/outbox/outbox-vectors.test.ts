@@ -39,7 +39,10 @@ function player() {
       case "claim": {
         const { owner = "", limit = 0, lease_s = 0 } = step;
         const rows = await outbox.storage.claim({
-          ...{ owner, limit, leaseMs: lease_s * 1_000, order: X_RELAY.order },
+          owner,
+          limit,
+          leaseMs: lease_s * 1_000,
+          order: X_RELAY.order,
           reclaimsOwn: X_RELAY.reclaimsOwn,
         });
         for (const { id, token } of rows) holders.set(Number(id), { id, token, owner });

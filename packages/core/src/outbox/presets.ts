@@ -30,7 +30,9 @@ export const T_RELAY: RelaySettings = {
   publishTimeoutMs: 5_000,
   countsNetworkErrors: true,
   retry: exponentialRetry({
-    ...{ initialMs: 1_000, factor: 2, maxMs: 300_000 },
+    initialMs: 1_000,
+    factor: 2,
+    maxMs: 300_000,
     jitter: { kind: "around", share: 0.25 },
   }),
   attemptsMax: 10,
@@ -65,7 +67,10 @@ export const F_QUEUE_LATER: QueueSettings = {
   ...F_QUEUE,
   leaseMs: 60_000,
   retry: exponentialRetry({
-    ...{ initialMs: 1_000, factor: 2, maxMs: 300_000, attemptsMax: 10 },
+    initialMs: 1_000,
+    factor: 2,
+    maxMs: 300_000,
+    attemptsMax: 10,
     jitter: { kind: "added", share: 0.2 },
   }),
 };

@@ -13,7 +13,12 @@ export function readClaimed(row: ClaimedRow): Message {
   const { id, topic, key, payload, deliveries: attempts, createdAt } = row;
   if (!isBytes(payload)) throw new EnvelopeCorruptError("payload", "must be bytes");
   return createMessage({
-    ...{ id, topic, body: payload, attempts, createdAt, correlationId: id },
+    id,
+    topic,
+    body: payload,
+    attempts,
+    createdAt,
+    correlationId: id,
     ...(key === null ? {} : { key }),
     headers: readHeaders(row.headers),
   });

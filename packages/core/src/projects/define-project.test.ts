@@ -26,7 +26,10 @@ describe("what becomes of types that no route of a topic takes", () => {
 describe("names of whatever takes events", () => {
   const define = (fields: Partial<ProjectDefinition>) => () =>
     defineProject({
-      ...{ name: "shop", topics: ["mail", "events"], machines: [machine], routes: [] },
+      name: "shop",
+      topics: ["mail", "events"],
+      machines: [machine],
+      routes: [],
       ...fields,
     });
   const feed = { name: "copy", topic: "events", sink: async () => undefined };

@@ -11,7 +11,9 @@ const golden = readGolden<{
 }>("statesman_vectors");
 
 const feed = (fields: Partial<FeedDefinition> = {}): FeedDefinition => ({
-  ...{ name: "test", topic: "events", sink: async () => undefined },
+  name: "test",
+  topic: "events",
+  sink: async () => undefined,
   ...fields,
 });
 
@@ -74,7 +76,10 @@ describe("a feed's settings", () => {
 
   it("leave a batch no more time than a lease leaves after a renewal", () => {
     expect(feedSettingsOf(feed({ leaseMs: 3_000 }), "feed")).toMatchObject({
-      ...{ renewMs: 1_000, timeoutMs: 1_000, retryMinMs: 750, retryMaxMs: 1_500 },
+      renewMs: 1_000,
+      timeoutMs: 1_000,
+      retryMinMs: 750,
+      retryMaxMs: 1_500,
     });
   });
 });
@@ -82,7 +87,11 @@ describe("a feed's settings", () => {
 describe("a project's feeds", () => {
   const define = (...feeds: readonly FeedDefinition[]) =>
     defineProject({
-      ...{ name: "shop", topics: ["events"], machines: [], routes: [], feeds },
+      name: "shop",
+      topics: ["events"],
+      machines: [],
+      routes: [],
+      feeds,
       relays: [{ name: "copy", topic: "events", publish: async () => undefined }],
     });
 

@@ -8,7 +8,11 @@ const other = memoryBroker();
 
 const projectOf = (intakes: readonly IntakeDefinition[], to?: string) =>
   defineProject({
-    ...{ name: "shop", topics: ["events", "in"], machines: [], routes: [], intakes },
+    name: "shop",
+    topics: ["events", "in"],
+    machines: [],
+    routes: [],
+    intakes,
     relays: [{ name: "out", topic: "events", publish: toBroker(broker, to) }],
   });
 

@@ -42,12 +42,10 @@ function defaultRoutes({ chart: source, logic }: MachineDefinition, topic: strin
   const { startEvent = START_EVENT } = logic;
   const replies = replyTypesOf(requestsOf(chart));
   return [...new Set([startEvent, ...consumedEventsOf(chart)])].map((event) => ({
-    ...{
-      topic,
-      type: replies.includes(event) ? event : `xsm.${chart.id}.${event}`,
-      machine: chart.id,
-      event,
-    },
+    topic,
+    type: replies.includes(event) ? event : `xsm.${chart.id}.${event}`,
+    machine: chart.id,
+    event,
     starts: event === startEvent,
   }));
 }

@@ -9,7 +9,10 @@ describe("dead letters on a topic", () => {
   it("are announced on <topic>.dlq where a project asks for it, redacted, and go to a broker from there", async () => {
     const broker = createFakeBroker();
     const project = defineProject({
-      ...{ name: "shop", machines: [], routes: [], announceLetters: ["orders"] },
+      name: "shop",
+      machines: [],
+      routes: [],
+      announceLetters: ["orders"],
       topics: ["orders", "quiet", "orders.dlq"],
       relays: [{ name: "letters", topic: "orders.dlq", publish: toBroker(broker) }],
     });
@@ -38,7 +41,10 @@ describe("dead letters on a topic", () => {
 describe("a relay to a broker", () => {
   const projectOf = (broker: ReturnType<typeof createFakeBroker>) =>
     defineProject({
-      ...{ name: "shop", machines: [], routes: [], topics: ["events"] },
+      name: "shop",
+      machines: [],
+      routes: [],
+      topics: ["events"],
       relays: [{ name: "out", topic: "events", publish: toBroker(broker, "shop.events") }],
     });
 
@@ -47,7 +53,9 @@ describe("a relay to a broker", () => {
     const engine = createMemoryEngine(projectOf(broker));
     const envelopes = [1, 2, 3].map((n) =>
       createEnvelope({
-        ...{ type: "t", subject: "o-1", data: { n } },
+        type: "t",
+        subject: "o-1",
+        data: { n },
         extensions: { traceparent: "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01" },
       }),
     );

@@ -50,7 +50,9 @@ it("keeps to its limits across workers, retries and a restart, and says what eac
         await answered;
         if (subject === "a1" && attempt === 1) throw new Error("declined");
       },
-      ...{ retry, timeoutMs: HOUR_MS / 2, compensate: async () => undefined },
+      retry,
+      timeoutMs: HOUR_MS / 2,
+      compensate: async () => undefined,
     })
     .machine();
   const charge: ServicePolicy = {

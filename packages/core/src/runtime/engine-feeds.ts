@@ -44,7 +44,11 @@ export function createEngineFeeds(options: {
     },
   };
   const runner = createFeedRunner({
-    ...{ project, stores, keys, logger, hints },
+    project,
+    stores,
+    keys,
+    logger,
+    hints,
     ...(clock === undefined ? {} : { clock }),
   });
   return {

@@ -138,7 +138,11 @@ describe("the worker's loop over stores in memory", () => {
           },
         },
       },
-      ...{ keys: undefined, logger: silentLogger, host: "h", pid: 1, version: "1" },
+      keys: undefined,
+      logger: silentLogger,
+      host: "h",
+      pid: 1,
+      version: "1",
       limits: { sweepMs: 3_600_000 },
       onResult: (result) => {
         if (result.kind === "committed" && result.plan.commit?.instance?.status === "done") ended();

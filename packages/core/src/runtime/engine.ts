@@ -171,7 +171,10 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const effects = lost.startThrough(runner);
   const sealGuard = createSealGuard(options, env.capture);
   const intakes = createEngineIntakes({
-    ...{ project: options.project, stores, capture: sealGuard.capture, logger },
+    project: options.project,
+    stores,
+    capture: sealGuard.capture,
+    logger,
     clock: env.clock,
     keys: options.keys,
     sources: parts.sources,

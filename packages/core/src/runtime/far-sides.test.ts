@@ -14,8 +14,16 @@ const project = defineProject({
 });
 
 const letter: LetterRecord = {
-  ...{ id: "l-1", consumer: "mirror", workKey: "w", source: "feed", reason: "max_attempts" },
-  ...{ subject: "o-1", topic: "events", eventType: "t", envelopeId: "1", occurrences: 1 },
+  id: "l-1",
+  consumer: "mirror",
+  workKey: "w",
+  source: "feed",
+  reason: "max_attempts",
+  subject: "o-1",
+  topic: "events",
+  eventType: "t",
+  envelopeId: "1",
+  occurrences: 1,
   redactedPaths: [],
   redactedEnvelope: { id: "1", source: "/payments" },
 };

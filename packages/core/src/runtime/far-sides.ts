@@ -34,7 +34,9 @@ async function findRelay(parts: FarSideParts, letter: LetterRecord): Promise<Far
   if (text === undefined) return none("the original was not kept, neither sealed nor as an event");
   const { topic = relay.topic, subject } = letter;
   return {
-    ...{ kind: "found", name: `relay '${relay.name}'`, text },
+    kind: "found",
+    name: `relay '${relay.name}'`,
+    text,
     async hand() {
       const outcome = await offerToRelay(relay, { topic, envelope: text, subject, attempts: 0 });
       if (outcome.kind === "failed") throw outcome.error;
@@ -60,7 +62,9 @@ async function findFeed(parts: FarSideParts, letter: LetterRecord): Promise<FarS
   const place = { feed: feed.name, topic: feed.topic, partition: shard % partitions, partitions };
   const context = { project: project.name, ...place };
   return {
-    ...{ kind: "found", name: `feed '${feed.name}'`, text: record.envelope },
+    kind: "found",
+    name: `feed '${feed.name}'`,
+    text: record.envelope,
     async hand() {
       const sink = createSinkInUse({ sink: feed.sink, context, timeoutMs, timers });
       try {

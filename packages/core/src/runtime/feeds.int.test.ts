@@ -51,7 +51,10 @@ const project = (feed: Partial<FeedDefinition> = {}) =>
     ],
     feeds: [
       {
-        ...{ name: "elsewhere", topic: "events", leaseMs: NEVER_MS * 2, pollMs: NEVER_MS },
+        name: "elsewhere",
+        topic: "events",
+        leaseMs: NEVER_MS * 2,
+        pollMs: NEVER_MS,
         sink: async (batch) => void seen.push(...batch.map(({ subject }) => subject)),
         ...feed,
       },
@@ -101,7 +104,9 @@ describe("an engine with feeds", () => {
     let isRefusing = true;
     const handed: string[] = [];
     const refusing = {
-      ...{ name: "picky", retryMinMs: 10, retryMaxMs: 10 },
+      name: "picky",
+      retryMinMs: 10,
+      retryMaxMs: 10,
       onPoison: { kind: "dead_letter" as const, afterFailures: 2 },
       sink: async (batch: readonly FeedRecord[]) => {
         if (isRefusing) throw new Error("schema 17 is not known here");
@@ -141,8 +146,14 @@ describe("an engine with feeds", () => {
 
   it("is refused without stores for them", () => {
     const options = {
-      ...{ project: project(), charts: [], stores: {}, keys: undefined, logger: silentLogger },
-      ...{ host: "h", pid: 1, version: "1" },
+      project: project(),
+      charts: [],
+      stores: {},
+      keys: undefined,
+      logger: silentLogger,
+      host: "h",
+      pid: 1,
+      version: "1",
     };
     expect(() => createEngine(options as unknown as Parameters<typeof createEngine>[0])).toThrow(
       InvalidConfigError,

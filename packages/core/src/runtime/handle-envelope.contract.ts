@@ -69,7 +69,7 @@ function handleProject() {
 }
 
 const note = (n: number, fields = {}) =>
-  createEnvelope({ ...{ type: "note", source: "/test", subject: "k", data: { n } }, ...fields });
+  createEnvelope({ type: "note", source: "/test", subject: "k", data: { n }, ...fields });
 
 /** What `handle` promises, over whatever stores. Call it inside a `describe` named after the implementation. */
 export function handleContract({ makeStores }: EngineContractOptions): void {
@@ -85,13 +85,11 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       const stores = under.storesOf(workerId);
       await stores.workers.register({ host: "h", pid: 1, version: "1", machines: [] });
       const runner = createOnceRunner({
-        ...{
-          project,
-          charts: under.charts,
-          stores: wrap(stores),
-          keys: KEYS,
-          logger: silentLogger,
-        },
+        project,
+        charts: under.charts,
+        stores: wrap(stores),
+        keys: KEYS,
+        logger: silentLogger,
       });
       return { runner, leave: () => stores.workers.leave() };
     };

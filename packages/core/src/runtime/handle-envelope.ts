@@ -69,7 +69,10 @@ async function giveUp(
 ): Promise<HandleOutcome> {
   const bare = unreadableLetter(
     {
-      ...{ project: project.name, source: "handle", at: clock.now(), error },
+      project: project.name,
+      source: "handle",
+      at: clock.now(),
+      error,
       topic: topic ?? topicFor(project, ""),
       bytes: typeof handed === "string" ? Buffer.byteLength(handed) : 0,
     },

@@ -31,7 +31,10 @@ afterAll(() => database.drop());
 async function startBilling(name: string, parts: Omit<ProjectOptions, "name"> = {}) {
   const saga = sagaBuilder(name, { startEvent: "START" })
     .request("charge", {
-      ...{ service: "payments", command: "charge", success: "charged", timeoutMs: HOUR_MS },
+      service: "payments",
+      command: "charge",
+      success: "charged",
+      timeoutMs: HOUR_MS,
       data: () => ({ cents: 500 }),
       compensate: { command: "refund", success: "refunded" },
     })
@@ -181,7 +184,10 @@ it("refunds a late charge by its id, and finishes a saga whose refund was confir
     startEvent: "START",
   })
     .request("charge", {
-      ...{ service: "payments", command: "charge", success: "charged", timeoutMs: HOUR_MS },
+      service: "payments",
+      command: "charge",
+      success: "charged",
+      timeoutMs: HOUR_MS,
       compensate: {
         command: "refund",
         success: "refunded",

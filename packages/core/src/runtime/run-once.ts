@@ -133,8 +133,11 @@ export function assembleOnceRunner(options: OnceRunnerOptions): {
 
   const { parts, stores } = context;
   const handling = {
-    ...{ project: options.project, stores, capture: parts.env.capture },
-    ...{ clock: parts.env.clock, round },
+    project: options.project,
+    stores,
+    capture: parts.env.capture,
+    clock: parts.env.clock,
+    round,
   };
 
   const runner: OnceRunner = {

@@ -85,9 +85,13 @@ beforeAll(async () => {
   await stores.workers.register({ host: "test", pid: 1, version: "test", machines: [] });
   feedSql = countingSql(fromPgPool(pools.feeds, { prepared: true }));
   feeds = createFeedRunner({
-    ...{ project, keys: undefined, logger: silentLogger },
+    project,
+    keys: undefined,
+    logger: silentLogger,
     stores: promptFeedStores(feedSql.sql, {
-      ...{ project: project.name, workerId: "feeder", workerLeaseMs: 60_000 },
+      project: project.name,
+      workerId: "feeder",
+      workerLeaseMs: 60_000,
     }),
   });
   runner = createOnceRunner({

@@ -54,7 +54,10 @@ function invoiceProject(failures: number) {
     name: "billing",
     topics: ["in", { name: "events", onUnknown: "ignore" }],
     routes: ["OPEN", "PAY", "NOTE"].map((type) => ({
-      ...{ topic: "in", type, machine: "invoice", event: type },
+      topic: "in",
+      type,
+      machine: "invoice",
+      event: type,
     })),
     machines: [{ chart, logic: { actions }, attemptsMax: 2 }],
   });
@@ -93,7 +96,11 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
         ),
       async worker() {
         const engine = createEngine({
-          ...{ ...parts, stores: under.storesOf("second"), host: "h", pid: 1, version: "1" },
+          ...parts,
+          stores: under.storesOf("second"),
+          host: "h",
+          pid: 1,
+          version: "1",
           limits: LIMITS,
         });
         onTestFinished(() => engine.stop());

@@ -120,7 +120,10 @@ describe("with an SDK", () => {
       await engine.publish(
         "commands",
         createEnvelope({
-          ...{ type: "pay", source: "/shop", subject: "p-1", data: {} },
+          type: "pay",
+          source: "/shop",
+          subject: "p-1",
+          data: {},
           extensions,
         }),
       );

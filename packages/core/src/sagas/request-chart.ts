@@ -124,7 +124,9 @@ function recordFailure(
   const detail = typeof message === "string" ? `: ${message}` : "";
   return {
     error: {
-      ...{ step, reason, type: "Rejected" },
+      step,
+      reason,
+      type: "Rejected",
       message: `${service} replied '${event.type}' to '${command}'${detail}`,
       ...(typeof code === "string" || typeof code === "number" ? { code: String(code) } : {}),
     },

@@ -60,7 +60,10 @@ export function requestStage(name: string, options: RequestDeclaration): Request
     compensateOnFailure,
   });
   return {
-    ...{ kind: "request", name, steps: [], request: { ...request, success } },
+    kind: "request",
+    name,
+    steps: [],
+    request: { ...request, success },
     compensation: { ...compensation, request: undo },
   };
 }

@@ -158,8 +158,12 @@ function parallelState(
   const regions = steps.map((step) => {
     const within = `#${saga.name}.steps.${name}.${step.name}.`;
     const calling = callStates(saga, step, {
-      ...{ state: "running", retryState: "retrying", within, failAction: "sagaFailBranch" },
-      ...{ succeeded: `${within}succeeded`, failed: `${within}failed` },
+      state: "running",
+      retryState: "retrying",
+      within,
+      failAction: "sagaFailBranch",
+      succeeded: `${within}succeeded`,
+      failed: `${within}failed`,
     });
     const states = { ...calling, succeeded: { type: "final" }, failed: { type: "final" } };
     if (!saga.conditions.has(step.name)) return [step.name, { initial: "running", states }];

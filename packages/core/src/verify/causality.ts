@@ -109,7 +109,8 @@ export function causalityOf(project: Project, self: MachineDefinition): Causalit
 function peerOf(definition: MachineDefinition): Peer {
   const chart = parseChart(definition.chart);
   const publications = publicationsOf(chart).map(({ type, from, event }) => ({
-    ...{ type, event },
+    type,
+    event,
     state: from.slice(chart.id.length + 1),
   }));
   return { definition, chart, graph: chartGraph(chart), publications };

@@ -57,7 +57,9 @@ export function declarationsOf(
     ...requestsOf(runtime.compiled.chart).map(({ step }) => step),
   ]);
   return {
-    ...{ settings, undoes, compensable },
+    settings,
+    undoes,
+    compensable,
     nameOf: ({ ref, src }) => [ref, src].find((name) => names.has(name)),
   };
 }

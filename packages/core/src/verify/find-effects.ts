@@ -78,7 +78,9 @@ function appliedTwice(model: Model, node: Node): readonly Defect[] {
     const what = declared.undoes.has(name) ? `compensation '${name}'` : `'${name}'`;
     return [
       {
-        ...{ kind: "effect_twice", name, path: () => pathTo(node) },
+        kind: "effect_twice",
+        name,
+        path: () => pathTo(node),
         severity: isReported ? "dead_letter" : "silent",
         message: `${what} takes effect twice, with different idempotency keys`,
         fix: saga

@@ -114,7 +114,9 @@ function* unansweredWaits(scope: Scope): Pausable<readonly Defect[]> {
       : "no machine, observer or intake of the project sends";
     return [
       {
-        ...{ kind: "unanswered_wait", name: state, path: () => pathOf(first) },
+        kind: "unanswered_wait",
+        name: state,
+        path: () => pathOf(first),
         severity: needed.length > 0 && !isDefault ? "silent" : "warning",
         message: `${quoted(statesOf(node))} waits for ${quoted(reported)}, which ${why}`,
         fix: "route it from its producer; if a client or another system sends it, list it in the machine's 'verify.externalEvents'",
@@ -163,7 +165,8 @@ function* lostEvent(scope: Scope, event: string): Pausable<readonly Defect[]> {
   };
   const deadLetter = (visit: Visit<Course>, edge: Edge, message: string) =>
     report(visit, edge, {
-      ...{ severity: "dead_letter", message },
+      severity: "dead_letter",
+      message,
       fix: "undo what the event stands for, and resolve the dead letter",
     });
 

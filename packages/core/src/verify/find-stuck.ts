@@ -82,7 +82,9 @@ function defectOf(node: Node, problem: string): Defect {
 function halted({ choices }: Model, edge: Edge): readonly Defect[] {
   const { stimulus, call, thrown, from, to, letters } = edge;
   const base = {
-    ...{ kind: "cannot_finish" as const, name: stimulus.name, severity: "dead_letter" as const },
+    kind: "cannot_finish" as const,
+    name: stimulus.name,
+    severity: "dead_letter" as const,
     path: () => [...pathTo(from), edge],
   };
   if (thrown !== undefined) {

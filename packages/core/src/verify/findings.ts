@@ -79,8 +79,13 @@ function stepOf(edge: Edge): PathStep {
     ...deadLetters.map((reason) => `dead letter (${reason})`),
   ];
   return {
-    ...{ ...stimulus, text: parts.join("; "), states: statesOf(edge.to) },
-    ...{ transitions: edge.transitions.map(({ id }) => id), guards, interrupted, deadLetters },
+    ...stimulus,
+    text: parts.join("; "),
+    states: statesOf(edge.to),
+    transitions: edge.transitions.map(({ id }) => id),
+    guards,
+    interrupted,
+    deadLetters,
   };
 }
 

@@ -94,9 +94,18 @@ function workOf({ runtime }: Model, { stimulus, call, timer, requestId }: Move):
   // Only a route can start an instance with an event of the chart.
   const topic = stimulus.kind === "event" ? "routed" : directTopicOf(lane.machineId);
   const delivery = {
-    ...{ id: "delivery", fence: { shard: 0, token: "1" }, kind: "queue" as const },
-    ...{ sink: lane.machineId, subject: SUBJECT, topic, event, envelope: "{}" },
-    ...{ deliveries: 1, attempts: 0, errors: [], dueInMs: 0 },
+    id: "delivery",
+    fence: { shard: 0, token: "1" },
+    kind: "queue" as const,
+    sink: lane.machineId,
+    subject: SUBJECT,
+    topic,
+    event,
+    envelope: "{}",
+    deliveries: 1,
+    attempts: 0,
+    errors: [],
+    dueInMs: 0,
   };
   return { work: { kind: "delivery", delivery }, decoded: { kind: "decoded", envelope } };
 }
@@ -149,7 +158,9 @@ function applyPlan(
       thrown: hasThrown ? `${error?.name}: ${error?.message}` : undefined,
     };
     const next: World = {
-      ...{ instance, calls, assumptions },
+      instance,
+      calls,
+      assumptions,
       timers: isOver ? [] : timersAfter(world.timers, move.timer, commit),
       ledger: reportCalls(all, commit.deadLetters),
       isReported: world.isReported || commit.deadLetters.some(({ source }) => source === "state"),

@@ -57,7 +57,9 @@ function verify({ context = {}, actions = [], deciding = byFlag, verify: setting
   } as never);
   const machine = createMachine(
     {
-      ...{ id: "m", context, initial: "charging" },
+      id: "m",
+      context,
+      initial: "charging",
       states: {
         charging: {
           invoke: { src: "charge", onDone: { target: "deciding", actions }, onError: "refunding" },

@@ -266,7 +266,8 @@ describe("assertVerified", () => {
   it("calls a search bounded if code branches where it cannot follow, and runs no side effect", () => {
     const ran: string[] = [];
     const machine = createMachine({
-      ...{ id: "m", initial: "calling" },
+      id: "m",
+      initial: "calling",
       entry: () => ran.push("entry"),
       states: {
         calling: {

@@ -4,12 +4,21 @@ import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
 import { AlertsPage } from "./alerts-page.tsx";
 
 const ALERTS = {
-  ...{ at: new Date(), open: [], openLeftOut: 0, past: [] },
+  at: new Date(),
+  open: [],
+  openLeftOut: 0,
+  past: [],
   watch: { owner: "w", evaluatedAt: new Date(), leads: true },
 };
 const RULE = {
-  ...{ id: "r-1", name: "letters", signal: "new-letter", threshold: 1, machineId: undefined },
-  ...{ channels: [], quiet: undefined, enabled: true },
+  id: "r-1",
+  name: "letters",
+  signal: "new-letter",
+  threshold: 1,
+  machineId: undefined,
+  channels: [],
+  quiet: undefined,
+  enabled: true,
 };
 
 afterEach(cleanup);

@@ -10,7 +10,9 @@ describe("the filter of the audit", () => {
   it("reads a span of time from the URL as instants", () => {
     const query = "actor=mara&from=2026-11-30T08:00:00.000Z&before=2026-11-30T09:30:00.000Z";
     expect(filterOf(urlOf(query))).toEqual({
-      ...{ actor: "mara", action: undefined, q: undefined },
+      actor: "mara",
+      action: undefined,
+      q: undefined,
       from: new Date("2026-11-30T08:00:00Z"),
       before: new Date("2026-11-30T09:30:00Z"),
     });

@@ -132,7 +132,12 @@ export function CausationCard({ correlationId, renderGraph }: ConversationPagePr
         rows={8}
       >
         {(conversation) => (
-          <LinkedGraph {...{ conversation, skeleton, renderGraph }} readAt={query.dataUpdatedAt} />
+          <LinkedGraph
+            conversation={conversation}
+            skeleton={skeleton}
+            renderGraph={renderGraph}
+            readAt={query.dataUpdatedAt}
+          />
         )}
       </QueryView>
     </Card>

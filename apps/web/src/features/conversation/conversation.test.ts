@@ -27,7 +27,11 @@ const CONVERSATION: Conversation = {
 describe("summaryOf", () => {
   it("counts rows until the drawing counts each envelope once", () => {
     expect(summaryOf(CONVERSATION, undefined)).toEqual({
-      ...{ subject: "order-42", envelopes: 5, services: undefined, tookMs: 19_000, gaps: 0 },
+      subject: "order-42",
+      envelopes: 5,
+      services: undefined,
+      tookMs: 19_000,
+      gaps: 0,
     });
     const drawn = { envelopes: 4, services: 2, gaps: 1 };
     expect(summaryOf(CONVERSATION, drawn)).toMatchObject(drawn);

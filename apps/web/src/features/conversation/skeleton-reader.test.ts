@@ -10,8 +10,16 @@ function consoleWith(...seqs: number[]) {
     asked.push(after);
     const rest = kept.filter((seq) => seq > Number(after)).sort((a, b) => a - b);
     const rows = rest.slice(0, 2).map((seq) => ({
-      ...{ seq: String(seq), id: `e${seq}`, type: "t", source: "/s", topic: "events" },
-      ...{ machineId: null, machineVersion: null, service: null, causationId: null, atMs: seq },
+      seq: String(seq),
+      id: `e${seq}`,
+      type: "t",
+      source: "/s",
+      topic: "events",
+      machineId: null,
+      machineVersion: null,
+      service: null,
+      causationId: null,
+      atMs: seq,
     }));
     return encodeSkeleton(rows, rest.length > 2);
   };

@@ -28,7 +28,9 @@ export function buildChildFacts(now: Moment, child: ChildMachine): ChartFacts | 
         child.states.some((leaf) => path === "" || `${leaf}.`.startsWith(`${path}.`)),
     )?.path ?? "";
   const own: Instance = {
-    ...{ ...instance, calls, status: child.status === "active" ? instance.status : "done" },
+    ...instance,
+    calls,
+    status: child.status === "active" ? instance.status : "done",
     timers: timers.map((timer) => ({ ...timer, state: stateOf(timer.label) })),
     letters: calls.some(({ status }) => status === "dead") ? instance.letters : [],
   };

@@ -66,8 +66,11 @@ describe("pastTimers", () => {
       const running = { ...timer, revision: 1, scheduledAt: at(10), dueAt: at(47) };
       expect(timersAt([running], 2)).toEqual([
         {
-          ...{ state: "reserve", label: "after.patience", delay: "patience" },
-          ...{ scheduledAt: at(10), dueAt: at(47) },
+          state: "reserve",
+          label: "after.patience",
+          delay: "patience",
+          scheduledAt: at(10),
+          dueAt: at(47),
         },
       ]);
     });

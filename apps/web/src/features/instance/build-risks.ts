@@ -16,7 +16,9 @@ export function buildRisks({ instance, isLive, reachability }: Moment): readonly
   const all = reachability.mayStillFail;
   return [...all.filter((risk) => risk.isActive), ...all.filter((risk) => !risk.isActive)].map(
     ({ state, invoke, src, isActive, isHandled, to }) => ({
-      ...{ id: `${state} ${invoke}`, src, state: isActive ? undefined : state },
+      id: `${state} ${invoke}`,
+      src,
+      state: isActive ? undefined : state,
       to: isHandled ? to : undefined,
     }),
   );

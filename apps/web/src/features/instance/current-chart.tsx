@@ -30,7 +30,7 @@ export function CurrentChart({ render, ...key }: InstanceKey & { readonly render
         <QueryView query={history} what="its steps" consequence={CONSEQUENCE} rows={8}>
           {() => (
             <ChartView query={chartOf(found.chartId)}>
-              {(drawn) => <Current instance={found} {...{ drawn, story, render }} />}
+              {(drawn) => <Current instance={found} drawn={drawn} story={story} render={render} />}
             </ChartView>
           )}
         </QueryView>

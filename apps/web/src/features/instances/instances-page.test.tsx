@@ -71,7 +71,9 @@ describe("InstancesPage", () => {
       "session.me": () => ({ permissions: ["operate"] }),
       "instances.list": ({ filter: { machine } }: { filter: { machine: string } }) => ({
         rows: [1, 2, 3].map((n) => ({ machineId: machine, subject: `${machine}-${n}` })),
-        ...{ count: 3, countMax: 10, more: false },
+        count: 3,
+        countMax: 10,
+        more: false,
       }),
     });
     const boxes = await screen.findAllByLabelText(/^Select locker-/);

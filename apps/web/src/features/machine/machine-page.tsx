@@ -107,7 +107,14 @@ export function MachinePage({ machineId, renderChart }: MachinePageProps) {
             </Card>
           ) : (
             <ChartView query={chartOf(machine.chartId)}>
-              {(chart) => <Figures {...{ machine, chart, version, renderChart }} />}
+              {(chart) => (
+                <Figures
+                  machine={machine}
+                  chart={chart}
+                  version={version}
+                  renderChart={renderChart}
+                />
+              )}
             </ChartView>
           )
         }
@@ -205,7 +212,9 @@ function Figures(props: {
       />
       <div className="grid grid-cols-1 items-start gap-3.5 drawer:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
         <StatesCard
-          {...{ machine, version, rows }}
+          machine={machine}
+          version={version}
+          rows={rows}
           sampled={durations.data?.instances}
           hasFailed={durations.isError}
         />

@@ -2,8 +2,14 @@ import { expect, it } from "vitest";
 import { heatMarksOf, type StateRow } from "./state-rows.ts";
 
 const EMPTY: StateRow = {
-  ...{ path: "capturing", isDrawn: true, isFinal: false, isContainer: false },
-  ...{ active: 0, ended: 0, letters: 0, longestWaitMs: undefined },
+  path: "capturing",
+  isDrawn: true,
+  isFinal: false,
+  isContainer: false,
+  active: 0,
+  ended: 0,
+  letters: 0,
+  longestWaitMs: undefined,
   duration: { path: "capturing", stays: 400, medianMs: 594, p95Ms: 900 },
 };
 

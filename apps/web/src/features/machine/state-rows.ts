@@ -35,7 +35,11 @@ export function stateRowsOf(
       const kind = drawn.get(path);
       const { active = 0, ended = 0, letters = 0, longestWaitMs } = counted.get(path) ?? {};
       return {
-        ...{ path, active, ended, letters, longestWaitMs },
+        path,
+        active,
+        ended,
+        letters,
+        longestWaitMs,
         isDrawn: kind !== undefined,
         isFinal: kind === "final",
         isContainer: kind === "compound" || kind === "parallel",

@@ -23,27 +23,63 @@ const NOW = new Date("2026-03-01T12:00:00Z");
 const ago = (ms: number) => new Date(NOW.getTime() - ms);
 
 const TREND: Pipes["trend"] = {
-  ...{ sinceMs: 0, bucketMs: 60_000, missing: 0, lines: [], now: { waiting: 0, ageMs: 0 } },
+  sinceMs: 0,
+  bucketMs: 60_000,
+  missing: 0,
+  lines: [],
+  now: { waiting: 0, ageMs: 0 },
   all: { waiting: [], ageMs: [] },
 };
 
 const line = (fields: Partial<OutboxLine>): OutboxLine => ({
-  ...{ kind: "relay", project: "shop", name: "kafka", topic: "events" },
-  ...{ waiting: 0, retrying: 0, oldestAt: null, dead: 0 },
+  kind: "relay",
+  project: "shop",
+  name: "kafka",
+  topic: "events",
+  waiting: 0,
+  retrying: 0,
+  oldestAt: null,
+  dead: 0,
   ...fields,
 });
 const feed = (fields: Partial<Feed>): Feed => ({
-  ...{ project: "shop", name: "search", topic: "events", sink: "function", target: null },
-  ...{ declared: true, partitions: 1, partition: 0, registeredAt: ago(3_600_000) },
-  ...{ streamState: "open", lastPosition: "9", position: "9", behind: "0", notNumbered: "0" },
-  ...{ oldestAt: null, now: NOW, leader: "host:1:x", leasedUntil: NOW, token: "7", failures: 0 },
-  ...{ failingSince: null, lastError: null, advancedAt: ago(1_000) },
+  project: "shop",
+  name: "search",
+  topic: "events",
+  sink: "function",
+  target: null,
+  declared: true,
+  partitions: 1,
+  partition: 0,
+  registeredAt: ago(3_600_000),
+  streamState: "open",
+  lastPosition: "9",
+  position: "9",
+  behind: "0",
+  notNumbered: "0",
+  oldestAt: null,
+  now: NOW,
+  leader: "host:1:x",
+  leasedUntil: NOW,
+  token: "7",
+  failures: 0,
+  failingSince: null,
+  lastError: null,
+  advancedAt: ago(1_000),
   ...fields,
 });
 const worker = (fields: Partial<Worker>): Worker => ({
-  ...{ id: "host:17:ab", project: "shop", host: "host", pid: 17, version: "1" },
-  ...{ startedAt: ago(60_000), heartbeatAt: ago(500), stoppedAt: null },
-  ...{ shards: 64, shardsInAll: 64, now: NOW },
+  id: "host:17:ab",
+  project: "shop",
+  host: "host",
+  pid: 17,
+  version: "1",
+  startedAt: ago(60_000),
+  heartbeatAt: ago(500),
+  stoppedAt: null,
+  shards: 64,
+  shardsInAll: 64,
+  now: NOW,
   ...fields,
 });
 
@@ -127,7 +163,9 @@ describe("the trend of one of them", () => {
 
 describe("what nobody looked at", () => {
   const trend = (bucketMs: number, count: number, missing: number): Pipes["trend"] => ({
-    ...{ ...TREND, bucketMs, missing },
+    ...TREND,
+    bucketMs,
+    missing,
     all: { waiting: Array.from({ length: count }, () => 0), ageMs: [] },
   });
 
@@ -156,14 +194,12 @@ describe("the fence tokens of leases", () => {
 describe("the page in one line", () => {
   it("counts what waits, relays, feeds by name, and workers that live", () => {
     const pipes = {
-      ...{
-        now: NOW,
-        isCut: true,
-        holders: [],
-        dispatchers: [],
-        scheduled: { waiting: 0, due: 0, isCut: false, nextDueAt: null },
-        schedules: [],
-      },
+      now: NOW,
+      isCut: true,
+      holders: [],
+      dispatchers: [],
+      scheduled: { waiting: 0, due: 0, isCut: false, nextDueAt: null },
+      schedules: [],
       outbox: [line({ waiting: 12 }), line({ name: "order", kind: "queue", waiting: 3 })],
       feeds: [feed({ partition: 0 }), feed({ partition: 1 })],
       workers: [worker({}), worker({ heartbeatAt: ago(99_000) })],
@@ -178,8 +214,15 @@ describe("the page in one line", () => {
 
 describe("who holds a topic up", () => {
   const holder = {
-    ...{ topic: "events", pid: 4182, database: "shop", application: "billing-import", user: "app" },
-    ...{ state: "idle in transaction", openSince: ago(252_000), now: NOW, oldestPendingAt: NOW },
+    topic: "events",
+    pid: 4182,
+    database: "shop",
+    application: "billing-import",
+    user: "app",
+    state: "idle in transaction",
+    openSince: ago(252_000),
+    now: NOW,
+    oldestPendingAt: NOW,
   };
   it("is named with its process and for how long, as far as may be seen", () => {
     expect(holderInWords(holder)).toBe(

@@ -52,8 +52,15 @@ describe("words about a job", () => {
 
   it("name the filter that is chosen, also one that only a link chooses, and one that finds nothing by now", () => {
     const job = {
-      ...{ kind: "replay", dryRun: true, letters: 9, succeeded: 5, failed: 1, held: 2 },
-      ...{ skipped: 1, open: 0, waiting: 0 },
+      kind: "replay",
+      dryRun: true,
+      letters: 9,
+      succeeded: 5,
+      failed: 1,
+      held: 2,
+      skipped: 1,
+      open: 0,
+      waiting: 0,
     } as unknown as Job;
     const labels = (chosen: Parameters<typeof whichOptions>[1]) =>
       whichOptions(job, chosen).map(({ label }) => label);

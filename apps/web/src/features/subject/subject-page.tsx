@@ -66,7 +66,11 @@ export function SubjectPage({ subject, renderChart, renderChain }: SubjectPagePr
                 }
               />
             )}
-            <SubjectChartCard {...{ diagnosis, instances, renderChart }} />
+            <SubjectChartCard
+              diagnosis={diagnosis}
+              instances={instances}
+              renderChart={renderChart}
+            />
             {correlationId !== undefined && renderChain(correlationId)}
             <div className="grid grid-cols-1 items-start gap-3.5 drawer:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
               <div className="grid grid-cols-1 gap-3.5 empty:hidden">

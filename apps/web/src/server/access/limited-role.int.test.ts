@@ -258,8 +258,13 @@ describe("somebody who may only see one machine", () => {
   it("neither sees nor acts on an imported dead letter, as a role without the limit does", async () => {
     const id = "letter-imported";
     await seedLetter(database.prisma, {
-      ...{ id, consumer: "billing", machineId: null, source: "external" },
-      ...{ subject: "order-42", eventType: "invoice", fingerprint: "cause-imported" },
+      id,
+      consumer: "billing",
+      machineId: null,
+      source: "external",
+      subject: "order-42",
+      eventType: "invoice",
+      fingerprint: "cause-imported",
     });
     const everything = { ...CLERK, permissions: actorAs("admin").permissions };
     expect(await outcomeOf(everything, "deadLetters.list", { filter: {} })).not.toContain(id);

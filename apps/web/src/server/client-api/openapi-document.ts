@@ -64,7 +64,10 @@ function write(
   answer: z.ZodType = accepted,
 ): object {
   return {
-    ...{ operationId, summary, description: WRITE_SCOPES, parameters: pathParameters() },
+    operationId,
+    summary,
+    description: WRITE_SCOPES,
+    parameters: pathParameters(),
     requestBody: { required: true, content: contentOf(body) },
     responses: {
       202: { description: "Stored; a worker will run it.", content: contentOf(answer) },
@@ -83,12 +86,10 @@ function read(
   query: readonly object[] = [],
 ): object {
   return {
-    ...{
-      operationId,
-      summary,
-      description: READ_SCOPES,
-      parameters: [...pathParameters(), ...query],
-    },
+    operationId,
+    summary,
+    description: READ_SCOPES,
+    parameters: [...pathParameters(), ...query],
     responses: { 200: { description: "OK", content: contentOf(answer) }, ...refusals({}) },
   };
 }

@@ -114,7 +114,9 @@ it("starts, reads, sends and awaits over HTTP, with secrets masked", async () =>
     });
   }
   expect(await eventually("the instance", () => client.get(booking, subject))).toEqual({
-    ...{ status: "active", value: "waiting", output: undefined },
+    status: "active",
+    value: "waiting",
+    output: undefined,
     context: { input: { password: "***", nights: 2 } },
   });
   await expect(client.result(booking, subject, { timeoutMs: 0 })).rejects.toMatchObject({

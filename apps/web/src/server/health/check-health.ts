@@ -54,8 +54,10 @@ export async function checkHealth(
   const answer = await withinMs(read(), answerMs).catch(() => undefined);
   if (answer === undefined) {
     return {
-      ...{ status: "unavailable", missing: "database" },
-      ...{ database: "unreachable", worker: { alive: 0 } },
+      status: "unavailable",
+      missing: "database",
+      database: "unreachable",
+      worker: { alive: 0 },
     };
   }
   const { alive, differences } = answer;

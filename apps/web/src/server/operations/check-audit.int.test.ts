@@ -11,8 +11,11 @@ let database: WebTestDatabase;
 beforeAll(async () => {
   database = await openTestDatabase();
   const entry = (number: number) => ({
-    ...{ actor: MARA.email, action: "replay", target: `dead letter l-${number}` },
-    ...{ outcome: "processed", detail: {} },
+    actor: MARA.email,
+    action: "replay",
+    target: `dead letter l-${number}`,
+    outcome: "processed",
+    detail: {},
   });
   await fromPgPool(database.pool).transaction("seed audit", (sql) =>
     appendAudit(sql, [1, 2, 3].map(entry)),

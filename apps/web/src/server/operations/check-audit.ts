@@ -20,7 +20,9 @@ export async function checkAudit(
   await prisma.$transaction((tx) =>
     appendAudit(fromPrisma(tx), [
       {
-        ...{ ...AUDIT_CHECK, actor: actor.email, outcome },
+        ...AUDIT_CHECK,
+        actor: actor.email,
+        outcome,
         detail: { checked, isPartial, brokenSeq: brokenSeq ?? null },
       },
     ]),

@@ -45,8 +45,12 @@ describe("saved views", () => {
     });
     const { id } = await bob.views.share(view);
     expect((await as("viewer", "ada").views.list({ page: "instances" })).views).toContainEqual({
-      ...{ id, name: "stuck sagas", query: "attention=stuck" },
-      ...{ shared: true, own: false, ownerName: "bob" },
+      id,
+      name: "stuck sagas",
+      query: "attention=stuck",
+      shared: true,
+      own: false,
+      ownerName: "bob",
     });
 
     await expect(as("responder", "eve").views.share(view)).rejects.toMatchObject({
@@ -60,7 +64,9 @@ describe("saved views", () => {
     expect(await names(as("viewer", "ada"))).not.toContain("stuck sagas");
     expect(await audit()).toEqual([
       ...["view.share", "view.change"].map((action) => ({
-        ...{ action, actor: "bob@example.com", target: "view instances/stuck sagas" },
+        action,
+        actor: "bob@example.com",
+        target: "view instances/stuck sagas",
       })),
       { action: "view.unshare", actor: "root@example.com", target: "view instances/stuck sagas" },
     ]);

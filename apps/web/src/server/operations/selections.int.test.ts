@@ -43,7 +43,9 @@ describe("selections of the console", () => {
     const resolve = await replayJobs.preview({ purpose: "resolve" });
     expect(resolve).toMatchObject({ letters: 3, leftOut: {} });
     expect(await replayJobs.selection({ id: resolve.id })).toMatchObject({
-      ...{ purpose: "resolve", letters: 3, moreKinds: false },
+      purpose: "resolve",
+      letters: 3,
+      moreKinds: false,
       kinds: [
         { fingerprint: "fp-mail", letters: 2, source: "envelope" },
         { fingerprint: "fp-pay", letters: 1, source: "state" },

@@ -6,23 +6,23 @@ type Page = RouterOutputs["instances"]["history"];
 
 function makeStep(revision: number): Page["steps"][number] {
   return {
-    ...{
-      revision,
-      chartId: 1,
-      at: new Date(0),
-      causeKind: "event",
-      causeId: "e",
-      phase: "running",
-    },
-    ...{ causeType: undefined, event: "TICK", transitions: [], entered: [], states: ["idle"] },
-    ...{
-      workerId: "w",
-      changes: [],
-      moreChanges: 0,
-      unchanged: 0,
-      published: [],
-      morePublished: 0,
-    },
+    revision,
+    chartId: 1,
+    at: new Date(0),
+    causeKind: "event",
+    causeId: "e",
+    phase: "running",
+    causeType: undefined,
+    event: "TICK",
+    transitions: [],
+    entered: [],
+    states: ["idle"],
+    workerId: "w",
+    changes: [],
+    moreChanges: 0,
+    unchanged: 0,
+    published: [],
+    morePublished: 0,
   };
 }
 

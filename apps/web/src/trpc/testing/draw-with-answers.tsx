@@ -22,9 +22,17 @@ export interface Call {
 }
 
 const NO_HINT: LiveHint = {
-  ...{ everything: false, again: false, anyInstance: false, anyCorrelation: false },
-  ...{ instances: [], correlations: [], commands: [] },
-  ...{ deadLetters: false, audit: false, workers: false, resync: false },
+  everything: false,
+  again: false,
+  anyInstance: false,
+  anyCorrelation: false,
+  instances: [],
+  correlations: [],
+  commands: [],
+  deadLetters: false,
+  audit: false,
+  workers: false,
+  resync: false,
 };
 
 /** What a server says instead of an answer, to be thrown in `Answers`. */

@@ -36,7 +36,8 @@ export function projectWith(isEdited: boolean): Project {
       states: { a: { on: { GO: "b" } }, b: { invoke } },
     }),
     setup({ actors: { payer } }).createMachine({
-      ...{ id: "spawning", context: ({ spawn }) => ({ payer: spawn("payer") }) },
+      id: "spawning",
+      context: ({ spawn }) => ({ payer: spawn("payer") }),
     }),
   ];
   const compatible = computed("compatible", parse, { version: isEdited ? "2" : "1" });

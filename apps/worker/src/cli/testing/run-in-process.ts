@@ -16,7 +16,9 @@ export async function runInProcess(
   const lines: string[] = [];
   const remarks: string[] = [];
   const code = await main({
-    ...{ argv, cwd, variables: { DATABASE_URL: databaseUrl } },
+    argv,
+    cwd,
+    variables: { DATABASE_URL: databaseUrl },
     signal: new AbortController().signal,
     print: (line) => void lines.push(line),
     warn: (line) => void remarks.push(line),

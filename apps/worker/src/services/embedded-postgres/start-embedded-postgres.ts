@@ -66,7 +66,10 @@ export async function startEmbeddedPostgres(
     { pid, port, ended }: LaunchedServer,
     adopted: boolean,
   ): EmbeddedPostgres => ({
-    ...{ url: urlOn(port), pid, adopted, ended },
+    url: urlOn(port),
+    pid,
+    adopted,
+    ended,
     stop: async () => {
       await signal(pid, "INT"); // Postgres' "fast" shutdown
       if (await waitUntilGone(pid, STOP_MS)) return;

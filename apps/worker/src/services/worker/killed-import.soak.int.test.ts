@@ -31,7 +31,8 @@ it("workers killed during the import and the replay of 10,000 messages lose none
   const { channel, origin, dlq, close } = await startRabbitService();
   onTestFinished(close);
   const settings = {
-    ...{ AMQP_URL: TEST_RABBITMQ_URL, BILLING_QUEUE: origin },
+    AMQP_URL: TEST_RABBITMQ_URL,
+    BILLING_QUEUE: origin,
     SAGASCOPE_SEAL_KEYS: `k1:${generateSealKey()}`,
     NODE_OPTIONS: `--max-old-space-size=${HEAP_MB}`,
   };

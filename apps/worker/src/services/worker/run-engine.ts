@@ -180,7 +180,13 @@ function assemble(
     policy: env.retention,
   };
   const options: EngineOptions = {
-    ...{ project, charts, stores, feeds, keys, logger, retention },
+    project,
+    charts,
+    stores,
+    feeds,
+    keys,
+    logger,
+    retention,
     ...enginePace(env.pace),
     timings: { balanceMs: heartbeatMs, effectLeaseMs },
     ...facts,

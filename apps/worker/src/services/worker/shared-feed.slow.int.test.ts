@@ -113,7 +113,9 @@ it("leaves out an event that kills each process that hands it on, and goes on be
     createEnvelope({ type: id === "deadly" ? id : "t", source: "/test", id, subject: "one" }),
   );
   await publishEvents(fromPg(database.pool), {
-    ...{ topic: "events", envelopes, direction: "received" },
+    topic: "events",
+    envelopes,
+    direction: "received",
   });
   let deaths = 0;
   let worker = await startOne();

@@ -137,7 +137,10 @@ function requestOf(step: Step) {
     failure: `${command}_failed`,
   });
   return {
-    ...{ service: provider, timeoutMs, ...typesOf(name), ...conditionOf(step) },
+    service: provider,
+    timeoutMs,
+    ...typesOf(name),
+    ...conditionOf(step),
     compensate: compensation === "none" ? null : typesOf(`compensate_${name}`),
     compensateOnFailure: compensation === "alsoOnFailure",
   };

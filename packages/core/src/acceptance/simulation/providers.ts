@@ -137,7 +137,14 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
           isCompensation,
         );
         const request: Request = {
-          ...{ order, step, isCompensation, key, attempt, caller, behaviour, timing },
+          order,
+          step,
+          isCompensation,
+          key,
+          attempt,
+          caller,
+          behaviour,
+          timing,
           tick: tickNow(),
         };
         requests.push(request);

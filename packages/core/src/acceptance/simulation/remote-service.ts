@@ -38,8 +38,11 @@ export function createRemoteService(orders: readonly Order[], providers: Provide
         );
       };
       const call = {
-        ...{ idempotencyKey: requestid, stepIdempotencyKey: compensates, attempt: 1 },
-        ...{ context: { results: {} }, signal: new AbortController().signal },
+        idempotencyKey: requestid,
+        stepIdempotencyKey: compensates,
+        attempt: 1,
+        context: { results: {} },
+        signal: new AbortController().signal,
       };
       providers.call({}, order, step, compensates !== undefined, call as never).then(
         (result) => {

@@ -186,21 +186,18 @@ function buildRequestSaga(dice: Dice, index: number, compensation: Step["compens
     stages: [first, ...others],
   } = buildSaga(dice, index);
   const stage = (kind: "request" | "sleep", step: string, undo: Step["compensation"]): Stage => ({
-    ...{ kind, name: step },
+    kind,
+    name: step,
     steps: [
       {
-        ...{
-          name: step,
-          provider: "bank",
-          timeoutMs: (dice.int(1, 2) + 0.5) * TICK_MS,
-          compensation: undo,
-        },
-        ...{
-          attempts: 1,
-          keyPerAttempt: false,
-          compensationAttempts: 1,
-          isRequest: kind === "request",
-        },
+        name: step,
+        provider: "bank",
+        timeoutMs: (dice.int(1, 2) + 0.5) * TICK_MS,
+        compensation: undo,
+        attempts: 1,
+        keyPerAttempt: false,
+        compensationAttempts: 1,
+        isRequest: kind === "request",
       },
     ],
   });
@@ -230,7 +227,10 @@ function buildOrder(dice: Dice, subject: string, saga: Saga): Order {
     .filter(() => dice.chance(0.2))
     .map((message) => ({ ...message, tick: message.tick + dice.int(0, 4) }));
   return {
-    ...{ subject, saga, startTick, faultRate: dice.pick([0, 0.3, 0.5, 0.7]) },
+    subject,
+    saga,
+    startTick,
+    faultRate: dice.pick([0, 0.3, 0.5, 0.7]),
     skips: saga.stages
       .flatMap(({ steps }) => steps)
       .filter(({ isConditional }) => isConditional && dice.chance(0.25))

@@ -166,8 +166,13 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
       tick: tickOf(new Date(JSON.parse(envelope).time)),
     }));
   return {
-    ...{ scenario, beforeOperator, published, healthyTicks },
-    ...{ afterOperator: await readReports(world), requests: providers.requests, log: world.log },
+    scenario,
+    beforeOperator,
+    published,
+    healthyTicks,
+    afterOperator: await readReports(world),
+    requests: providers.requests,
+    log: world.log,
   };
 }
 
@@ -209,7 +214,13 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
   await stores.workers.register({ host: "simulation", pid: 0, version: "0", machines: [] });
   const context = createRoundContext(
     {
-      ...{ project, charts, stores, clock, timers: clock, keys: KEYS, concurrency: 1_000 },
+      project,
+      charts,
+      stores,
+      clock,
+      timers: clock,
+      keys: KEYS,
+      concurrency: 1_000,
       newId: createIdMinter({ clock }),
       random: () => 1,
       logger: jsonLogger((line) => world.log.push({ ...JSON.parse(line), tick: tickNow() })),

@@ -19,12 +19,12 @@ describe("random sagas in memory", () => {
     return {
       clock,
       client: createMemoryClient({
-        ...{ database, clock, lanes: memoryEngineStores(database, reader).lanes },
-        ...{
-          advance: async () => undefined,
-          hasCallbacks: () => false,
-          heldBecause: () => undefined,
-        },
+        database,
+        clock,
+        lanes: memoryEngineStores(database, reader).lanes,
+        advance: async () => undefined,
+        hasCallbacks: () => false,
+        heldBecause: () => undefined,
       }),
       openLetters: async () =>
         database.letters

@@ -17,7 +17,10 @@ export function settlingCases(bench: ContractBench): void {
     expect(Buffer.from(delivery?.body ?? []).toString("utf8")).toBe(text);
     expect(delivery?.topic).toBe(topic);
     expect(delivery?.envelope).toMatchObject({
-      ...{ id: "e-1", subject: "Bestellung 42 €", correlationid: "c-1", causationid: "e-0" },
+      id: "e-1",
+      subject: "Bestellung 42 €",
+      correlationid: "c-1",
+      causationid: "e-0",
       extensions: {
         tenant: "acme",
         traceparent: "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01",

@@ -83,8 +83,12 @@ export function unreadableCases(bench: ContractBench): void {
     const broker = bench.connect();
     const topic = await bench.topic();
     await bench.putRaw(topic, Buffer.from('{"n":5}'), {
-      ...{ ce_specversion: "1.0", ce_id: "b-1", ce_type: "t.counted", ce_source: "/other" },
-      ...{ ce_subject: "order-1", "content-type": "application/json" },
+      ce_specversion: "1.0",
+      ce_id: "b-1",
+      ce_type: "t.counted",
+      ce_source: "/other",
+      ce_subject: "order-1",
+      "content-type": "application/json",
     });
     const [delivery] = await consume(broker, topic, 1);
     expect(delivery?.envelope).toMatchObject({ id: "b-1", source: "/other", data: { n: 5 } });

@@ -35,8 +35,13 @@ export function kafkaBroker(options: KafkaOptions): Broker {
  */
 export function kafkaSettingsOf(options: KafkaOptions): KafkaSettingsInUse {
   const settings: KafkaSettingsInUse = {
-    ...{ partitions: PARTITIONS, leaseMs: LEASE_MS, handoverMs: HANDOVER_MS },
-    ...{ aheadMax: AHEAD_MAX, timeoutMs: TIMEOUT_MS, maxBytes: DEFAULT_MAX_BYTES, group: GROUP },
+    partitions: PARTITIONS,
+    leaseMs: LEASE_MS,
+    handoverMs: HANDOVER_MS,
+    aheadMax: AHEAD_MAX,
+    timeoutMs: TIMEOUT_MS,
+    maxBytes: DEFAULT_MAX_BYTES,
+    group: GROUP,
     ...options,
   };
   checkUrl("url", options.url, ["kafka", "kafkas"]);
@@ -77,7 +82,8 @@ function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
       await topics.ensure(message.topic);
       try {
         await kafka.produce(nameOf(message.topic), {
-          ...{ key: message.subject, value: Buffer.from(message.body) },
+          key: message.subject,
+          value: Buffer.from(message.body),
           headers: [{ "content-type": message.contentType }],
         });
       } catch (error) {
@@ -87,7 +93,8 @@ function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
     },
     open: (topic, inflow) =>
       kafka.consume(inflow, {
-        ...{ topic: nameOf(topic), group: groupOf(topic) },
+        topic: nameOf(topic),
+        group: groupOf(topic),
         ensure: () => topics.ensure(topic),
         onMissing: () => topics.forget(topic),
       }),

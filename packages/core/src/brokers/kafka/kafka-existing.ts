@@ -19,7 +19,9 @@ export function kafkaExisting(kafka: KafkaConnection): ExistingDriver {
         check: () => check(topic),
         open: (inflow) =>
           kafka.consume(inflow, {
-            ...{ topic, group, ensure: () => found.ensure(topic) },
+            topic,
+            group,
+            ensure: () => found.ensure(topic),
             onMissing: () => found.forget(topic),
           }),
       };

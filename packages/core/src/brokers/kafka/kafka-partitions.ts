@@ -135,7 +135,10 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
     lose,
     states: () =>
       [...all.values()].map(({ partition, progress, isLeaving }) => ({
-        ...{ partition, isLeaving, ahead: progress.ahead(), next: progress.next() },
+        partition,
+        isLeaving,
+        ahead: progress.ahead(),
+        next: progress.next(),
       })),
   };
 }

@@ -48,7 +48,9 @@ function fakeKafka(
     disconnect: vi.fn(),
   };
   const client = {
-    ...{ Producer, KafkaConsumer: class {}, AdminClient: { create: () => admin } },
+    Producer,
+    KafkaConsumer: class {},
+    AdminClient: { create: () => admin },
   } as unknown as KafkaPackage;
   return { client, created, produced, admin, asked };
 }

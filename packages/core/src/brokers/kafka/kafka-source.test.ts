@@ -7,7 +7,10 @@ import type { ConsumerEvents, ConsumerSession } from "./kafka-consumer.ts";
 import { createKafkaSource } from "./kafka-source.ts";
 
 const messageAt = (offset: number): KafkaMessage => ({
-  ...{ topic: "t", partition: 0, offset, value: Buffer.from(String(offset)) },
+  topic: "t",
+  partition: 0,
+  offset,
+  value: Buffer.from(String(offset)),
 });
 
 /** A source on consumers that bring what a test lays before them. */
@@ -25,7 +28,8 @@ function openScene(roomOf: (out: number) => number = (out) => 8 - out) {
       commit: async (offsets) => void committed.push(...offsets),
       pause: (partitions) => void own.log.push(`pause ${partitions}`),
       resume: (partitions) => void own.log.push(`resume ${partitions}`),
-      ...{ probe: async () => undefined, endOf: async () => 0 },
+      probe: async () => undefined,
+      endOf: async () => 0,
       close: async () => void own.log.push("closed"),
     };
   };
@@ -38,8 +42,12 @@ function openScene(roomOf: (out: number) => number = (out) => 8 - out) {
       lost: (arrivals) => void lost.push(...arrivals),
     },
     {
-      ...{ ensure: async () => undefined, onMissing: () => undefined, open },
-      ...{ timeoutMs: 1_000, handoverMs: 5_000, aheadMax: 4 },
+      ensure: async () => undefined,
+      onMissing: () => undefined,
+      open,
+      timeoutMs: 1_000,
+      handoverMs: 5_000,
+      aheadMax: 4,
     },
   );
   const settle = async (arrival: Arrival | undefined) => {
@@ -158,8 +166,11 @@ describe("a consumer of a Kafka topic", () => {
     const source = createKafkaSource(
       { ...IDLE_INFLOW, failed: (error) => void told.push(error) },
       {
-        ...{ ensure: async () => undefined, onMissing: () => undefined },
-        ...{ timeoutMs: 1_000, handoverMs: 5_000, aheadMax: 4 },
+        ensure: async () => undefined,
+        onMissing: () => undefined,
+        timeoutMs: 1_000,
+        handoverMs: 5_000,
+        aheadMax: 4,
         open: () => Promise.reject(missing),
       },
     );

@@ -24,7 +24,9 @@ export async function failedMessageOf(
     id: `${received.seq} ${timestampNanos}`,
     error: unrecordedError(from),
     message: {
-      ...{ body: received.data, headers: textHeaders(ownHeaders), rawHeaders: ownHeaders },
+      body: received.data,
+      headers: textHeaders(ownHeaders),
+      rawHeaders: ownHeaders,
       properties: { subject: received.subject },
     },
   };
@@ -59,7 +61,9 @@ export async function failedMessageOf(
         ? { name: "Terminated", message: `terminated by consumer ${consumer}${reason}` }
         : { name: "MaxDeliveries", message: `reached the max_deliver of consumer ${consumer}` },
     message: {
-      ...{ body: stored.data, headers, rawHeaders },
+      body: stored.data,
+      headers,
+      rawHeaders,
       properties: {
         subject: stored.subject,
         stream,

@@ -116,7 +116,11 @@ function natsDriver(options: Settings): BrokerDriver {
       const stream = streamOf(topic);
       const closed = new AbortController();
       const source = createNatsSource(inflow, {
-        ...{ use, consumers, leaseMs, timeoutMs, stream },
+        use,
+        consumers,
+        leaseMs,
+        timeoutMs,
+        stream,
         ensure: () => topics.ensure(topic),
         onMissing: () => topics.forget(topic),
       });

@@ -109,8 +109,11 @@ async function connect(options: Settings): Promise<NatsParts> {
       servers: url.host,
       ...login,
       ...(url.protocol === "tls:" ? { tls: {} } : {}),
-      ...{ timeout: options.timeoutMs, maxReconnectAttempts: -1, reconnectTimeWait: 250 },
-      ...{ pingInterval: 5_000, maxPingOut: 2 },
+      timeout: options.timeoutMs,
+      maxReconnectAttempts: -1,
+      reconnectTimeWait: 250,
+      pingInterval: 5_000,
+      maxPingOut: 2,
       ...options.connection,
     });
   const [user, pass] = [url.username, url.password].map(decodeURIComponent);

@@ -54,8 +54,10 @@ export function natsExisting(
       const made = createMadeTopics(async () => {
         await check();
         await ensureConsumer(nats, stream, {
-          ...{ durable_name: consumer, filter_subject: subject },
-          ...{ max_ack_pending: 1, ack_wait: leaseMs * 1_000_000 },
+          durable_name: consumer,
+          filter_subject: subject,
+          max_ack_pending: 1,
+          ack_wait: leaseMs * 1_000_000,
         });
       });
       return {
@@ -68,7 +70,11 @@ export function natsExisting(
           ),
         open: (inflow) =>
           createNatsSource(inflow, {
-            ...{ use: nats.use, stream, consumers: [consumer], leaseMs, timeoutMs },
+            use: nats.use,
+            stream,
+            consumers: [consumer],
+            leaseMs,
+            timeoutMs,
             ensure: () => made.ensure(stream),
             onMissing: () => made.forget(stream),
           }),

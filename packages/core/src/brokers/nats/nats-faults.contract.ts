@@ -23,8 +23,11 @@ export function natsFaults(): void {
   });
 
   const settings = () => ({
-    ...{ url: `nats://127.0.0.1:${proxy.port}`, prefix, shards: 2 },
-    ...{ leaseMs: 3_000, timeoutMs: 2_000 },
+    url: `nats://127.0.0.1:${proxy.port}`,
+    prefix,
+    shards: 2,
+    leaseMs: 3_000,
+    timeoutMs: 2_000,
     connection: { ignoreClusterUpdates: true }, // or it would learn of the server behind the proxy
   });
   brokerFaultsContract({ restarts: true }, () => ({

@@ -94,7 +94,8 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     createPullSource(
       { ...inflow, ...inflow.apart() },
       {
-        ...{ leaseMs, idleMs: 0 },
+        leaseMs,
+        idleMs: 0,
         pull: (_max, signal) => pullNext(name, signal),
         close: async () => undefined,
       },

@@ -24,7 +24,9 @@ describe.skipIf(isMissing)(`RabbitMQ [BRK-15]${skipReason(isMissing, "a RabbitMQ
       return {
         connect(options) {
           const broker = rabbitMqBroker({
-            ...{ url: TEST_RABBITMQ_URL, prefix, shards: SHARDS },
+            url: TEST_RABBITMQ_URL,
+            prefix,
+            shards: SHARDS,
             ...options,
           });
           const { createTopics } = broker;

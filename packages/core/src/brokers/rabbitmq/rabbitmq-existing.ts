@@ -50,7 +50,9 @@ export function rabbitExisting(
           ),
         open: (inflow) =>
           createRabbitSource(inflow, {
-            ...{ queues: [queue], ensure, onMissing: () => undefined },
+            queues: [queue],
+            ensure,
+            onMissing: () => undefined,
             openChannel: () => consuming.use(({ openChannel }) => openChannel()),
           }),
       };
@@ -67,8 +69,11 @@ export function rabbitExisting(
           if (!isShort(key))
             throw new BrokerRefusedError(NAME, "the routing key exceeds 255 bytes");
           const properties = {
-            ...{ contentType, headers, persistent: true },
-            ...{ messageId: isShort(id) ? id : undefined, type: isShort(type) ? type : undefined },
+            contentType,
+            headers,
+            persistent: true,
+            messageId: isShort(id) ? id : undefined,
+            type: isShort(type) ? type : undefined,
           };
           const isRouted = await publishing.use(({ publish }) =>
             publish(key, Buffer.from(body), properties, exchange),

@@ -33,7 +33,9 @@ export function rabbitMqFaults(): void {
   });
 
   const settings = () => ({
-    ...{ url: `amqp://guest:guest@127.0.0.1:${proxy.port}`, shards: 2, timeoutMs: 2_000 },
+    url: `amqp://guest:guest@127.0.0.1:${proxy.port}`,
+    shards: 2,
+    timeoutMs: 2_000,
   });
   brokerFaultsContract({ restarts: true }, () => ({
     connect: (options) => rabbitMqBroker({ ...settings(), ...options }),

@@ -54,7 +54,8 @@ it("a stop waits for a channel that is being closed, and whoever settled last he
     push: (arrivals: readonly Arrival[]) => void pushed.push(...arrivals),
   };
   const channel = Object.assign(new EventEmitter(), {
-    ...{ prefetch: async () => undefined, ack: vi.fn() },
+    prefetch: async () => undefined,
+    ack: vi.fn(),
     close: () => new Promise<void>(() => undefined), // as amqplib's, once the connection has ended
     consume: async (_queue: string, onMessage: (message: object) => void) =>
       onMessage({ content: Buffer.from("{}"), fields: {}, properties: {} }),

@@ -33,10 +33,19 @@ export function redisExisting(send: SendRedis, leaseMs: number, keyPrefix: strin
         open(inflow) {
           const consumer = newId();
           const stream = createRedisShard({
-            ...{ send, key, group, consumer, leaseMs, field, keepsEntries: true },
+            send,
+            key,
+            group,
+            consumer,
+            leaseMs,
+            field,
+            keepsEntries: true,
           });
           return createPullSource(inflow, {
-            ...{ leaseMs, idleMs: POLL_MS, renew: stream.renew, close: async () => undefined },
+            leaseMs,
+            idleMs: POLL_MS,
+            renew: stream.renew,
+            close: async () => undefined,
             async pull(max) {
               await groups.ensure(key);
               return stream.take(max).catch((error: unknown) => {

@@ -24,8 +24,11 @@ export function redisFaults(): void {
   });
 
   const settings = () => ({
-    ...{ url: `redis://127.0.0.1:${proxy.port}`, keyPrefix, shards: 2 },
-    ...{ leaseMs: 3_000, timeoutMs: 2_000 },
+    url: `redis://127.0.0.1:${proxy.port}`,
+    keyPrefix,
+    shards: 2,
+    leaseMs: 3_000,
+    timeoutMs: 2_000,
   });
   brokerFaultsContract({ restarts: true }, () => ({
     connect: (options) => redisStreamsBroker({ ...settings(), ...options }),

@@ -70,7 +70,9 @@ export function createRedisSource(inflow: Inflow, parts: RedisSourceParts): Brok
   };
 
   const source = createPullSource(inflow, {
-    ...{ leaseMs, pull, idleMs: LOOK_MS },
+    leaseMs,
+    pull,
+    idleMs: LOOK_MS,
     renew: async () => {
       await Promise.all(all.map((shard) => shard.renew()));
     },

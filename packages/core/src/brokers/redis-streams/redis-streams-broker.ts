@@ -73,7 +73,9 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
     },
     open: (topic, inflow) =>
       createRedisSource(inflow, {
-        ...{ send, topic, settings },
+        send,
+        topic,
+        settings,
         ensure: () => topics.ensure(topic),
         onError: (error) => {
           if (isError(error) && GONE.test(error.message)) topics.forget(topic);

@@ -81,7 +81,9 @@ function sqsDriver(options: Settings): BrokerDriver {
       await use(({ sdk, client }) =>
         client.send(
           new sdk.SendMessageCommand({
-            ...{ QueueUrl: url, MessageGroupId: groupOf(subject), MessageDeduplicationId: newId() },
+            QueueUrl: url,
+            MessageGroupId: groupOf(subject),
+            MessageDeduplicationId: newId(),
             ...bodyOf(body),
           }),
           { abortSignal: AbortSignal.timeout(timeoutMs) },

@@ -22,9 +22,11 @@ export function sqsFaults(): void {
   });
 
   const settings = () => ({
-    ...{ leaseMs: 3_000, timeoutMs: 2_000 },
+    leaseMs: 3_000,
+    timeoutMs: 2_000,
     client: {
-      ...{ endpoint: `http://127.0.0.1:${proxy.port}`, region: "us-east-1" },
+      endpoint: `http://127.0.0.1:${proxy.port}`,
+      region: "us-east-1",
       credentials: { accessKeyId: "test", secretAccessKey: "test" },
       useQueueUrlAsEndpoint: false, // or it would go around the proxy
     },

@@ -39,7 +39,9 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     await use(({ sdk, client }) =>
       client.send(
         new sdk.ChangeMessageVisibilityCommand({
-          ...{ QueueUrl, ReceiptHandle: receipt, VisibilityTimeout: 0 },
+          QueueUrl,
+          ReceiptHandle: receipt,
+          VisibilityTimeout: 0,
         }),
         limit(),
       ),
@@ -153,7 +155,10 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
   };
 
   return createPullSource(inflow, {
-    ...{ leaseMs, pull, renew, idleMs: 0 },
+    leaseMs,
+    pull,
+    renew,
+    idleMs: 0,
     close: async () => undefined,
   });
 }

@@ -112,8 +112,12 @@ function loadOne(
   for (const tested of testedClassesOf(original)) classes.tested.add(tested);
   const { machine, context } = copyOf(original, problems, { classes, warn });
   const code: CodeCollector = {
-    ...{ machineName: name, implementations: machine.implementations, problems },
-    ...{ actions: namedActions(name, machine), inlineActors: new Map(), emits: [] },
+    machineName: name,
+    implementations: machine.implementations,
+    problems,
+    actions: namedActions(name, machine),
+    inlineActors: new Map(),
+    emits: [],
     inline: new Map(),
     // The timers of the root are named after the id, which the chart does not keep.
     hasInlineCode: original.id !== chartId && original.config.after !== undefined,
@@ -140,8 +144,17 @@ function loadOne(
   Object.assign(machine.implementations.actors, Object.fromEntries(code.inlineActors));
   const actors = new Map<string, ActorSource>();
   const loaded: LoadedMachine = {
-    ...{ name, original, machine, chart, actors, actions: code.actions, inline: code.inline },
-    ...{ timers: afterTimersOf(machine), errorKeys: errorKeysOf(machine), classes, warn },
+    name,
+    original,
+    machine,
+    chart,
+    actors,
+    actions: code.actions,
+    inline: code.inline,
+    timers: afterTimersOf(machine),
+    errorKeys: errorKeysOf(machine),
+    classes,
+    warn,
   };
   const sources = [
     ...Object.entries(machine.implementations.actors).map(([key, logic]) => ({

@@ -154,7 +154,10 @@ function reported(
   const { env, runtime, envelope, work, settlements } = handling;
   const text = work.delivery.envelope;
   const letter = requestLetter(env, runtime, key, {
-    ...{ ...positionOf(instance), eventType: request.command, envelopeId: envelope.id, error },
+    ...positionOf(instance),
+    eventType: request.command,
+    envelopeId: envelope.id,
+    error,
     ...(request.isCompensation
       ? {}
       : { envelope: { decoded: envelope, wire: wireOf(text), text } }),

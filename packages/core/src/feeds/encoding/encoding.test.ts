@@ -42,7 +42,11 @@ const record = (envelope: Envelope, fields: Partial<FeedRecord> = {}): FeedRecor
 
 const placed = (fields: Parameters<typeof createEnvelope>[0] | object = {}) =>
   createEnvelope({
-    ...{ type: "order.placed", source: "/shop", subject: "o-1", id: "e-1", data: { total: 12.5 } },
+    type: "order.placed",
+    source: "/shop",
+    subject: "o-1",
+    id: "e-1",
+    data: { total: 12.5 },
     ...fields,
   });
 
@@ -99,14 +103,24 @@ describe("a state change's message", () => {
   it("is the same bytes as before for consumers that know no optional field [ENV-46]", () => {
     const full: StateChange = {
       ...change,
-      ...{ fingerprint: "f", contentType: "text/plain", serializerId: "s", correlationId: "c" },
-      ...{ causationId: "k", error: "e", payload: Buffer.from("x") },
+      fingerprint: "f",
+      contentType: "text/plain",
+      serializerId: "s",
+      correlationId: "c",
+      causationId: "k",
+      error: "e",
+      payload: Buffer.from("x"),
     };
     const { fingerprint, contentType, serializerId, payload, ...rest } = full;
     const { correlationId, causationId, error, ...bare } = rest;
     expect(stateChangeJson(bare)).toBe(stateChangeJson(change));
     expect(JSON.parse(stateChangeJson(full))).toMatchObject({
-      ...{ fingerprint, contentType, serializerId, correlationId, causationId, error },
+      fingerprint,
+      contentType,
+      serializerId,
+      correlationId,
+      causationId,
+      error,
       payload: "eA==",
     });
   });
@@ -152,7 +166,10 @@ describe("events as state changes", () => {
 
   it("are changes of the machine's instance, at the step that published them [ENV-43]", () => {
     const envelope = placed({
-      ...{ machineid: "order", machineversion: "3.1.0", correlationid: "c-1", causationid: "k-1" },
+      machineid: "order",
+      machineversion: "3.1.0",
+      correlationid: "c-1",
+      causationid: "k-1",
       extensions: { tenant: "acme" },
     });
     expect(message(envelope, { revision: 4 })).toMatchObject({
@@ -193,7 +210,9 @@ describe("events as state changes", () => {
     const set = stateChangeEncoding({ fingerprint: "ours", payloadContentType: "text/plain" });
     const own = placed({ extensions: { fingerprint: "own", serializerid: "json-v2" } });
     expect(message(own, {}, set)).toMatchObject({
-      ...{ fingerprint: "own", contentType: "application/json", serializerId: "json-v2" },
+      fingerprint: "own",
+      contentType: "application/json",
+      serializerId: "json-v2",
     });
     const bare = message(placed(), {}, set);
     expect(bare).toMatchObject({ fingerprint: "ours", contentType: "application/json" });

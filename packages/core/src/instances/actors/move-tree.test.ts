@@ -10,7 +10,9 @@ const NEVER = fromPromise(() => Promise.reject(new Error("down")));
 
 function around(src: unknown, config: object = {}) {
   return setup({ actors: { kid: src as never } }).createMachine({
-    ...{ id: "m", initial: "open", ...config },
+    id: "m",
+    initial: "open",
+    ...config,
     states: {
       open: { invoke: { id: "kid", src: "kid", onDone: "closed" } },
       closed: { type: "final" },
@@ -21,7 +23,8 @@ function around(src: unknown, config: object = {}) {
 /** The root invokes a child, which invokes the machine that waits. */
 function order(version: string, waiting: object, work: unknown = NEVER, initial = "waiting") {
   const reminder = setup({ actors: { work: work as never } }).createMachine({
-    ...{ id: "reminder", initial },
+    id: "reminder",
+    initial,
     states: { [initial]: waiting, due: { type: "final" } },
   } as never);
   return fromXState(around(around(reminder), { version }));

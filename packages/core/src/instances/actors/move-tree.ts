@@ -58,7 +58,9 @@ export function moveTree(move: TreeMove): {
   const { delayed = {}, ...root } = snapshot;
   const moving: Moving = {
     ...move,
-    ...{ delayed: new Map(Object.entries(delayed)), problems: [], nextSerial: snapshot.actors },
+    delayed: new Map(Object.entries(delayed)),
+    problems: [],
+    nextSerial: snapshot.actors,
   };
   const { _nodes: nodes } = resolve(target, moved.value);
   const before = declaredIn(chart, states);
@@ -66,7 +68,9 @@ export function moveTree(move: TreeMove): {
   return {
     snapshot: {
       ...root,
-      ...{ value: moved.value, historyValue: moved.historyValue, children },
+      value: moved.value,
+      historyValue: moved.historyValue,
+      children,
       actors: moving.nextSerial,
       ...(moving.delayed.size === 0 ? {} : { delayed: Object.fromEntries(moving.delayed) }),
     } as unknown as JsonObject,
@@ -159,7 +163,11 @@ function moveTimers(moving: Moving, { ref, actor, loaded, nodes, before }: Moved
     // A timer that the old version had as well and that is not running has fired.
     if (running.has(id) || before.timers.has(id)) continue;
     moving.delayed.set(`delayed.${moving.nextSerial++}`, {
-      ...{ from: serial, to: serial, id, event: { type: id }, delayMs },
+      from: serial,
+      to: serial,
+      id,
+      event: { type: id },
+      delayMs,
       label: `${ref}/${label}`,
     });
   }

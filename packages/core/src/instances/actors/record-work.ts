@@ -80,7 +80,8 @@ function addAction(run: TreeRun, node: TreeNode, effect: SideEffect, receiver?: 
   const { json, revive } = storeIn(run, `action '${src}'`, values, true);
   const stored = json as { context: JsonObject; event: Pick<MachineEvent, "payload"> };
   const actor: ActorCall = {
-    ...{ kind: receiver === undefined ? "action" : "message", ...addressOf(run, node) },
+    kind: receiver === undefined ? "action" : "message",
+    ...addressOf(run, node),
     eventType: type,
     ...(hash === undefined ? {} : { hash }),
     ...(revive.length === 0 ? {} : { revive }),
@@ -88,7 +89,12 @@ function addAction(run: TreeRun, node: TreeNode, effect: SideEffect, receiver?: 
   const name = chartEventName(type, (node.loaded ?? run.root).timers);
   run.actions.push({
     effect: {
-      ...{ kind: "action", ref: src, src, input: null, ...stored, actor },
+      kind: "action",
+      ref: src,
+      src,
+      input: null,
+      ...stored,
+      actor,
       event: { type: name, ...stored.event },
     },
     ...(receiver === undefined ? {} : { receiver }),

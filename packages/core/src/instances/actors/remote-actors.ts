@@ -78,7 +78,9 @@ export function remoteActor(scope: CallScope, to: number, id: string) {
     sessionId: sessionIdOf(instanceIdOf(machineId, subject), to),
     [SERIAL]: to,
     send: (event: FlatEvent) => sendEvent(scope, event, address),
-    ...{ getSnapshot: unreadable, subscribe: unreadable, on: unreadable },
+    getSnapshot: unreadable,
+    subscribe: unreadable,
+    on: unreadable,
   });
 }
 

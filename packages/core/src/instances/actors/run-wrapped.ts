@@ -52,8 +52,12 @@ export function startWrapped(
   const system = { ...args.system, _relay };
   const self = { ...args.self, system, send, getSnapshot: () => snapshot };
   const scope = {
-    ...{ self, emit: args.emit, id: self.id, sessionId: self.sessionId },
-    ...{ logger: console.log, defer: queueMicrotask },
+    self,
+    emit: args.emit,
+    id: self.id,
+    sessionId: self.sessionId,
+    logger: console.log,
+    defer: queueMicrotask,
     // XState's own `start` always reads this.
     get system() {
       hasDelegated = true;

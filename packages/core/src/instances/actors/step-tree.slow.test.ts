@@ -87,7 +87,10 @@ function inSagascope(seed: number) {
     }
   };
   return {
-    ...{ notes, emitted, calls, timers },
+    notes,
+    emitted,
+    calls,
+    timers,
     snapshot: (): TreeSnapshot => snapshot as never,
     start: () => commit(startInstance(compiled, INPUT)),
     step: async (event: Parameters<typeof stepInstance>[2]) =>

@@ -59,7 +59,9 @@ export function stepTree(
     delayed: new Map(Object.entries(stored?.delayed ?? {})),
     nextSerial: stored?.actors ?? 1,
     isRestoring: stored !== undefined,
-    ...{ instanceId, relays: 0, isOver: false },
+    instanceId,
+    relays: 0,
+    isOver: false,
   });
   try {
     const root = live && stored ? resume(live, stored) : start(run, stored, event);

@@ -62,7 +62,11 @@ function schedule(
   const { json, revive } = storeIn(run, `delayed event '${event.type}'`, event);
   const ref = `delayed.${run.nextSerial++}`;
   const delayed: StoredDelayed = {
-    ...{ from: node.serial, to, event: json, delayMs: timer.delayMs, label },
+    from: node.serial,
+    to,
+    event: json,
+    delayMs: timer.delayMs,
+    label,
     ...(id === undefined ? {} : { id }),
     ...(revive.length === 0 ? {} : { revive }),
   };

@@ -46,21 +46,17 @@ const SUBJECT = "order-42";
 const AT = new Date("2026-12-01T00:00:00Z");
 const DEAD: CallFacts = { id: "1", src: "capturePayment", isDead: true, attempts: 4, error: "503" };
 const LETTER: LetterFacts = {
-  ...{
-    id: "letter-1",
-    machineId: "payment",
-    subject: SUBJECT,
-    consumer: "payment",
-    source: "effect",
-  },
-  ...{
-    eventType: "invoke.capturePayment",
-    effectId: "1",
-    revision: 1,
-    attempts: 4,
-    error: "503",
-    lastSeenAt: AT,
-  },
+  id: "letter-1",
+  machineId: "payment",
+  subject: SUBJECT,
+  consumer: "payment",
+  source: "effect",
+  eventType: "invoke.capturePayment",
+  effectId: "1",
+  revision: 1,
+  attempts: 4,
+  error: "503",
+  lastSeenAt: AT,
 };
 const ROUTES = [
   ["order", "payment.captured"],
@@ -79,16 +75,21 @@ const ROUTES = [
 
 function at(machineId: Name, state: string, rest: Partial<InstanceFacts> = {}): InstanceFacts {
   return {
-    ...{ machineId, subject: SUBJECT, version: "1", chart: CHARTS[machineId], states: [state] },
-    ...{
-      status: "active",
-      phase: "running",
-      revision: 1,
-      correlationId: "c",
-      startedAt: AT,
-      updatedAt: AT,
-    },
-    ...{ calls: [], timers: [], consumed: [], ...rest },
+    machineId,
+    subject: SUBJECT,
+    version: "1",
+    chart: CHARTS[machineId],
+    states: [state],
+    status: "active",
+    phase: "running",
+    revision: 1,
+    correlationId: "c",
+    startedAt: AT,
+    updatedAt: AT,
+    calls: [],
+    timers: [],
+    consumed: [],
+    ...rest,
   };
 }
 
@@ -100,8 +101,16 @@ function diagnosed(instances: InstanceFacts[], rest: Partial<SubjectFacts> = {},
     hasWorker,
   }));
   return diagnose({
-    ...{ subject: SUBJECT, instances, machines, routes: ROUTES, isPartial: false },
-    ...{ letters: [], deliveries: [], events: [], observers: [], ...rest },
+    subject: SUBJECT,
+    instances,
+    machines,
+    routes: ROUTES,
+    isPartial: false,
+    letters: [],
+    deliveries: [],
+    events: [],
+    observers: [],
+    ...rest,
   });
 }
 
@@ -116,7 +125,9 @@ describe("diagnose", () => {
       letters: [LETTER],
     });
     expect(diagnosis).toMatchObject({
-      ...{ status: "blocked", summary: `${WAITS} ${CANNOT}`, isAmbiguous: false },
+      status: "blocked",
+      summary: `${WAITS} ${CANNOT}`,
+      isAmbiguous: false,
       causes: [{ machineId: "payment", letterId: "letter-1" }],
     });
     expect(instances.map((one) => one.diagnosis.summary).slice(1)).toEqual([

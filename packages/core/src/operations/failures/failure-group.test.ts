@@ -85,8 +85,12 @@ describe("a saga that failed before unknown outcomes were recorded", () => {
   ])("is judged by its stored error %o", (error, unknown) => {
     const context = { results: {}, compensated: [], error: { step: "charge", reason: "error" } };
     const call = {
-      ...{ ref: "charge", status: "failed", idempotencyKey: "k", deaths: 0 },
-      ...{ stepIdempotencyKey: undefined, hasSucceededLate: false },
+      ref: "charge",
+      status: "failed",
+      idempotencyKey: "k",
+      deaths: 0,
+      stepIdempotencyKey: undefined,
+      hasSucceededLate: false,
       errors: [{ ...error, at: "", attempt: 1 }],
     };
     expect(reviewFailure(chart, { context }, [call])?.unknown).toEqual(unknown);

@@ -82,7 +82,10 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
       ...describeStep(env, instance.machineId, instance, { outcome: "processed", step }),
       outcome: "processed" as const,
       effects: commit.effects.map(({ kind, src, ref, idempotencyKey }) => ({
-        ...{ kind, src, ref, idempotencyKey },
+        kind,
+        src,
+        ref,
+        idempotencyKey,
       })),
     };
     return donePlan(command, done, commit, action.repeat ? { repeat: action.repeat } : {});

@@ -265,7 +265,10 @@ describe("restarting a failed saga", () => {
         topics: [{ name: "events", onUnknown: "ignore" }],
         machines: [machine, { chart, logic: {} }],
         routes: [FAILED, COMPLETED].map((type) => ({
-          ...{ topic: "events", type, event: type, machine: "checkout" },
+          topic: "events",
+          type,
+          event: type,
+          machine: "checkout",
         })),
       }),
     );

@@ -116,7 +116,9 @@ function mayHaveTakenEffect({ status, deaths, errors, hasSucceededLate }: PastCa
 function looksUndecided({ causes = [], ...error }: ErrorRecord): boolean {
   const chain = [error, ...causes].reduceRight<object | undefined>(
     (cause, { name, code, message }) => ({
-      ...{ name, code, cause },
+      name,
+      code,
+      cause,
       status: Number(statusCodesOf(message)[0]),
     }),
     undefined,

@@ -155,8 +155,14 @@ async function planOne(
     };
   };
   const command: CommandRecord = {
-    ...{ id: "preview", kind: "replay", target: { letterId: letter.id }, parameters: {} },
-    ...{ dryRun: false, force: true, reason: "preview", actor: "preview" },
+    id: "preview",
+    kind: "replay",
+    target: { letterId: letter.id },
+    parameters: {},
+    dryRun: false,
+    force: true,
+    reason: "preview",
+    actor: "preview",
   };
   const { report, commit } = await planStoredReplay(
     { env, keys, routes: project.routes, prepareCharts: env.machines.prepare, lanes: { load } },

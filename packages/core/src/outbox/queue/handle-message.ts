@@ -50,7 +50,8 @@ export async function handleMessage<Body>(
   if (verdict() === undefined) {
     const error = new MessageRejectedError("its handler returned without settling it");
     logger.error("a handler returned without settling its message, which is rejected", {
-      ...{ id: message.id, topic: message.topic },
+      id: message.id,
+      topic: message.topic,
     });
     settlement.reject(error);
   }

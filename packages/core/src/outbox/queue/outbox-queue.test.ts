@@ -188,7 +188,10 @@ describe("a queue", () => {
     const { queue, add, outbox, clock } = queueBench();
     const one = queue();
     one.subscribe(["orders"], never, {
-      ...{ concurrency: 2, fetchBatchSize: 4, order: "loose", poll: POLL },
+      concurrency: 2,
+      fetchBatchSize: 4,
+      order: "loose",
+      poll: POLL,
     });
     add(Array.from({ length: 30 }, (_n, at) => at));
     await one.start();

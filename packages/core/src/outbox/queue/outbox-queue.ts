@@ -102,8 +102,17 @@ export function createOutboxQueue(options: OutboxQueueOptions): OutboxQueue {
       const named = requireTopics(topics).map((topic) => `${topicPrefix}${topic}`);
       warnOfRivals(named, all, logger);
       const subscriber = createQueueSubscriber({
-        ...{ owner, topics: named, handler, decode, settings },
-        ...{ storage, hooks, inTurn, timers, nowMs, logger },
+        owner,
+        topics: named,
+        handler,
+        decode,
+        settings,
+        storage,
+        hooks,
+        inTurn,
+        timers,
+        nowMs,
+        logger,
       });
       all.push({ subscriber, gracefulMs: settings.gracefulMs });
       if (isStarted) subscriber.start();
@@ -129,7 +138,8 @@ export function createOutboxQueue(options: OutboxQueueOptions): OutboxQueue {
       const abandoned = counts.reduce((sum, count) => sum + count, 0);
       if (abandoned > 0) {
         logger.warn("the queue stopped before its handlers finished; releasing their messages", {
-          ...{ owner, abandoned },
+          owner,
+          abandoned,
         });
       }
     },

@@ -73,7 +73,9 @@ describe("a queue that runs", () => {
     const { queue, outbox } = queueBench();
     const one = queue({
       logger: {
-        ...{ debug: () => undefined, info: () => undefined, warn: () => undefined },
+        debug: () => undefined,
+        info: () => undefined,
+        warn: () => undefined,
         error: (message) => {
           if (message === "messages could not be fetched") throw new Error("the log is full");
         },
@@ -212,8 +214,12 @@ describe("a queue that runs", () => {
 
   it("has the presets of the system it takes over from [CFG-06][CFG-07]", () => {
     expect(queueSettingsOf(F_QUEUE)).toMatchObject({
-      ...{ concurrency: 1, fetchBatchSize: 10, leaseMs: 300_000, gracefulMs: 15_000 },
-      ...{ poll: { minMs: 1_000, maxMs: 10_000 }, onPoison: "drop" },
+      concurrency: 1,
+      fetchBatchSize: 10,
+      leaseMs: 300_000,
+      gracefulMs: 15_000,
+      poll: { minMs: 1_000, maxMs: 10_000 },
+      onPoison: "drop",
     });
     expect(F_QUEUE_LATER).toMatchObject({ leaseMs: 60_000, flushSize: 1 });
   });

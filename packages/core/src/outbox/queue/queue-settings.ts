@@ -52,7 +52,10 @@ export const QUEUE_DEFAULTS: QueueSettings = {
   order: "strict",
   leaseMs: 30_000,
   retry: exponentialRetry({
-    ...{ initialMs: 1_000, factor: 2, maxMs: 300_000, attemptsMax: 10 },
+    initialMs: 1_000,
+    factor: 2,
+    maxMs: 300_000,
+    attemptsMax: 10,
     jitter: { kind: "added", share: 0.2 },
   }),
   deliveriesMax: 20,

@@ -60,7 +60,11 @@ export function createQueueSubscriber<Body>(
   const logger = options.logger;
   const teller = createTeller(options.hooks, logger);
   const watch = createLeaseWatch({
-    ...{ storage, leaseMs, timers, nowMs, logger },
+    storage,
+    leaseMs,
+    timers,
+    nowMs,
+    logger,
     onLost: teller.leaseLost,
   });
   const poll = createAdaptivePoll(settings.poll);
@@ -78,11 +82,9 @@ export function createQueueSubscriber<Body>(
   let toComeBack = 0;
 
   const line = createSettlingLine({
-    ...{
-      settle: createSettler(storage, logger, teller.leaseLost),
-      flushSize,
-      onSettled: watch.remove,
-    },
+    settle: createSettler(storage, logger, teller.leaseLost),
+    flushSize,
+    onSettled: watch.remove,
   });
   const note = (outcome: Outcome): void => {
     logEnd(outcome, logger);
@@ -92,7 +94,10 @@ export function createQueueSubscriber<Body>(
   };
   const crew: Crew<Body> = {
     policy: policyOf(settings),
-    ...{ decode: options.decode, nowMs, isHeld: watch.isHeld, onOutcome: note },
+    decode: options.decode,
+    nowMs,
+    isHeld: watch.isHeld,
+    onOutcome: note,
     isStopping: () => giveUp.signal.aborted,
     offer: (message, body) => {
       teller.tell("onOffered", message);

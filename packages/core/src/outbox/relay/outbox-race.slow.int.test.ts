@@ -43,7 +43,8 @@ beforeEach(() => database.pool.query(`TRUNCATE ${table.table}`));
 const storage = () => postgresOutbox(fromPgPool(database.pool), table);
 const produce = () =>
   raceProducers({
-    ...{ ...RACE, pool: producing },
+    ...RACE,
+    pool: producing,
     write: (client, { id, subject, data }) =>
       publishMessages(fromPg(client), table, [
         createMessage({ topic: RACE.topic, key: subject, body: { ...(data as object), id } }),
@@ -75,8 +76,12 @@ function countLost(lines: readonly LoggedLine[]): number {
 }
 
 const relaySettings = {
-  ...{ batchSize: BATCH, leaseMs: LEASE_MS, poll: POLL, retry: constantRetry({ delayMs: 5 }) },
-  ...{ attemptsMax: Number.POSITIVE_INFINITY, deliveriesMax: Number.POSITIVE_INFINITY },
+  batchSize: BATCH,
+  leaseMs: LEASE_MS,
+  poll: POLL,
+  retry: constantRetry({ delayMs: 5 }),
+  attemptsMax: Number.POSITIVE_INFINITY,
+  deliveriesMax: Number.POSITIVE_INFINITY,
 };
 
 describe("several relays over one table, while slow producers commit out of order and roll back", () => {
@@ -120,7 +125,9 @@ describe("several relays over one table, while slow producers commit out of orde
     const startOne = (): void => {
       const mortal = mortalOutbox(storage(), 0.01);
       const relay = createOutboxRelay<Body>({
-        ...{ ...relaySettings, publish: publishOf(mortal), logger },
+        ...relaySettings,
+        publish: publishOf(mortal),
+        logger,
         storage: { ...mortal.storage, renew: async () => [] },
       });
       stops.push(() => Promise.race([mortal.death, relay.stop()]));
@@ -146,13 +153,18 @@ describe("several relays over one table, while slow producers commit out of orde
     const { seen, take } = farSide();
     const { logger, lines } = recordingLogger();
     const claiming = new pg.Pool({
-      ...{ connectionString: database.url, max: RELAYS, application_name: "cut me" },
+      connectionString: database.url,
+      max: RELAYS,
+      application_name: "cut me",
     });
     claiming.on("error", () => undefined);
     claiming.on("connect", (client) => client.on("error", () => undefined));
     const relays = Array.from({ length: RELAYS }, () =>
       createOutboxRelay<Body>({
-        ...{ ...relaySettings, publish: take, storageErrorDelayMs: 5, logger },
+        ...relaySettings,
+        publish: take,
+        storageErrorDelayMs: 5,
+        logger,
         storage: postgresOutbox(fromPgPool(claiming), table),
       }),
     );

@@ -17,7 +17,9 @@ function running(options: Partial<Parameters<ReturnType<typeof relayBench>["rela
   const bench = relayBench();
   const rounds: RelayRound[] = [];
   const relay = bench.relay({
-    ...{ poll: POLL, batchSize: 3, hooks: { onRound: (round) => void rounds.push(round) } },
+    poll: POLL,
+    batchSize: 3,
+    hooks: { onRound: (round) => void rounds.push(round) },
     ...options,
   });
   let claims = 0;

@@ -69,7 +69,13 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
   warnOfLongRounds(settings, logger);
   const teller = createTeller(hooks, logger);
   const rounds = createRelayRounds({
-    ...{ owner, storage, settings, publish: options.publish, decode, timers, logger },
+    owner,
+    storage,
+    settings,
+    publish: options.publish,
+    decode,
+    timers,
+    logger,
     teller,
     nowMs: options.nowMs ?? (() => performance.now()),
   });
@@ -158,7 +164,9 @@ async function listen(
     return await wakeUps?.listen(onWake);
   } catch (error) {
     logger.warn("cannot listen for new-message notifications; falling back to polling", {
-      ...{ owner, error, everyMs: settings.poll.maxMs },
+      owner,
+      error,
+      everyMs: settings.poll.maxMs,
     });
     return undefined;
   }
@@ -169,6 +177,7 @@ function warnOfLongRounds(settings: RelaySettings, logger: Logger): void {
   const { leaseMs } = settings;
   if (worstMs <= leaseMs) return;
   logger.warn("a round may take longer than a lease, and then depends on its renewal", {
-    ...{ worstMs, leaseMs },
+    worstMs,
+    leaseMs,
   });
 }

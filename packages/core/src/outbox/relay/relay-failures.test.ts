@@ -106,7 +106,8 @@ describe("a relay's round in which something fails", () => {
     add(["again"]);
     let handedBack: readonly unknown[] = [];
     const half: OutboxStorage = {
-      ...{ ...outbox.storage, complete: down },
+      ...outbox.storage,
+      complete: down,
       handBack: async (receipts) => {
         handedBack = receipts;
         return receipts.length;

@@ -65,7 +65,10 @@ describe("a relay's round", () => {
 
     expect(await one.runOnce()).toMatchObject({ claimed: 1, retried: 1, published: 0, failed: 1 });
     expect(row(id)).toMatchObject({
-      ...{ status: "pending", attempts: 1, token: undefined, lastError: "RangeError: broker down" },
+      status: "pending",
+      attempts: 1,
+      token: undefined,
+      lastError: "RangeError: broker down",
     });
     expect((await one.runOnce()).claimed).toBe(0);
     clock.advance(RETRY_MS);

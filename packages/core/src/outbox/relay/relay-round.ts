@@ -51,7 +51,12 @@ export interface RelayRounds {
 }
 
 const NOTHING: RelayRound = {
-  ...{ claimed: 0, published: 0, retried: 0, deadLettered: 0, blocked: 0, failed: 0 },
+  claimed: 0,
+  published: 0,
+  retried: 0,
+  deadLettered: 0,
+  blocked: 0,
+  failed: 0,
 };
 
 export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): RelayRounds {
@@ -59,7 +64,11 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
   const { batchSize, concurrency, leaseMs, order, topics } = settings;
   const settle = createSettler(storage, logger, teller.leaseLost);
   const watch = createLeaseWatch({
-    ...{ storage, leaseMs, timers, nowMs, logger },
+    storage,
+    leaseMs,
+    timers,
+    nowMs,
+    logger,
     onLost: teller.leaseLost,
   });
 
@@ -70,7 +79,12 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
     const { visibilityDelayMs, reclaimsOwn } = settings;
     const askedAtMs = nowMs();
     const rows = await storage.claim({
-      ...{ owner, limit, leaseMs, order, visibilityDelayMs, reclaimsOwn },
+      owner,
+      limit,
+      leaseMs,
+      order,
+      visibilityDelayMs,
+      reclaimsOwn,
       ...(topics === undefined ? {} : { topics }),
     });
     watch.add(rows, askedAtMs);
@@ -166,8 +180,12 @@ function createDesk<Body>(
     round(claimed: number): RelayRound {
       const [retried, deadLettered] = [count("retry"), count("dead") + count("dropped")];
       return {
-        ...{ claimed, published: count("delivered"), retried, deadLettered },
-        ...{ blocked: count("blocked"), failed: retried + deadLettered },
+        claimed,
+        published: count("delivered"),
+        retried,
+        deadLettered,
+        blocked: count("blocked"),
+        failed: retried + deadLettered,
       };
     },
   };

@@ -52,7 +52,9 @@ export const RELAY_DEFAULTS: RelaySettings = {
   leaseMs: 30_000,
   publishTimeoutMs: 5_000,
   retry: exponentialRetry({
-    ...{ initialMs: 1_000, factor: 2, maxMs: 300_000 },
+    initialMs: 1_000,
+    factor: 2,
+    maxMs: 300_000,
     jitter: { kind: "around", share: 0.25 },
   }),
   attemptsMax: 10,

@@ -41,7 +41,10 @@ function strategyOf({ strategy, args }: FaststreamCase): RetryStrategy {
   }
   const share = count(args.jitter_factor);
   const options: ExponentialRetryOptions = {
-    ...{ ...limits, initialMs, factor: count(args.multiplier), maxMs: ms(args.max_delay_seconds) },
+    ...limits,
+    initialMs,
+    factor: count(args.multiplier),
+    maxMs: ms(args.max_delay_seconds),
     ...(share === undefined ? {} : { jitter: { kind: "added", share }, rng: () => 0.5 }),
   };
   return exponentialRetry(options);
@@ -82,8 +85,10 @@ describe("retry strategies", () => {
     }>("txoutbox_backoff");
     for (const { attempt, r, delay_s } of cases) {
       const strategy = exponentialRetry({
-        ...{ initialMs: defaults.base_s * 1_000, factor: defaults.factor },
-        ...{ maxMs: defaults.maximum_s * 1_000, rng: () => r },
+        initialMs: defaults.base_s * 1_000,
+        factor: defaults.factor,
+        maxMs: defaults.maximum_s * 1_000,
+        rng: () => r,
         jitter: { kind: "around", share: defaults.jitter },
       });
       const failure = { attempts: attempt, error: undefined, failingForMs: 0 };

@@ -25,7 +25,9 @@ export function createSettler(
       logger.error(
         "messages could not be settled: they will be redelivered when their leases expire",
         {
-          ...{ phase, count, error },
+          phase,
+          count,
+          error,
         },
       );
     }
@@ -42,7 +44,10 @@ export function createSettler(
     await attempt("retry", failed.length, () =>
       storage.retry(
         failed.map(({ row: receipt, delayMs, error, counts }) => ({
-          ...{ receipt, delayMs, counts, error: errorText(error) },
+          receipt,
+          delayMs,
+          counts,
+          error: errorText(error),
         })),
       ),
     );
@@ -53,7 +58,11 @@ export function createSettler(
     await attempt("give up", dead.length, () =>
       storage.deadLetter(
         dead.map(({ row: receipt, reason, error, counts, isResolved }) => ({
-          ...{ receipt, reason, counts, isResolved, error: errorText(error) },
+          receipt,
+          reason,
+          counts,
+          isResolved,
+          error: errorText(error),
         })),
       ),
     );

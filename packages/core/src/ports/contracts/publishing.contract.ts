@@ -108,7 +108,9 @@ export function publishingContract(options: EngineContractOptions): void {
     it("says of a commit whether this project has something to do by what it publishes", async () => {
       const commit = async (subject: string, ...topics: readonly string[]) => {
         const events = topics.map((topic) => ({
-          ...{ topic, revision: 1, envelope: envelope("order.place") },
+          topic,
+          revision: 1,
+          envelope: envelope("order.place"),
         }));
         const { hasDeliveries } = await bench().stores.lanes.commit([
           commitOf(subject, [], { events }),

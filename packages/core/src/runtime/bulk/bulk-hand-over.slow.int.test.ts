@@ -25,16 +25,22 @@ function take(side: string, ids: readonly string[]): void {
 const project: Project = defineProject({
   name: "shop",
   topics: [{ name: "events", onUnknown: "ignore" }],
-  ...{ machines: [], routes: [] },
+  machines: [],
+  routes: [],
   relays: [
     {
-      ...{ name: "to-broker", topic: "events", attemptsMax: 1 },
+      name: "to-broker",
+      topic: "events",
+      attemptsMax: 1,
       publish: async ({ envelope }) => take("relay", [JSON.parse(envelope).id]),
     },
   ],
   feeds: [
     {
-      ...{ name: "elsewhere", topic: "events", retryMinMs: 10, retryMaxMs: 10 },
+      name: "elsewhere",
+      topic: "events",
+      retryMinMs: 10,
+      retryMaxMs: 10,
       onPoison: { kind: "dead_letter", afterFailures: 1 },
       sink: async (batch) =>
         take(
@@ -131,8 +137,12 @@ describe("a bulk replay of letters of relays and feeds", () => {
     );
     const one = (letterId: string) =>
       requestCommand(sql, {
-        ...{ project: "shop", kind: "replay", target: { letterId }, dryRun: false },
-        ...{ reason: "everybody presses the button", actor: "ada" },
+        project: "shop",
+        kind: "replay",
+        target: { letterId },
+        dryRun: false,
+        reason: "everybody presses the button",
+        actor: "ada",
       });
     const [job] = await Promise.all([
       start("race-", { force: true, canary: 0, pauseShare: 1 }),

@@ -70,8 +70,13 @@ async function replay(subject: string, dryRun = false) {
   const selection = await freezeSelection(sql, { project: "shop", filter: { subject }, actor });
   counting.take();
   const id = await startReplayJob(sql, {
-    ...{ selectionId: selection.id, hash: selection.hash, actor, reason: "fixed" },
-    ...{ dryRun, canary: 0, parallel: SUBJECTS },
+    selectionId: selection.id,
+    hash: selection.hash,
+    actor,
+    reason: "fixed",
+    dryRun,
+    canary: 0,
+    parallel: SUBJECTS,
   });
   const job = await replayJobEnd(sql, id);
   const statements = counting.take().flat();

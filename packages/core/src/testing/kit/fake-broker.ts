@@ -94,7 +94,9 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
   const handOut = (topic: string, message: MemoryMessage): BrokerDelivery => {
     const attempt = message.deliveries;
     const delivery: BrokerDelivery = {
-      ...{ topic, body: message.body, attempt },
+      topic,
+      body: message.body,
+      attempt,
       envelope: stampAttempt(readEnvelope(message.body, { maxBytes }), attempt),
       ack: () => settle(delivery, undefined),
       nack: (how = {}) => settle(delivery, how),
@@ -129,7 +131,9 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
 
   return {
     ...broker,
-    ...{ published, acked, nacked },
+    published,
+    acked,
+    nacked,
     async publish(topic, envelope) {
       const text = textOf(envelope);
       const failure = failures.shift();

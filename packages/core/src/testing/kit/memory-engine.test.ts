@@ -214,7 +214,8 @@ describe("a project's feeds in memory", () => {
       routes: [],
       feeds: [
         {
-          ...{ name: "elsewhere", topic: "events" },
+          name: "elsewhere",
+          topic: "events",
           onPoison: { kind: "dead_letter", afterFailures: 1 },
           sink: async (batch) => {
             if (batch.some(({ subject }) => subject === "bad")) throw new Error("refused");

@@ -169,7 +169,11 @@ export function createMemoryEngine(
     ...(options.onResult === undefined ? {} : { onResult: options.onResult }),
   });
   const feeds = createFeedRunner({
-    ...{ project, clock, timers: clock, keys, logger },
+    project,
+    clock,
+    timers: clock,
+    keys,
+    logger,
     stores: memoryFeedStores(database, worker),
     nowMs: () => clock.now().getTime(),
   });
@@ -216,7 +220,11 @@ export function createMemoryEngine(
     runForever: (signal) => runForever(runner, stores.wakeUps, signal),
     advance: (ms) => advance(ms),
     client: createMemoryClient({
-      ...{ database, clock, advance, lanes: own.lanes, hasCallbacks: runner.hasCallbacks },
+      database,
+      clock,
+      advance,
+      lanes: own.lanes,
+      hasCallbacks: runner.hasCallbacks,
       heldBecause: (chartId) => missingVersions.get(chartId),
     }),
     async findInstance(machineId, subject) {

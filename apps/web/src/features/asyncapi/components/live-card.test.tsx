@@ -5,7 +5,9 @@ import { LiveCard } from "./live-card.tsx";
 
 const MESSAGE = { key: "m", direction: "receives", type: "payment.captured" } as Message;
 const TRAFFIC = {
-  ...{ since: new Date(0), isCut: false, types: [] },
+  since: new Date(0),
+  isCut: false,
+  types: [],
   letters: [{ type: "payment.captured", open: 3 }],
 } as unknown as Traffic;
 

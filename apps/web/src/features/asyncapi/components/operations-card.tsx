@@ -57,12 +57,24 @@ export function OperationsCard(props: OperationsProps) {
       >
         <Group glyph="enter" hue="text-teal" title="Receives" count={receives.length}>
           {receives.map((message) => (
-            <MessageLink key={message.key} {...{ message, changes, traffic, current }} />
+            <MessageLink
+              key={message.key}
+              message={message}
+              changes={changes}
+              traffic={traffic}
+              current={current}
+            />
           ))}
         </Group>
         <Group glyph="send" hue="text-blue" title="Sends" count={sends.length}>
           {sends.map((message) => (
-            <MessageLink key={message.key} {...{ message, changes, traffic, current }} />
+            <MessageLink
+              key={message.key}
+              message={message}
+              changes={changes}
+              traffic={traffic}
+              current={current}
+            />
           ))}
         </Group>
         <Group glyph="db" title="Schemas" count={Object.keys(document.schemas).length} isApart>

@@ -7,9 +7,21 @@ import { faultsOf } from "./testing/layout-faults.ts";
 function state(path: string, x: number, y: number, over: Partial<PlacedNode> = {}): PlacedNode {
   const { width = 100, height = 44 } = over;
   return {
-    ...{ path, name: path, kind: "atomic", history: undefined, parent: undefined, children: [] },
-    ...{ isContainer: false, isRegion: false, invokes: [], hasTimer: false, services: [] },
-    ...{ width, height, depth: 0, box: { x, y, width, height } },
+    path,
+    name: path,
+    kind: "atomic",
+    history: undefined,
+    parent: undefined,
+    children: [],
+    isContainer: false,
+    isRegion: false,
+    invokes: [],
+    hasTimer: false,
+    services: [],
+    width,
+    height,
+    depth: 0,
+    box: { x, y, width, height },
     ...over,
   };
 }
@@ -18,8 +30,15 @@ function state(path: string, x: number, y: number, over: Partial<PlacedNode> = {
 function layoutOf(label: Point | undefined, over: Partial<ChartLayout> = {}): ChartLayout {
   const [width, height] = [50, 14];
   const edge: PlacedEdge = {
-    ...{ id: "a b", from: "a", to: "b", enters: [], transitions: ["t"], lines: ["PAY"], dots: [] },
-    ...{ labelWidth: width, labelHeight: height },
+    id: "a b",
+    from: "a",
+    to: "b",
+    enters: [],
+    transitions: ["t"],
+    lines: ["PAY"],
+    dots: [],
+    labelWidth: width,
+    labelHeight: height,
     points: [
       { x: 110, y: 72 },
       { x: 300, y: 72 },
@@ -27,7 +46,11 @@ function layoutOf(label: Point | undefined, over: Partial<ChartLayout> = {}): Ch
     label: label && { box: { ...label, width, height }, lines: ["PAY"] },
   };
   return {
-    ...{ id: "m", width: 420, height: 160, starts: [], by: "elk" },
+    id: "m",
+    width: 420,
+    height: 160,
+    starts: [],
+    by: "elk",
     nodes: [state("a", 10, 50, { hasTimer: true }), state("b", 300, 50)],
     edges: [edge],
     ...over,

@@ -327,7 +327,10 @@ describe("marksOf a saga with a request and a skipped step", () => {
     sagaBuilder("order")
       .step("discount", { when: () => false, invoke: "discount", compensate: "revoke" })
       .request("pay", {
-        ...{ service: "payments", command: "charge", success: "charged", timeoutMs: 100 },
+        service: "payments",
+        command: "charge",
+        success: "charged",
+        timeoutMs: 100,
         compensate: { command: "refund", success: "refunded" },
       })
       .step("ship", { invoke: "ship" })

@@ -7,9 +7,20 @@ import { ContainerNode } from "./container-node.tsx";
 afterEach(cleanup);
 
 const NODE: PlacedNode = {
-  ...{ path: "steps", name: "steps", kind: "compound", history: undefined, parent: undefined },
-  ...{ children: ["steps.a"], isContainer: true, isRegion: false, invokes: [], hasTimer: false },
-  ...{ services: [], width: 200, height: 100, depth: 0 },
+  path: "steps",
+  name: "steps",
+  kind: "compound",
+  history: undefined,
+  parent: undefined,
+  children: ["steps.a"],
+  isContainer: true,
+  isRegion: false,
+  invokes: [],
+  hasTimer: false,
+  services: [],
+  width: 200,
+  height: 100,
+  depth: 0,
   box: { x: 0, y: 0, width: 200, height: 100 },
 };
 

@@ -89,7 +89,10 @@ export function flowEdges(layout: ChartLayout, marks: ChartMarks): ArrowFlowEdge
   const labels = markedLabels(layout, marks);
   const starts = layout.starts.map(({ to, at, points, dots }, index) =>
     flowEdge(`start ${index}`, to, to, {
-      ...{ points, dots, origin: at, label: undefined },
+      points,
+      dots,
+      origin: at,
+      label: undefined,
       mark: hasInstance(marks) ? "visited" : "rest",
     }),
   );

@@ -17,10 +17,17 @@ afterEach(cleanup);
 const CHART = { id: "order", initial: "open", states: { open: {} } };
 const STEP = { revision: 1, chartId: 1, at: new Date(0), event: "START", states: ["open"] };
 const chart = ({ chartId }: { readonly chartId: number }) => ({
-  ...{ chartId, version: String(chartId), structureHash: "sha256:1", chart: CHART },
+  chartId,
+  version: String(chartId),
+  structureHash: "sha256:1",
+  chart: CHART,
 });
 const instance = ({ subject }: { readonly subject: string }) => ({
-  ...{ machineId: "order", subject, version: "1", chartId: 1, states: ["open"] },
+  machineId: "order",
+  subject,
+  version: "1",
+  chartId: 1,
+  states: ["open"],
 });
 
 describe("InstancePair", () => {

@@ -98,10 +98,23 @@ function expectedItems(
     return [
       {
         ...cause,
-        ...{ id, kind: "expected", status: "expected", type: one.type, types: 1, count: 0 },
-        ...{ key: shortHash(id), lane: laneOf(one), hop: cause.hop + 1, cause: cause.id },
-        ...{ first: undefined, group: undefined, dead: undefined, deadCount: 0, attempts: 1 },
-        ...{ after: 0, rank: Number.MAX_SAFE_INTEGER },
+        id,
+        kind: "expected",
+        status: "expected",
+        type: one.type,
+        types: 1,
+        count: 0,
+        key: shortHash(id),
+        lane: laneOf(one),
+        hop: cause.hop + 1,
+        cause: cause.id,
+        first: undefined,
+        group: undefined,
+        dead: undefined,
+        deadCount: 0,
+        attempts: 1,
+        after: 0,
+        rank: Number.MAX_SAFE_INTEGER,
       },
     ];
   });

@@ -177,7 +177,10 @@ function makeItem(
   const most = (of: (one: EnvelopeFacts) => number, start: number) =>
     members.reduce((so, each) => Math.max(so, of(each)), start);
   const item: Made = {
-    ...{ id, kind, group, first },
+    id,
+    kind,
+    group,
+    first,
     key: shortHash(id),
     type: first?.type ?? "",
     types: new Set(members.map(({ type }) => type)).size,

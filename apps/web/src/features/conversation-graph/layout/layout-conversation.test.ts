@@ -96,7 +96,9 @@ describe("layoutConversation", () => {
       envelope("placed"),
       ...many(9, "placed"),
       envelope("bad", "placed", {
-        ...{ type: "stock.level.changed", status: "dead-letter", error: "no sku" },
+        type: "stock.level.changed",
+        status: "dead-letter",
+        error: "no sku",
         consumers: ["stock"],
       }),
     ]).layout.items.find(({ item }) => item.kind === "stack");

@@ -12,11 +12,16 @@ describe("layoutSequence", () => {
     envelope("placed", undefined, { machineId: "order", machineVersion: "7", ...at(9) }),
     envelope("charge", "placed", { source: "/payment", ...at(1) }),
     envelope("bad", "placed", {
-      ...{ machineId: "order", machineVersion: "7", status: "dead-letter", consumers: ["mail"] },
+      machineId: "order",
+      machineVersion: "7",
+      status: "dead-letter",
+      consumers: ["mail"],
       ...at(10),
     }),
     envelope("held", "charge", {
-      ...{ source: "/payment", status: "waiting", consumers: ["ship"] },
+      source: "/payment",
+      status: "waiting",
+      consumers: ["ship"],
       ...at(11),
     }),
     ...many(30, "charge", { source: "/warehouse", ...at(12) }),

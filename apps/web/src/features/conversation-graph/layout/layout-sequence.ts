@@ -81,17 +81,21 @@ export function layoutSequence(
     width: FIRST_X + names.size * apart,
     height: LIFELINE_HEAD + TOP + inOrder.length * MESSAGE_HEIGHT + MESSAGE_HEIGHT,
     lifelines: [...xOf].map(([name, x]) => ({
-      ...{ name, x },
+      name,
+      x,
       subtitle: (lanes.get(name)?.subtitles ?? []).join(" "),
     })),
     rows: inOrder.map((item, at): MessageRow => {
       const x = xOf.get(item.lane) ?? FIRST_X;
       const to = (arrivals.get(item.id) ?? []).map(({ lane, how }) => ({
-        ...{ lane, how },
+        lane,
+        how,
         x: xOf.get(lane) ?? x,
       }));
       return {
-        ...{ item, x, arrivals: to },
+        item,
+        x,
+        arrivals: to,
         y: LIFELINE_HEAD + TOP + at * MESSAGE_HEIGHT,
         words: wordsOf(item),
         seconds: item.kind === "gap" ? "" : secondsWords(item.fromMs - firstAtMs),

@@ -21,8 +21,12 @@ describe("layoutTime", () => {
       taken: [{ machineId: "payment", atMs: at(1).atMs }],
       calls: [
         {
-          ...{ src: "charge", status: "done", attempts: 3, createdAtMs: at(1).atMs },
-          ...{ startedAtMs: at(5).atMs, finishedAtMs: at(6).atMs },
+          src: "charge",
+          status: "done",
+          attempts: 3,
+          createdAtMs: at(1).atMs,
+          startedAtMs: at(5).atMs,
+          finishedAtMs: at(6).atMs,
           failedAtMs: [at(2).atMs, at(4).atMs],
         },
       ],
@@ -31,7 +35,8 @@ describe("layoutTime", () => {
     {
       seq: "charged",
       publishedBy: { revision: 4, event: "done.charge", kind: "effect" },
-      ...{ taken: [], calls: [] },
+      taken: [],
+      calls: [],
       timers: [{ label: "after 1 h", scheduledAtMs: at(6).atMs, dueAtMs: at(3_600).atMs }],
     },
   ];
@@ -65,11 +70,19 @@ describe("layoutTime", () => {
 
   it("ends the name of a call where the next one begins, of several that begin together all but the last", () => {
     const call = (src: string, from: number, to: number) => ({
-      ...{ src, status: "done", attempts: 1, failedAtMs: [], createdAtMs: at(from).atMs },
-      ...{ startedAtMs: at(from).atMs, finishedAtMs: at(to).atMs },
+      src,
+      status: "done",
+      attempts: 1,
+      failedAtMs: [],
+      createdAtMs: at(from).atMs,
+      startedAtMs: at(from).atMs,
+      finishedAtMs: at(to).atMs,
     });
     const side = {
-      ...{ seq: "placed", publishedBy: null, taken: [], timers: [] },
+      seq: "placed",
+      publishedBy: null,
+      taken: [],
+      timers: [],
       calls: [call("pack", 1, 9), call("label", 1, 5), call("mail", 3, 8), call("late", 9, 10)],
     };
     const { rows } = layoutTime(items, causation, new Map([["placed", side]]));

@@ -76,7 +76,9 @@ export function layoutTime(
       const cause = byId.get(item.cause ?? "");
       const hasTime = item.kind === "envelope" || item.kind === "stack";
       return {
-        ...{ item, depth, y: at * ROW_HEIGHT },
+        item,
+        depth,
+        y: at * ROW_HEIGHT,
         at: hasTime ? share(item.fromMs) : undefined,
         seconds: hasTime ? secondsWords(item.fromMs - firstAtMs) : "",
         bars: hasTime ? barsOf(item, cause, own(item), { share, lastMs }) : [],
@@ -134,7 +136,9 @@ function barsOf(
     words: string,
     hasFailed = false,
   ) => ({
-    ...{ kind, words, hasFailed },
+    kind,
+    words,
+    hasFailed,
     from: share(Math.min(fromMs, toMs)),
     to: share(Math.max(fromMs, toMs)),
   });

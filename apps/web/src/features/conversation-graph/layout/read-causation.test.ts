@@ -21,7 +21,9 @@ const conversations = fc
   .map((rows): EnvelopeFacts[] =>
     rows.map(({ cause, type, lane, atMs }, index) =>
       envelope(`e${index}`, cause === undefined ? undefined : `e${cause}`, {
-        ...{ type: `type.${type}`, source: `/lane-${lane}`, atMs },
+        type: `type.${type}`,
+        source: `/lane-${lane}`,
+        atMs,
       }),
     ),
   );

@@ -64,7 +64,12 @@ export function readCausation(envelopes: readonly EnvelopeFacts[]): Causation {
   }
   const times = inOrder.map(({ atMs }) => atMs);
   return {
-    ...{ inOrder, byId, causeOf, effectsOf, roots, gaps },
+    inOrder,
+    byId,
+    causeOf,
+    effectsOf,
+    roots,
+    gaps,
     rankOf: new Map(inOrder.map(({ id }, at) => [id, at])),
     afterOf: countAfter(inOrder, causeOf),
     lanes: lanesOf(inOrder),

@@ -30,8 +30,11 @@ export function ConversationCanvas(props: CanvasProps & { readonly layout: Conve
       label={`${drawing.counts.drawn} envelopes`}
       drawingClass="grid grid-cols-[98px_auto]"
       drawingStyle={{
-        ...{ zoom, width: layout.width + LANE_HEAD, height: layout.height },
-        ...{ minWidth: "100%", minHeight: "100%" }, // a small one fills its place
+        zoom,
+        width: layout.width + LANE_HEAD,
+        height: layout.height,
+        minWidth: "100%",
+        minHeight: "100%", // a small one fills its place
       }}
     >
       <LaneHeads lanes={layout.lanes} isShown={isShown} />

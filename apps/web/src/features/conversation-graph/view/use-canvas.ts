@@ -47,8 +47,13 @@ export function useCanvas(props: CanvasProps, zoom: number): Canvas {
     onKeyDown,
     isHeld: ({ id }) => id === inTabOrder || id === selected,
     itemProps: ({ id }) => ({
-      ...{ onPath: path.has(id), isSelected: id === selected, inTabOrder: id === inTabOrder },
-      ...{ onFocus, onSelect, onUnfold, onToggle },
+      onPath: path.has(id),
+      isSelected: id === selected,
+      inTabOrder: id === inTabOrder,
+      onFocus,
+      onSelect,
+      onUnfold,
+      onToggle,
     }),
   };
 }

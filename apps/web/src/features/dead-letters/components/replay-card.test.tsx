@@ -82,8 +82,13 @@ describe("ReplayCard", () => {
 
   it("shows where an imported message would go without predicting its handler, and puts it back", async () => {
     const delivery = {
-      ...{ kind: "replay" as const, destination: "queue 'billing'", consumers: 2, bytes: 14 },
-      ...{ sha256: "ab12", removedHeaders: ["x-death"], message: { body: { note: "invoice-42" } } },
+      kind: "replay" as const,
+      destination: "queue 'billing'",
+      consumers: 2,
+      bytes: 14,
+      sha256: "ab12",
+      removedHeaders: ["x-death"],
+      message: { body: { note: "invoice-42" } },
     };
     const putBack = { ...delivery, kind: "put-back" as const, destination: "queue 'billing.dlq'" };
     const { callsOf } = drawWithAnswers(

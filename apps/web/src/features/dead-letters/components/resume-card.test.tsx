@@ -8,17 +8,37 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 type Order = { readonly dryRun: boolean; readonly revision?: number };
 
 const LETTER = {
-  ...{ id: "l-1", source: "state", machineId: "order", consumer: "order", subject: "order-42" },
-  ...{ resolvedAt: null, resolution: null, waiting: 0 },
+  id: "l-1",
+  source: "state",
+  machineId: "order",
+  consumer: "order",
+  subject: "order-42",
+  resolvedAt: null,
+  resolution: null,
+  waiting: 0,
 } as unknown as Letter;
 
 const report = (dryRun: boolean) => ({
-  ...{ dryRun, outcome: "processed", refusals: [], warnings: [], checks: [], transitions: [] },
-  ...{ effects: [], publications: [], timers: [], contextChanges: [], branches: [] },
+  dryRun,
+  outcome: "processed",
+  refusals: [],
+  warnings: [],
+  checks: [],
+  transitions: [],
+  effects: [],
+  publications: [],
+  timers: [],
+  contextChanges: [],
+  branches: [],
 });
 const answer = (fields: object) => ({
-  ...{ commandId: "c-1", kind: "resume", dryRun: true, status: "done" },
-  ...{ requestedAt: new Date(0), finishedAt: new Date(0), report: undefined },
+  commandId: "c-1",
+  kind: "resume",
+  dryRun: true,
+  status: "done",
+  requestedAt: new Date(0),
+  finishedAt: new Date(0),
+  report: undefined,
   ...fields,
 });
 const done = ({ dryRun }: Order) => answer({ dryRun, report: report(dryRun) });

@@ -77,7 +77,11 @@ export function ResumeCard(props: {
       </div>
       {may("operate") && (
         <ResumeForm
-          {...{ letter, dry, revision, setRevision, from }}
+          letter={letter}
+          dry={dry}
+          revision={revision}
+          setRevision={setRevision}
+          from={from}
           mayResolve={may("resolve")}
           reasonRef={reason}
         />

@@ -32,12 +32,27 @@ const MOMENT: Moment = buildMoment(
 );
 
 const report = (dryRun: boolean) => ({
-  ...{ dryRun, outcome: "processed", refusals: [], warnings: [], checks: [], transitions: [] },
-  ...{ effects: [], publications: [], timers: [], contextChanges: [], moved: [], resolves: [] },
-  ...{ ended: { calls: [], timers: [] }, kept: { calls: [], timers: [] } },
+  dryRun,
+  outcome: "processed",
+  refusals: [],
+  warnings: [],
+  checks: [],
+  transitions: [],
+  effects: [],
+  publications: [],
+  timers: [],
+  contextChanges: [],
+  moved: [],
+  resolves: [],
+  ended: { calls: [], timers: [] },
+  kept: { calls: [], timers: [] },
 });
 const answer = (dryRun: boolean, status: string) => ({
-  ...{ commandId: `c-${dryRun}`, kind: "send", dryRun, status, requestedAt: new Date(0) },
+  commandId: `c-${dryRun}`,
+  kind: "send",
+  dryRun,
+  status,
+  requestedAt: new Date(0),
   report: status === "done" ? report(dryRun) : undefined,
 });
 

@@ -10,8 +10,13 @@ it.each([
   [["order", "payment"], "2 items, most severe first"],
 ])("NeedsCard names its order only for several items: %o", (machines, words) => {
   const overview = {
-    ...{ at: new Date(), workersAlive: 1, queue: { waiting: 0, oldestMs: null } },
-    ...{ held: [], inputs: [], causes: [], stuckGroups: [] },
+    at: new Date(),
+    workersAlive: 1,
+    queue: { waiting: 0, oldestMs: null },
+    held: [],
+    inputs: [],
+    causes: [],
+    stuckGroups: [],
     overdueByMachine: machines.map((machineId) => ({ machineId, count: 1, byMs: 60_000 })),
   } as unknown as Overview;
   render(<NeedsCard overview={overview} />);

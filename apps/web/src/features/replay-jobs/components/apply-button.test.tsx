@@ -7,8 +7,16 @@ import { ApplyButton } from "./apply-button.tsx";
 vi.mock("next/navigation", () => ({ useRouter: () => ({ push: () => {} }) }));
 
 const DRY_RUN = {
-  ...{ kind: "cancel", action: { kind: "cancel" }, selectionId: "s-1", hash: "h" },
-  ...{ letters: 120, succeeded: 120, failed: 0, skipped: 0, open: 0, waiting: 0 },
+  kind: "cancel",
+  action: { kind: "cancel" },
+  selectionId: "s-1",
+  hash: "h",
+  letters: 120,
+  succeeded: 120,
+  failed: 0,
+  skipped: 0,
+  open: 0,
+  waiting: 0,
 } as unknown as Job;
 
 function open(job: Job) {
@@ -41,8 +49,12 @@ describe("ApplyButton", () => {
     fireEvent.click(apply);
     await waitFor(() => expect(callsOf("instanceJobs.start")).toHaveLength(1));
     expect(callsOf("instanceJobs.start")[0]?.input).toEqual({
-      ...{ selectionId: "s-1", hash: "h", reason: "abandoned" },
-      ...{ canary: 5, ratePerSecond: 7, pauseShare: 0.2 },
+      selectionId: "s-1",
+      hash: "h",
+      reason: "abandoned",
+      canary: 5,
+      ratePerSecond: 7,
+      pauseShare: 0.2,
     });
   });
 

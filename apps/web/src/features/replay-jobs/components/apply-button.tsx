@@ -80,7 +80,8 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
           {PACE_FIELDS.map(({ name, label, hint }) => (
             <TextField
               key={name}
-              {...{ label, hint }}
+              label={label}
+              hint={hint}
               inputMode="decimal"
               autoComplete="off"
               placeholder={name === "rate" ? "no limit" : undefined}

@@ -5,8 +5,15 @@ import type { Job } from "../job-words.ts";
 import { JobControls } from "./job-controls.tsx";
 
 const JOB = {
-  ...{ id: "j-1", state: "running", dryRun: false, kind: "replay", letters: 9 },
-  ...{ ratePerSecond: 5, parallel: 2, pauseShare: 0.2, canary: 0 },
+  id: "j-1",
+  state: "running",
+  dryRun: false,
+  kind: "replay",
+  letters: 9,
+  ratePerSecond: 5,
+  parallel: 2,
+  pauseShare: 0.2,
+  canary: 0,
 } as unknown as Job;
 
 const controls = (job: Job) => <JobControls job={job} mayChange roleName="responder" />;
@@ -36,7 +43,9 @@ describe("JobControls", () => {
     fireEvent.submit(rate().form as HTMLFormElement);
     await waitFor(() => expect(callsOf("replayJobs.setPace")).toHaveLength(1));
     expect(callsOf("replayJobs.setPace")[0]?.input).toEqual({
-      ...{ id: "j-1", ratePerSecond: 50, parallel: 2 },
+      id: "j-1",
+      ratePerSecond: 50,
+      parallel: 2,
     });
     draw(controls(changed));
     expect(rate().value).toBe("50");

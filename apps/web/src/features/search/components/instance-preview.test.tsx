@@ -4,8 +4,15 @@ import { drawWithAnswers, refusal } from "@/trpc/testing/draw-with-answers.tsx";
 import { InstancePreview } from "./instance-preview.tsx";
 
 const INSTANCE = {
-  ...{ subject: "order-42", machineId: "order", version: "3", phase: "running", revision: 2 },
-  ...{ startedAt: new Date(0), calls: [], timers: [], letters: [] },
+  subject: "order-42",
+  machineId: "order",
+  version: "3",
+  phase: "running",
+  revision: 2,
+  startedAt: new Date(0),
+  calls: [],
+  timers: [],
+  letters: [],
   displayStatus: "active",
 };
 

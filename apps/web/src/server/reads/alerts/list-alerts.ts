@@ -113,7 +113,11 @@ function noticeView(row: {
 }): NoticeView {
   const { id, channelName, kind, attempts, dueAt, endedAt, outcome, lastError } = row;
   return {
-    ...{ id: String(id), channel: channelName, kind, attempts, dueAt },
+    id: String(id),
+    channel: channelName,
+    kind,
+    attempts,
+    dueAt,
     endedAt: endedAt ?? undefined,
     outcome: outcome ?? undefined,
     lastError: lastError ?? undefined,

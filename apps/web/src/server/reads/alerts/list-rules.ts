@@ -33,7 +33,11 @@ export async function listRules(prisma: PrismaClient, sealKeys?: string): Promis
     listChannels(prisma, sealKeys),
   ]);
   return rules.map(({ id, name, signal, threshold, machineId, quiet, enabled, ...rule }) => ({
-    ...{ id, name, signal, threshold, enabled },
+    id,
+    name,
+    signal,
+    threshold,
+    enabled,
     machineId: machineId ?? undefined,
     quiet: (quiet ?? undefined) as QuietHours | undefined,
     channels: channels

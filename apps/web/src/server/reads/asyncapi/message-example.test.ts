@@ -37,7 +37,9 @@ describe("a message's example", () => {
     expect(exampleFor(schema)).toMatchObject({
       problem: undefined,
       value: {
-        ...{ specversion: "1.0", type: "xsm.m.GO", subject: "example-1" },
+        specversion: "1.0",
+        type: "xsm.m.GO",
+        subject: "example-1",
         data: { amount: 10, currency: "EUR", code, lines: [line, line] },
       },
     });

@@ -6,7 +6,9 @@ const now = new Date("2026-08-21T12:00:00Z");
 const at = (seconds: number) => new Date(now.getTime() + seconds * 1_000);
 const call = { status: "pending", dueAt: at(0), leasedUntil: null };
 const facts: AttentionFacts = {
-  ...{ status: "active", phase: "running", timeBudgetMs: null },
+  status: "active",
+  phase: "running",
+  timeBudgetMs: null,
   displayStatus: "active",
   startedAt: at(-60),
   resumedAt: null,

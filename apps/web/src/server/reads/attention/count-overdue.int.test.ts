@@ -23,7 +23,9 @@ async function register(maxAttempts: number): Promise<number> {
   const [record] = await registerProject(
     fromPgPool(database.pool),
     defineProject({
-      ...{ name: "shop", topics: ["events"], routes: [] },
+      name: "shop",
+      topics: ["events"],
+      routes: [],
       machines: [{ chart: saga.build(), logic: { ...saga.logic(), services } }],
     }),
   );
@@ -37,7 +39,10 @@ describe("what is older than its timeouts add up to", () => {
     const inAnHour = new Date(Date.now() + 3_600_000);
     const seed = async (subject: string, ageMs: number, phase: "running" | "compensating") => {
       await seedInstance(prisma, {
-        ...{ machineId: "fulfil", chartId, subject, phase },
+        machineId: "fulfil",
+        chartId,
+        subject,
+        phase,
         states: [phase === "running" ? "steps.ship" : "compensating.reserve"],
         startedAt: new Date(Date.now() - ageMs),
       });

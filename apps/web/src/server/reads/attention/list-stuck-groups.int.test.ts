@@ -13,7 +13,8 @@ beforeAll(async () => {
   const chartId = await seedChart(database.prisma, {
     machineId: "m",
     chart: {
-      ...{ id: "m", initial: "w0" },
+      id: "m",
+      initial: "w0",
       states: { ...Object.fromEntries(waiting), dead: {}, end: { type: "final" } },
     },
   });

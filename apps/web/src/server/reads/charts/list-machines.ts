@@ -25,7 +25,9 @@ export async function listMachines(prisma: PrismaClient): Promise<MachineNames> 
   const machines = found
     .slice(0, MACHINES_MAX)
     .map(({ machineId, project, machineVersion: { version } }) => ({
-      ...{ machineId, project, version },
+      machineId,
+      project,
+      version,
     }));
   return {
     machines,

@@ -19,7 +19,10 @@ const machine = (chart: ReturnType<typeof says>) => ({
 });
 const LAST = new Date("2026-11-30T03:00:00Z");
 const seen = (from: string, type: string, count: number, topic = "events") => ({
-  ...{ from, topic, type, count },
+  from,
+  topic,
+  type,
+  count,
   lastAt: LAST,
 });
 

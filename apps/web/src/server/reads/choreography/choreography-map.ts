@@ -263,7 +263,9 @@ function unique(ids: readonly string[], facts: ChoreographyFacts): readonly MapN
     const at = id.indexOf(":");
     const name = id.slice(at + 1);
     return {
-      ...{ id, kind: id.slice(0, at) as MapNodeKind, name },
+      id,
+      kind: id.slice(0, at) as MapNodeKind,
+      name,
       said: saidBy(facts, id),
       openLetters: lettersOf(facts, name),
     };

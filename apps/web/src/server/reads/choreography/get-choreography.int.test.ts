@@ -37,13 +37,21 @@ beforeAll(async () => {
   });
   await prisma.asyncapiDocument.create({
     data: {
-      ...{ kind: "import", name: "Depot", version: "1", contentHash: "h", document: {} },
+      kind: "import",
+      name: "Depot",
+      version: "1",
+      contentHash: "h",
+      document: {},
       passages: [{ direction: "sends", topic: "stock", type: "stock.low" }],
     },
   });
   await prisma.asyncapiDocument.create({
     data: {
-      ...{ kind: "import", name: "Elsewhere", version: "1", contentHash: "h", document: {} },
+      kind: "import",
+      name: "Elsewhere",
+      version: "1",
+      contentHash: "h",
+      document: {},
       passages: [{ direction: "sends", topic: "other", type: "taken.by.nobody" }],
     },
   });
@@ -51,14 +59,27 @@ beforeAll(async () => {
   await seedEvent(prisma, { id: "e-1", subject: "o-1", ...received });
   await seedEvent(prisma, { id: "e-2", subject: "o-2", ...received });
   await seedEvent(prisma, {
-    ...{ id: "e-3", subject: "o-1", topic: "out", type: "order.placed" },
-    ...{ source: "xsm/order", machineId: "order", direction: "published" },
+    id: "e-3",
+    subject: "o-1",
+    topic: "out",
+    type: "order.placed",
+    source: "xsm/order",
+    machineId: "order",
+    direction: "published",
   });
   await seedEvent(prisma, {
-    ...{ id: "e-4", subject: "o-1", topic: "parcels", type: "parcel.sent", source: "/carrier" },
+    id: "e-4",
+    subject: "o-1",
+    topic: "parcels",
+    type: "parcel.sent",
+    source: "/carrier",
   });
   await seedEvent(prisma, {
-    ...{ id: "e-5", subject: "o-1", topic: "commands", type: "place", source: "/till" },
+    id: "e-5",
+    subject: "o-1",
+    topic: "commands",
+    type: "place",
+    source: "/till",
     recordedAt: new Date(Date.now() - 30 * 60 * 60 * 1000),
   });
   await seedLetter(prisma, {
@@ -99,7 +120,9 @@ describe("choreography.get", () => {
     await prisma.machine.update({ where: { machineId: "mail" }, data: { topic: "letters" } });
     await prisma.subscription.create({
       data: {
-        ...{ topic: "letters", type: "mail.sent", sink: "order" },
+        topic: "letters",
+        type: "mail.sent",
+        sink: "order",
         kind: "queue",
         project: "shop",
       },

@@ -59,7 +59,9 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
   const routes = subscriptions
     .filter(({ kind, type }) => kind === "queue" && type !== "*")
     .map(({ topic, type, sink, event }) => ({
-      ...{ topic, type, machine: sink },
+      topic,
+      type,
+      machine: sink,
       ...(event === null ? {} : { event }),
     }));
   const topics = outboundTopics(recent);

@@ -2,7 +2,9 @@ import { describe, expect, it } from "vitest";
 import { attributeEnvelopes, OTHER_SENDERS } from "./list-seen-envelopes.ts";
 
 const group = (source: string, count: number, machineId: string | null = null) => ({
-  ...{ machineId, source, count },
+  machineId,
+  source,
+  count,
   topic: "commands",
   type: "place",
   lastAt: new Date(count),

@@ -172,7 +172,10 @@ describe("listDeeds", () => {
       errors: [{ name: "Error", message: "boom", at: failed.toISOString(), attempt: 1 }],
     });
     await seedTimer(prisma, {
-      ...{ machineId: "fulfil", subject: "order-42", label: "after 5 s", state: "idle" },
+      machineId: "fulfil",
+      subject: "order-42",
+      label: "after 5 s",
+      state: "idle",
       causeEventId: "e1",
       dueAt: failed,
     });
@@ -187,15 +190,21 @@ describe("listDeeds", () => {
       taken: [{ machineId: "fulfil", subject: "order-42", revision: 1 }],
       calls: [
         {
-          ...{ src: "reserve", status: "done", attempts: 2, failedAtMs: [failed.getTime()] },
-          ...{ startedAtMs: 1_796_000_001_000, finishedAtMs: 1_796_000_001_250 },
+          src: "reserve",
+          status: "done",
+          attempts: 2,
+          failedAtMs: [failed.getTime()],
+          startedAtMs: 1_796_000_001_000,
+          finishedAtMs: 1_796_000_001_250,
         },
       ],
       timers: [{ machineId: "fulfil", label: "after 5 s", dueAtMs: failed.getTime() }],
     });
     expect(deeds[1]).toMatchObject({
       publishedBy: { revision: 1, event: "START", kind: "event" },
-      ...{ taken: [], calls: [], timers: [] },
+      taken: [],
+      calls: [],
+      timers: [],
     });
     await prisma.effect.deleteMany();
     await prisma.timer.deleteMany();

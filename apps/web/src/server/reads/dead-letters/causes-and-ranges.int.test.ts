@@ -24,7 +24,12 @@ beforeAll(async () => {
   database = await openTestDatabase();
   const seed = (id: string, minutes: number, fingerprint: string, causeTitle: string) =>
     seedLetter(database.prisma, {
-      ...{ id, subject: id, consumer: "payment", eventType: "pay", fingerprint, causeTitle },
+      id,
+      subject: id,
+      consumer: "payment",
+      eventType: "pay",
+      fingerprint,
+      causeTitle,
       capturedAt: minutesAgo(minutes),
       lastSeenAt: minutesAgo(minutes),
       errors: [
@@ -104,7 +109,9 @@ describe("the dead letters of an outage", () => {
   const TITLES = SERVICES.map((service) => `Error: no answer for order-… (invoke.${service})`);
   const exported = (query: string): Promise<Response> =>
     serveLetters(new Request(`http://console/api/export/dead-letters?${query}`), {
-      ...{ actor: actorAs("viewer"), pool: database.pool, requestId: "test" },
+      actor: actorAs("viewer"),
+      pool: database.pool,
+      requestId: "test",
     });
 
   beforeAll(async () => {
@@ -112,9 +119,14 @@ describe("the dead letters of an outage", () => {
       for (const subject of ["order-358", "order-36"]) {
         const at = minutesAgo((service === "capture" ? 0 : 28) + subject.length / 60);
         await seedLetter(database.prisma, {
-          ...{ id: `${service}-${subject}`, subject, consumer: "card", fingerprint: service },
-          ...{ eventType: `invoke.${service}`, causeTitle: `Error: no answer for ${subject}` },
-          ...{ capturedAt: at, lastSeenAt: at },
+          id: `${service}-${subject}`,
+          subject,
+          consumer: "card",
+          fingerprint: service,
+          eventType: `invoke.${service}`,
+          causeTitle: `Error: no answer for ${subject}`,
+          capturedAt: at,
+          lastSeenAt: at,
         });
       }
     }
@@ -173,19 +185,22 @@ describe("the dead letters of an outage", () => {
 
   it("show each failure in the subject's timeline at its own time", async () => {
     const failure = (number: number, message: string) => ({
-      ...{ number, at: minutesAgo(30 / number), reason: "max_attempts", attempts: 1 },
+      number,
+      at: minutesAgo(30 / number),
+      reason: "max_attempts",
+      attempts: 1,
       errors: [{ name: "Error", message }],
     });
     const [first, second] = [failure(1, "answered 503"), failure(2, "answered 401")];
     await seedLetter(database.prisma, {
-      ...{
-        id: "twice",
-        subject: "parcel-1",
-        consumer: "label",
-        eventType: "print",
-        occurrences: 2,
-      },
-      ...{ capturedAt: first.at, lastSeenAt: second.at, errors: second.errors },
+      id: "twice",
+      subject: "parcel-1",
+      consumer: "label",
+      eventType: "print",
+      occurrences: 2,
+      capturedAt: first.at,
+      lastSeenAt: second.at,
+      errors: second.errors,
       deadLetterOccurrences: { create: [first, second] },
     });
     expect((await listTimeline(database.prisma, "parcel-1")).entries).toMatchObject([

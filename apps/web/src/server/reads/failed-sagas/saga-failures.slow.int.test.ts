@@ -241,8 +241,12 @@ describe("failed sagas", () => {
 
     answer();
     expect(await ended({ id })).toMatchObject({
-      ...{ state: "paused", why: "2 of the first 2 failed", outcomes: { failed_again: 2 } },
-      ...{ succeeded: 0, failed: 2, waiting: 9 },
+      state: "paused",
+      why: "2 of the first 2 failed",
+      outcomes: { failed_again: 2 },
+      succeeded: 0,
+      failed: 2,
+      waiting: 9,
     });
     await grouped(OUTAGE.length + 2);
     expect(chargedAgain()).toHaveLength(2);

@@ -257,7 +257,9 @@ describe("what is read page by page", () => {
       id: "early",
       type: "announced",
       subject: LONG.subject,
-      ...{ machineId: LONG.machineId, direction: "published", revision: 2 },
+      machineId: LONG.machineId,
+      direction: "published",
+      revision: 2,
     });
     for (let at = 0; at < 60; at += 1) {
       const id = `long-${String(at).padStart(2, "0")}`;

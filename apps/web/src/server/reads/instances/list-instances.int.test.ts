@@ -182,7 +182,11 @@ describe("listInstances", () => {
     const chartId = await seedChart(other.prisma, { machineId: "m", chart: { id: "m", ...IDLE } });
     const seed = (subject: string, endedAgo: number | undefined, phase = "completed") =>
       seedInstance(other.prisma, {
-        ...{ machineId: "m", chartId, subject, phase, startedAt: ago(2_000_000) },
+        machineId: "m",
+        chartId,
+        subject,
+        phase,
+        startedAt: ago(2_000_000),
         status: endedAgo === undefined ? "active" : "done",
         finishedAt: endedAgo === undefined ? null : ago(endedAgo),
       });

@@ -83,7 +83,9 @@ const queuedEvent: Seed = async ({ machineId, subject }) => {
   await seedDelivery(database.prisma, { sink: machineId, subject, eventSeq });
 };
 const ended = (status: string, phase: string, state: string) => ({
-  ...{ status, phase, states: [state] },
+  status,
+  phase,
+  states: [state],
   finishedAt: new Date(),
 });
 

@@ -61,7 +61,9 @@ export async function tallySteps(
   return {
     visits: (row?.visits ?? []).map(([path, count, ms]) => ({ path, count, lastAt: new Date(ms) })),
     taken: (row?.taken ?? []).map(([from, event, to, ms]) => ({
-      ...{ from, event, to },
+      from,
+      event,
+      to,
       lastAt: new Date(ms),
     })),
     from: row?.from ?? undefined,

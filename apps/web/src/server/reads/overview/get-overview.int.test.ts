@@ -183,7 +183,10 @@ describe("getOverview", () => {
       const { prisma } = database;
       for (const no of Array.from({ length: 8 }, (_cause, at) => at)) {
         await seedLetter(prisma, {
-          ...{ id: `${range}-${no}`, consumer: "mail", subject: "s9", eventType: "b" },
+          id: `${range}-${no}`,
+          consumer: "mail",
+          subject: "s9",
+          eventType: "b",
           fingerprint: `fp-more-${no}`,
         });
       }

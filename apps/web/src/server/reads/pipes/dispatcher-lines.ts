@@ -18,7 +18,8 @@ export function dispatcherLines(counted: readonly CountedSpan[]): readonly Dispa
     const key = `${project} ${machineId}`;
     const line = lines.get(key);
     lines.set(key, {
-      ...{ project, name: machineId },
+      project,
+      name: machineId,
       handled: (line?.handled ?? 0) + Math.max(0, consumed - deadLettered),
       triedAgain: (line?.triedAgain ?? 0) + retried + callsRetried,
       deadLettered: (line?.deadLettered ?? 0) + deadLettered,

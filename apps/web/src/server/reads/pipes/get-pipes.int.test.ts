@@ -25,7 +25,8 @@ beforeAll(async () => {
     defineProject({
       name: "shop",
       topics: [{ name: "events", onUnknown: "ignore" }, "quiet"],
-      ...{ machines: [], routes: [] },
+      machines: [],
+      routes: [],
       relays: [
         { name: "kafka", topic: "events", publish: async () => undefined },
         { name: "mail", topic: "quiet", publish: async () => undefined },
@@ -40,7 +41,9 @@ describe("getPipes", () => {
   it("says how everything stands: backlog by relay, feeds, holders, workers, timers and scheduled events", async () => {
     const sql = fromPg(database.pool);
     const feeds = postgresFeedStores(fromPgPool(database.pool), {
-      ...{ project: "shop", workerId: "w", workerLeaseMs: 10_000 },
+      project: "shop",
+      workerId: "w",
+      workerLeaseMs: 10_000,
     });
     await eventually("the topic to open", async () => {
       return (await feeds.source?.advance("events"))?.state === "open";
@@ -130,7 +133,9 @@ describe("getPipes", () => {
       await client.query("SET application_name = 'billing-import'");
       await client.query("BEGIN; SELECT pg_current_xact_id()");
       await publishEvents(fromPg(database.pool), {
-        ...{ topic: "events", envelopes: [envelope("d")], direction: "published" },
+        topic: "events",
+        envelopes: [envelope("d")],
+        direction: "published",
       });
 
       const { holders } = await getPipes(fromPg(database.pool), "1h");

@@ -21,8 +21,13 @@ export function outboxLines(
   const dead = (topic: string, sink: string) =>
     letters.find((letter) => letter.topic === topic && letter.sink === sink)?.dead ?? 0;
   const waiting: OutboxLine[] = rows.map((row) => ({
-    ...{ kind: row.kind, project: row.project, name: row.sink, topic: row.topic },
-    ...{ waiting: row.waiting, retrying: row.retrying, oldestAt: row.oldestAt },
+    kind: row.kind,
+    project: row.project,
+    name: row.sink,
+    topic: row.topic,
+    waiting: row.waiting,
+    retrying: row.retrying,
+    oldestAt: row.oldestAt,
     dead: dead(row.topic, row.sink),
   }));
   const idle: OutboxLine[] = relays
@@ -33,7 +38,13 @@ export function outboxLines(
         ),
     )
     .map(({ project, name, topic }) => ({
-      ...{ kind: "relay", project, name, topic, waiting: 0, retrying: 0, oldestAt: null },
+      kind: "relay",
+      project,
+      name,
+      topic,
+      waiting: 0,
+      retrying: 0,
+      oldestAt: null,
       dead: dead(topic, name),
     }));
   return [...waiting, ...idle].sort(byPlace);

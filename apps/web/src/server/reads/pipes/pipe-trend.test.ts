@@ -6,11 +6,20 @@ import { pipeTrend } from "./pipe-trend.ts";
 const NOW = new Date("2026-03-01T12:00:30Z");
 const HOUR = bucketsOf("1h", NOW);
 const recorded = (bucket: number, fields: Partial<SampledBucket> = {}): SampledBucket => ({
-  ...{ bucket, kind: "all", project: "", name: "", waiting: 0, ageMs: 0 },
+  bucket,
+  kind: "all",
+  project: "",
+  name: "",
+  waiting: 0,
+  ageMs: 0,
   ...fields,
 });
 const current = (fields: Partial<PipeSample>): PipeSample => ({
-  ...{ kind: "all", project: "", name: "", waiting: 0, oldestAt: null },
+  kind: "all",
+  project: "",
+  name: "",
+  waiting: 0,
+  oldestAt: null,
   ...fields,
 });
 const FEED = { kind: "feed", project: "shop", name: "search" } as const;

@@ -81,7 +81,9 @@ export function pipeTrend(
   });
   const all = current.find(({ kind }) => kind === "all");
   return {
-    ...{ sinceMs, bucketMs, lines: named },
+    sinceMs,
+    bucketMs,
+    lines: named,
     now: all === undefined ? NOTHING : { waiting: all.waiting, ageMs: ageOf(all, now) },
     all: valuesOf([...lines.values()].find(({ of }) => of.kind === "all")),
     missing: count - looked.size,

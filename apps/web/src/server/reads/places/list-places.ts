@@ -110,8 +110,12 @@ async function findLetters(
     prisma.deadLetter.findMany({
       where: { id: { in: ids } },
       select: {
-        ...{ id: true, machineId: true, causeTitle: true, errors: true },
-        ...{ subject: true, eventType: true },
+        id: true,
+        machineId: true,
+        causeTitle: true,
+        errors: true,
+        subject: true,
+        eventType: true,
       },
     }),
   ]);

@@ -9,7 +9,11 @@ const PUBLISHES = { target: "idle", meta: { publish: { type: "fulfil.looked" } }
 
 /** A document of somebody else's, imported. */
 const PARCELS = {
-  ...{ kind: "import", name: "parcels", version: "1", contentHash: "x", document: {} },
+  kind: "import",
+  name: "parcels",
+  version: "1",
+  contentHash: "x",
+  document: {},
   passages: [{ direction: "sends", topic: "notes", type: "parcel.noted" }],
 };
 

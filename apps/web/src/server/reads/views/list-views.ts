@@ -44,7 +44,11 @@ export async function listViews(
   const views = found
     .slice(0, VIEWS_MAX)
     .map(({ id, name, query, shared, ownerId, ownerName }) => ({
-      ...{ id, name, query, shared, ownerName },
+      id,
+      name,
+      query,
+      shared,
+      ownerName,
       own: ownerId === actor.id,
     }));
   const count = found.length > VIEWS_MAX ? await prisma.savedView.count({ where }) : found.length;

@@ -25,7 +25,8 @@ export function openTableBroker(connectionString: string, options: BrokerOptions
   const broker = outboxBroker({
     storage: postgresOutbox(fromPgPool(pool), TABLE),
     publish: (message) => publishMessages(sql, TABLE, [message]),
-    ...{ pollMs: 20, leaseMs: 3_000 },
+    pollMs: 20,
+    leaseMs: 3_000,
     ...options,
   });
   return {

@@ -26,8 +26,14 @@ const record = (position: number, fields: { readonly id?: string } = {}): FeedRe
     data: { position },
   });
   return {
-    ...{ position: String(position), topic: "events", id, source: "/s", type: "t", subject: "o" },
-    ...{ recordedAt: new Date(0), envelope: encodeEnvelope(envelope) },
+    position: String(position),
+    topic: "events",
+    id,
+    source: "/s",
+    type: "t",
+    subject: "o",
+    recordedAt: new Date(0),
+    envelope: encodeEnvelope(envelope),
   };
 };
 
@@ -52,8 +58,13 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
   ) => {
     const where = options.client === undefined ? { url: TEST_REDIS_URL } : {};
     const sink = await toRedisStream({ ...where, keyPrefix, ...options }).open({
-      ...{ project: "shop", feed: "orders", topic: "events", partition: 0, partitions: 1 },
-      ...{ lineage: "lineage-1", ...context },
+      project: "shop",
+      feed: "orders",
+      topic: "events",
+      partition: 0,
+      partitions: 1,
+      lineage: "lineage-1",
+      ...context,
     });
     opened.push(sink);
     return {
@@ -71,12 +82,10 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await ids()).toEqual(["1-0", "2-0"]);
     const [first] = await entries();
     expect(first?.message).toMatchObject({
-      ...{
-        messageId: "/s#e-1",
-        contentType: "application/cloudevents+json",
-        type: "t",
-        subject: "o",
-      },
+      messageId: "/s#e-1",
+      contentType: "application/cloudevents+json",
+      type: "t",
+      subject: "o",
     });
     expect(JSON.parse(String(first?.message.event))).toMatchObject({
       id: "e-1",
@@ -145,8 +154,10 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
       Object.entries(entry?.message ?? {}).map(([name, value]) => [name, String(value)]),
     );
     expect(fields).toMatchObject({
-      ...{ messageId: "primary/sagascope::/s/o::e-7#1", globalPosition: "7" },
-      ...{ payload: '{"position":7}', format: "statesman.state-change/v1" },
+      messageId: "primary/sagascope::/s/o::e-7#1",
+      globalPosition: "7",
+      payload: '{"position":7}',
+      format: "statesman.state-change/v1",
     });
     expect(Object.keys(fields)).not.toContain("error");
     expect(Object.keys(fields)).not.toContain("serializerId");

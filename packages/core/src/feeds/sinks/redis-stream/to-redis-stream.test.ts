@@ -47,11 +47,22 @@ describe("connecting to Redis", () => {
 
   it("to a server that is not there is an outage, which no event is to blame for", async () => {
     const sink = await toRedisStream({ url: NOWHERE }).open({
-      ...{ project: "p", feed: "f", topic: "t", partition: 0, partitions: 1, lineage: "l" },
+      project: "p",
+      feed: "f",
+      topic: "t",
+      partition: 0,
+      partitions: 1,
+      lineage: "l",
     });
     const record = {
-      ...{ position: "1", topic: "t", id: "e", source: "/s", type: "t", subject: "" },
-      ...{ recordedAt: new Date(0), envelope: "{}" },
+      position: "1",
+      topic: "t",
+      id: "e",
+      source: "/s",
+      type: "t",
+      subject: "",
+      recordedAt: new Date(0),
+      envelope: "{}",
     };
     const delivering = sink.deliver([record], { signal: new AbortController().signal });
     await expect(delivering).rejects.toThrow(RedisUnavailableError);

@@ -15,17 +15,32 @@ import { toWebhook, type WebhookOptions } from "./to-webhook.ts";
 const KEY = randomBytes(32);
 const SECRET = `whsec_${KEY.toString("base64")}`;
 const context = {
-  ...{ project: "shop", feed: "crm", topic: "events", partition: 0, partitions: 1, lineage: "l" },
+  project: "shop",
+  feed: "crm",
+  topic: "events",
+  partition: 0,
+  partitions: 1,
+  lineage: "l",
 };
 
 const record = (n: number): FeedRecord => {
   const envelope = createEnvelope({
-    ...{ type: "t", source: "/s", id: `e-${n}`, subject: "o", data: { n } },
+    type: "t",
+    source: "/s",
+    id: `e-${n}`,
+    subject: "o",
+    data: { n },
     time: "2026-03-01T10:00:00Z",
   });
   return {
-    ...{ position: String(n), topic: "events", id: envelope.id, source: "/s", type: "t" },
-    ...{ subject: "o", recordedAt: new Date(0), envelope: encodeEnvelope(envelope) },
+    position: String(n),
+    topic: "events",
+    id: envelope.id,
+    source: "/s",
+    type: "t",
+    subject: "o",
+    recordedAt: new Date(0),
+    envelope: encodeEnvelope(envelope),
   };
 };
 
@@ -121,7 +136,8 @@ describe("a webhook", () => {
     await deliver([record(1), record(2)], { headers: { authorization: "Bearer x" } });
     expect(received.map(({ body }) => body)).toEqual([record(1).envelope, record(2).envelope]);
     expect(received[0]?.headers).toMatchObject({
-      ...{ "content-type": "application/cloudevents+json", authorization: "Bearer x" },
+      "content-type": "application/cloudevents+json",
+      authorization: "Bearer x",
     });
   });
 

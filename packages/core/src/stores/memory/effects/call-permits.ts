@@ -59,8 +59,15 @@ export function admitCalls(
     return rows.map((row) => {
       const [id, untilMs] = [db.next("permit"), nowMs + worker.effectLeaseMs];
       db.permits.put(keyOf(id), {
-        ...{ id, machineId, src, queue, effectId: row.id, workerId: worker.workerId },
-        ...{ heldUntilMs: untilMs, sentAtMs: untilMs, windowsMs },
+        id,
+        machineId,
+        src,
+        queue,
+        effectId: row.id,
+        workerId: worker.workerId,
+        heldUntilMs: untilMs,
+        sentAtMs: untilMs,
+        windowsMs,
       });
       return { row, permitId: String(id) };
     });

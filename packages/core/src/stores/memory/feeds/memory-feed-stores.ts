@@ -30,7 +30,9 @@ export function memoryFeedStores(db: MemoryDatabase, worker: MemoryWorker): Feed
 function memoryFeedSource(db: MemoryDatabase): FeedSource {
   return {
     advance: async (topic) => ({
-      ...{ state: "open", lineage: numberEvents(db, topic).lineage, isHeldBack: false },
+      state: "open",
+      lineage: numberEvents(db, topic).lineage,
+      isHeldBack: false,
     }),
     readPage: async (request) => readPage(db, request),
     findRecord: async (topic, { id, source }) => {
@@ -71,7 +73,12 @@ function readPage(db: MemoryDatabase, request: FeedPageRequest): FeedPage {
 function toRecord(event: EventRow, position: number): FeedPage["records"][number] {
   const { topic, id, type, subject, revision, envelope } = event;
   return {
-    ...{ position: String(position), topic, id, type, subject, envelope },
+    position: String(position),
+    topic,
+    id,
+    type,
+    subject,
+    envelope,
     source: sourceOf(envelope),
     recordedAt: new Date(event.atMs),
     ...(revision === undefined ? {} : { revision }),
@@ -106,7 +113,9 @@ function memoryFeedCursors(db: MemoryDatabase, project: string): FeedCursorStore
         putCursor(db, {
           ...row,
           position: ahead ? move.position : row.position,
-          ...{ failedAt: undefined, failures: 0, lastError: undefined },
+          failedAt: undefined,
+          failures: 0,
+          lastError: undefined,
           ...NO_SUSPICION,
         });
         writeLetters(db, move);

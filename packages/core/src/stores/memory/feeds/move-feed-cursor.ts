@@ -34,9 +34,15 @@ export function moveFeedCursor(
       if (row === undefined) continue;
       db.feedCursors.put(keyOf(project, feed, partition), {
         ...row,
-        ...{ position, token: row.token + 1, owner: undefined, leasedUntilMs: 0 },
-        ...{ failedAt: undefined, failures: 0, lastError: undefined },
-        ...{ suspectedAt: undefined, tries: 0 },
+        position,
+        token: row.token + 1,
+        owner: undefined,
+        leasedUntilMs: 0,
+        failedAt: undefined,
+        failures: 0,
+        lastError: undefined,
+        suspectedAt: undefined,
+        tries: 0,
       });
     }
     const detail = { to: position?.toString() ?? null };

@@ -58,10 +58,19 @@ function registerCursors(
   for (const row of known) db.feedCursors.remove(keyOf(project, feed, row.partition));
   for (let partition = 0; partition < partitions; partition += 1) {
     db.feedCursors.put(keyOf(project, feed, partition), {
-      ...{ project, feed, partition, lineage: stream.lineage, position, token },
-      ...{ owner: undefined, leasedUntilMs: 0, failedAt: undefined, failures: 0 },
+      project,
+      feed,
+      partition,
+      lineage: stream.lineage,
+      position,
+      token,
+      owner: undefined,
+      leasedUntilMs: 0,
+      failedAt: undefined,
+      failures: 0,
       lastError: undefined,
-      ...{ suspectedAt: undefined, tries: 0 },
+      suspectedAt: undefined,
+      tries: 0,
     });
   }
 }

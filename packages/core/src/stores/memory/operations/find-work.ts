@@ -93,7 +93,11 @@ export function findPast(db: MemoryDatabase, { machineId, subject }: InstanceKey
       const { ref, idempotencyKey, deaths, errors, call } = toEffectRecord(db, row);
       const { hasSucceededLate = false } = lateOutputOf([row.late ?? null]);
       return {
-        ...{ ref, idempotencyKey, deaths, errors, hasSucceededLate },
+        ref,
+        idempotencyKey,
+        deaths,
+        errors,
+        hasSucceededLate,
         status: row.status,
         stepIdempotencyKey: call.stepIdempotencyKey,
       };

@@ -235,10 +235,21 @@ function newRow(
   const { topic, key = null, payload, headers = {}, timerId, delayMs = 0, deliverAt } = message;
   const dueAtMs = deliverAt?.getTime() ?? nowMs + delayMs;
   return {
-    ...{ id, topic, key, payload, headers, status: "pending" },
+    id,
+    topic,
+    key,
+    payload,
+    headers,
+    status: "pending",
     ...(timerId === undefined ? {} : { timerId }),
-    ...{ createdAtMs: dueAtMs, availableAtMs: dueAtMs, attempts: 0, deliveries: 0 },
-    ...{ token: undefined, owner: undefined, firstFailedAtMs: undefined, lastError: undefined },
+    createdAtMs: dueAtMs,
+    availableAtMs: dueAtMs,
+    attempts: 0,
+    deliveries: 0,
+    token: undefined,
+    owner: undefined,
+    firstFailedAtMs: undefined,
+    lastError: undefined,
   };
 }
 
@@ -267,7 +278,14 @@ function claimable(
 function toClaimed(row: MemoryOutboxRow, token: string, nowMs: number): ClaimedRow {
   const { id, topic, key, payload, headers, attempts, deliveries, firstFailedAtMs } = row;
   return {
-    ...{ id, token, topic, key, payload, headers, attempts, deliveries },
+    id,
+    token,
+    topic,
+    key,
+    payload,
+    headers,
+    attempts,
+    deliveries,
     createdAt: new Date(row.createdAtMs),
     failingForMs: firstFailedAtMs === undefined ? 0 : nowMs - firstFailedAtMs,
   };

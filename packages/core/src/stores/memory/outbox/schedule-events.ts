@@ -27,7 +27,10 @@ export function scheduleEvents(
       const name = keyOf(topic, key);
       if (db.scheduled.get(name) !== undefined) replaced += 1;
       db.scheduled.put(name, {
-        ...{ topic, key, direction, seq: db.next("scheduled") },
+        topic,
+        key,
+        direction,
+        seq: db.next("scheduled"),
         dueAtMs: deliverAt?.getTime() ?? db.nowMs() + (delayMs ?? 0),
         setAtMs: db.nowMs(),
         subject: envelope.subject ?? "",

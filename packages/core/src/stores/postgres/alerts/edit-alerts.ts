@@ -144,7 +144,10 @@ export function saveRule(pool: SqlPool, rule: AlertRule, actor: string): Promise
       ...[quiet === undefined ? null : JSON.stringify(quiet), enabled, actor],
     ]);
     await note(sql, actor, "alerts.rule", name, rule.id ? "changed" : "created", {
-      ...{ signal, threshold, enabled, channels: channels.length },
+      signal,
+      threshold,
+      enabled,
+      channels: channels.length,
     });
     return id;
   });

@@ -68,9 +68,11 @@ beforeAll(async () => {
     fromPgPool(database.pool),
     keys,
     {
-      ...{ id: undefined, name: "on call" },
+      id: undefined,
+      name: "on call",
       channel: {
-        ...{ kind: "webhook", url: `http://127.0.0.1:${port}/hook` },
+        kind: "webhook",
+        url: `http://127.0.0.1:${port}/hook`,
         secret: "a secret of some length",
       },
     },
@@ -98,7 +100,9 @@ beforeEach(async () => {
 /** A process that looks every so often, until it is killed: it hands nothing on. */
 function watcher(owner: string, firstAtMs: number) {
   const options: AlertWatchOptions = {
-    ...{ owner, logger: silentLogger, send: createAlertSender(["127.0.0.1"]) },
+    owner,
+    logger: silentLogger,
+    send: createAlertSender(["127.0.0.1"]),
     store: postgresAlertStore(fromPgPool(database.pool), keys),
   };
   let nextAtMs = firstAtMs;

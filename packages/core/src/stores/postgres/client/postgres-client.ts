@@ -53,7 +53,10 @@ export function displayClientOn(sql: Sql, subscribe: Subscribe): Client {
 function instanceChanges(connectionString: string): Subscribe {
   return (onChange) =>
     listenOn({
-      ...{ connectionString, channels: [CHANGE_CHANNEL], logger: silentLogger, name: APPLICATION },
+      connectionString,
+      channels: [CHANGE_CHANNEL],
+      logger: silentLogger,
+      name: APPLICATION,
       onListening: () => onChange(),
       onNotification: ({ payload = "" }) => onChange(namesIn(payload)),
     });

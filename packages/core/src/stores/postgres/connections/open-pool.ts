@@ -26,7 +26,10 @@ export const CONSOLE_POOL: PoolOptions = {
 export function openPool(connectionString: string, options: PoolOptions = {}): pg.Pool {
   const { max, settings, pin, name = "sagascope" } = options;
   const config: pg.PoolConfig & ClientOptions = {
-    ...{ connectionString, max, settings, pin },
+    connectionString,
+    max,
+    settings,
+    pin,
     Client: ConfiguredClient,
     application_name: name,
     connectionTimeoutMillis: options.connectMs ?? STEADY_CONNECTION.connectionTimeoutMillis,

@@ -69,7 +69,10 @@ export async function archiveLetters(
     await appendAudit(
       tx,
       moved.map((id) => ({
-        ...{ actor, action: kind, target: `dead letter ${id}`, ...reason },
+        actor,
+        action: kind,
+        target: `dead letter ${id}`,
+        ...reason,
         outcome: kind === "archive" ? "archived" : "restored",
         detail: {},
       })),

@@ -121,7 +121,11 @@ export async function assignSelection(
     await appendAudit(
       tx,
       causes.map((fingerprint) => ({
-        ...{ actor, action: "group", target: `cause ${fingerprint}`, outcome, detail },
+        actor,
+        action: "group",
+        target: `cause ${fingerprint}`,
+        outcome,
+        detail,
         ...reason,
       })),
     );

@@ -62,21 +62,32 @@ describe("the list of feeds", () => {
 
     expect(others).toEqual([]);
     expect(feed).toMatchObject({
-      ...{ name: "all", topic: "events", sink: "function", target: null, declared: true },
-      ...{ partition: 0, partitions: 1, streamState: "open", lastPosition: "3", position: "1" },
-      ...{ behind: "2", notNumbered: "1", leader: "worker-1", failures: 1, lastError: error },
-      ...{
-        oldestAt: expect.any(Date),
-        failingSince: expect.any(Date),
-        advancedAt: expect.any(Date),
-      },
+      name: "all",
+      topic: "events",
+      sink: "function",
+      target: null,
+      declared: true,
+      partition: 0,
+      partitions: 1,
+      streamState: "open",
+      lastPosition: "3",
+      position: "1",
+      behind: "2",
+      notNumbered: "1",
+      leader: "worker-1",
+      failures: 1,
+      lastError: error,
+      oldestAt: expect.any(Date),
+      failingSince: expect.any(Date),
+      advancedAt: expect.any(Date),
     });
     expect(feed?.now.getTime()).toBeGreaterThanOrEqual(feed?.oldestAt?.getTime() ?? 0);
   });
 
   it("shows where a sink leads, and one row a partition", async () => {
     const sink = {
-      ...{ kind: "webhook", target: "https://crm.example/hook" },
+      kind: "webhook",
+      target: "https://crm.example/hook",
       open: async () => ({
         deliver: async () => ({ duplicates: 0 }),
         close: async () => undefined,
@@ -85,8 +96,13 @@ describe("the list of feeds", () => {
     await register({ name: "split", partitions: 3, sink });
     expect(await listFeeds(sql())).toMatchObject(
       [0, 1, 2].map((partition) => ({
-        ...{ partition, sink: "webhook", target: "https://crm.example/hook" },
-        ...{ streamState: "new", leader: null, position: null, oldestAt: null },
+        partition,
+        sink: "webhook",
+        target: "https://crm.example/hook",
+        streamState: "new",
+        leader: null,
+        position: null,
+        oldestAt: null,
       })),
     );
   });
@@ -101,7 +117,8 @@ describe("the list of feeds", () => {
     ]);
     await register({ name: "old" });
     expect((await listFeeds(sql())).find(({ name }) => name === "old")).toMatchObject({
-      ...{ declared: true, position: "5" },
+      declared: true,
+      position: "5",
     });
   });
 });

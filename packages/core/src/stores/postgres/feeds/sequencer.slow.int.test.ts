@@ -142,7 +142,9 @@ describe("the sequencer", () => {
       await source.advance("events");
       const page = await source.readPage({
         ...partitionOf("all"),
-        ...{ after, limit: PAGE, types: undefined },
+        after,
+        limit: PAGE,
+        types: undefined,
       });
       after = page.scannedTo ?? after;
       return page.records.map(toSeen);
@@ -160,7 +162,9 @@ describe("the sequencer", () => {
     for (const seen of views) {
       expect(seen).toHaveLength(committed);
       expect(await judgeRace(database.pool, "events", seen)).toEqual({
-        ...{ lost: 0, doubled: 0, outOfOrder: 0 },
+        lost: 0,
+        doubled: 0,
+        outOfOrder: 0,
       });
     }
     const { rows } = await database.pool.query(
@@ -177,7 +181,9 @@ describe("the sequencer", () => {
     const { committed } = await producers;
     expect(seen).toHaveLength(committed);
     expect(await judgeRace(database.pool, "events", seen)).toEqual({
-      ...{ lost: 0, doubled: 0, outOfOrder: 0 },
+      lost: 0,
+      doubled: 0,
+      outOfOrder: 0,
     });
   });
 
@@ -239,8 +245,11 @@ describe("the sequencer", () => {
         expect(await numberOf()).toBe(0);
         expect(await ownHolders()).toMatchObject([
           {
-            ...{ topic: "events", pid: rows[0].pid, state: "idle in transaction" },
-            ...{ openSince: expect.any(Date), oldestPendingAt: expect.any(Date) },
+            topic: "events",
+            pid: rows[0].pid,
+            state: "idle in transaction",
+            openSince: expect.any(Date),
+            oldestPendingAt: expect.any(Date),
           },
         ]);
         await client.query("COMMIT");
@@ -303,13 +312,17 @@ describe("the sequencer", () => {
         await source.advance("events");
         const page = await source.readPage({
           ...partitionOf("all"),
-          ...{ after, limit: PAGE, types: undefined },
+          after,
+          limit: PAGE,
+          types: undefined,
         });
         after = page.scannedTo ?? after;
         return page.records.map(toSeen);
       });
       expect(await judgeRace(database.pool, "events", seen)).toEqual({
-        ...{ lost: 0, doubled: 0, outOfOrder: 0 },
+        lost: 0,
+        doubled: 0,
+        outOfOrder: 0,
       });
     });
   });
@@ -343,7 +356,9 @@ describe("publishing", () => {
     expect(await pending()).toBe(0);
     await register("all");
     await publishEvents(fromPg(producing), {
-      ...{ topic: "other", envelopes: [numbered("a", 2)], direction: "received" as const },
+      topic: "other",
+      envelopes: [numbered("a", 2)],
+      direction: "received" as const,
     });
     expect(await pending()).toBe(0);
     await publish(producing, numbered("a", 3));

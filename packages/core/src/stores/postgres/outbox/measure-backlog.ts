@@ -67,7 +67,10 @@ interface MeasuredRow extends BacklogRow {
 
 /** What an aggregate never answers; the type of a read allows for it. */
 const NOTHING_SCHEDULED = {
-  ...{ waiting: 0, due: 0, isCut: false, nextDueAt: null },
+  waiting: 0,
+  due: 0,
+  isCut: false,
+  nextDueAt: null,
   now: new Date(0),
 } as const;
 

@@ -104,7 +104,8 @@ describe("publishEvents", () => {
     const sql = fromPg(client);
     const publish = (topic: string) =>
       publishEvents(sql, {
-        ...{ topic, direction: "published" },
+        topic,
+        direction: "published",
         envelopes: [envelope("order.place"), envelope("order.place", "o-2")],
       });
     const commit = async () => {
@@ -195,7 +196,8 @@ describe("a publisher by itself on a pool", () => {
   const EXCHANGE = ["publish events"];
   const publish = (pool: pg.Pool, topic: string, type: string) =>
     publishEvents(fromPg(pool), {
-      ...{ topic, direction: "published" },
+      topic,
+      direction: "published",
       envelopes: [envelope(type, "alone")],
     });
 
@@ -221,7 +223,9 @@ describe("a publisher by itself on a pool", () => {
     const publish = async (topic: string, type: string) => {
       const counting = makeCountingPool(database.pool); // with a notifier that has sent nothing yet
       await publishEvents(fromPg(counting.pool), {
-        ...{ topic, direction: "published", envelopes: [envelope(type, "woken")] },
+        topic,
+        direction: "published",
+        envelopes: [envelope(type, "woken")],
       });
       await listener.query("SELECT 1"); // brings whatever was said before
       return { exchanges: counting.take(), heard: heard.splice(0) };
@@ -244,7 +248,8 @@ describe("a publisher by itself on a pool", () => {
     const one = envelope("order.place");
     const heard = await heardOf(() =>
       publishEvents(fromPg(makeCountingPool(database.pool).pool), {
-        ...{ topic: "nobody-listens", direction: "received" },
+        topic: "nobody-listens",
+        direction: "received",
         envelopes: [one],
       }),
     );
@@ -276,7 +281,8 @@ describe("a publisher by itself on a pool", () => {
     await Promise.all([
       publish(pool, "commands", "order.place"),
       publishEvents(fromPg(pool), {
-        ...{ topic: "commands", direction: "received" },
+        topic: "commands",
+        direction: "received",
         envelopes: [envelope("order.place", "alone")],
       }),
     ]);
@@ -298,7 +304,8 @@ describe("publishers side by side", () => {
     const counting = makeCountingPool(database.pool);
     const publish = (topic: string, ...types: readonly string[]) =>
       publishEvents(fromPg(counting.pool), {
-        ...{ topic, direction: "received" },
+        topic,
+        direction: "received",
         envelopes: types.map((type) => envelope(type, "beside")),
       });
     const counts = await Promise.all([
@@ -332,7 +339,8 @@ describe("publishers side by side", () => {
   it("do not pay for one whose envelope the server refuses", async () => {
     const publish = (subject: string, topic = "commands") =>
       publishEvents(fromPg(database.pool), {
-        ...{ topic, direction: "received" },
+        topic,
+        direction: "received",
         envelopes: [envelope("order.place", subject)],
       });
     const all = await Promise.allSettled([
@@ -349,7 +357,8 @@ describe("publishers side by side", () => {
     const gone = new pg.Pool({ connectionString: "postgresql://nobody@127.0.0.1:1/none" });
     const publish = () =>
       publishEvents(fromPg(gone), {
-        ...{ topic: "commands", direction: "received" },
+        topic: "commands",
+        direction: "received",
         envelopes: [envelope("order.place")],
       });
     const all = await Promise.allSettled([publish(), publish()]);

@@ -14,7 +14,10 @@ beforeAll(async () => {
   await registerProject(
     fromPgPool(database.pool),
     defineProject({
-      ...{ name: "shop", topics: ["events"], machines: [], routes: [] },
+      name: "shop",
+      topics: ["events"],
+      machines: [],
+      routes: [],
       relays: [{ name: "kafka", topic: "events", publish: async () => undefined }],
     }),
   );

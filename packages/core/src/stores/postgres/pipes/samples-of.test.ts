@@ -5,7 +5,8 @@ import { samplesOf } from "./samples-of.ts";
 const at = (second: number) => new Date(Date.UTC(2026, 2, 1, 12, 0, second));
 const row = (sink: string, topic: string, waiting: number, second: number) => ({
   ...({ kind: "relay", project: "shop", sink, topic, waiting } as const),
-  ...{ retrying: 0, oldestAt: at(second) },
+  retrying: 0,
+  oldestAt: at(second),
 });
 const partition = (behind: string, oldestAt: Date | null) =>
   ({ project: "shop", name: "search", behind, notNumbered: "2", oldestAt }) as FeedView;

@@ -76,7 +76,11 @@ beforeAll(async () => {
     await settled();
     await send("cancel", "trip-cancelled");
     await requestCommand(fromPgPool(database.pool), {
-      ...{ project: "preview", kind: "instance", dryRun: false, reason: "test", actor: "test" },
+      project: "preview",
+      kind: "instance",
+      dryRun: false,
+      reason: "test",
+      actor: "test",
       target: { machineId: "order", subject: "order-operated" },
       action: { kind: "send", event: "APPROVE" },
     });
@@ -118,7 +122,11 @@ describe("a preview of the history", () => {
       affected: 2,
       groups: [
         {
-          ...{ machineId: "order", event: "PLACE", kind: "states", instances: 2, running: 0 },
+          machineId: "order",
+          event: "PLACE",
+          kind: "states",
+          instances: 2,
+          running: 0,
           title: "went to 'charging' and would now go to 'review'",
           examples: [{ subject: "order-85", revision: 1 }, { subject: "order-88" }],
         },

@@ -74,7 +74,9 @@ it("registers where each machine publishes, and again where that changed", async
     registerProject(
       fromPgPool(database.pool),
       defineProject({
-        ...{ name: "press", topics: ["events", "letters"], routes: [] },
+        name: "press",
+        topics: ["events", "letters"],
+        routes: [],
         machines: [
           {
             chart: { id: "printer", initial: "a", states: { a: {} } },

@@ -44,7 +44,11 @@ async function previewPartition(
   const needed = `SELECT count(*)::int AS count FROM sagascope.${name} e WHERE ${PARTITIONED[what].isNeeded}`;
   const [row] = isHeld ? [] : await sql.query<{ count: number }>("count what is needed", needed);
   return {
-    ...{ what, kind: "partition", name, rows: Number(rows), bytes: Number(bytes) },
+    what,
+    kind: "partition",
+    name,
+    rows: Number(rows),
+    bytes: Number(bytes),
     kept: row?.count ?? 0,
     heldBy: isHeld ? feedText(lowest) : undefined,
   };

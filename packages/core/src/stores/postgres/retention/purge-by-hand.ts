@@ -39,7 +39,9 @@ export async function purgeByHand(
   const purged = await purge(pool, policy, signal);
   await note("done", {
     purged: purged.map(({ name, rows, kept, heldBy }) => ({
-      ...{ name, rows, kept },
+      name,
+      rows,
+      kept,
       ...(heldBy === undefined ? {} : { heldBy }),
     })),
   });

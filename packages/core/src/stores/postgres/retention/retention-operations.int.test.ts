@@ -185,7 +185,11 @@ describe("retention of operations", () => {
     await expect(startReplayJob(sql(), request)).rejects.toThrow(ReplayRefusedError);
     await expect(
       archiveLetters(sql(), {
-        ...{ kind: "archive", selectionId: "archived", hash: "seen", actor: "mara", dryRun: true },
+        kind: "archive",
+        selectionId: "archived",
+        hash: "seen",
+        actor: "mara",
+        dryRun: true,
       }),
     ).rejects.toThrow("preview it again");
     await purge();
@@ -196,7 +200,10 @@ describe("retention of operations", () => {
     await putSelection("raced", { letters: 50 });
     for (let round = 0; round < 20; round += 1) {
       const starting = startReplayJob(sql(), {
-        ...{ selectionId: "raced", hash: "seen", actor: "mara", dryRun: true },
+        selectionId: "raced",
+        hash: "seen",
+        actor: "mara",
+        dryRun: true,
       }).catch((error: unknown) => error);
       await Promise.all([starting, purge()]);
       const { rows } = await run(

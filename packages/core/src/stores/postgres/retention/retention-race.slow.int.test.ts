@@ -94,7 +94,10 @@ describe("retention beside producers, a dispatcher and a feed", () => {
       ],
       feeds: [
         {
-          ...{ name: "far", topic: "events", batchSize: 7, pollMs: 20 },
+          name: "far",
+          topic: "events",
+          batchSize: 7,
+          pollMs: 20,
           sink: async (batch) => {
             await new Promise((resolve) => setTimeout(resolve, 2)); // a feed that lags a little
             for (const { subject, envelope } of batch) fed.push(countedOf(subject, envelope));

@@ -150,7 +150,9 @@ describe("retention of events", () => {
   it("drops nothing that a feed has still to hand on, where dropping by age alone loses it [LIM-15][EXA-17]", async () => {
     await registerProject(sql(), project);
     const stores = postgresFeedStores(sql(), {
-      ...{ project: "kept", workerId: "w", workerLeaseMs: 10_000 },
+      project: "kept",
+      workerId: "w",
+      workerLeaseMs: 10_000,
     });
     const far = { feed: "far", topic: "fed", partition: 0, partitions: 1 };
     while ((await stores.source?.advance("fed"))?.state !== "open");
@@ -192,7 +194,9 @@ describe("retention of events", () => {
   it("keeps an event whose feed gave it up, and its place, so that it can be handed on again", async () => {
     await registerProject(sql(), project);
     const { source, cursors } = postgresFeedStores(sql(), {
-      ...{ project: "kept", workerId: "w", workerLeaseMs: 10_000 },
+      project: "kept",
+      workerId: "w",
+      workerLeaseMs: 10_000,
     });
     while ((await source?.advance("fed"))?.state !== "open");
     await publish("fed", "t", "e-1", "s-1");

@@ -19,7 +19,9 @@ export function postgresWakeUps(
   return {
     listen: (onWake, onSession) =>
       listenOn({
-        ...{ connectionString, logger, channels: [...Object.keys(ABOUT), FEED_CHANNEL] },
+        connectionString,
+        logger,
+        channels: [...Object.keys(ABOUT), FEED_CHANNEL],
         onNotification({ channel, payload = "" }) {
           if (channel === FEED_CHANNEL) return onWake({ topic: payload });
           if (payload !== project && payload !== "") return;

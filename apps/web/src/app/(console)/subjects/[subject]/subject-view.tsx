@@ -38,5 +38,13 @@ function Chart({ facts, attention, structureHash }: CurrentChartSlot) {
     [facts, attention],
   );
   // The causation chain has the zoom keys.
-  return <ChartDrawing graph={facts.graph} {...{ structureHash, marks }} keys={false} ownHeight />;
+  return (
+    <ChartDrawing
+      graph={facts.graph}
+      structureHash={structureHash}
+      marks={marks}
+      keys={false}
+      ownHeight
+    />
+  );
 }

@@ -9,7 +9,11 @@ export function envelope(
   more: Partial<EnvelopeFacts> = {},
 ): EnvelopeFacts {
   return {
-    ...{ id, seq: id, type: `shop.${id}`, source: "/order", status: "recorded" },
+    id,
+    seq: id,
+    type: `shop.${id}`,
+    source: "/order",
+    status: "recorded",
     ...(causationId === undefined ? {} : { causationId }),
     atMs: STARTED_MS,
     ...more,

@@ -30,7 +30,11 @@ export function ArchiveForm(props: {
   const restore = useMutation(trpc.deadLetters.restore.mutationOptions({ onSuccess }));
   const act = isRestore ? restore : archive;
   const obstacle = bulkObstacle({
-    ...{ selection, reason, typed, rehearsal: undefined, numbersFit: true },
+    selection,
+    reason,
+    typed,
+    rehearsal: undefined,
+    numbersFit: true,
     isPending: act.isPending,
   });
   const { id: selectionId, hash, letters } = selection;
@@ -55,7 +59,13 @@ export function ArchiveForm(props: {
             ? "They are listed under Resolved again."
             : "They are kept and listed under Archived. A dead letter reopens if its work fails again."}
         </p>
-        <ConsentFields {...{ selection, reason, typed }} onReason={setReason} onTyped={setTyped} />
+        <ConsentFields
+          selection={selection}
+          reason={reason}
+          typed={typed}
+          onReason={setReason}
+          onTyped={setTyped}
+        />
       </div>
       <DialogFoot obstacle={obstacle} error={act.error} onClose={onClose}>
         <Button

@@ -5,16 +5,19 @@ import type { Selection } from "../../bulk-words.ts";
 import { AssignForm } from "./assign-form.tsx";
 
 const SELECTION = {
-  ...{ id: "s-1", purpose: "assign", letters: 3, subjects: 2, hash: "sha256:1", leftOut: {} },
-  ...{
-    cutOffAt: new Date(0),
-    filter: {},
-    kinds: [],
-    moreKinds: false,
-    sample: [],
-    excluded: [],
-    excludedCount: 0,
-  },
+  id: "s-1",
+  purpose: "assign",
+  letters: 3,
+  subjects: 2,
+  hash: "sha256:1",
+  leftOut: {},
+  cutOffAt: new Date(0),
+  filter: {},
+  kinds: [],
+  moreKinds: false,
+  sample: [],
+  excluded: [],
+  excludedCount: 0,
 } as unknown as Selection;
 
 afterEach(cleanup);

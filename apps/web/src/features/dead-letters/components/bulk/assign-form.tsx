@@ -32,7 +32,11 @@ export function AssignForm(props: { readonly selection: Selection; readonly onCl
     }),
   );
   const obstacle = bulkObstacle({
-    ...{ selection, reason, typed, rehearsal: undefined, numbersFit: true },
+    selection,
+    reason,
+    typed,
+    rehearsal: undefined,
+    numbersFit: true,
     isPending: assign.isPending,
   });
   const { id: selectionId, hash } = selection;
@@ -62,7 +66,13 @@ export function AssignForm(props: { readonly selection: Selection; readonly onCl
           maxLength={NAME_MAX}
           onChange={(event) => setAssignee(event.target.value)}
         />
-        <ConsentFields {...{ selection, reason, typed }} onReason={setReason} onTyped={setTyped} />
+        <ConsentFields
+          selection={selection}
+          reason={reason}
+          typed={typed}
+          onReason={setReason}
+          onTyped={setTyped}
+        />
       </div>
       <DialogFoot obstacle={obstacle} error={assign.error} onClose={onClose}>
         <Button

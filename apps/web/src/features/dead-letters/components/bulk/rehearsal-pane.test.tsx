@@ -6,8 +6,17 @@ import { RehearsalPane } from "./rehearsal-pane.tsx";
 
 const SELECTION = { id: "s-1", letters: 3 } as unknown as Selection;
 const JOB = {
-  ...{ id: "j-1", state: "running", letters: 3, open: 0, waiting: 1, skipped: 0, held: 0 },
-  ...{ failed: 2, succeeded: 0, outcomes: { refused: 2 }, createdAt: new Date(0) },
+  id: "j-1",
+  state: "running",
+  letters: 3,
+  open: 0,
+  waiting: 1,
+  skipped: 0,
+  held: 0,
+  failed: 2,
+  succeeded: 0,
+  outcomes: { refused: 2 },
+  createdAt: new Date(0),
 } as unknown as Job;
 
 afterEach(cleanup);

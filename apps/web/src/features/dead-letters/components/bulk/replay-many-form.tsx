@@ -55,7 +55,8 @@ export function ReplayManyForm(props: {
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
   const { rehearsal, running, error, rehearse } = useRehearsal(selection, {
-    ...{ force, isWanted: may("dryRun") && !origin.isLoading },
+    force,
+    isWanted: may("dryRun") && !origin.isLoading,
   });
   const approval = useApproval();
   const start = useMutation(
@@ -69,7 +70,11 @@ export function ReplayManyForm(props: {
     running !== undefined
       ? "This selection is already being replayed."
       : bulkObstacle({
-          ...{ selection, reason, typed, rehearsal, numbersFit: numbers !== undefined },
+          selection,
+          reason,
+          typed,
+          rehearsal,
+          numbersFit: numbers !== undefined,
           isPending: start.isPending || start.isSuccess,
         });
   const { id: selectionId, hash, letters } = selection;
@@ -126,7 +131,9 @@ export function ReplayManyForm(props: {
           />
           {may("replay") ? (
             <ConsentFields
-              {...{ selection, reason, typed }}
+              selection={selection}
+              reason={reason}
+              typed={typed}
               onReason={setReason}
               onTyped={setTyped}
             />

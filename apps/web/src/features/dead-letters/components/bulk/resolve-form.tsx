@@ -28,7 +28,11 @@ export function ResolveForm(props: {
     }),
   );
   const obstacle = bulkObstacle({
-    ...{ selection, reason, typed, rehearsal: undefined, numbersFit: true },
+    selection,
+    reason,
+    typed,
+    rehearsal: undefined,
+    numbersFit: true,
     isPending: start.isPending || start.isSuccess,
   });
   const { id: selectionId, hash } = selection;
@@ -43,7 +47,13 @@ export function ResolveForm(props: {
           Nothing is sent and no instance changes. Dead letters that are already resolved are
           skipped.
         </p>
-        <ConsentFields {...{ selection, reason, typed }} onReason={setReason} onTyped={setTyped} />
+        <ConsentFields
+          selection={selection}
+          reason={reason}
+          typed={typed}
+          onReason={setReason}
+          onTyped={setTyped}
+        />
       </div>
       <DialogFoot obstacle={obstacle} error={approval.failureOf(start.error)} onClose={onClose}>
         <Button

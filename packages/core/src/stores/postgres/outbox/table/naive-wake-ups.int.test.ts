@@ -69,7 +69,8 @@ describe("a notification", () => {
 
     const seen: unknown[] = [];
     const relay = createOutboxRelay({
-      ...{ storage: storage(), publish: ({ body }) => void seen.push(body) },
+      storage: storage(),
+      publish: ({ body }) => void seen.push(body),
       wakeUps: outboxWakeUps(table, { connectionString: database.url, reconnectMs: 10 }),
       poll: { minMs: 600_000, maxMs: 600_000, factor: 1 },
     });
@@ -96,7 +97,9 @@ describe("a notification", () => {
     const seen: unknown[] = [];
     const deaf: OutboxWakeUps = { listen: async () => ({ close: async () => undefined }) };
     const relay = createOutboxRelay({
-      ...{ storage: storage(), publish: ({ body }) => void seen.push(body), wakeUps: deaf },
+      storage: storage(),
+      publish: ({ body }) => void seen.push(body),
+      wakeUps: deaf,
       poll: { minMs: 5, maxMs: 20, factor: 2 },
     });
     relay.start();

@@ -142,7 +142,9 @@ function failedMessageOf(row: Row, table: string): FailedMessage {
     messageId: textOf(headers.ce_id ?? id),
     correlationId: headers.correlation_id,
     message: {
-      ...{ body: Buffer.from(row.payload, "base64"), headers, rawHeaders },
+      body: Buffer.from(row.payload, "base64"),
+      headers,
+      rawHeaders,
       properties: { id, topic, key },
     },
   };

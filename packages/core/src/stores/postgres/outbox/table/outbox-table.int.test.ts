@@ -120,7 +120,10 @@ describe("messages that were given up", () => {
       const rows = await storage.claim(claimOf("a", { limit: 2 }));
       await storage.deadLetter(
         rows.map((receipt) => ({
-          ...{ receipt, reason: "rejected", counts: true, isResolved: false },
+          receipt,
+          reason: "rejected",
+          counts: true,
+          isResolved: false,
           error: "refused: password=hunter2",
         })),
       );

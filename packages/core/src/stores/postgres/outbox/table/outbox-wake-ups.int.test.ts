@@ -35,7 +35,8 @@ describe("wake-ups", () => {
   it("wake a relay at once, long before it would look [RLY-23][EXA-12]", async () => {
     const seen: unknown[] = [];
     const relay = createOutboxRelay({
-      ...{ storage: storage(), publish: ({ body }) => void seen.push(body) },
+      storage: storage(),
+      publish: ({ body }) => void seen.push(body),
       poll: { minMs: 600_000, maxMs: 600_000, factor: 1 },
       wakeUps: outboxWakeUps(table, { ...options(), topics: ["orders"] }),
     });

@@ -37,7 +37,10 @@ export function outboxWakeUps(table: OutboxTable, options: OutboxWakeUpOptions):
     async listen(onWake) {
       const deferred = defer(onWake, visibilityDelayMs);
       const listening = await listenOn({
-        ...{ connectionString, channels: [`"${notifyChannel}"`], logger, reconnectMs },
+        connectionString,
+        channels: [`"${notifyChannel}"`],
+        logger,
+        reconnectMs,
         onNotification: ({ payload = "" }) => {
           if (topics?.includes(payload) ?? true) deferred.wake();
         },

@@ -34,7 +34,9 @@ describe("a table of messages in Postgres that keeps its dead letters [OBX-39][O
 describe("a table of messages in Postgres that deletes what it delivered, with dead letters elsewhere [OBX-42]", () => {
   outboxStorageContract(
     postgresOutboxContract(pool, {
-      ...{ table: "queue_message", onDelivered: "delete", deadLetterTable: "queue_dead_letter" },
+      table: "queue_message",
+      onDelivered: "delete",
+      deadLetterTable: "queue_dead_letter",
     }),
   );
 });
@@ -42,7 +44,9 @@ describe("a table of messages in Postgres that deletes what it delivered, with d
 describe("a table of messages in Postgres with names of a user's own [OBX-45]", () => {
   const columns = { id: "messageId", key: "orderId", availableAt: "visibleFrom", status: "state" };
   const options = postgresOutboxContract(pool, {
-    ...{ table: "OutboxMessage", idType: "uuid", payloadType: "text" },
+    table: "OutboxMessage",
+    idType: "uuid",
+    payloadType: "text",
     columns: { ...columns, timerId: "reminder" },
   });
   outboxStorageContract(options);
