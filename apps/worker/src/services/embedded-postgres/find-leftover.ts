@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { readIfPresent } from "../processes/read-if-present.ts";
 import { findCommand, isRunning } from "../processes/running-process.ts";
 import { EmbeddedPostgresError } from "./errors.ts";
 import type { PostmasterPid } from "./postmaster-pid.ts";
@@ -11,8 +12,8 @@ const SETTLE_MS = 60_000; // crash recovery of a large write-ahead log takes its
 
 /** Read `postmaster.pid`; `undefined` if there is none, or none that is complete. */
 export function readPostmasterPid(dataDir: string): PostmasterPid | undefined {
-  const file = path.join(dataDir, "postmaster.pid");
-  return existsSync(file) ? parsePostmasterPid(readFileSync(file, "utf8")) : undefined;
+  const text = readIfPresent(path.join(dataDir, "postmaster.pid"));
+  return text === undefined ? undefined : parsePostmasterPid(text);
 }
 
 /** No process has this id on any system. */
@@ -42,8 +43,8 @@ export async function findLeftover(dataDir: string): Promise<PostmasterPid | und
 }
 
 function disownPid(file: string): void {
-  if (!existsSync(file)) return; // it went away in the meantime
-  writeFileSync(file, readFileSync(file, "utf8").replace(/^\d+/, String(NOBODYS_PID)));
+  const text = readIfPresent(file);
+  if (text !== undefined) writeFileSync(file, text.replace(/^\d+/, String(NOBODYS_PID)));
 }
 
 /** Benefit of the doubt where the command cannot be told. */

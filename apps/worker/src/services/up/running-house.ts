@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { z } from "zod";
+import { readIfPresent } from "../processes/read-if-present.ts";
 import { isRunning } from "../processes/running-process.ts";
 
 const runningHouse = z.object({
@@ -18,14 +19,17 @@ export function announceHouse(
   file: string,
   house: Omit<RunningHouse, "stopping"> & { stopping?: boolean },
 ): void {
-  rmSync(file, { force: true }); // an existing file would keep its mode
-  writeFileSync(file, JSON.stringify(house), { mode: 0o600 });
+  const temporary = `${file}.new`; // renamed into place, so that no command reads a partial file
+  rmSync(temporary, { force: true }); // an existing file would keep its mode
+  writeFileSync(temporary, JSON.stringify(house), { mode: 0o600 });
+  renameSync(temporary, file);
 }
 
 /** The house that is up, if one is; what a killed one left behind does not count. */
 export function findRunningHouse(file: string): RunningHouse | undefined {
-  if (!existsSync(file)) return undefined;
-  const parsed = runningHouse.safeParse(JSON.parse(readFileSync(file, "utf8")));
+  const text = readIfPresent(file);
+  if (text === undefined) return undefined;
+  const parsed = runningHouse.safeParse(JSON.parse(text));
   return parsed.success && isRunning(parsed.data.pid) ? parsed.data : undefined;
 }
 
