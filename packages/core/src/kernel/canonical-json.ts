@@ -4,15 +4,15 @@ import type { JsonValue } from "./json.ts";
 import { jsonDepthExceeds, MAX_JSON_DEPTH } from "./json.ts";
 
 const LONE_SURROGATE = /\p{Surrogate}/u;
-/** No JSON text starts so, hence no escaped value can be taken for one that says the same in plain. */
+/** No JSON text starts with this prefix, so an escaped value cannot collide with an unescaped one. */
 const ESCAPED_PREFIX = "escaped:";
 
 /**
- * The one text of a JSON value, whatever the order of its keys (RFC 8785): equal values give equal text. For
- * fingerprints and hashes, not for showing.
+ * Serialize a value as canonical JSON (RFC 8785): equal values give equal text, regardless of key order. Meant for
+ * fingerprints and hashes, not for display.
  *
- * RFC 8785 refuses text with half a surrogate pair, which JSON from the wire may hold (a string cut inside an emoji).
- * Such a value gets a text of its own as well, which is not JSON: a prefix, then the value with every string escaped.
+ * RFC 8785 rejects lone surrogates, but received JSON may contain them (a string truncated inside an emoji). Such a
+ * value still gets a unique text, which is not JSON: a prefix, followed by the value with every string escaped.
  *
  * @throws {InvalidJsonError} if the value is deeper than {@link MAX_JSON_DEPTH} or cyclic
  */
@@ -33,7 +33,7 @@ function serialize(value: JsonValue): string {
   }
 }
 
-/** Keys count too. */
+/** Checks object keys as well as values. */
 function hasLoneSurrogate(value: JsonValue): boolean {
   if (typeof value === "string") return LONE_SURROGATE.test(value);
   if (typeof value !== "object" || value === null) return false;

@@ -1,7 +1,7 @@
-/** Lets one loop wait for whatever others report. */
+/** A wake-up signal with many senders and a single waiting loop. */
 export interface ChangeSignal {
   raise(): void;
-  /** Settles at the next report; one that came since the last wait counts. */
+  /** Resolves at the next `raise()`, or immediately if the signal was raised since the last wait. */
   wait(): Promise<void>;
 }
 

@@ -1,4 +1,4 @@
-/** Where "now" comes from, for code that must not read the machine's clock itself. */
+/** The source of the current time, injected so that code does not read the system clock directly. */
 export interface Clock {
   now(): Date;
 }
@@ -6,19 +6,19 @@ export interface Clock {
 /** Cancels a timer; does nothing once the timer has run or was cancelled. */
 export type CancelTimer = () => void;
 
-/** Runs something later, for code that must not call `setTimeout` itself. */
+/** Schedules callbacks, injected so that code does not call `setTimeout` directly. */
 export interface Timers {
   /** Run `run` once, `delayMs` milliseconds from now. */
   after(delayMs: number, run: () => void): CancelTimer;
 }
 
-/** The clock of this machine. What decides by time across processes uses the database's clock instead. */
+/** The local system clock. Time-based decisions that span processes use the database's clock instead. */
 export const systemClock: Clock = { now: () => new Date() };
 
-/** About 25 days. `setTimeout` fires at once if it is given more. */
+/** About 25 days. `setTimeout` fires immediately for longer delays. */
 const DELAY_MAX_MS = 2 ** 31 - 1;
 
-/** The timers of this process. They do not keep it alive on their own. */
+/** Timers backed by `setTimeout`. They do not keep the process alive. */
 export const systemTimers: Timers = {
   after(delayMs, run) {
     let timer: ReturnType<typeof setTimeout>;

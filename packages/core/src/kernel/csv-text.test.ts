@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { csvText } from "./csv-text.ts";
 
-describe("a text as a cell of CSV", () => {
+describe("csvText", () => {
   it.each([
     ["order-42", "order-42"],
     ["two, of it", '"two, of it"'],
@@ -12,7 +12,7 @@ describe("a text as a cell of CSV", () => {
     ["＝1+1", "'＝1+1"],
     ["\n=1+1", '"\'\n=1+1"'],
     ["", ""],
-  ])("%j is %j", (text, cell) => {
+  ])("encodes %j as %j", (text, cell) => {
     expect(csvText(text)).toBe(cell);
   });
 });

@@ -1,8 +1,10 @@
-/** What a spreadsheet takes for a formula when a cell begins with it (OWASP, CSV injection). */
+/** Leading characters that make a spreadsheet treat a cell as a formula (OWASP, CSV injection). */
 const FORMULA = /^[=+\-@\t\r\n＝＋－＠]/;
 const NEEDS_QUOTES = /[",\r\n]/;
 
-/** A text as a cell of CSV (RFC 4180). One that a spreadsheet would run gets an apostrophe before it. */
+/**
+ * Encode text as a CSV cell (RFC 4180). Text that a spreadsheet would run as a formula is prefixed with an apostrophe.
+ */
 export function csvText(text: string): string {
   const defused = FORMULA.test(text) ? `'${text}` : text;
   return NEEDS_QUOTES.test(defused) ? `"${defused.replaceAll('"', '""')}"` : defused;

@@ -9,10 +9,11 @@ const NETWORK_CODE =
 const CAUSES_MAX = 5;
 
 /**
- * Whether a failed publish says nothing about the message, and so must not use up an attempt.
+ * Whether a publish failed because of the destination rather than the message, and so must not use up an attempt.
  *
- * Our own errors state their fault; a misconfigured destination fails every message alike. Of the errors of a user's function,
- * only timeouts and connection errors are outages, because throwing is how such a function rejects a message.
+ * Sagascope errors are classified by their `fault`; a misconfigured destination counts as an outage, because it fails
+ * every message. For errors from a user's function, only timeouts and connection errors are outages, because such a
+ * function rejects a message by throwing.
  */
 export function isDestinationOutage(
   error: unknown,

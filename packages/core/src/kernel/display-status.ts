@@ -56,8 +56,8 @@ export const STATUS_TEXTS = {
 } as const satisfies Record<DisplayStatus, { readonly label: string; readonly meaning: string }>;
 
 /**
- * The status of a subject or a conversation: the most urgent among its instances, or undefined if it has none. Open dead letters
- * are counted beside a status and are not one themselves.
+ * The status of a subject or a conversation: the most urgent among its instances, or undefined if it has none. Open
+ * dead letters are counted separately and are not a status.
  */
 export function mostUrgentStatus(
   instances: readonly { readonly displayStatus: DisplayStatus }[],

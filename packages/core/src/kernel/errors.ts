@@ -1,13 +1,13 @@
 /**
- * Whose fault an error is, which alone decides what happens next:
+ * The cause of an error, which alone determines how it is handled:
  *
- * - `message`: the message failed on its own merits; counts as an attempt, dead-lettered when attempts run out.
- * - `infrastructure`: a store or broker is down; tried again, never counted.
- * - `caller`: the request was refused; reported to the caller, never retried.
+ * - `message`: the message itself failed; uses an attempt, and is dead-lettered when attempts run out.
+ * - `infrastructure`: a store or broker is down; retried without using an attempt.
+ * - `caller`: the request was rejected; reported to the caller and never retried.
  */
 export type Fault = "message" | "infrastructure" | "caller";
 
-/** Base of every error this package throws on purpose. `code` is stable and safe to match on. */
+/** The base class of all errors that this package throws deliberately. `code` is stable and safe to match on. */
 export abstract class SagascopeError extends Error {
   abstract readonly code: string;
   abstract readonly fault: Fault;
@@ -18,7 +18,7 @@ export abstract class SagascopeError extends Error {
   }
 }
 
-/** The store could not be reached, or gave up before it finished. */
+/** The store was unreachable, or aborted the operation. */
 export class StoreUnavailableError extends SagascopeError {
   readonly code = "STORE_UNAVAILABLE";
   readonly fault = "infrastructure";
@@ -43,14 +43,14 @@ export class StoreUnavailableError extends SagascopeError {
 /** This process closed its connections to the store, so retrying is pointless. */
 export class StoreClosedError extends StoreUnavailableError {}
 
-/** A setting or argument is outside what the function promises to work with. */
+/** A setting or argument is invalid. */
 export class InvalidConfigError extends SagascopeError {
   readonly code = "INVALID_CONFIG";
   readonly fault = "caller";
   /** The setting's name, for example `maxBytes`. */
   readonly setting: string;
 
-  /** @param problem what is wrong and what was found, without the value when it may be a secret */
+  /** @param problem what is wrong, and the offending value unless it may be a secret */
   constructor(setting: string, problem: string, options?: ErrorOptions) {
     super(`${setting} ${problem}`, options);
     this.setting = setting;
@@ -70,7 +70,7 @@ export class MissingExtraError extends SagascopeError {
   }
 }
 
-/** Why a value or a text is not JSON that this package accepts. */
+/** The reason why a value or text was rejected as JSON. */
 export type InvalidJsonReason = "syntax" | "encoding" | "depth" | "number" | "size" | "value";
 
 /** A text is not JSON, or a value cannot be written as JSON. The message never quotes the input. */

@@ -1,15 +1,18 @@
 import type { Logger } from "./logger.ts";
 
-/** A task done again and again, never twice at once. */
+/** A periodic task whose runs never overlap. */
 export interface Repeated {
   start(): void;
-  /** Plan no more. Settles when what is under way has ended. May be repeated. */
+  /** Schedule no more runs, and resolve once the current run has finished. Idempotent. */
   stop(): Promise<void>;
-  /** Do it sooner than planned. */
+  /** Bring the next run forward. */
   runIn(delayMs: number): void;
 }
 
-/** Do a task every so often, measured from its end. A failure is logged and the next turn comes as planned. */
+/**
+ * Run a task periodically, measuring the interval from the end of each run. A failure is logged and does not affect the
+ * schedule.
+ */
 export function every(
   intervalMs: number,
   task: () => Promise<void>,
@@ -19,21 +22,21 @@ export function every(
   let timer: NodeJS.Timeout | undefined;
   let dueAtMs = Number.POSITIVE_INFINITY;
   let running = false;
-  let ended: Promise<void> = Promise.resolve();
+  let currentRun: Promise<void> = Promise.resolve();
   let stopped = true;
 
-  const plan = (delayMs: number) => {
+  const schedule = (delayMs: number) => {
     const atMs = performance.now() + delayMs;
     if (stopped || running || atMs >= dueAtMs) return;
     clearTimeout(timer);
     dueAtMs = atMs;
     timer = setTimeout(() => {
-      ended = run();
+      currentRun = run();
     }, delayMs);
     timer.unref();
   };
 
-  const soon: number[] = []; // asked for while it ran
+  const requestedDelays: number[] = []; // delays passed to runIn() during a run
 
   const run = async () => {
     running = true;
@@ -44,23 +47,23 @@ export function every(
       logger.warn(failure, { error });
     } finally {
       running = false;
-      plan(Math.min(intervalMs, ...soon.splice(0)));
+      schedule(Math.min(intervalMs, ...requestedDelays.splice(0)));
     }
   };
 
   return {
     start() {
       stopped = false;
-      plan(intervalMs);
+      schedule(intervalMs);
     },
     async stop() {
       stopped = true;
       clearTimeout(timer);
-      await ended;
+      await currentRun;
     },
     runIn(delayMs) {
-      if (running) soon.push(delayMs);
-      else plan(delayMs);
+      if (running) requestedDelays.push(delayMs);
+      else schedule(delayMs);
     },
   };
 }

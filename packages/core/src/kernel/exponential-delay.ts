@@ -1,4 +1,4 @@
-/** A wait that grows with each failure, up to a longest one. */
+/** Exponential backoff with an upper limit. */
 export interface ExponentialDelay {
   readonly baseMs: number;
   readonly factor: number;
@@ -6,9 +6,9 @@ export interface ExponentialDelay {
 }
 
 /**
- * Milliseconds to wait after so many failures in a row. A power too large for a number is the longest wait.
+ * The backoff in milliseconds after a number of consecutive failures. If the power overflows, the result is `maxMs`.
  *
- * @param failures - at least 1; fewer count as 1
+ * @param failures - at least 1; smaller values count as 1
  */
 export function exponentialDelayMs(delay: ExponentialDelay, failures: number): number {
   const { baseMs, factor, maxMs } = delay;

@@ -2,9 +2,9 @@ import { MAX_JSON_DEPTH } from "./json.ts";
 import { toJsonValue } from "./to-json-value.ts";
 
 /**
- * Say which part of a value {@link toJsonValue} refuses, and why: `result.request.socket: it is part of a cycle`.
+ * Describe which part of a value {@link toJsonValue} rejects, and why: `result.request.socket: it is part of a cycle`.
  *
- * @param path - the name of the value itself
+ * @param path - the name of the root value
  */
 export function findNonJson(value: unknown, path: string, above: readonly unknown[] = []): string {
   if (above.includes(value)) return `${path}: it is part of a cycle`;

@@ -1,4 +1,6 @@
-/** `flatMap` for what runs with every step: V8's own is several times slower, also where all lists are empty. */
+/**
+ * A `flatMap` for code that runs on every step. V8's built-in is several times slower, even when all lists are empty.
+ */
 export function gather<Item, Part>(
   items: readonly Item[],
   partsOf: (item: Item) => readonly Part[],

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { groupCalls, upToWeight } from "./group-calls.ts";
 
-/** Numbers that are answered with their tenfold; a negative one is a fault of its own. */
-function openScene(weightMax = 3, groupsMax = 1) {
+/** Each call returns its number times ten. A negative number fails its batch with an item-specific error. */
+function setup(weightMax = 3, groupsMax = 1) {
   const groups: (readonly number[])[] = [];
   const gates: ((error?: Error) => void)[] = [];
   const call = groupCalls<number, number>({
@@ -28,15 +28,15 @@ function openScene(weightMax = 3, groupsMax = 1) {
 }
 
 describe("groupCalls", () => {
-  it("does together what one turn brings, in order, and answers each", async () => {
-    const { call, groups, next } = openScene();
+  it("batches the calls of one event loop turn in order, and returns each caller's result", async () => {
+    const { call, groups, next } = setup();
     const all = Promise.all([call(1), call(2), call(3)]);
     await next();
     expect([groups, await all]).toEqual([[[1, 2, 3]], [10, 20, 30]]);
   });
 
-  it("lets what comes meanwhile wait, and takes no more of it than weighs so much", async () => {
-    const { call, groups, next } = openScene();
+  it("queues calls while a batch is in flight, and caps the next batch by weight", async () => {
+    const { call, groups, next } = setup();
     const first = call(1);
     await new Promise(setImmediate);
     const others = Promise.all([2, 3, 4, 5].map(call));
@@ -46,8 +46,8 @@ describe("groupCalls", () => {
     expect(groups).toEqual([[1], [2, 3, 4], [5]]);
   });
 
-  it("has several groups under way where it may", async () => {
-    const { call, groups, next } = openScene(3, 2);
+  it("runs up to groupsMax batches concurrently", async () => {
+    const { call, groups, next } = setup(3, 2);
     const all = [call(1)];
     await new Promise(setImmediate);
     all.push(call(2));
@@ -59,8 +59,8 @@ describe("groupCalls", () => {
     expect(await Promise.all(all)).toEqual([10, 20, 30]);
   });
 
-  it("lets one that is too heavy go by itself", async () => {
-    const { call, groups, next } = openScene(0);
+  it("runs an overweight item in a batch of its own", async () => {
+    const { call, groups, next } = setup(0);
     const all = Promise.all([call(1), call(2)]);
     await next();
     await next();
@@ -70,8 +70,8 @@ describe("groupCalls", () => {
     ]);
   });
 
-  it("does each alone where one of them fails, so that only that one does", async () => {
-    const { call, groups, next } = openScene();
+  it("retries items individually when a batch fails, so that only the faulty item fails", async () => {
+    const { call, groups, next } = setup();
     const all = Promise.allSettled([call(1), call(-2), call(3)]);
     for (let left = 4; left > 0; left -= 1) await next();
     expect(await all).toMatchObject([
@@ -82,8 +82,8 @@ describe("groupCalls", () => {
     expect(groups).toEqual([[1, -2, 3], [1], [-2], [3]]);
   });
 
-  it("tells everybody of what is everybody's", async () => {
-    const { call, groups, next } = openScene();
+  it("rejects every call in the batch on a shared error, without retrying", async () => {
+    const { call, groups, next } = setup();
     const all = Promise.allSettled([call(1), call(2)]);
     await next(new TypeError("gone"));
     expect(await all).toMatchObject([

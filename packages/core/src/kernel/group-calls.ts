@@ -1,18 +1,20 @@
-/** How calls go together. */
 export interface GroupOptions<Item, Answer> {
   /**
-   * Do them in one go, all or none.
+   * Process a batch atomically.
    *
-   * @returns an answer each, in order
+   * @returns one result per item, in order
    */
   readonly run: (items: readonly Item[]) => Promise<readonly Answer[]>;
-  /** Which of those that wait go together now: their places, in order, and one at least. */
+  /** Select the next batch from the queued items. Returns their indexes in order, and at least one. */
   readonly choose: (waiting: readonly Item[]) => readonly number[];
-  /** Groups under way at once. */
+  /** Maximum number of batches in flight. */
   readonly groupsMax: number;
-  /** Calls that must be waiting before a group starts beside one in flight; default 1. */
+  /** Number of calls that must be queued before a batch starts while another is in flight; default 1. */
   readonly besideMin?: number;
-  /** Whether a failure is everybody's. Of any other one of them may be the cause: then each is done alone. */
+  /**
+   * Whether an error applies to the whole batch. Any other error may come from a single item, so the items are retried
+   * individually.
+   */
   readonly isShared: (error: unknown) => boolean;
 }
 
@@ -23,16 +25,16 @@ interface Waiting<Item, Answer> {
 }
 
 /**
- * Do together what is asked for in one turn of the event loop, or while others are under way. Each caller has its own answer and its
- * own failure, as if it had been alone; what is waiting goes in the order in which it was asked for.
+ * Batch the calls that are made in one event loop turn, or while other batches are in flight. Each caller gets its own
+ * result or error, as if it had not been batched. Queued calls run in arrival order.
  */
 export function groupCalls<Item, Answer>(
   options: GroupOptions<Item, Answer>,
 ): (item: Item) => Promise<Answer> {
   const { run, choose, groupsMax, besideMin = 1, isShared } = options;
   const waiting: Waiting<Item, Answer>[] = [];
-  let underWay = 0;
-  let isDue = false;
+  let inFlight = 0;
+  let isPumpScheduled = false;
 
   const runAll = async (group: readonly Waiting<Item, Answer>[]): Promise<void> => {
     try {
@@ -52,11 +54,11 @@ export function groupCalls<Item, Answer>(
   };
 
   const pump = (): void => {
-    isDue = false;
-    while (underWay < groupsMax && waiting.length >= (underWay === 0 ? 1 : besideMin)) {
-      underWay += 1;
+    isPumpScheduled = false;
+    while (inFlight < groupsMax && waiting.length >= (inFlight === 0 ? 1 : besideMin)) {
+      inFlight += 1;
       void runAll(takeNext()).then(() => {
-        underWay -= 1;
+        inFlight -= 1;
         pump();
       });
     }
@@ -65,13 +67,16 @@ export function groupCalls<Item, Answer>(
   return (item) =>
     new Promise((resolve, reject) => {
       waiting.push({ item, resolve, reject });
-      if (isDue) return;
-      isDue = true;
+      if (isPumpScheduled) return;
+      isPumpScheduled = true;
       setImmediate(pump);
     });
 }
 
-/** The first of those that wait, as many as weigh no more than so much together; one that is heavier goes by itself. */
+/**
+ * Select the longest prefix of the queue whose total weight is at most `weightMax`. A heavier item forms a batch of its
+ * own.
+ */
 export function upToWeight<Item>(
   weightOf: (item: Item) => number,
   weightMax: number,

@@ -14,7 +14,7 @@ interface IdsGolden {
 const UUID_V7 = /^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
 
 describe("createIdMinter", () => {
-  it("mints the known sequence from known randomness, also when the clock goes back [ENV-28]", () => {
+  it("generates the golden sequence from fixed random bytes, even when the clock goes back [ENV-28]", () => {
     const { cases } = readGolden<IdsGolden>("ids");
     let random = "";
     const mint = createIdMinter({ randomTen: () => Buffer.from(random, "hex") });
@@ -27,7 +27,7 @@ describe("createIdMinter", () => {
     expect(minted).toEqual(cases.map(({ id }) => id));
   });
 
-  it("rises strictly as text whatever the clock does [ENV-28]", () => {
+  it("generates strictly increasing ids regardless of the clock [ENV-28]", () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 2 ** 47 }), { minLength: 2 }), (times) => {
         const mint = createIdMinter();
@@ -40,33 +40,35 @@ describe("createIdMinter", () => {
     );
   });
 
-  it("moves on to the next millisecond when one is used up", () => {
+  it("advances to the next millisecond when the random bits overflow", () => {
     const mint = createIdMinter({ randomTen: () => new Uint8Array(10).fill(0xff) });
 
     expect(mint(1)).toBe("00000000-0001-7fff-bfff-ffffffffffff");
     expect(mint(1)).toBe("00000000-0002-7fff-bfff-ffffffffffff");
   });
 
-  it("reads the clock it is given", () => {
+  it("uses the injected clock", () => {
     const clock = manualClock(new Date(0x0123_4567_89ab));
 
     expect(createIdMinter({ clock })()).toMatch(/^01234567-89ab-7/);
   });
 
-  it.each([Number.NaN, -1, 1.5, 2 ** 48])("refuses %s as a time", (nowMs) => {
+  it.each([Number.NaN, -1, 1.5, 2 ** 48])("rejects %s as a timestamp", (nowMs) => {
     expect(() => createIdMinter()(nowMs)).toThrow(InvalidConfigError);
   });
 });
 
 describe("newId", () => {
-  it("stays unique and rising under 8 parallel minters [ENV-29]", { timeout: 60_000 }, async () => {
+  it("generates unique, increasing ids in 8 parallel threads [ENV-29]", {
+    timeout: 60_000,
+  }, async () => {
     const perMinter = await Promise.all(Array.from({ length: 8 }, () => mintInThread(2_000)));
 
     for (const ids of perMinter) expect(ids).toEqual([...ids].sort());
     expect(new Set(perMinter.flat()).size).toBe(8 * 2_000);
   });
 
-  it("mints from the present time", () => {
+  it("uses the current time", () => {
     const before = Date.now();
     const minted = Number.parseInt(newId().replaceAll("-", "").slice(0, 12), 16);
 
@@ -74,7 +76,7 @@ describe("newId", () => {
   });
 });
 
-/** Mints at one fixed millisecond, where only the random bits keep the threads apart. */
+/** Generates ids at one fixed millisecond, so that only the random bits prevent collisions between threads. */
 async function mintInThread(count: number): Promise<string[]> {
   const tsx = import.meta.resolve("tsx/esm/api");
   const ids = new URL("./ids.ts", import.meta.url).href;

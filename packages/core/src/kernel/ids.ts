@@ -4,37 +4,37 @@ import { systemClock } from "./clock.ts";
 import { InvalidConfigError } from "./errors.ts";
 
 const RANDOM_BYTES = 10;
-/** Draws from the system at a time. */
+/** Number of ids whose random bytes are fetched in one system call. */
 const RANDOM_POOL = 100;
 const TAIL_BITS = 74n;
 const TAIL_LIMIT = 1n << TAIL_BITS;
 const RAND_B_BITS = 62n;
 const RAND_B_MASK = (1n << RAND_B_BITS) - 1n;
 const VARIANT = 0b10n << RAND_B_BITS;
-/** Ten random bytes hold 80 bits; the id has room for 74. */
+/** Ten random bytes hold 80 bits, of which the id uses 74. */
 const SURPLUS_BITS = 6n;
 const TIMESTAMP_MAX_MS = 2 ** 48 - 1;
 
-/** What an id minter draws on. Both are replaceable so that a sequence can be repeated exactly. */
+/** The id generator's sources of time and randomness, injectable so that a sequence can be reproduced exactly. */
 export interface IdMinterOptions {
   readonly clock?: Clock;
-  /** Ten fresh random bytes; cryptographically strong unless a test says otherwise. */
+  /** Returns ten fresh random bytes; cryptographically strong by default. */
   readonly randomTen?: () => Uint8Array;
 }
 
-/** Mints one id. `nowMs` replaces the clock's reading, in milliseconds since 1970. */
+/** Generates one id. `nowMs` overrides the clock, in milliseconds since 1970. */
 export type MintId = (nowMs?: number) => string;
 
 /**
- * Make a minter of UUIDv7 ids (RFC 9562): 48 bits of milliseconds, then 74 random bits.
+ * Create a generator of UUIDv7 ids (RFC 9562): 48 bits of milliseconds, then 74 random bits.
  *
- * Ids of one minter rise strictly, also as text: within one millisecond, and when the clock steps back, the
- * last id is counted up instead. Two minters stay apart through their random bits alone.
+ * Ids from one generator are strictly increasing, also when compared as strings: within one millisecond, or when the
+ * clock steps back, the last id is incremented. Only the random bits prevent collisions between generators.
  *
- * @throws {InvalidConfigError} from the minter, if the time is not a whole millisecond between 1970 and 10889
+ * @throws {InvalidConfigError} from the generator, if the time is not a whole millisecond between 1970 and 10889
  */
 export function createIdMinter(options: IdMinterOptions = {}): MintId {
-  const { clock = systemClock, randomTen = createRandomTens() } = options;
+  const { clock = systemClock, randomTen = createRandomBytePool() } = options;
   let lastMs = -1;
   let tail = 0n;
 
@@ -55,9 +55,10 @@ export function createIdMinter(options: IdMinterOptions = {}): MintId {
 }
 
 /**
- * Mint an id with this process's minter.
+ * Generate an id with the process-wide generator.
  *
- * @param nowMs replaces the system clock; a time ahead of the clock holds later ids there until the clock catches up
+ * @param nowMs overrides the system clock; after a future time, later ids keep that timestamp until the clock catches
+ *   up
  */
 export const newId: MintId = createIdMinter();
 
@@ -67,8 +68,11 @@ function checkTimestamp(nowMs: number): void {
   }
 }
 
-/** Asks the system for random bytes now and then: a call for each id costs more than the rest of it. None is given twice. */
-function createRandomTens(): () => Uint8Array {
+/**
+ * Fetches random bytes in bulk, because a system call per id would cost more than the rest of generating it. Bytes are
+ * never reused.
+ */
+function createRandomBytePool(): () => Uint8Array {
   const pool = new Uint8Array(RANDOM_BYTES * RANDOM_POOL);
   let used = pool.length;
   return () => {

@@ -1,4 +1,7 @@
-/** The names a JSON Pointer (RFC 6901) leads through; the empty pointer leads nowhere: to the whole. */
+/**
+ * Split a JSON Pointer (RFC 6901) into unescaped reference tokens. The empty pointer has none and refers to the whole
+ * document.
+ */
 export function pointerNames(pointer: string): readonly string[] {
   if (pointer === "") return [];
   return pointer
@@ -7,12 +10,11 @@ export function pointerNames(pointer: string): readonly string[] {
     .map((name) => name.replaceAll("~1", "/").replaceAll("~0", "~"));
 }
 
-/** Whether a text is a JSON Pointer. */
 export function isPointer(text: string): boolean {
   return text === "" || text.startsWith("/");
 }
 
-/** What a JSON Pointer leads to; undefined where it leads to nothing. */
+/** Resolve a JSON Pointer. Returns undefined if the target does not exist. */
 export function valueAt(value: unknown, pointer: string): unknown {
   let part = value;
   for (const name of pointerNames(pointer)) {

@@ -9,7 +9,7 @@ const NUMBER_TAG = "$sagascope.number";
 const NUMBER = String.raw`-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?`;
 const WHOLE_NUMBER = new RegExp(`^${NUMBER}$`);
 const TAGGED = new RegExp(String.raw`\{\s*"\$sagascope\.number":\s*"(${NUMBER})"\s*\}`, "g");
-/** A double holds any number of 15 digits, so a text without a longer one is not scanned. */
+/** A double represents any 15-digit number, so text without a longer number is not scanned. */
 const LONG_NUMBER = /(?:^|[\s:,[])-?[\d.]{16}/;
 /** No serializer of doubles needs more significant digits. */
 const DOUBLE_DIGITS = 17;
@@ -83,7 +83,7 @@ export function taggedDigits(value: unknown): string | undefined {
 }
 
 /**
- * Whether an object stands for a number.
+ * Whether an object is a tagged number.
  *
  * @internal
  */

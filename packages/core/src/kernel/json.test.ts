@@ -30,7 +30,7 @@ describe("parseJson", () => {
     expect(({} as { admin?: boolean }).admin).toBeUndefined();
   });
 
-  it("takes the last of duplicate keys", () => {
+  it("keeps the last of duplicate keys", () => {
     expect(parseJson('{"a":1,"a":2}', limits)).toEqual({ a: 2 });
   });
 
@@ -38,11 +38,11 @@ describe("parseJson", () => {
     expect(parseJson("9007199254740993", limits)).toBe(9007199254740992);
   });
 
-  it.each(["NaN", "Infinity", "-Infinity", '{"a":NaN}'])("refuses the literal %s", (text) => {
+  it.each(["NaN", "Infinity", "-Infinity", '{"a":NaN}'])("rejects the literal %s", (text) => {
     expect(reasonOf(() => parseJson(text, limits))).toBe("syntax");
   });
 
-  it.each(["1e999", '[{"a":-1e400}]'])("refuses %s, which no double can hold", (text) => {
+  it.each(["1e999", '[{"a":-1e400}]'])("rejects %s, which overflows a double", (text) => {
     expect(reasonOf(() => parseJson(text, limits))).toBe("number");
   });
 
@@ -52,18 +52,18 @@ describe("parseJson", () => {
     expect(parseJson('"éé"', { maxBytes: 6 })).toBe("éé");
   });
 
-  it("refuses bytes that are not UTF-8 and skips a byte order mark", () => {
+  it("rejects bytes that are not UTF-8 and skips a byte order mark", () => {
     expect(reasonOf(() => parseJson(Buffer.from([0x22, 0xff, 0x22]), limits))).toBe("encoding");
     expect(parseJson(Buffer.from("\ufeff1"), limits)).toBe(1);
   });
 
-  it("refuses 200,000 levels without overflowing the stack", () => {
+  it("rejects 200,000 levels without overflowing the stack", () => {
     const deep = "[".repeat(200_000) + "]".repeat(200_000);
 
     expect(reasonOf(() => parseJson(deep, limits))).toBe("depth");
   });
 
-  it("refuses what JSON.parse takes and JSON.stringify, or a check that calls itself, overflows on", () => {
+  it("rejects nesting that JSON.parse accepts but that overflows JSON.stringify and recursive checks", () => {
     const levels = 100_000;
     const parsed = JSON.parse("[".repeat(levels) + "]".repeat(levels)) as JsonValue;
     const depthOf = (value: JsonValue): number =>
@@ -86,18 +86,18 @@ describe("parseJson", () => {
     expect(cutOff.message).toContain("at position 9");
   });
 
-  it.each([0, -1, 1.5, Number.NaN])("refuses %s as a cap", (maxBytes) => {
+  it.each([0, -1, 1.5, Number.NaN])("rejects %s as maxBytes", (maxBytes) => {
     expect(() => parseJson("1", { maxBytes })).toThrow(InvalidConfigError);
   });
 });
 
 describe("jsonDepthExceeds", () => {
-  it("puts the value itself at depth 0", () => {
+  it("counts the root as depth 0", () => {
     expect(jsonDepthExceeds({ a: [1] }, 2)).toBe(false);
     expect(jsonDepthExceeds({ a: [1] }, 1)).toBe(true);
   });
 
-  it("finds a cycle too deep instead of walking it for ever", () => {
+  it("reports a cycle as too deep instead of looping forever", () => {
     const cycle: unknown[] = [];
     cycle.push(cycle);
 
@@ -114,7 +114,7 @@ describe("toJsonValue", () => {
     );
   });
 
-  it("shares nothing with the original and is frozen throughout", () => {
+  it("returns a deeply frozen copy that shares nothing with the original", () => {
     const original = { list: [{ n: 1 }] };
     const copy = toJsonValue(original) as typeof original;
     original.list[0] = { n: 2 };
@@ -125,7 +125,7 @@ describe("toJsonValue", () => {
     expect(Object.isFrozen(copy.list[0])).toBe(true);
   });
 
-  it("writes as text what JSON cannot hold [ENV-25]", () => {
+  it("converts non-JSON values to JSON equivalents [ENV-25]", () => {
     const value = {
       big: 12345678901234567890n,
       at: new Date(0),
@@ -170,11 +170,11 @@ describe("toJsonValue", () => {
       },
       "value",
     ],
-  ])("refuses %s", (_name, value, reason) => {
+  ])("rejects %s", (_name, value, reason) => {
     expect(reasonOf(() => toJsonValue(value))).toBe(reason);
   });
 
-  it("refuses cycles and endless toJSON chains as too deep", () => {
+  it("rejects cycles and endless toJSON chains as too deep", () => {
     const cycle: Record<string, unknown> = {};
     cycle.self = cycle;
     const endless = { toJSON: () => ({ ...endless }) };
@@ -185,7 +185,7 @@ describe("toJsonValue", () => {
 });
 
 describe("cloneJson", () => {
-  it("gives a copy that may be changed", () => {
+  it("returns a mutable copy", () => {
     const frozen = toJsonValue({ a: [1] });
     const copy = cloneJson(frozen) as { a: number[] };
     copy.a.push(2);
@@ -202,13 +202,13 @@ describe("canonicalJson", () => {
     );
   });
 
-  it("tells values apart that differ, half surrogate pairs included", () => {
+  it("distinguishes different values, including lone surrogates", () => {
     const values: JsonValue[] = ["\ud83d", "\ud83e", "\\ud83d", { "\ud83d": 1 }, ["\ud83d"], "x"];
 
     expect(new Set(values.map(canonicalJson)).size).toBe(values.length);
   });
 
-  it("refuses what is too deep or cyclic with an error of ours", () => {
+  it("throws InvalidJsonError for a cyclic value", () => {
     const cycle: JsonValue[] = [];
     cycle.push(cycle);
 

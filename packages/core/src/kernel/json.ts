@@ -7,8 +7,8 @@ export interface JsonObject {
 }
 
 /**
- * Containers a JSON value may be nested in before this package refuses it. `JSON.parse` accepts a depth that
- * overflows the stack of `JSON.stringify` and of every recursive reader, so the limit is checked first.
+ * The maximum nesting depth of a JSON value. `JSON.parse` accepts depths that overflow the stack in `JSON.stringify`
+ * and in any recursive function, so this limit is checked first.
  */
 export const MAX_JSON_DEPTH = 1_000;
 
@@ -18,15 +18,18 @@ export function isJsonObject(value: unknown): value is JsonObject {
 }
 
 /**
- * Whether any value lies deeper than `maxDepth`; `value` itself lies at depth 0. Cyclic values always do.
+ * Whether any part of a value is nested deeper than `maxDepth`; the root has depth 0. Always true for cyclic values.
  *
- * Walks with a stack of its own, since the input may be deep enough to overflow the call stack.
+ * Uses an explicit stack, since the input may be deep enough to overflow the call stack.
  */
 export function jsonDepthExceeds(value: unknown, maxDepth: number): boolean {
   return someJson(value, (_part, depth) => depth > maxDepth);
 }
 
-/** Whether `test` holds for any part of a value, at any depth. Does not end on cycles unless `test` does. */
+/**
+ * Whether `test` holds for any part of a value, at any depth. On a cyclic value it terminates only if `test` eventually
+ * returns true.
+ */
 export function someJson(value: unknown, test: (part: unknown, depth: number) => boolean): boolean {
   const parts: unknown[] = [value];
   const depths: number[] = [0];

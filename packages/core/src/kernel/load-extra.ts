@@ -4,10 +4,10 @@ import { isError } from "./realm.ts";
 const NOT_FOUND: ReadonlySet<unknown> = new Set(["ERR_MODULE_NOT_FOUND", "MODULE_NOT_FOUND"]);
 
 /**
- * Load an optional package, for features that most installations do without.
+ * Load an optional dependency.
  *
  * @param load the dynamic import; called once
- * @throws {MissingExtraError} if the package is not installed; any other failure of loading is passed on
+ * @throws {MissingExtraError} if the package is not installed; any other import error is rethrown
  */
 export async function loadExtra<T>(packageName: string, load: () => Promise<T>): Promise<T> {
   try {
@@ -18,7 +18,10 @@ export async function loadExtra<T>(packageName: string, load: () => Promise<T>):
   }
 }
 
-/** A package that is there but lacks something itself is a broken installation, not a missing extra. */
+/**
+ * If the package is installed but one of its own dependencies is missing, the installation is broken: that is not a
+ * missing extra.
+ */
 function isMissing(error: unknown, packageName: string): boolean {
   if (!isError(error) || !("code" in error)) return false;
   return NOT_FOUND.has(error.code) && error.message.includes(`'${packageName}'`);

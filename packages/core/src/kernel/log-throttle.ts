@@ -1,11 +1,12 @@
 const REPEAT_AFTER_MS = 60_000;
-/** A key may quote an error, so their number has no natural bound. */
+/** Keys may contain error messages, so their number would otherwise be unbounded. */
 export const THROTTLED_KEYS_MAX = 1_000;
 
 /**
- * Lets each key through at once and then at most once per minute.
+ * Allows a log line the first time its key is seen, and then at most once per minute.
  *
- * @returns a function that gives undefined for a line to leave out, and otherwise the number left out since the last one
+ * @returns a function that returns undefined if the line should be suppressed, and otherwise the number suppressed
+ *   since the last one
  */
 export function createLogThrottle(nowMs: () => number): (key: string) => number | undefined {
   const logged = new Map<string, { readonly atMs: number; suppressed: number }>(); // oldest first

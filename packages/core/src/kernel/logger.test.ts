@@ -10,7 +10,7 @@ function recorded(level?: "debug" | "info" | "warn" | "error") {
 }
 
 describe("jsonLogger", () => {
-  it("writes one JSON object a line", () => {
+  it("writes one JSON object per line", () => {
     const { logger, lines } = recorded();
     logger.info("worker started", { shards: 64, note: "a\nb" });
 
@@ -37,7 +37,7 @@ describe("jsonLogger", () => {
     expect(read()[0].errorStack).toContain("logger.test.ts");
   });
 
-  it("drops what is less severe than its level", () => {
+  it("drops lines below its level", () => {
     const { logger, read } = recorded("warn");
     logger.debug("a");
     logger.info("b");
@@ -47,7 +47,7 @@ describe("jsonLogger", () => {
     expect(read().map(({ message }) => message)).toEqual(["c", "d"]);
   });
 
-  it("does not throw on fields it cannot write", () => {
+  it("does not throw on fields it cannot serialize", () => {
     const { logger, read } = recorded();
     const { proxy, revoke } = Proxy.revocable({}, {});
     revoke();
@@ -60,7 +60,7 @@ describe("jsonLogger", () => {
     ]);
   });
 
-  it("lets no field replace the line's own time, level or message", () => {
+  it("does not let fields override the line's time, level or message", () => {
     const { logger, read } = recorded();
     logger.info("real", { message: "forged", level: "error" });
 
@@ -69,7 +69,7 @@ describe("jsonLogger", () => {
 });
 
 describe("withFields", () => {
-  it("adds its fields to every line, and lets the line's own win", () => {
+  it("adds its fields to every line, with the line's own fields taking precedence", () => {
     const { logger, read } = recorded();
     withFields(logger, { shard: 3, lane: "a" }).info("claimed", { lane: "b" });
 
@@ -78,20 +78,20 @@ describe("withFields", () => {
 });
 
 describe("silentLogger", () => {
-  it("takes every level", () => {
+  it("accepts every level", () => {
     for (const level of ["debug", "info", "warn", "error"] as const) {
       expect(silentLogger[level]("x", { a: 1 })).toBeUndefined();
     }
   });
 });
 
-describe("an error of a connection", () => {
+describe("a connection error", () => {
   it.each([
     ["Postgres", "postgresql://app:hunter2@db:5432/shop"],
     ["RabbitMQ", "amqps://app:hunter2@broker/%2f"],
     ["Redis", "redis://:hunter2@cache:6379"],
     ["Kafka", "sasl password=hunter2 was refused"],
-  ])("is logged by its type and without what its URL holds: %s [RED-09]", (_what, text) => {
+  ])("is logged with its type but without the password: %s [RED-09]", (_what, text) => {
     const lines: string[] = [];
     const logger = jsonLogger((line) => lines.push(line));
     const cause = Object.assign(new TypeError(`cannot reach ${text}`), { code: "ECONNREFUSED" });

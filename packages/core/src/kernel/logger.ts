@@ -4,16 +4,16 @@ import { isError } from "./realm.ts";
 import type { Redactor } from "./redaction/redactor.ts";
 import { createRedactor } from "./redaction/redactor.ts";
 
-/** Facts that go with a log line. Values may be anything; writing them never throws. */
+/** Structured data for a log line. Any value is allowed; logging never throws. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** Writes one line. `message` is constant text, so that lines can be counted; what varies goes in `fields`. */
+/** Writes one line. Keep `message` constant, so that lines can be aggregated, and put variable data in `fields`. */
 export type LogLine = (message: string, fields?: LogFields) => void;
 
-/** Severity of a log line, least first. */
+/** The severity of a log line, in ascending order. */
 export type LogLevel = "debug" | "info" | "warn" | "error";
 
-/** Where this package reports what it does. Implementations never throw. */
+/** The logger that the engine writes to. Implementations must not throw. */
 export interface Logger {
   readonly debug: LogLine;
   readonly info: LogLine;
@@ -22,34 +22,34 @@ export interface Logger {
 }
 
 const LEVELS: readonly LogLevel[] = ["debug", "info", "warn", "error"];
-const nothing: LogLine = () => {};
+const noop: LogLine = () => {};
 
 /** A logger that drops every line. */
 export const silentLogger: Logger = {
-  debug: nothing,
-  info: nothing,
-  warn: nothing,
-  error: nothing,
+  debug: noop,
+  info: noop,
+  warn: noop,
+  error: noop,
 };
 
-/** How `jsonLogger` writes. */
+/** Options for `jsonLogger`. */
 export interface JsonLoggerOptions {
   readonly clock?: Clock;
-  /** Least severe level that is written; `debug` by default. */
+  /** The minimum level to write; `debug` by default. */
   readonly level?: LogLevel;
   readonly redactor?: Redactor;
 }
 
 /**
- * A logger that writes one JSON object a line: `time`, `level`, `message`, then the fields, redacted.
+ * A logger that writes one JSON object per line, with `time`, `level`, `message` and the redacted fields.
  *
- * @param write takes a line without its line end
+ * @param write receives each line without a trailing newline
  */
 export function jsonLogger(write: (line: string) => void, options: JsonLoggerOptions = {}): Logger {
   const { clock = systemClock, level: least = "debug", redactor = createRedactor() } = options;
 
-  const lineOf = (level: LogLevel): LogLine => {
-    if (LEVELS.indexOf(level) < LEVELS.indexOf(least)) return nothing;
+  const writerFor = (level: LogLevel): LogLine => {
+    if (LEVELS.indexOf(level) < LEVELS.indexOf(least)) return noop;
     return (message, fields) => {
       const head = {
         time: clock.now().toISOString(),
@@ -60,24 +60,24 @@ export function jsonLogger(write: (line: string) => void, options: JsonLoggerOpt
     };
   };
   return {
-    debug: lineOf("debug"),
-    info: lineOf("info"),
-    warn: lineOf("warn"),
-    error: lineOf("error"),
+    debug: writerFor("debug"),
+    info: writerFor("info"),
+    warn: writerFor("warn"),
+    error: writerFor("error"),
   };
 }
 
-/** A logger that adds `fields` to every line; a line's own fields win. */
+/** A logger that adds `fields` to every line; a line's own fields take precedence. */
 export function withFields(logger: Logger, fields: LogFields): Logger {
-  const lineOf =
+  const writerFor =
     (write: LogLine): LogLine =>
     (message, more) =>
       write(message, { ...fields, ...more });
   return {
-    debug: lineOf(logger.debug),
-    info: lineOf(logger.info),
-    warn: lineOf(logger.warn),
-    error: lineOf(logger.error),
+    debug: writerFor(logger.debug),
+    info: writerFor(logger.info),
+    warn: writerFor(logger.warn),
+    error: writerFor(logger.error),
   };
 }
 
@@ -91,7 +91,7 @@ function safeFields(redactor: Redactor, fields: LogFields | undefined): object {
   }
 }
 
-/** An error's stack is worth its space in a log; elsewhere it is left out. */
+/** Serialized errors normally omit the stack. Logs need it, so it is added as a separate field. */
 function withStacks(fields: LogFields): LogFields {
   const errors = Object.entries(fields).filter(([, value]) => isError(value));
   const stacks = errors.map(([key, error]) => [`${key}Stack`, (error as Error).stack]);

@@ -7,7 +7,7 @@ export class NonRetryableError extends Error {
   readonly nonRetryable = true;
 }
 
-/** Whether a thrown value says that it must not be retried. */
+/** Whether a thrown value has `nonRetryable: true`. */
 export function isNonRetryable(error: unknown): boolean {
   return (error as { readonly nonRetryable?: unknown } | null | undefined)?.nonRetryable === true;
 }

@@ -1,10 +1,11 @@
-/** Names that encoders of values refuse as keys, since a careless assignment under one of them changes what an object inherits. */
+/** Keys that SuperJSON rejects, because assigning to them can cause prototype pollution. */
 const ODD_KEYS = ["__proto__", "constructor", "prototype"] as const;
 
 /**
- * How an object with such a key travels between console, browser and command line: as its JSON. Payloads are anybody's, and one of them
- * would otherwise keep the whole answer from being read. Read back by `JSON.parse`, the key is a property like any other. Only JSON is
- * payload, so nothing is lost; to be registered with the encoder at both ends, under the same name.
+ * A SuperJSON transformer that sends an object with such a key as a JSON string between the console, the browser and
+ * the CLI. Payloads are untrusted, and without it a single payload would make a whole response fail. `JSON.parse`
+ * restores the key as an ordinary property, and payloads are plain JSON, so nothing is lost. Register it at both ends
+ * under the same name.
  *
  * @internal
  */
@@ -14,13 +15,13 @@ export const oddKeys = {
     value !== null &&
     !Array.isArray(value) &&
     ODD_KEYS.some((key) => Object.hasOwn(value, key)),
-  /** In a list, since the encoder goes on into what it is given for an object. */
+  /** Wrapped in an array, because the encoder recurses into the serialized form of an object. */
   serialize: (value: object): [json: string] => [JSON.stringify(value)],
   deserialize: ([json]: [json: string]): object => JSON.parse(json) as object,
 } as const;
 
 /**
- * What both ends call it.
+ * The name under which both ends register {@link oddKeys}.
  *
  * @internal
  */

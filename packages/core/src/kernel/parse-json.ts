@@ -4,13 +4,13 @@ import { jsonDepthExceeds, MAX_JSON_DEPTH, someJson } from "./json.ts";
 
 /** Limits for {@link parseJson}. */
 export interface ParseJsonOptions {
-  /** Cap on the text, in UTF-8 bytes, inclusive. Checked before anything is decoded or parsed. */
+  /** Maximum size in UTF-8 bytes, inclusive. Checked before decoding and parsing. */
   readonly maxBytes: number;
-  /** Deepest level a value may lie at. */
+  /** Maximum nesting depth. */
   readonly maxDepth?: number;
 }
 
-/** Only at the end of the parser's message: anywhere else it could be the quoted input. */
+/** Anchored to the end of the parser's message, because a match elsewhere could come from the quoted input. */
 const POSITION_AT_END = /at position (\d+)(?: \(line \d+ column \d+\))?$/;
 
 const utf8 = new TextDecoder("utf-8", { fatal: true });
@@ -19,10 +19,10 @@ const utf8 = new TextDecoder("utf-8", { fatal: true });
  * Parse untrusted JSON text (RFC 8259).
  *
  * - A key `__proto__` or `constructor` becomes an own property; no prototype changes.
- * - Of duplicate keys the last wins.
- * - `NaN` and `Infinity` are refused, and so are numbers too large for a double, such as `1e999`.
- * - An integer beyond 2^53 becomes the nearest double. Whoever needs its digits keeps the original bytes.
- * - A byte order mark is skipped in bytes, refused in a string.
+ * - The last of duplicate keys wins.
+ * - `NaN` and `Infinity` are rejected, as are numbers too large for a double, such as `1e999`.
+ * - An integer beyond 2^53 becomes the nearest double. Callers that need its digits must keep the original bytes.
+ * - A byte order mark is skipped in bytes, but rejected in a string.
  *
  * @throws {InvalidJsonError} if the text is too large (`size`), not UTF-8, not JSON, or too deep
  */
@@ -42,7 +42,6 @@ export function parseJson(input: string | Uint8Array, options: ParseJsonOptions)
   return value;
 }
 
-/** Size of a text in UTF-8 bytes. */
 export function utf8Bytes(input: string | Uint8Array): number {
   return typeof input === "string" ? Buffer.byteLength(input, "utf8") : input.byteLength;
 }
@@ -60,14 +59,14 @@ export function decodeUtf8(bytes: Uint8Array): string {
   }
 }
 
-/** @throws {InvalidConfigError} if a cap on bytes is not a whole number of at least 1 */
+/** @throws {InvalidConfigError} if the limit is not a positive integer */
 export function checkByteLimit(setting: string, maxBytes: number): void {
   if (!Number.isInteger(maxBytes) || maxBytes < 1) {
     throw new InvalidConfigError(setting, `must be an integer of at least 1, got ${maxBytes}`);
   }
 }
 
-/** A string has at least as many bytes as UTF-16 units, so most oversized ones need no counting. */
+/** A string has at least as many UTF-8 bytes as UTF-16 units, so `length` alone catches most oversized strings. */
 function exceedsBytes(input: string | Uint8Array, maxBytes: number): boolean {
   return input.length > maxBytes || utf8Bytes(input) > maxBytes;
 }
@@ -93,7 +92,7 @@ function syntaxError(text: string, error: unknown): InvalidJsonError {
 
 const NOT_JSON = "is not JSON: ";
 
-/** What to say after the name of something that {@link parseJson} refused: `is not JSON: the text is empty`. */
+/** Format a {@link parseJson} error to follow the name of the input: `is not JSON: the text is empty`. */
 export function notJsonProblem({ message }: InvalidJsonError): string {
   return NOT_JSON + message.replace(`the text ${NOT_JSON}`, "");
 }

@@ -33,7 +33,7 @@ async function runSaga(input: object, output: object): Promise<unknown> {
   return engine.client.result(order, "o-1");
 }
 
-it.each(VALUES)("%s from another realm is treated as from this one", async (source) => {
+it.each(VALUES)("treats %s from another realm like a value from this realm", async (source) => {
   const uses = [
     (value: object) => runSaga(value, {}),
     (value: object) => runSaga({}, value),

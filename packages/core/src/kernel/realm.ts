@@ -49,7 +49,10 @@ export function isPromise(value: unknown): value is Promise<unknown> {
   return value instanceof Promise || hasTag(value, "Promise");
 }
 
-/** For values of other realms only: one of ours has been judged by `instanceof`, whatever tag it claims. */
+/**
+ * Applies only to values from other realms. For values from this realm `instanceof` is authoritative, whatever their
+ * tag.
+ */
 function hasTag(value: unknown, tag: string): boolean {
   if (typeof value !== "object" || value === null || value instanceof Object) return false;
   try {

@@ -1,7 +1,7 @@
 import { isIdentifierName } from "./harmless-values.ts";
 import { MASK } from "./mask.ts";
 
-/** Groups of digits with single spaces or dashes between them; UUIDs come first, so that they are passed over. */
+/** Groups of digits separated by single spaces or dashes. UUIDs are matched first so that they can be skipped. */
 const DIGITS_OR_UUID =
   /[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}|(?<![A-Za-z\d]|\d\.)\d{2,}(?:[ -]\d{2,})*(?![A-Za-z\d])/gi;
 const UUID_LENGTH_DIGITS = 32;
@@ -9,7 +9,10 @@ const LABEL_LENGTH_MAX = 24;
 const CARD_DIGITS_MIN = 13;
 const CARD_DIGITS_MAX = 19;
 
-/** Ranges and lengths of the issuers in use: timestamps and counters pass Luhn one time in ten, but start elsewhere. */
+/**
+ * Prefixes and lengths of active card issuers. One in ten timestamps and counters passes the Luhn check, but they have
+ * other prefixes.
+ */
 const ISSUED =
   /^(?:4(?:\d{12}|\d{15}|\d{18})|(?:5[1-5]|2[2-7]|35)\d{14}|3[47]\d{13}|3(?:0[0-5]|[689]\d)\d{11}|6\d{15,18}|5[06-9]\d{14,17})$/;
 
@@ -18,7 +21,10 @@ export function isCardNumber(digits: string): boolean {
   return ISSUED.test(digits) && passesLuhn(digits);
 }
 
-/** Mask the card numbers in a text, also in groups. Unbroken digits stay if their field or the preceding word labels an id. */
+/**
+ * Mask the card numbers in a text, including grouped ones. A run of digits without separators is kept if its field name
+ * or the preceding word marks it as an id.
+ */
 export function maskCardNumbers(text: string, field = ""): string {
   let isIdField: boolean | undefined;
   return text.replace(DIGITS_OR_UUID, (match, at: number) => {
@@ -37,7 +43,10 @@ function isAllDigitUuid(match: string): boolean {
   );
 }
 
-/** A run may hold more than the card ("7 4111 1111 …"), so every stretch of whole groups is tried, longest first. */
+/**
+ * A run may contain more than the card number ("7 4111 1111 …"), so every range of whole groups is tried, longest
+ * first.
+ */
 function maskInRun(run: string): string {
   const parts = run.split(/([ -])/);
   let out = "";

@@ -9,39 +9,39 @@ import {
 } from "../../testing/fixtures/redaction-corpus.ts";
 import { createRedactor, redact, redactErrorText } from "./redactor.ts";
 
-const shown = (sample: unknown) =>
+const redactSample = (sample: unknown) =>
   typeof sample === "string" ? redactErrorText(sample) : redact(sample).value;
 
 it(`misses ${KNOWN_MISSES.length} of ${SECRET_SAMPLES.length} secrets`, () => {
-  expect(SECRET_SAMPLES.filter((sample) => JSON.stringify(shown(sample)).includes(SECRET))).toEqual(
-    KNOWN_MISSES,
-  );
+  expect(
+    SECRET_SAMPLES.filter((sample) => JSON.stringify(redactSample(sample)).includes(SECRET)),
+  ).toEqual(KNOWN_MISSES);
 });
 
 it(`masks ${KNOWN_FALSE_POSITIVES.length} of ${HARMLESS_SAMPLES.length} harmless samples`, () => {
-  expect(HARMLESS_SAMPLES.filter((sample) => !isDeepStrictEqual(shown(sample), sample))).toEqual(
-    KNOWN_FALSE_POSITIVES,
-  );
+  expect(
+    HARMLESS_SAMPLES.filter((sample) => !isDeepStrictEqual(redactSample(sample), sample)),
+  ).toEqual(KNOWN_FALSE_POSITIVES);
 });
 
 it("changes nothing on a second pass", () => {
-  const once = SECRET_SAMPLES.map(shown);
-  expect(once.map(shown)).toEqual(once);
+  const once = SECRET_SAMPLES.map(redactSample);
+  expect(once.map(redactSample)).toEqual(once);
 });
 
 it("keeps the text around a secret", () => {
-  expect(shown("smtp://a@b.example:x1@mail:25; --password=x1 <pin>1</pin> end")).toBe(
+  expect(redactSample("smtp://a@b.example:x1@mail:25; --password=x1 <pin>1</pin> end")).toBe(
     "smtp://a@b.example:***@mail:25; --password=*** <pin>***</pin> end",
   );
 });
 
-it("tells a header tuple from a list of field names", () => {
-  expect(shown("[('Cookie', 'a=b'), ('Accept', 'c')] lacks ['password', 'email']")).toBe(
+it("distinguishes a header tuple from a list of field names", () => {
+  expect(redactSample("[('Cookie', 'a=b'), ('Accept', 'c')] lacks ['password', 'email']")).toBe(
     "[('Cookie', '***'), ('Accept', 'c')] lacks ['password', 'email']",
   );
 });
 
-it("still masks numeric secrets, cards in a sentence, and booleans under a project's own names", () => {
+it("still masks numeric secrets, card numbers in a sentence, and booleans under project-defined keys", () => {
   const card = "4111111111111111";
   const data = { pin: 1234, cardId: card, subject: `my number ${card}`, diabetic: true };
   expect(createRedactor({ extraKeys: ["diabetic"] }).redact(data).value).toEqual({
@@ -68,6 +68,6 @@ it.each([
   "redis-cli ",
 ])("finds a secret after 200 kB of %s", (piece) => {
   expect(
-    shown(`${piece.repeat(200_000 / piece.length)}\n. redis://:${SECRET}@cache`),
+    redactSample(`${piece.repeat(200_000 / piece.length)}\n. redis://:${SECRET}@cache`),
   ).not.toContain(SECRET);
 });

@@ -2,7 +2,7 @@ import { SagascopeError } from "../errors.ts";
 import type { JsonObject } from "../json.ts";
 import { isError } from "../realm.ts";
 
-/** A value could not be walked to the end, so nobody can say that no secret is left in it. */
+/** A value could not be traversed completely, so it may still contain secrets. */
 export class UnredactableError extends SagascopeError {
   readonly code = "UNREDACTABLE";
   readonly fault = "message";
@@ -12,7 +12,9 @@ export class UnredactableError extends SagascopeError {
   }
 }
 
-/** What to record in place of a value that {@link UnredactableError} was thrown for: the error's type, nothing else. */
+/**
+ * The placeholder to record for a value that caused an {@link UnredactableError}. It contains only the error's type.
+ */
 export function unrecordedMarker(error: unknown): JsonObject {
   return { _unrecorded: isError(error) ? error.name : typeof error };
 }

@@ -23,7 +23,7 @@ export function isIdentifierName(name: string): boolean {
   return IDENTIFIER.test(phrase) && !CARD_WORD.test(phrase);
 }
 
-/** Whether a word says what went wrong. */
+/** Whether a word describes a failure, such as "expired". */
 export function isCauseWord(word: string): boolean {
   return CAUSE.test(word);
 }
