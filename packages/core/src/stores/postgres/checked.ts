@@ -1,12 +1,12 @@
 import { CommitConflictError } from "../../ports/errors.ts";
 
-/** Of `sagascope.expect`: what was to be changed is not as it was. */
+/** Raised by `sagascope.expect` when a statement changed an unexpected number of rows. */
 const UNEXPECTED_SQLSTATE = "SG409";
 const UNIQUE_VIOLATION_SQLSTATE = "23505";
 
 /**
- * A statement that fails, and with it its transaction, unless it changes so many rows. Checked by the server: the statements
- * behind it are on their way already.
+ * Wrap a statement so that it fails, aborting its transaction, unless it changes the expected number of rows. The
+ * server does the check because the following statements are already pipelined.
  *
  * @param what - the kind of row, for the message
  * @param changes - an INSERT, UPDATE or DELETE without RETURNING
@@ -26,7 +26,7 @@ interface DriverError {
   readonly constraint?: unknown;
 }
 
-/** The conflict that an error of a commit's statement means, if it means one. */
+/** Translate a commit statement's error into a conflict; undefined if it is not one. */
 export function conflictOf(error: unknown): CommitConflictError | undefined {
   if (typeof error !== "object" || error === null) return undefined;
   const { code, detail, table } = error as DriverError;

@@ -19,7 +19,9 @@ export type TokenScope = (typeof TOKEN_SCOPES)[number];
 
 const TOKEN_PREFIX = "sgs_";
 const TOKEN_BYTES = 32;
-/** Precedes the hash of a limited token, so that a release which knows no limits does not find it. */
+/**
+ * Prefix for the hash of a limited token, so that an older release that cannot enforce limits does not find the token.
+ */
 const LIMITED = "limited:";
 
 const INSERT_TOKEN = `
@@ -37,18 +39,18 @@ const TOUCH_TOKEN = `UPDATE sagascope.api_token SET last_used_at = clock_timesta
 /**
  * Create a token. Only its hash is stored, so the value is returned only here.
  *
- * @throws {InvalidConfigError} if its scopes do not fit together, or its limits do not fit them
+ * @throws {InvalidConfigError} if the scopes conflict with each other or with the limits
  */
 export async function createApiToken(
   sql: Sql,
   request: Partial<TokenLimits> & {
     readonly name: string;
     readonly scopes: readonly TokenScope[];
-    /** For display. Ancestry goes by `userId` or `parentId`. */
+    /** For display only. Ancestry is determined by `userId` or `parentId`. */
     readonly createdBy: string;
-    /** The user who creates it. */
+    /** The user who creates the token. */
     readonly userId?: string;
-    /** The token that creates it. */
+    /** The token that creates this token. */
     readonly parentId?: string;
     readonly expiresAt?: Date;
   },

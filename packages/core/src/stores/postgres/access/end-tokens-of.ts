@@ -2,8 +2,9 @@ import type { Sql } from "../sql.ts";
 import type { TokenScope } from "./api-tokens.ts";
 
 /**
- * Scopes that act on behalf of a user, or see what only that user may. Their tokens are revoked when that user loses access.
- * `ingest`, `client` and `metrics` are used by services, which revoking them would stop.
+ * Scopes that act on behalf of a user or read data that only that user may see. Their tokens are revoked when the user
+ * loses access. `ingest`, `client` and `metrics` are excluded: services use them, and revoking them would stop those
+ * services.
  */
 export const PERSONAL_SCOPES = [
   "read",
@@ -26,12 +27,12 @@ const END_TOKENS = `
 /**
  * Revoke every token with a personal scope that descends from a user, directly or through other tokens.
  *
- * @param maker - the user's email address
- * @returns their ids
+ * @param userEmail - the user's email address
+ * @returns the ids of the revoked tokens
  */
-export async function endTokensOf(sql: Sql, maker: string): Promise<readonly string[]> {
+export async function endTokensOf(sql: Sql, userEmail: string): Promise<readonly string[]> {
   const rows = await sql.query<{ id: string }>("end api tokens", END_TOKENS, [
-    maker,
+    userEmail,
     PERSONAL_SCOPES,
   ]);
   return rows.map(({ id }) => id);

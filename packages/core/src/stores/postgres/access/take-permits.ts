@@ -1,6 +1,6 @@
 import type { Sql } from "../sql.ts";
 
-/** One statement, so that of any number of callers at once each finds what those before it left. */
+/** A single statement, so that each concurrent caller sees the count left by the previous one. */
 const TAKE = `
   INSERT INTO sagascope.rate_limit AS r (key, used, resets_at)
   VALUES ($1, $2::integer, clock_timestamp() + $4::double precision * interval '1 ms')
@@ -10,11 +10,11 @@ const TAKE = `
   WHERE r.used < $3::integer OR r.resets_at <= clock_timestamp()
   RETURNING used, extract(epoch FROM resets_at - clock_timestamp()) * 1000 AS "leftMs"`;
 
-const LEFT = `
+const TIME_LEFT = `
   SELECT greatest(0, extract(epoch FROM resets_at - clock_timestamp()) * 1000) AS "leftMs"
   FROM sagascope.rate_limit WHERE key = $1`;
 
-const FORGET =
+const DELETE_EXPIRED =
   "DELETE FROM sagascope.rate_limit WHERE resets_at < clock_timestamp() - interval '1 hour'";
 
 /** A rate limit: `max` calls per window of `windowMs`, by the database's clock. */
@@ -47,11 +47,11 @@ export async function takePermits(sql: Sql, limit: RateLimit, count = 1): Promis
     const tooMany = Math.max(0, taken.used - max);
     return { granted: Math.max(0, count - tooMany), leftMs: Number(taken.leftMs) };
   }
-  const [row] = await sql.query<{ leftMs: string }>("read rate limit", LEFT, [key]);
+  const [row] = await sql.query<{ leftMs: string }>("read rate limit", TIME_LEFT, [key]);
   return { granted: 0, leftMs: Number(row?.leftMs ?? windowMs) };
 }
 
 /** Delete expired rate limit windows. */
 export async function forgetOldRateLimits(sql: Sql): Promise<void> {
-  await sql.query("forget old rate limits", FORGET);
+  await sql.query("forget old rate limits", DELETE_EXPIRED);
 }

@@ -1,6 +1,6 @@
 import { InvalidConfigError } from "../../../kernel/errors.ts";
 
-/** What a limited token may reach. It reaches nothing that is not listed. */
+/** The resources that a limited token may access. Anything not listed is denied. */
 export interface TokenLimits {
   /** For `client`, `read` and `operate`. Dead-letter sources are listed as `source:<name>`. */
   readonly machines: readonly string[];
@@ -18,7 +18,7 @@ const UNLIMITED_SCOPES: readonly string[] = ["administer", "metrics"];
 /**
  * The limits of a new token; undefined if it has none.
  *
- * @throws {InvalidConfigError} unless each scope has its list and each list its scope
+ * @throws {InvalidConfigError} if a scope lacks the list that limits it, or a list has no matching scope
  */
 export function checkTokenLimits(
   scopes: readonly string[],

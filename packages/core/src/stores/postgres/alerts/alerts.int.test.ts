@@ -26,7 +26,7 @@ const send: SendAlert = async (channel, message) => {
   if (fail !== undefined) throw new Error(fail);
   sent.push({ channel, message });
 };
-const look = (owner = "one", now = NOON) =>
+const evaluate = (owner = "one", now = NOON) =>
   lookAtAlerts(
     {
       store: postgresAlertStore(fromPgPool(database.pool), keys),
@@ -55,8 +55,8 @@ const addLetter = (id: string, consumer = "mail") =>
      VALUES ($1, 'p', $2, $1, 'envelope', 'max_attempts', 's', '{}', 't', 5, '[]', 'f', 'c', '[]')`,
     [id, consumer],
   );
-/** Whatever the store decides by time, as if it had passed. */
-const pass = async (ms: number) => {
+/** Simulate elapsed time by backdating the store's timestamps. */
+const advanceTime = async (ms: number) => {
   await database.pool.query(
     "UPDATE sagascope.alert SET silent_since = silent_since - $1 * interval '1 ms'",
     [ms],
@@ -84,50 +84,50 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("alerts", () => {
-  it("are raised once, told, updated in silence, and told again when they are over", async () => {
+  it("notify once when raised, update without notifying, and notify again on recovery", async () => {
     const pool = fromPgPool(database.pool);
     const ruleId = await saveRule(pool, ruleOf({}), actor);
-    expect(await look()).toMatchObject({ leads: true, changes: 0 });
+    expect(await evaluate()).toMatchObject({ leads: true, changes: 0 });
 
     await addLetter("l-1");
-    await look();
+    await evaluate();
     await addLetter("l-2");
-    await look();
-    await look();
+    await evaluate();
+    await evaluate();
     expect(sent.map(({ message }) => message)).toMatchObject([
       { kind: "raised", rule: "letters", subject: "mail", summary: "mail: 1 new dead letter" },
     ]);
     expect(sent[0]?.channel).toMatchObject({ secret: SECRET });
 
     await database.pool.query("UPDATE sagascope.dead_letter SET resolved_at = clock_timestamp()");
-    await look();
-    await look();
-    expect(sent).toHaveLength(1); // silent, but not for long enough
-    await pass(RECOVER_AFTER_MS);
-    await look();
-    await look();
+    await evaluate();
+    await evaluate();
+    expect(sent).toHaveLength(1); // the signal has cleared, but not for long enough
+    await advanceTime(RECOVER_AFTER_MS);
+    await evaluate();
+    await evaluate();
     expect(sent.map(({ message }) => message.kind)).toEqual(["raised", "recovered"]);
     await deleteRule(pool, ruleId, actor);
   });
 
-  it("are held back in quiet hours, and forgone if they are over before the end", async () => {
+  it("are deferred during quiet hours, and dropped if they recover before those end", async () => {
     sent = [];
     const pool = fromPgPool(database.pool);
     const quiet = { from: "11:00", to: "13:00", zone: "UTC" };
     const ruleId = await saveRule(pool, ruleOf({ quiet }), actor);
     await addLetter("l-3");
-    await look();
+    await evaluate();
     expect(sent).toEqual([]);
-    await pass(3_600_000);
-    await look();
+    await advanceTime(3_600_000);
+    await evaluate();
     expect(sent.map(({ message }) => message.kind)).toEqual(["raised"]);
 
     await addLetter("l-4", "order");
-    await look();
+    await evaluate();
     await deleteRule(pool, ruleId, actor);
-    await look();
-    await pass(3_600_000);
-    await look();
+    await evaluate();
+    await advanceTime(3_600_000);
+    await evaluate();
     expect(sent.map(({ message }) => `${message.kind} ${message.subject}`)).toEqual([
       "raised mail",
       "recovered mail",
@@ -137,28 +137,28 @@ describe("alerts", () => {
     ).toHaveLength(1);
   });
 
-  it("are told again after a failure, which is shown meanwhile, whoever leads then", async () => {
+  it("record a failed notification, and the next leader retries it", async () => {
     sent = [];
     fail = "'example.com' answered 503";
     const pool = fromPgPool(database.pool);
     const noticeId = await testChannel(pool, channelId, actor);
-    await look();
+    await evaluate();
     const find = `SELECT outcome, attempts, last_error FROM sagascope.alert_notice WHERE id = ${noticeId}`;
     expect(await rows(find)).toEqual([{ outcome: null, attempts: 1, last_error: fail }]);
 
     fail = undefined;
     await database.pool.query("UPDATE sagascope.alert_watch SET leased_until = clock_timestamp()");
-    await pass(3_600_000);
-    expect(await look("another")).toMatchObject({ leads: true, notices: 1 });
+    await advanceTime(3_600_000);
+    expect(await evaluate("another")).toMatchObject({ leads: true, notices: 1 });
     expect(await rows(find)).toMatchObject([{ outcome: "sent", attempts: 2 }]);
     expect(sent.map(({ message }) => message.kind)).toEqual(["test"]);
   });
 
-  it("are evaluated by one process at a time, and raised once if two do all the same", async () => {
+  it("are evaluated by one process at a time, and raised once even if two evaluate", async () => {
     sent = [];
     const pool = fromPgPool(database.pool);
     await database.pool.query("UPDATE sagascope.alert_watch SET leased_until = clock_timestamp()");
-    const looks = await Promise.all(["a", "b", "c", "d"].map((owner) => look(owner)));
+    const looks = await Promise.all(["a", "b", "c", "d"].map((owner) => evaluate(owner)));
     expect(looks.filter(({ leads }) => leads)).toHaveLength(1);
 
     const ruleId = await saveRule(pool, ruleOf({ name: "twice" }), actor);
@@ -177,7 +177,7 @@ describe("alerts", () => {
     await deleteRule(pool, ruleId, actor);
   });
 
-  it("watch what nobody could tell from one machine: no worker, waiting, compensations [OPS-02]", async () => {
+  it("cover missing workers, overdue work, backlog age and the compensation ratio [OPS-02]", async () => {
     const pool = fromPgPool(database.pool);
     await database.pool.query(`
       INSERT INTO sagascope.machine_version (id, project, machine_id, version, structure_hash, content_hash, time_budget_ms,
@@ -209,12 +209,12 @@ describe("a project without a worker", () => {
       fromPgPool(database.pool),
       defineProject({ topics: [`${project.name}-events`], machines: [], routes: [], ...project }),
     );
-  const missed = async () =>
+  const projectsWithoutWorker = async () =>
     (await postgresAlertStore(fromPgPool(database.pool), keys).readings())
       .filter(({ signal }) => signal === "no-worker")
       .map(({ subject }) => subject);
 
-  it("is missed whether it has machines, relays or feeds, until a worker is there", async () => {
+  it("is reported until a worker starts, whether it has machines, relays or feeds", async () => {
     const nothing = async () => undefined;
     await register({
       name: "relays-only",
@@ -224,17 +224,19 @@ describe("a project without a worker", () => {
       name: "feeds-only",
       feeds: [{ name: "search", topic: "feeds-only-events", sink: nothing }],
     });
-    expect(await missed()).toEqual(expect.arrayContaining(["relays-only", "feeds-only"]));
+    expect(await projectsWithoutWorker()).toEqual(
+      expect.arrayContaining(["relays-only", "feeds-only"]),
+    );
 
     await database.pool.query(`
       INSERT INTO sagascope.worker (id, project, host, pid, version, machines)
       VALUES ('w-relays', 'relays-only', 'h', 1, '1', '[]')`);
-    expect(await missed()).not.toContain("relays-only");
+    expect(await projectsWithoutWorker()).not.toContain("relays-only");
   });
 });
 
 describe("rules", () => {
-  it("are told to whoever looks at them as soon as somebody changes one", async () => {
+  it("send a change notification as soon as one is saved", async () => {
     const client = await database.pool.connect();
     await client.query("LISTEN sagascope_change");
     const heard = new Promise<string | undefined>((resolve) => {
@@ -251,14 +253,14 @@ describe("rules", () => {
 describe("channels", () => {
   const store = () => postgresAlertStore(fromPgPool(database.pool), keys);
 
-  it("keep their secrets sealed, and out of the audit", async () => {
+  it("store their secrets sealed and keep them out of the audit log", async () => {
     const channels = await rows<object>("SELECT *, sealed::text FROM sagascope.alert_channel");
     const audit = await rows<object>("SELECT * FROM sagascope.audit_entry");
     expect(JSON.stringify([channels, audit])).not.toContain(SECRET);
     expect(JSON.stringify(audit)).toContain("alerts.channel");
   });
 
-  it("keep a secret that is left out when they are changed", async () => {
+  it("keep a secret that an update omits", async () => {
     const pool = fromPgPool(database.pool);
     const channel = { kind: "webhook", url: "https://example.com/other" } as const;
     await saveChannel(pool, keys, { id: channelId, name: "on call", channel }, actor);
@@ -272,14 +274,14 @@ describe("channels", () => {
     [{ kind: "webhook", url: "file:///etc/passwd", secret: SECRET }, "url"],
     [{ kind: "slack" }, "url"],
     [{ kind: "email", host: "mail", from: "a@b.c", to: [] }, "to"],
-  ] as const)("are refused with the name of what is wrong: %j", async (channel, field) => {
+  ] as const)("are rejected with the name of the invalid field: %j", async (channel, field) => {
     const draft = { id: undefined, name: "wrong", channel };
     await expect(saveChannel(fromPgPool(database.pool), keys, draft, actor)).rejects.toMatchObject({
       setting: field,
     });
   });
 
-  it("are not kept without a key to seal with", () => {
+  it("cannot be saved without a seal key", () => {
     const draft = {
       id: undefined,
       name: "n",
@@ -290,7 +292,7 @@ describe("channels", () => {
     );
   });
 
-  it("say so when their key is not here, and are given up when they were deleted", async () => {
+  it("report a missing seal key, and are absent from a claimed notice once deleted", async () => {
     const pool = fromPgPool(database.pool);
     const other = parseSealKeys(`k2:${generateSealKey()}`);
     await testChannel(pool, channelId, actor);

@@ -4,7 +4,7 @@ import { quietForMs } from "../../../alerts/quiet-hours.ts";
 import { newId } from "../../../kernel/ids.ts";
 import type { Sql } from "../sql.ts";
 
-/** Whoever evaluates at the same time finds it there. */
+/** Does nothing if a concurrent evaluation has already raised the alert. */
 const RAISE = `
   INSERT INTO sagascope.alert (id, rule_id, rule_name, signal, subject, value, summary)
   VALUES ($1, $2, $3, $4, $5, $6, $7)
@@ -20,18 +20,18 @@ const RECOVER = `
   UPDATE sagascope.alert SET recovered_at = clock_timestamp() WHERE id = $1 AND recovered_at IS NULL
   RETURNING rule_name AS "rule", signal, subject, value, summary, raised_at AS "raisedAt", recovered_at AS "recoveredAt"`;
 
-const TELL = `
+const QUEUE_NOTICES = `
   INSERT INTO sagascope.alert_notice (channel_id, channel_name, alert_id, kind, message, due_at)
   SELECT c.id, c.name, $1, $2, $3::json, clock_timestamp() + $5::float8 * interval '1 ms'
   FROM sagascope.alert_channel c WHERE c.id = ANY ($4::text[]) ORDER BY c.name`;
 
-/** Nobody was told yet that it was raised, so nobody has to be told that it is over. */
-const FORGO = `
+/** Cancels "raised" notifications that were never attempted. Those channels need no recovery notification either. */
+const CANCEL_UNSENT = `
   UPDATE sagascope.alert_notice SET ended_at = clock_timestamp(), outcome = 'needless'
   WHERE alert_id = $1 AND kind = 'raised' AND ended_at IS NULL AND attempts = 0
   RETURNING channel_id AS id`;
 
-const TOLD =
+const LIST_RAISED_CHANNELS =
   "SELECT channel_id AS id FROM sagascope.alert_notice WHERE alert_id = $1 AND kind = 'raised'";
 
 type Recovered = Required<
@@ -41,7 +41,7 @@ type Recovered = Required<
   readonly recoveredAt: Date;
 };
 
-/** Write one change, and what has to be told of it, in the caller's transaction. */
+/** Write one alert change and queue its notifications, in the caller's transaction. */
 export async function applyChange(sql: Sql, change: AlertChange, now: Date): Promise<void> {
   switch (change.kind) {
     case "raise":
@@ -74,7 +74,7 @@ async function raise(
     ...facts,
     raisedAt: raised.raisedAt.toISOString(),
   };
-  await tell(sql, message, rule.channels, quietForMs(rule.quiet, now));
+  await queueNotices(sql, message, rule.channels, quietForMs(rule.quiet, now));
 }
 
 async function recover(
@@ -84,9 +84,11 @@ async function recover(
 ): Promise<void> {
   const [alert] = await sql.query<Recovered>("recover alert", RECOVER, [id]);
   if (alert === undefined) return;
-  const needless = await sql.query<{ id: string }>("forgo notices", FORGO, [id]);
-  const asked = await sql.query<{ id: string }>("read notices", TOLD, [id]);
-  const told = asked.filter((channel) => !needless.some((each) => each.id === channel.id));
+  const needless = await sql.query<{ id: string }>("forgo notices", CANCEL_UNSENT, [id]);
+  const asked = await sql.query<{ id: string }>("read notices", LIST_RAISED_CHANNELS, [id]);
+  const raisedChannels = asked.filter(
+    (channel) => !needless.some((each) => each.id === channel.id),
+  );
   const { raisedAt, recoveredAt, ...facts } = alert;
   const message: AlertMessage = {
     kind: "recovered",
@@ -95,15 +97,15 @@ async function recover(
     raisedAt: raisedAt.toISOString(),
     recoveredAt: recoveredAt.toISOString(),
   };
-  await tell(
+  await queueNotices(
     sql,
     message,
-    told.map((channel) => channel.id),
+    raisedChannels.map((channel) => channel.id),
     quietForMs(rule?.quiet, now),
   );
 }
 
-async function tell(
+async function queueNotices(
   sql: Sql,
   message: AlertMessage,
   channels: readonly string[],
@@ -111,7 +113,7 @@ async function tell(
 ): Promise<void> {
   if (channels.length === 0) return;
   const { alertId, kind } = message;
-  await sql.query("tell channels", TELL, [
+  await sql.query("tell channels", QUEUE_NOTICES, [
     alertId,
     kind,
     JSON.stringify(message),

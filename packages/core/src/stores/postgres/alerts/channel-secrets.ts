@@ -5,14 +5,14 @@ import { SEALED_CHANNELS } from "../sealed-columns.ts";
 
 const { aadOf } = SEALED_CHANNELS;
 
-/** What a channel has that nobody may see again, by field. */
+/** The fields of each channel kind that are never shown again after saving. */
 const SECRETS = {
   webhook: ["secret"],
   slack: ["url"],
   email: ["password"],
 } as const satisfies Record<ChannelKind, readonly string[]>;
 
-/** A channel in two parts: what may be shown, and the rest, sealed for its id. */
+/** Split a channel into displayable settings and secrets. The secrets are sealed and bound to the channel's id. */
 export function sealChannel(
   keys: SealKeyRing,
   id: string,
@@ -29,9 +29,9 @@ export function sealChannel(
 }
 
 /**
- * Put a channel together again.
+ * Rebuild a channel from its settings and sealed secrets.
  *
- * @returns what stands in the way, in place of a channel whose key is not here or whose secrets were changed
+ * @returns a `problem` instead of the channel if the key is missing or the secrets were tampered with
  */
 export function openChannel(
   keys: SealKeyRing | undefined,

@@ -31,17 +31,17 @@ const SAVE_RULE = `
     updated_at = clock_timestamp()`;
 const DELETE_RULE = "DELETE FROM sagascope.alert_rule WHERE id = $1 RETURNING name";
 
-/** Whoever looks at rules and channels reads them again. */
-const HINT = `SELECT pg_notify('sagascope_change', '{"a":1}')`;
+/** Makes views of rules and channels reload. */
+const NOTIFY_CHANGE = `SELECT pg_notify('sagascope_change', '{"a":1}')`;
 
 const TEST = `
   INSERT INTO sagascope.alert_notice (channel_id, channel_name, kind, message)
   SELECT id, name, 'test', $2::json FROM sagascope.alert_channel WHERE id = $1
   RETURNING id::text AS id`;
 
-/** A channel as somebody fills it in. A secret that is left out stays as it was. */
+/** A channel as entered in a form. An omitted secret keeps its stored value. */
 export interface ChannelDraft {
-  /** Undefined: a new one. */
+  /** Undefined for a new channel. */
   readonly id: string | undefined;
   readonly name: string;
   readonly channel: Partial<AlertChannel> & Pick<AlertChannel, "kind">;
@@ -51,7 +51,7 @@ export interface ChannelDraft {
  * Create or update a channel. Audited with its name and kind, never with its secrets.
  *
  * @returns its id
- * @throws {InvalidConfigError} naming the field that cannot be used
+ * @throws {InvalidConfigError} naming the invalid field
  */
 export function saveChannel(
   pool: SqlPool,
@@ -84,7 +84,7 @@ export function saveChannel(
       ...[id, draft.name, channel.kind, settings, sealed, actor],
     ]);
     const outcome = before === undefined ? "created" : "changed";
-    await note(sql, actor, "alerts.channel", draft.name, outcome, { kind: channel.kind });
+    await auditAndNotify(sql, actor, "alerts.channel", draft.name, outcome, { kind: channel.kind });
     return id;
   });
 }
@@ -93,14 +93,15 @@ export function saveChannel(
 export function deleteChannel(pool: SqlPool, id: string, actor: string): Promise<void> {
   return pool.transaction("delete channel", async (sql) => {
     const [gone] = await sql.query<{ name: string }>("delete channel", DELETE_CHANNEL, [id]);
-    if (gone !== undefined) await note(sql, actor, "alerts.channel", gone.name, "deleted", {});
+    if (gone !== undefined)
+      await auditAndNotify(sql, actor, "alerts.channel", gone.name, "deleted", {});
   });
 }
 
 /**
- * Queue a test notification, which the process that evaluates alerts sends. Audited.
+ * Queue a test notification for the process that evaluates alerts to send. Audited.
  *
- * @returns the id of the notice, by which its outcome is found
+ * @returns the notice's id, for looking up its outcome
  * @throws {InvalidConfigError} if there is no such channel
  */
 export function testChannel(pool: SqlPool, id: string, actor: string): Promise<string> {
@@ -115,7 +116,7 @@ export function testChannel(pool: SqlPool, id: string, actor: string): Promise<s
       ...[id, JSON.stringify(message)],
     ]);
     if (notice === undefined) throw new InvalidConfigError("channel", "does not exist");
-    await note(sql, actor, "alerts.test", id, "requested", {});
+    await auditAndNotify(sql, actor, "alerts.test", id, "requested", {});
     return notice.id;
   });
 }
@@ -123,9 +124,9 @@ export function testChannel(pool: SqlPool, id: string, actor: string): Promise<s
 /**
  * Create or update a rule. Audited.
  *
- * @param rule - with an empty id for a new one
+ * @param rule - has an empty id if it is new
  * @returns its id
- * @throws {InvalidConfigError} naming the field that cannot be used
+ * @throws {InvalidConfigError} naming the invalid field
  */
 export function saveRule(pool: SqlPool, rule: AlertRule, actor: string): Promise<string> {
   if (!(ALERT_SIGNALS as readonly string[]).includes(rule.signal)) {
@@ -143,7 +144,7 @@ export function saveRule(pool: SqlPool, rule: AlertRule, actor: string): Promise
       ...[id, name, signal, threshold, machineId ?? null, channels],
       ...[quiet === undefined ? null : JSON.stringify(quiet), enabled, actor],
     ]);
-    await note(sql, actor, "alerts.rule", name, rule.id ? "changed" : "created", {
+    await auditAndNotify(sql, actor, "alerts.rule", name, rule.id ? "changed" : "created", {
       signal,
       threshold,
       enabled,
@@ -157,7 +158,8 @@ export function saveRule(pool: SqlPool, rule: AlertRule, actor: string): Promise
 export function deleteRule(pool: SqlPool, id: string, actor: string): Promise<void> {
   return pool.transaction("delete rule", async (sql) => {
     const [gone] = await sql.query<{ name: string }>("delete rule", DELETE_RULE, [id]);
-    if (gone !== undefined) await note(sql, actor, "alerts.rule", gone.name, "deleted", {});
+    if (gone !== undefined)
+      await auditAndNotify(sql, actor, "alerts.rule", gone.name, "deleted", {});
   });
 }
 
@@ -166,7 +168,7 @@ async function requireFreeName(sql: Sql, table: string, name: string, id: string
   if (taken.length > 0) throw new InvalidConfigError("name", `'${name}' is taken`);
 }
 
-async function note(
+async function auditAndNotify(
   sql: Sql,
   actor: string,
   action: string,
@@ -175,7 +177,7 @@ async function note(
   detail: Readonly<Record<string, string | number | boolean>>,
 ): Promise<void> {
   await appendAudit(sql, [{ actor, action, target, outcome, detail }]);
-  await sql.query("hint at change", HINT);
+  await sql.query("hint at change", NOTIFY_CHANGE);
 }
 
 function secretsOf(channel: AlertChannel): object {
@@ -193,7 +195,7 @@ function withoutAbsent(fields: object): object {
 
 const SECRET_LENGTH_MIN = 16;
 
-/** @throws {InvalidConfigError} naming the field that cannot be used, never with its value */
+/** @throws {InvalidConfigError} naming the invalid field, never its value */
 function checkChannel(channel: AlertChannel): AlertChannel {
   const missing = (field: string, problem = "is required") =>
     new InvalidConfigError(field, problem);

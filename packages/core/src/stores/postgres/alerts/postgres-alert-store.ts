@@ -13,7 +13,7 @@ const LEAD = `
   WHERE owner = $1 OR leased_until IS NULL OR leased_until < clock_timestamp()
   RETURNING owner`;
 const RESIGN = "UPDATE sagascope.alert_watch SET leased_until = NULL WHERE owner = $1";
-/** Locked for the transaction: a leader that was replaced meanwhile writes nothing. */
+/** The row lock is held for the transaction, so a leader that has been replaced writes nothing. */
 const STILL_LEADS = "SELECT owner FROM sagascope.alert_watch WHERE owner = $1 FOR UPDATE";
 
 const LIST_RULES = `
@@ -24,7 +24,7 @@ const LIST_OPEN = `
          (extract(epoch FROM clock_timestamp() - silent_since) * 1000)::float8 AS "silentMs"
   FROM sagascope.alert WHERE recovered_at IS NULL`;
 
-/** Tries are counted as they begin: a notice that kills its sender is not sent for ever. */
+/** Attempts are counted up front, so a notice that crashes its sender is not retried forever. */
 const CLAIM = `
   UPDATE sagascope.alert_notice n
   SET attempts = n.attempts + 1, due_at = clock_timestamp() + $2::float8 * interval '1 ms'
@@ -37,11 +37,11 @@ const FIND_CHANNELS = `
 
 const END = `
   UPDATE sagascope.alert_notice SET ended_at = clock_timestamp(), outcome = $2, last_error = $3 WHERE id = $1::bigint`;
-const AGAIN = `
+const RESCHEDULE = `
   UPDATE sagascope.alert_notice SET due_at = clock_timestamp() + $2::float8 * interval '1 ms', last_error = $3
   WHERE id = $1::bigint AND ended_at IS NULL`;
 
-const FORGET = `
+const DELETE_EXPIRED = `
   WITH notices AS (
     DELETE FROM sagascope.alert_notice WHERE ended_at < clock_timestamp() - $1::float8 * interval '1 ms'
   ), gone AS (
@@ -112,7 +112,7 @@ export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined)
     },
     settleNotice: (id, outcome) => settle(pool, id, outcome),
     forget: async (keepMs) => {
-      const [row] = await pool.query<{ count: number }>("forget alerts", FORGET, [keepMs]);
+      const [row] = await pool.query<{ count: number }>("forget alerts", DELETE_EXPIRED, [keepMs]);
       return row?.count ?? 0;
     },
   };
@@ -120,7 +120,7 @@ export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined)
 
 async function settle(pool: SqlPool, id: string, outcome: NoticeOutcome): Promise<void> {
   if (outcome.kind === "again") {
-    await pool.query("put notice off", AGAIN, [id, outcome.delayMs, outcome.error]);
+    await pool.query("put notice off", RESCHEDULE, [id, outcome.delayMs, outcome.error]);
     return;
   }
   const error = outcome.kind === "sent" ? null : outcome.error;

@@ -12,15 +12,15 @@ import { fromPgPool } from "../sql.ts";
 import { saveChannel, saveRule } from "./edit-alerts.ts";
 import { postgresAlertStore } from "./postgres-alert-store.ts";
 
-/** What is promised. */
+/** The documented limit on alert latency. */
 const PROMISED_MS = 30_000;
 const TICK_MS = 1_000;
 
 /**
- * Everything that is decided by time, as it would be that much later: time passes for the store by making all it holds older, so that no
- * result rests on how fast this machine is. What really passes meanwhile only makes it later for both watchers.
+ * Simulates elapsed time by backdating the stored timestamps, so results do not depend on this machine's speed. Real
+ * elapsed time adds to it equally for both watchers.
  */
-const PASS = [
+const BACKDATE = [
   "UPDATE sagascope.alert_watch SET leased_until = leased_until - $1 * interval '1 ms'",
   "UPDATE sagascope.alert_notice SET due_at = due_at - $1 * interval '1 ms' WHERE ended_at IS NULL",
   "UPDATE sagascope.dead_letter SET last_seen_at = last_seen_at - $1 * interval '1 ms'",
@@ -29,7 +29,7 @@ const PASS = [
   "UPDATE sagascope.instance SET updated_at = updated_at - $1 * interval '1 ms'",
 ];
 
-/** What makes each signal so, from this moment on. */
+/** SQL that triggers each signal. */
 const CONDITIONS = {
   "new-letter": `
     INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, subject, states, event_type, attempts,
@@ -97,7 +97,7 @@ beforeEach(async () => {
     INSERT INTO sagascope.worker (id, project, host, pid, version, machines) VALUES ('w', 'shop', 'h', 1, '1', '[]')`);
 });
 
-/** A process that looks every so often, until it is killed: it hands nothing on. */
+/** Simulates a process that evaluates alerts periodically until it is killed. It never resigns its leadership. */
 function watcher(owner: string, firstAtMs: number) {
   const options: AlertWatchOptions = {
     owner,
@@ -116,18 +116,18 @@ function watcher(owner: string, firstAtMs: number) {
   };
 }
 
-async function pass(ms: number): Promise<void> {
-  for (const statement of PASS) await database.pool.query(statement, [ms]);
+async function advanceTime(ms: number): Promise<void> {
+  for (const statement of BACKDATE) await database.pool.query(statement, [ms]);
 }
 
-describe("an alert on Postgres, told to a webhook", () => {
+describe("an alert on Postgres with a webhook channel", () => {
   const signals = Object.keys(CONDITIONS) as (keyof typeof CONDITIONS)[];
   const cases = signals.flatMap((signal) =>
     [TICK_MS, EVALUATE_MS].map((restMs) => ({ signal, restMs })),
   );
 
   it.each(cases)(
-    "of $signal is delivered once, within the half minute that is promised, if its leader is killed as it comes to be so [OPS-01]",
+    "delivers $signal once, within the promised 30 s, if the leader is killed just as the condition arises [OPS-01]",
     async ({ signal, restMs }) => {
       const rule = { id: "", name: signal, signal, threshold: 1, machineId: undefined };
       await saveRule(
@@ -140,17 +140,17 @@ describe("an alert on Postgres, told to a webhook", () => {
       expect(await leader.look()).toMatchObject({ leads: true, changes: 0 });
       expect(await other.look()).toMatchObject({ leads: false });
 
-      await database.pool.query(CONDITIONS[signal]); // the leader, which has just renewed its lease, looks no more
+      await database.pool.query(CONDITIONS[signal]); // the leader has just renewed its lease and now stops evaluating
 
       let nowMs = 0;
       while (delivered.length === 0 && nowMs < 2 * PROMISED_MS) {
         nowMs += TICK_MS;
-        await pass(TICK_MS);
+        await advanceTime(TICK_MS);
         await other.lookIfDue(nowMs);
       }
       expect(delivered).toMatchObject([{ kind: "raised", rule: signal }]);
       expect(nowMs).toBeLessThan(PROMISED_MS);
-      await pass(EVALUATE_MS);
+      await advanceTime(EVALUATE_MS);
       await other.look();
       expect(delivered).toHaveLength(1);
     },

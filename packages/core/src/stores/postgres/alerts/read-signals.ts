@@ -5,12 +5,12 @@ import { listFailureRises } from "../saga-failures/list-failure-rises.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { listInputs } from "../workers/list-inputs.ts";
 
-/** Letters count as new for so long. */
+/** How long a dead letter counts as new. */
 const NEW_LETTER_MS = 300_000;
-/** A rise in failed sagas is over after this long without a further one. */
+/** A rise in failed sagas ends after this long without another failure. */
 const RISE_ONGOING_MINUTES = 5;
 
-/** Letters that came, or came back, lately. */
+/** Dead letters that were recently created or failed again. */
 const NEW_LETTERS = `
   SELECT 'new-letter' AS signal, consumer AS subject, count(*)::float8 AS value FROM sagascope.dead_letter
   WHERE resolved_at IS NULL AND last_seen_at > statement_timestamp() - ${NEW_LETTER_MS} * interval '1 ms'
@@ -26,8 +26,9 @@ const STUCK_COMPENSATIONS = `
   GROUP BY 2`;
 
 /**
- * By project, since what waits is found by that and its time: a look at all timers would cost as much when none is late. By the
- * statement's time, which the server plans for; of any other it takes it that a third of all rows are older.
+ * Filters by project because pending work is indexed by project and due time; otherwise all timers would be scanned
+ * even when none is late. Uses `statement_timestamp()`, which the planner can evaluate. With a volatile clock it
+ * assumes that a third of all rows match.
  */
 const OVERDUE = `
   SELECT 'overdue' AS signal, machine_id AS subject, count(DISTINCT subject)::float8 AS value FROM (
@@ -50,7 +51,7 @@ const OLDEST_WAITING = `
          extract(epoch FROM clock_timestamp() - min(due_at))::float8 AS value
   FROM sagascope.delivery WHERE due_at <= clock_timestamp() GROUP BY 2`;
 
-/** Of each project that a worker has something to do for: machines, subscriptions, feeds or dead-letter sources. */
+/** Covers every project that needs a worker: one with machines, subscriptions, feeds or dead-letter sources. */
 const NO_WORKER = `
   SELECT 'no-worker' AS signal, p.project AS subject, 1::float8 AS value FROM (
     SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.subscription UNION SELECT project FROM sagascope.feed
@@ -70,16 +71,16 @@ const COMPENSATION_RATIO = `
   ) AS counted
   GROUP BY 2 HAVING sum(ended) >= ${RATIO_ENDED_MIN}`;
 
-/** The engine's sessions find all rows by key; these look at many at once. */
-const PLAN_FOR_MANY = `
+/** The engine's sessions are tuned for key lookups, but these queries scan many rows. */
+const ENABLE_BULK_PLANS = `
   SELECT set_config('enable_seqscan', 'on', true), set_config('enable_hashjoin', 'on', true),
          set_config('enable_mergejoin', 'on', true), set_config('plan_cache_mode', 'force_custom_plan', true)`;
 
-/** Reads all signals of all projects as they are now; what is not in the answer is zero. */
+/** Reads the current signals of all projects. A signal missing from the result is zero. */
 export function createSignalReader(pool: SqlPool): () => Promise<readonly AlertReading[]> {
   return () =>
     pool.transaction("read signals", async (sql) => {
-      await sql.query("plan for many", PLAN_FOR_MANY);
+      await sql.query("plan for many", ENABLE_BULK_PLANS);
       return readSignals(sql);
     });
 }

@@ -14,7 +14,7 @@ import { grantOf, peopleBehind } from "./people-behind.ts";
 
 const LOCK = "SELECT pg_advisory_xact_lock(727091, hashtext($1))::text";
 
-/** An approval does not outlive the rights of its approver: the request needs another one. */
+/** Returns an approved request to pending if its approver's permissions have changed. */
 const LAPSE = `
   UPDATE sagascope.approval a SET state = 'pending', decided_by = NULL, decider_id = NULL, decider_grant = NULL
   WHERE target_id = $1 AND state = 'approved' AND decider_grant IS DISTINCT FROM ${grantOf("a.decider_id")}`;
@@ -35,14 +35,14 @@ const REQUEST = `
 
 const USE = "UPDATE sagascope.approval SET state = 'used' WHERE id = $1";
 
-/** Everything that an approval is bound to. It must not name a customer, except in the reason. */
+/** Everything that an approval is bound to. Only the reason may identify a customer. */
 interface Action {
   readonly permission: ApprovalPermission;
   readonly targetId: string;
   readonly hash: string;
   readonly options: JsonObject;
   readonly reason: string;
-  /** The dry runs that an approval may rest on, newest first. Absent if the action has no separate dry run. */
+  /** The dry runs that an approval may be based on, newest first. Absent if the action has no separate dry run. */
   readonly listDryRuns?: () => Promise<readonly string[]>;
 }
 
@@ -56,9 +56,9 @@ interface OpenRequest {
 export type Approved = { readonly approvalId?: string; readonly approvedBy?: string };
 
 /**
- * Use up the approval of exactly this action, in the transaction that performs it. Without one, store a request.
+ * Consume the approval for exactly this action, in the transaction that performs it. If there is none, store a request.
  *
- * @returns an error for the caller to throw after it has committed the request, if the action must not be performed
+ * @returns an error if the action must not be performed; the caller throws it after committing the request
  * @throws {OperationRefusedError} if approval cannot be requested
  */
 export async function claimApproval(

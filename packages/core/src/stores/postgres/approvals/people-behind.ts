@@ -3,9 +3,10 @@ import { findTokenOwners } from "../access/find-token-owners.ts";
 import type { Sql } from "../sql.ts";
 
 /**
- * The ids of the users that an account counts as.
+ * The ids of the users that an account acts for.
  *
- * @throws {OperationRefusedError} for a token that descends from no user, because its holder could be on both sides
+ * @throws {OperationRefusedError} for a token that descends from no user, because its holder could be both requester
+ *   and approver
  */
 export async function peopleBehind(
   sql: Sql,
@@ -18,7 +19,10 @@ export async function peopleBehind(
   );
 }
 
-/** SQL for a text that changes when the rights of a user or token do; null once it is disabled, revoked or expired. */
+/**
+ * SQL for a string that changes whenever a user's or token's permissions change. It is null once the account is
+ * disabled, revoked or expired.
+ */
 export function grantOf(accountId: string): string {
   return `coalesce(
     (SELECT ROW(u.role, r.permissions, r.machines)::text FROM sagascope."user" u LEFT JOIN sagascope.role r ON r.name = u.role

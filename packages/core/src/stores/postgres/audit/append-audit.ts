@@ -8,7 +8,10 @@ import type { AuditEntry } from "../../../ports/step-commit.ts";
 import type { Sql, SqlSession } from "../sql.ts";
 import { type Statement, type TextRow, toArrayLiteral } from "../statement.ts";
 
-/** One writer at a time: a chain has one end. Taken in a statement of its own, so that the next one sees the last row. */
+/**
+ * Serializes appends so that the chain cannot fork. Taken in a separate statement, so that the next statement's
+ * snapshot includes the last row.
+ */
 const LOCK_CHAIN = "SELECT pg_advisory_xact_lock(727073, 2)::text"; // as text: Prisma cannot read void
 const LAST_ROW = `
   SELECT a.seq, a.hash, to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS now
@@ -35,9 +38,9 @@ interface LastRow {
 type ChainRow = AuditRowFields & { readonly hash: string; readonly value: AuditValue | undefined };
 
 /**
- * Append to the audit chain in the caller's transaction, so that the entry commits with the change it records.
- * What may be customer data is stored beside the chain, where an erasure can delete it.
- * Needs an open transaction. The chain stays locked until that ends, so call this last.
+ * Append to the audit chain in the caller's transaction, so that the entry commits with the change it records. Possible
+ * customer data is stored outside the chain, where an erasure can delete it. Needs an open transaction. The chain stays
+ * locked until the transaction ends, so call this last.
  */
 export async function appendAudit(sql: Sql, entries: readonly AuditEntry[]): Promise<void> {
   if (entries.length === 0) return;
@@ -46,7 +49,7 @@ export async function appendAudit(sql: Sql, entries: readonly AuditEntry[]): Pro
   await insertAfter(sql, last ?? { seq: null, hash: null, now: "" }, entries);
 }
 
-/** Keep others from appending until the caller's transaction ends. */
+/** Block other appends until the caller's transaction ends. */
 export async function lockAuditChain(sql: Sql): Promise<void> {
   await sql.query("lock audit chain", LOCK_CHAIN);
 }
@@ -93,7 +96,7 @@ async function insertAfter(sql: Sql, last: LastRow, entries: readonly AuditEntry
   ]);
 }
 
-/** Each row points back to the one before. */
+/** Build rows that each contain the previous row's hash. */
 function linked(entries: readonly AuditEntry[], last: LastRow): readonly ChainRow[] {
   const rows: ChainRow[] = [];
   let seq = BigInt(last.seq ?? "0");

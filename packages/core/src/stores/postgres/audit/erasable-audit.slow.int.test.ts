@@ -21,7 +21,7 @@ const entryOf = (subject: string) => ({
 });
 const chain = () => listAudit(sql, { limit: 100 });
 
-/** As release 0.2.0 writes an entry. */
+/** Append an entry in the format of release 0.2.0. */
 async function appendOld(subject: string): Promise<void> {
   const last = (await chain()).at(-1);
   const { detail, ...entry } = entryOf(subject);
@@ -54,7 +54,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("verifies a chain of old, new and erased entries, also as an older release does", async () => {
+it("verifies a chain of old, new and erased entries, including with an older release's check", async () => {
   const rows = await chain();
   expect(rows.map(({ value }) => value && typeof value)).toEqual([
     null,

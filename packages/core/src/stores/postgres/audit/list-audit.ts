@@ -11,7 +11,10 @@ export const AUDIT_COLUMNS = `
   a.seq::text AS seq, to_char(a.at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS at, a.actor, a.action, a.target,
   a.reason, a.outcome, a.detail::text AS detail, a.prev_hash AS "prevHash", a.hash`;
 
-/** A value counts as erased only if the chain says so. Otherwise anybody who can write to the table could hide one. */
+/**
+ * A value counts as erased only if the chain records that erasure. Otherwise anyone with write access to the table
+ * could hide a value.
+ */
 const LIST_AUDIT = `
   WITH page AS MATERIALIZED (
     SELECT * FROM sagascope.audit WHERE seq > $1::bigint ORDER BY seq LIMIT $2::int
@@ -28,7 +31,7 @@ const LIST_AUDIT = `
               WHEN v.seq IS NOT NULL THEN '{}'::json END AS value
   FROM page a LEFT JOIN beside v ON v.seq = a.seq ORDER BY a.seq`;
 
-/** A page of the audit chain in order, after a given row, with the texts as they were written unless they are erased. */
+/** A page of the audit chain in order, after a given row. Includes the original texts unless they were erased. */
 export async function listAudit(
   sql: Sql,
   { afterSeq = "0", limit }: { readonly afterSeq?: string; readonly limit: number },

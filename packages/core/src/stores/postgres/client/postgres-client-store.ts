@@ -21,7 +21,9 @@ const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
 
 const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type, 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
 
-/** A dead letter of a start does not block while another start is pending. `$3` leaves out instances that are not settled. */
+/**
+ * A dead-lettered start is not a blocker while another start is pending. `$3` excludes instances that are not settled.
+ */
 const READ = `
   SELECT k.n::int, b.blocker, CASE WHEN i.status IS NOT NULL THEN
            json_build_object('status', i.status, 'phase', i.phase, 'states', i.states, 'snapshot', i.snapshot) END AS instance
@@ -82,7 +84,7 @@ export function postgresClientStore(sql: Sql): ClientStore {
   ): Promise<Published> => {
     const events = [{ topic: directTopicOf(machineId), envelope }];
     const published = await lookUpAndInsert(on, events, "received", lookUp);
-    // The redelivery of an erased event has no delivery either.
+    // A redelivered event that was erased also creates no delivery.
     if (published.deliveries === 0) await findMachine(machineId, on);
     return published;
   };

@@ -12,10 +12,13 @@ import { postgresClientStore } from "./postgres-client-store.ts";
 
 const APPLICATION = "sagascope-client";
 
-/** Where the database is. */
+/** Connection settings for the database client. */
 export interface DatabaseClientOptions {
   readonly databaseUrl: string;
-  /** For notifications, if `databaseUrl` leads to a pooler in transaction mode. Without it, `result` polls every second. */
+  /**
+   * Used for notifications if `databaseUrl` points to a pooler in transaction mode. Without it, `result` polls every
+   * second.
+   */
   readonly directDatabaseUrl?: string;
 }
 
@@ -36,7 +39,7 @@ export function clientOn(sql: Sql, subscribe: Subscribe): Client {
   return createStoreClient(store, notifiedSettling(store, subscribe));
 }
 
-/** Like {@link clientOn}, for callers who are shown masked data: the errors that a snapshot keeps are masked. */
+/** Like {@link clientOn}, but masks the errors stored in snapshots, for callers who may see only masked data. */
 export function displayClientOn(sql: Sql, subscribe: Subscribe): Client {
   const plain = postgresClientStore(sql);
   const store: typeof plain = {
@@ -62,7 +65,7 @@ function instanceChanges(connectionString: string): Subscribe {
     });
 }
 
-/** A new dead letter is announced without the name of its instance. */
+/** The notification for a new dead letter does not name its instance. */
 function namesIn(payload: string): readonly string[] | undefined {
   try {
     const { i = [], more, d } = JSON.parse(payload) as { i?: string[]; more?: 1; d?: 1 };

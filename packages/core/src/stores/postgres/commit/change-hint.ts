@@ -1,23 +1,22 @@
 import type { StepCommit } from "../../../ports/step-commit.ts";
 
-/** A NOTIFY payload holds at most 8,000 bytes; a hint stays well below. */
+/** Keeps the payload well below NOTIFY's limit of 8,000 bytes. */
 const NAMES_MAX = 60;
 const BYTES_MAX = 7_000;
 const MUCH_CHANGED = JSON.stringify({ more: 1, d: 1, a: 1 });
 
-/** What commits changed, so that screens know what to read again. A hint: polling stays behind it. */
+/** Summarizes what commits changed, so that console views know what to reload. Best effort: polling is the fallback. */
 export interface ChangeHint {
-  /** Keeps some names, and nothing else of the commit. */
+  /** Retains only a bounded number of names, not the commit. */
   add(commit: StepCommit): void;
   isEmpty(): boolean;
-  /** As a notification's payload. */
+  /** The NOTIFY payload. */
   text(): string;
 }
 
-/** An empty hint, for one announcement. */
 export function createChangeHint(): ChangeHint {
   const names = { i: new Set<string>(), e: new Set<string>(), c: new Set<string>() }; // instances, conversations, commands
-  const flags: { d?: 1; a?: 1; more?: 1 } = {}; // dead letters, audit, more than is named
+  const flags: { d?: 1; a?: 1; more?: 1 } = {}; // dead letters, audit, names were omitted
 
   const note = (among: Set<string>, name: string): void => {
     if (among.size < NAMES_MAX) among.add(name);
