@@ -1,4 +1,4 @@
-/** Wakes all who wait for the next change. */
+/** A change signal: `notify` resolves every promise returned by `next`. */
 export interface Broadcast {
   notify(): void;
   next(): Promise<void>;

@@ -38,7 +38,7 @@ export type AddressForm = readonly [required: readonly Key[], optional?: readonl
 const NAMING = ["queue", "exchange", "routingKey", "stream", "subject", "topic"] as const;
 const FLAGS: readonly string[] = ["dedicated", "mandatory"];
 
-/** For people: `exchange 'shop', routingKey 'order.*'`. */
+/** Format an address for display: `exchange 'shop', routingKey 'order.*'`. */
 export function addressName(address: BrokerAddress): string {
   return NAMING.flatMap((key) =>
     address[key] === undefined ? [] : [`${key} '${address[key]}'`],

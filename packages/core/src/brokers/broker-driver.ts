@@ -38,47 +38,60 @@ export interface OutgoingMessage {
   readonly contentType: string;
 }
 
-/** Where a driver puts what arrives. */
+/** The buffer that a driver pushes received messages into. */
 export interface Inflow {
-  /** How many more may be pushed now; a driver whose broker limits what is in flight may go beyond by as many. */
+  /** Free buffer slots. A driver that relies on the broker's prefetch limit may exceed it by up to that limit. */
   room(): number;
   push(arrivals: readonly Arrival[]): void;
-  /** Settles once there may be room, or the source is closed. */
+  /** Resolves when buffer space may have become free, or the source is closed. */
   changed(): Promise<void>;
   /**
-   * The broker wants these back. Those that wait are taken out and handed out no more; the others are in somebody's hands, and can still
-   * be settled.
+   * Withdraw messages that the broker is reclaiming. Buffered ones are removed and never dispatched; those in flight
+   * can still be settled.
    *
-   * @returns those that were taken out
+   * @returns the messages that were removed
    */
   recall(arrivals: readonly Arrival[]): readonly Arrival[];
-  /** These went back to the broker with their connection: they come again, and settling them means nothing. */
+  /**
+   * Report messages that the broker requeued when their connection closed. They will be redelivered, so settling them
+   * has no effect.
+   */
   lost(arrivals: readonly Arrival[]): void;
-  /** The connection works, or does not. */
+  /** Report a successful call to the broker. */
   worked(): void;
-  /** It does not; or the broker, or what is needed here, refuses. It is told once, and tried on. */
+  /**
+   * Report a connection failure, a rejection by the broker or a local problem such as a missing package. It is logged
+   * once, and the driver keeps retrying.
+   */
   failed(error: unknown): void;
-  /** The same for one of several that are brought by themselves: what another of them is refused stays known while this one works. */
+  /**
+   * A separate health reporter for one of several independent fetch loops, so that a success in one loop does not clear
+   * another's error.
+   */
   apart(): Pick<Inflow, "worked" | "failed">;
 }
 
-/** One message that a broker handed to us. */
+/** One message received from a broker. */
 export interface Arrival {
   readonly body: Uint8Array;
   readonly headers: Readonly<Record<string, string>>;
   /** What `headers` cannot hold. Called only for a message that is not an acceptable CloudEvent. */
   readonly details?: () => Pick<RawMessage, "rawHeaders" | "properties">;
-  /** How often it was handed out before; undefined where the broker does not count. */
+  /** Number of earlier deliveries; undefined if the broker does not count them. */
   readonly redeliveries: number | undefined;
-  /** Gone for good. */
+  /** Remove the message permanently. */
   ack(): Promise<void>;
   /**
-   * To be handed out again.
+   * Schedule a redelivery.
    *
-   * @returns `kept` if it stays here, with the broker's new count where there is one; `returned` if the broker brings it again
+   * @returns `kept` if the message stays in the local buffer, with the broker's new redelivery count if available;
+   *   `returned` if the broker will redeliver it
    */
   requeue(delayMs: number): Promise<Requeued>;
-  /** Give it back for others to have at once; as if it had never come, as far as the broker can, unless it was handed out. */
+  /**
+   * Return the message to the broker for immediate delivery to another consumer. If it was never dispatched, the
+   * delivery is not counted, where the broker allows that.
+   */
   release(wasHandedOut: boolean): Promise<void>;
 }
 
@@ -88,20 +101,23 @@ export type Requeued =
 
 /** A topic being consumed. */
 export interface BrokerSource {
-  /** After this without renewal the broker hands messages to others; undefined: it asks for none. */
+  /**
+   * The broker redelivers a message to other consumers unless its lease is renewed within this time. Undefined if the
+   * broker has no leases.
+   */
   readonly leaseMs: number | undefined;
-  /** Begin the leases of these anew. Absent where the broker asks for none. */
+  /** Renew the leases of these messages. Absent if the broker has no leases. */
   renew?(arrivals: readonly Arrival[]): Promise<void>;
   /**
    * Resolves once the fetch in flight, if any, has pushed its messages or failed. A source with leases that can hold several
    * messages of a subject needs it to keep their order when they are released.
    */
   fetched?(): Promise<void>;
-  /** Whether the broker has nothing more to bring now. */
+  /** Whether the broker currently has no more messages to deliver. */
   isEmpty(): Promise<boolean>;
-  /** Bring nothing more; what arrived can still be settled. */
+  /** Stop fetching. Messages already received can still be settled. */
   pause(): Promise<void>;
-  /** Let go of everything; what is not settled comes again. */
+  /** Release all resources. Unsettled messages are redelivered. */
   close(): Promise<void>;
 }
 

@@ -20,28 +20,28 @@ import {
   runThrough,
 } from "./contract/run-through.contract.ts";
 
-/** What can be broken here; what cannot is a sentence that says why, and stands in a title. */
+/** The faults that can be injected. An unsupported one is a string with the reason, which appears in a test title. */
 export interface FaultAbilities {
-  /** The server can be killed, and started again over what it had written. */
+  /** The server can be killed and restarted with its persisted data. */
   readonly restarts: Capability;
 }
 
-/** A server behind something that breaks it. */
+/** A server with fault injection. */
 export interface BrokerFaults {
   connect(options?: BrokerOptions): Broker;
-  /** Break every connection; they can be opened again at once. */
+  /** Break every connection; clients can reconnect immediately. */
   cut(): void;
-  /** Break every connection, and each that is tried, until told otherwise. */
+  /** While set, break all existing and new connections. */
   away(isAway: boolean): void;
-  /** The server takes what it is sent and answers nothing, until told otherwise. */
+  /** While set, the server accepts data but never responds. */
   hang(isHanging: boolean): void;
-  /** The same from another process, which is killed. */
+  /** How a child process, which the test kills, connects to the same server. */
   elsewhere(): BrokerElsewhere;
-  /** Called only where the server `restarts`. */
+  /** Called only if {@link FaultAbilities.restarts} is true. */
   restart?(): Promise<void>;
 }
 
-/** What a broker owes its users when things break. */
+/** The guarantees that every broker must keep under faults. */
 export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaults): void {
   const brokers: Broker[] = [];
   const connect = (options?: BrokerOptions): Broker => {
@@ -58,7 +58,7 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
   });
 
   const unless = can.restarts === true ? "" : `; it is not killed, since ${can.restarts}`;
-  it(`loses nothing and keeps each subject's order while the server is away${unless} [ORD-03]`, async () => {
+  it(`loses nothing and keeps each subject's order while the server is unreachable${unless} [ORD-03]`, async () => {
     const [watching, topic] = [connect(), newTopic()];
     await watching.createTopics([topic]);
     await runThrough(connect, async () => {
@@ -96,23 +96,23 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
   endedConsumerCase(connect);
   killedConsumerCase(connect, () => open().elsewhere());
 
-  it("tells once that the broker is gone, however often it is tried, and then that it is back [BRK-32][BRK-26]", async () => {
+  it("reports a disconnect once despite repeated failures, and then the reconnect [BRK-32] [BRK-26]", async () => {
     const { away } = open();
-    const told: string[] = [];
+    const events: string[] = [];
     const broker = connect({
-      onDisconnect: () => told.push("gone"),
-      onReconnect: () => told.push("back"),
+      onDisconnect: () => events.push("gone"),
+      onReconnect: () => events.push("back"),
     });
     const topic = newTopic();
     await broker.createTopics([topic]);
     await broker.publish(topic, envelopeOf("order-1", 0));
     const subscription = broker.subscribe(topic);
     await (await subscription.take(1))[0]?.ack();
-    expect(told).toEqual([]);
+    expect(events).toEqual([]);
     away(true);
     try {
       for (let tries = 0; tries < sized(2, 3); tries += 1) await untilUnreachable(broker, topic);
-      expect([told, broker.health().healthy]).toEqual([["gone"], false]);
+      expect([events, broker.health().healthy]).toEqual([["gone"], false]);
     } finally {
       away(false);
     }
@@ -120,12 +120,12 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
       const works = await isPublished(broker, topic);
       return works && broker.health().healthy;
     });
-    expect(told.slice(0, 2)).toEqual(["gone", "back"]);
-    // What was under way at the return may fail after it, and is an outage of its own then.
-    for (const [at, word] of told.entries()) expect(word).toBe(at % 2 === 0 ? "gone" : "back");
+    expect(events.slice(0, 2)).toEqual(["gone", "back"]);
+    // A call in flight during the reconnect may fail afterwards, which counts as another outage.
+    for (const [at, word] of events.entries()) expect(word).toBe(at % 2 === 0 ? "gone" : "back");
   });
 
-  it("says when it is asked whether the broker is there, once it was and once it is not", async () => {
+  it("ping succeeds while the server is reachable and fails while it is not", async () => {
     const { away } = open();
     const broker = connect();
     if (broker.ping === undefined) throw new Error("has a server, and cannot ask it");
@@ -177,14 +177,14 @@ function restartCases(connect: () => Broker, open: () => BrokerFaults): void {
     await runThrough(connect, restart);
   });
 
-  it("has after a kill and a restart what it confirmed before, if it says that it survives one, and has it in order", async () => {
+  it("keeps confirmed messages in order across a kill and restart, as `survivesRestart` declares", async () => {
     const broker = connect();
     const topic = newTopic();
     await broker.createTopics([topic]);
     for (let n = 0; n < EACH; n += 1) await broker.publish(topic, envelopeOf("order-1", n));
     await restart();
     const { survivesRestart } = broker.capabilities;
-    // A condition that it names instead (Redis: `appendonly`) is one that the server of the tests meets.
+    // If the capability names a condition instead (Redis: `appendonly`), the test server meets it.
     expect([true, expect.stringContaining("appendonly")]).toContainEqual(survivesRestart);
     await publishSurely(broker, topic, "order-1", EACH);
     const numbers = (await consume(connect(), topic, EACH + 1)).map(numberOf);

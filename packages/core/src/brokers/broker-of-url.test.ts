@@ -13,13 +13,13 @@ describe("brokerOfUrl", () => {
     ["kafkas://u:p@host:9093?mechanism=SCRAM-SHA-512", "kafka"],
     ["sqs://eu-central-1", "sqs"],
     ["memory:", "memory"],
-  ])("takes %s for %s, and connects to nothing yet", (url, name) => {
+  ])("maps %s to %s without connecting", (url, name) => {
     const broker = brokerOfUrl(url);
     expect(broker.name).toBe(name);
     expect(broker.health()).toEqual({ healthy: true, inFlight: 0 });
   });
 
-  it("refuses what names no broker, and quotes no password", () => {
+  it("rejects an unsupported URL without quoting its password", () => {
     expect(() => brokerOfUrl("ftp://user:hunter2@host")).toThrow(
       /broker must begin with .* 'ftp:'/,
     );

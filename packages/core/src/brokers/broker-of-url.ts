@@ -44,10 +44,10 @@ export function brokerOfUrl(url: string, options: BrokerOptions = {}): Broker {
 /** The SDK's settings for `sqs://<region>`. */
 export function sqsClientOfUrl(url: string): SqsOptions["client"] {
   const { hostname, searchParams } = new URL(url);
-  return { region: hostname, ...serverAt(searchParams.get("endpoint")) };
+  return { region: hostname, ...endpointOptions(searchParams.get("endpoint")) };
 }
 
-/** Such a server need not know under which name it is reached, so the names of its queues are no addresses. */
-function serverAt(endpoint: string | null) {
+/** A custom SQS server may not know its external address, so its queue URLs cannot be used as endpoints. */
+function endpointOptions(endpoint: string | null) {
   return endpoint === null ? {} : { endpoint, useQueueUrlAsEndpoint: false };
 }

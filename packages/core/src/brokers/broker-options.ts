@@ -16,7 +16,6 @@ export interface BrokerOptions extends ConnectionHooks {
 /** The key under which a contract test passes a {@link BrokerClock} through any broker's options. */
 export const BROKER_CLOCK: unique symbol = Symbol.for("sagascope.brokerClock");
 
-/** Time as a broker sees it. */
 export interface BrokerClock {
   /** Monotonic. */
   nowMs(): number;

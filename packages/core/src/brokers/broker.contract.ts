@@ -11,7 +11,10 @@ import { orderCases } from "./contract/order.contract.ts";
 import { settlingCases } from "./contract/settling.contract.ts";
 import { unreadableCases } from "./contract/unreadable.contract.ts";
 
-/** What any broker owes publishers and consumers [BRK-15]. Call it inside a `describe` named after the implementation. */
+/**
+ * The guarantees that every broker gives publishers and consumers [BRK-15]. Call it inside a `describe` named after the
+ * implementation.
+ */
 export function brokerContract(options: BrokerContractOptions): void {
   let server: BrokerUnderTest;
   const brokers: Broker[] = [];

@@ -60,7 +60,7 @@ export interface Broker {
    * @throws {InvalidConfigError} if the address does not fit this kind of broker
    */
   input?(address: BrokerAddress, group: string): BrokerInput;
-  /** The same to publish to. */
+  /** An existing queue, exchange, stream or topic to publish to; see `input`. */
   output?(address: BrokerAddress): BrokerOutput;
   /**
    * Check that a topic could be created, without creating it.
@@ -101,21 +101,24 @@ export interface BrokerDelivery {
 }
 
 export interface NackOptions {
-  /** `false` drops it for good; default true. */
+  /** `false` discards the message; default true. */
   readonly requeue?: boolean;
-  /** Not before this has passed; default at once. Other subjects go on where the broker `delaysAlone`. */
+  /**
+   * Minimum delay before redelivery; default 0. Other subjects are not blocked if the broker has the `delaysAlone`
+   * capability.
+   */
   readonly delayMs?: number;
 }
 
 export interface SubscribeOptions {
   /** End after this long without a delivery; 0: as soon as the topic is empty. Undefined: never. */
   readonly idleMs?: number;
-  /** Most envelopes held and unsettled at once; default 256. */
+  /** Maximum number of unsettled envelopes, buffered or in flight; default 256. */
   readonly windowMax?: number;
   readonly decode?: DecodeMessage;
   /** Overrides the broker's handler for this topic. */
   readonly onUndecodable?: OnUndecodable;
-  /** Where the broker reports, if it was given no logger of its own. */
+  /** Used if the broker was created without a logger. */
   readonly logger?: Logger;
 }
 
@@ -130,8 +133,8 @@ export interface UndecodableMessage {
 }
 
 /**
- * Stores a message that is no envelope, or too large. The message is acknowledged once this returns, and stays with the broker
- * while it throws. Every broker made by `createBroker` passes `raw`.
+ * Stores a message that is not an envelope or is too large. The message is acknowledged once this returns, and stays
+ * with the broker as long as this throws. Every broker made by `createBroker` passes `raw`.
  */
 export type OnUndecodable = (message: UndecodableMessage, raw?: RawMessage) => Promise<void> | void;
 
@@ -142,30 +145,34 @@ export type OnUndecodable = (message: UndecodableMessage, raw?: RawMessage) => P
 export interface BrokerSubscription extends AsyncIterable<BrokerDelivery> {
   /** The deliveries available now, up to the limit; waits for the first. Empty once the subscription has ended. */
   take(max: number): Promise<readonly BrokerDelivery[]>;
-  /** The error that keeps it from receiving, as observed by earlier calls; undefined if there is none. */
+  /**
+   * The error that prevents the subscription from receiving, as observed by earlier calls; undefined if there is none.
+   */
   problem?(): unknown;
   close(): Promise<void>;
 }
 
-/** What a broker cannot do is a sentence that says why. */
+/** `true` if the broker has the capability; otherwise a sentence that explains why not. */
 export type Capability = true | string;
 
-/** In which ways brokers differ. */
+/** The guarantees that differ between brokers. */
 export interface BrokerCapabilities {
-  /** While one subject waits for its next try, all others go on. */
+  /** A subject that is waiting for a retry does not block other subjects. */
   readonly delaysAlone: Capability;
-  /** How often an envelope was handed out is known even after its consumer died. */
+  /** The redelivery count survives a consumer crash. */
   readonly countsRedeliveries: Capability;
-  /** What was published is there after the server was killed and restarted. */
+  /** Published messages survive a server crash and restart. */
   readonly survivesRestart: Capability;
 }
 
 export interface BrokerHealth {
-  /** Whether the last call reached the broker, and nothing that is consumed is refused. True before the first. */
+  /**
+   * True if the last call reached the broker and no subscription is being rejected. Also true before the first call.
+   */
   readonly healthy: boolean;
   /** Why it is not healthy; never a URL or a password. */
   readonly problem?: string;
-  /** Handed out and not settled. */
+  /** Number of dispatched, unsettled deliveries. */
   readonly inFlight: number;
 }
 
@@ -188,9 +195,9 @@ export interface Endpoint {
 
 /** An existing address to read from. */
 export interface BrokerInput extends Endpoint {
-  /** What reading does, as a clause for `doctor`. */
+  /** The effect of reading on the broker, as a clause for `doctor`'s output. */
   readonly effect: string;
-  /** Messages that wait for it. Absent if the broker does not count them. */
+  /** The input's backlog, in messages. Absent if the broker does not count it. */
   depth?(): Promise<number>;
   subscribe(options?: SubscribeOptions): BrokerSubscription;
 }

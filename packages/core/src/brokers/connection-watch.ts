@@ -4,35 +4,38 @@ import { redactErrorText } from "../kernel/redaction/redactor.ts";
 import type { BrokerHealth } from "./broker.ts";
 import { isOutage } from "./errors.ts";
 
-/** Knows whether the broker is reached and does what it is asked, and tells of changes. */
+/** Tracks whether the broker is reachable and accepts operations, and reports changes. */
 export interface ConnectionWatch {
   health(): Pick<BrokerHealth, "healthy" | "problem">;
   /** The error that keeps a topic from being consumed, if there is one. Its text is not masked. */
   problemOf(topic: string): unknown;
-  /** Report here from now on, unless the broker was given a logger of its own, or was told before. */
+  /** Set the logger, unless the broker was created with one or this was called before. */
   logTo(logger: Logger): void;
-  /** Something of the broker's that works or fails by itself; of a topic, if it is named. */
+  /** Track a component that succeeds or fails independently, optionally for one topic. */
   part(topic?: string): WatchedPart;
 }
 
-/** A part tells of each call what came of it. */
+/** Receives the outcome of each of a component's calls. */
 export interface WatchedPart {
   worked(): void;
-  /** An outage is a matter of the connection, which all parts share; anything else is this part's alone, until it works. */
+  /**
+   * An outage affects the connection, which all parts share. Any other error applies to this part only, until its next
+   * success.
+   */
   failed(error: unknown): void;
-  /** It is over, and what it was refused with it. */
+  /** Stop tracking the part and clear its error. */
   end(): void;
 }
 
-/** Told once a change. What a hook throws is logged and goes no further. */
+/** Each hook is called once per state change. An error thrown by a hook is logged and otherwise ignored. */
 export interface ConnectionHooks {
-  /** At the first call that did not reach the broker. */
+  /** Called when a call first fails to reach the broker. */
   readonly onDisconnect?: (error: unknown) => void;
-  /** At the first one that did again. */
+  /** Called when a call first reaches the broker after an outage. */
   readonly onReconnect?: () => void;
   /**
-   * A topic cannot be consumed, for a reason that does not pass by itself: a package that is missing, rights, settings that do not fit.
-   * It is tried on.
+   * Called when a topic cannot be consumed for a non-transient reason, such as a missing package, missing permissions
+   * or incompatible settings. The broker keeps retrying.
    */
   readonly onRefused?: (error: unknown) => void;
 }
@@ -44,7 +47,10 @@ interface Refusal {
   readonly error?: unknown;
 }
 
-/** Of an outage log lines carry the error's class only: its text may hold a URL with credentials. Of a refusal they carry the words, redacted. */
+/**
+ * For an outage, only the error's class is logged, since its message may contain a URL with credentials. For a
+ * rejection, the redacted message is logged.
+ */
 export function createConnectionWatch(
   broker: string,
   hooks: ConnectionHooks,
@@ -60,19 +66,19 @@ export function createConnectionWatch(
     try {
       hook();
     } catch (error) {
-      log().warn("a broker connection hook threw", { broker, error: nameOf(error) });
+      log().warn("a broker connection hook threw", { broker, error: errorName(error) });
     }
   };
-  const reached = (): void => {
+  const noteReachable = (): void => {
     if (outage === undefined) return;
     outage = undefined;
     log().info("a broker can be reached again", { broker });
     call(() => hooks.onReconnect?.());
   };
-  const missed = (error: unknown): void => {
+  const noteOutage = (error: unknown): void => {
     outageError = error;
     if (outage !== undefined) return;
-    outage = nameOf(error);
+    outage = errorName(error);
     log().warn("a broker cannot be reached", { broker, error: outage });
     call(() => hooks.onDisconnect?.(error));
   };
@@ -94,18 +100,18 @@ export function createConnectionWatch(
       const isOfTopic = (refusal: Refusal) => refusal.topic === topic;
       const part: WatchedPart = {
         worked() {
-          reached();
+          noteReachable();
           if (!refusals.delete(part) || [...refusals.values()].some(isOfTopic)) return;
           log().info("a broker accepts previously refused operations again", { broker, topic });
         },
         failed(error) {
-          if (isOutage(error)) return missed(error);
+          if (isOutage(error)) return noteOutage(error);
           const refusal = { ...refusalOf(error), topic };
           const isKnown = [...refusals.values()].some(
             (other) => isOfTopic(other) && other.name === refusal.name,
           );
           refusals.set(part, { ...refusal, error });
-          if (isKnown) return; // a topic's shards are refused together, and their words may differ each time
+          if (isKnown) return; // all shards of a topic fail together, possibly with different messages
           log().error("a broker refused an operation", { broker, ...refusal });
           call(() => hooks.onRefused?.(error));
         },
@@ -121,8 +127,8 @@ function refusalOf(error: unknown): Omit<Refusal, "topic"> {
   return { name, problem: redactErrorText(message) };
 }
 
-function nameOf(error: unknown): string {
+function errorName(error: unknown): string {
   const { cause } = (error ?? {}) as { readonly cause?: unknown };
-  const told = isError(cause) ? cause : error;
-  return isError(told) ? told.name : typeof told;
+  const reported = isError(cause) ? cause : error;
+  return isError(reported) ? reported.name : typeof reported;
 }

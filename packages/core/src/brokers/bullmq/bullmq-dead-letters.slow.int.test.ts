@@ -7,7 +7,7 @@ import { redisCommands } from "../redis-streams/redis-commands.ts";
 import { bullMqDeadLetters } from "./bullmq-dead-letters.ts";
 
 describe.skipIf(!(await hasProgram("redis-server")))(
-  "a BullMQ source with a Redis user of its own",
+  "a BullMQ source with a restricted Redis user",
   () => {
     let server: OwnServer;
     beforeAll(async () => {
@@ -53,14 +53,14 @@ describe.skipIf(!(await hasProgram("redis-server")))(
       ["~bull:QUEUE:* +@read +@scripting +@connection", ["may not replay"]],
       ["~other:* +@all", ["may not import", "may not replay"]],
       ["~* +@all -@scripting", ["may not import or replay"]],
-    ] as const)("reports what %s forbids", async ([rules, problems], context) => {
+    ] as const)("reports the operations that %s forbids", async ([rules, problems], context) => {
       const { source } = await start(context, rules);
       expect((await source.checkPermissions?.([]))?.map((text) => text.split(":")[0])).toEqual(
         problems,
       );
     });
 
-    it("counts a worker that names its connection as Python's do", async (context) => {
+    it("counts a worker that names its connection as Python workers do", async (context) => {
       const { queue, source, admin } = await start(context, "~* +@all");
       const failed = await (await source.open()).read(context.signal);
       const counts = () =>

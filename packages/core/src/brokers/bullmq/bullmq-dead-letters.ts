@@ -17,7 +17,7 @@ export interface BullMqDeadLetterOptions {
   readonly queue: string;
   /** BullMQ's key prefix; default `bull`. */
   readonly prefix?: string;
-  /** A call that takes longer has failed; default 5,000. */
+  /** Timeout of each call; default 5,000. */
   readonly timeoutMs?: number;
 }
 
@@ -49,7 +49,7 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
       open: () => inspect().then(() => createFailedReader(keys)),
       async findStates(messages) {
         const states = await findJobStates(keys, messages.map(identityOf));
-        await inspect(); // an empty or wrong server says nothing about the jobs
+        await inspect(); // an empty or wrong server would make every job look deleted
         return states;
       },
       async planReplay(given, destination, _marker, { isEdited = false } = {}) {

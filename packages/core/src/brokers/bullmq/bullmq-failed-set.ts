@@ -6,8 +6,8 @@ import { waitUnlessAborted } from "../wait-unless-aborted.ts";
 import { evaluate, type QueueKeys } from "./bullmq-keys.ts";
 
 const PAGE = 100;
-/** Between scans of the failed set: at least this, and longer for a large set. */
-const SCAN_MS = 1_000;
+/** Minimum interval between scans of the failed set. It grows with the size of the set. */
+const MIN_SCAN_INTERVAL_MS = 1_000;
 const SCAN_MS_PER_JOB = 0.5;
 
 const FAILED_PAGE = "return redis.call('ZRANGE', KEYS[1], ARGV[1], ARGV[2], 'WITHSCORES')";
@@ -24,7 +24,7 @@ export function createFailedReader(failed: QueueKeys): DeadLetterReader {
   return {
     async read(signal) {
       if (isAtEnd) {
-        await waitUnlessAborted(Math.max(SCAN_MS, rank * SCAN_MS_PER_JOB), signal);
+        await waitUnlessAborted(Math.max(MIN_SCAN_INTERVAL_MS, rank * SCAN_MS_PER_JOB), signal);
         [lastScan, thisScan, rank] = [thisScan, new Set(), 0];
       }
       if (signal.aborted) return [];

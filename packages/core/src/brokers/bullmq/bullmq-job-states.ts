@@ -33,7 +33,7 @@ for _, entry in ipairs(redis.call('XREVRANGE', KEYS[2], '+', '-', 'COUNT', ${EVE
 end
 return states`;
 
-/** What has become of jobs that were in the failed set, in order. */
+/** The current states of jobs that were in the failed set, in the order of `jobs`. */
 export async function findJobStates(
   keys: QueueKeys,
   jobs: readonly JobIdentity[],

@@ -14,12 +14,12 @@ interface Queue {
   close(): Promise<void>;
 }
 
-/** What needs BullMQ's own code. */
+/** The operations that need the `bullmq` package. */
 export interface BullMqJobs {
   connect(): Promise<void>;
   /** Undefined if the server does not allow `CLIENT LIST`. */
   countWorkers(): Promise<number | undefined>;
-  /** `job.retry()` knows the installed version's lists, and wakes workers. */
+  /** Uses `job.retry()`, which matches the installed version's data structures and wakes workers. */
   retry(id: string): Promise<void>;
   close(): Promise<void>;
 }
@@ -27,7 +27,7 @@ export interface BullMqJobs {
 /** Not a literal, so that bundlers and type checks do not need the package. */
 const PACKAGE: string = "bullmq";
 
-/** See {@link BullMqJobs}. Connects on first use. */
+/** Connects on first use. */
 export function bullMqJobs(
   keys: QueueKeys,
   settings: {
@@ -48,7 +48,7 @@ export function bullMqJobs(
       const maxLen = countOf(await keys.send(["HGET", keys.key("meta"), "opts.maxLenEvents"]));
       const queue: Queue = new (loaded.Queue ?? loaded.default.Queue)(keys.queue, {
         prefix,
-        // The queue's settings belong to its owner. Early 5.x writes this one regardless, so it is given the current value.
+        // Do not overwrite the queue's settings. Early 5.x writes `maxLen` regardless, so pass its current value.
         skipMetasUpdate: true,
         streams: { events: { maxLen } },
         connection: { url, ...addressOf(url), retryStrategy: () => null },

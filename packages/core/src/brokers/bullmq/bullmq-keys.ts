@@ -11,7 +11,7 @@ export interface QueueKeys {
   readonly key: (name: string) => string;
 }
 
-/** A queue that was emptied gives the same ids to other jobs, so a job is identified by its creation time as well. */
+/** An obliterated queue reuses job ids, so a job is also identified by its creation time. */
 export interface JobIdentity {
   readonly id: string;
   readonly timestamp: string;

@@ -13,7 +13,10 @@ for at = 2, #ARGV do
 end
 return denied`;
 
-/** Ours, and those of `job.retry()`. Keys are checked by one of them, since an ACL covers a queue by its prefix. */
+/**
+ * The commands that this adapter and `job.retry()` use. One key stands for all of them, since an ACL covers a queue by
+ * its prefix.
+ */
 const COMMANDS = {
   import: [
     "EXISTS KEY",
@@ -47,7 +50,7 @@ const COMMANDS = {
   ],
 } as const;
 
-/** One sentence for importing and one for replaying, if the user's ACL forbids it. Changes nothing. */
+/** Returns one message each for importing and replaying, if the user's ACL forbids it. Has no side effects. */
 export async function checkBullMqPermissions(keys: QueueKeys): Promise<readonly string[]> {
   const problems: string[] = [];
   for (const [action, commands] of Object.entries(COMMANDS)) {

@@ -46,9 +46,9 @@ if parent and hasFailed(parent) then add('parent', parent) end
 return found`;
 
 /**
- * What `job.retry()` omits, in some versions or in all. It resets the attempts, clears a deferred failure (`defa`, which would fail
- * the job again without running it), and makes failed children pending dependencies again. A job that has any goes to
- * `waiting-children`, from where BullMQ releases it when the last one completes.
+ * The steps that some or all versions of `job.retry()` omit. The script resets the attempts, clears a deferred failure
+ * (`defa`, which would fail the job again without running it), and makes failed children pending dependencies again. A
+ * job with pending children moves to `waiting-children`, and BullMQ releases it when the last one completes.
  */
 const PREPARE_RETRY = `
 local job, id = KEYS[1], ARGV[1]
@@ -71,7 +71,7 @@ redis.call('XADD', KEYS[4], '*', 'event', 'waiting-children', 'jobId', id, 'prev
 return { 'waiting-children' }`;
 
 /**
- * What an operator must know before replaying a job that is part of a flow.
+ * Warnings for an operator who replays a job that is part of a flow.
  *
  * @throws {BrokerRefusedError} if the job would wait for a child forever
  */
@@ -129,7 +129,7 @@ export async function retryJob(
   { id, timestamp }: JobIdentity,
   data: string | undefined,
 ): Promise<void> {
-  await jobs.connect(); // without the package, nothing must change
+  await jobs.connect(); // fail before changing anything if the package is missing
   const values = [id, timestamp, String(Date.now()), ...(data === undefined ? [] : [data])];
   const names = [id, "failed", "waiting-children", "events"];
   const state = textOf((await evaluate(keys, PREPARE_RETRY, names, values))[0]);

@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { type ContractBench, consume, envelopeOf, numberOf } from "./contract-bench.ts";
 
-/** How a subscription begins, waits and ends. */
+/** Cases for starting, idling and closing a subscription. */
 export function consumingCases(bench: ContractBench): void {
-  it("drains what is there and ends, where it is to wait for nothing [BRK-12]", async () => {
+  it("drains the backlog and ends when `idleMs` is 0 [BRK-12]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     expect(await consume(broker, topic, 1, { idleMs: 0 })).toEqual([]);
@@ -16,7 +16,7 @@ export function consumingCases(bench: ContractBench): void {
   it("counts idle time from the last delivery [BRK-12]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
-    const idleMs = 4_000; // more than a busy machine needs to bring one that is there
+    const idleMs = 4_000; // longer than a busy machine needs to deliver an available message
     const seen: number[] = [];
     const startedMs = performance.now();
     await broker.publish(topic, envelopeOf("order-1", 0));
@@ -29,7 +29,7 @@ export function consumingCases(bench: ContractBench): void {
     expect(performance.now() - startedMs).toBeGreaterThanOrEqual(idleMs);
   });
 
-  it("waits for ever by default, until it is closed [BRK-12]", async () => {
+  it("waits indefinitely by default, until it is closed [BRK-12]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     const subscription = broker.subscribe(topic);
@@ -38,7 +38,7 @@ export function consumingCases(bench: ContractBench): void {
     expect(await taken).toEqual([]);
   });
 
-  it("leaves what was handed out in flight when the loop ends, and lets it be settled [BRK-13]", async () => {
+  it("keeps dispatched deliveries in flight after the loop ends, and lets them be settled [BRK-13]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("order-1", 1));
@@ -54,7 +54,7 @@ export function consumingCases(bench: ContractBench): void {
     expect(await consume(broker, topic, 1, { idleMs: 0 })).toEqual([]);
   });
 
-  it("hands back what it holds when it ends, for others to have [BRK-13]", async () => {
+  it("releases buffered messages to other consumers on close [BRK-13]", async () => {
     const [broker, other] = [bench.connect(), bench.connect()];
     const topic = await bench.topic();
     for (const n of [1, 2, 3, 4, 5]) await broker.publish(topic, envelopeOf("order-1", n));
@@ -67,7 +67,7 @@ export function consumingCases(bench: ContractBench): void {
     expect((await consume(other, topic, 4)).map(numberOf)).toEqual([2, 3, 4, 5]);
   });
 
-  it("waits at its end for what is in flight [BRK-26]", async () => {
+  it("waits for in-flight deliveries on close [BRK-26]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("order-1", 1));
@@ -83,7 +83,7 @@ export function consumingCases(bench: ContractBench): void {
     expect(await consume(bench.connect(), topic, 1, { idleMs: 0 })).toEqual([]);
   });
 
-  it("holds no more than its window, and says how many [BRK-26]", async () => {
+  it("buffers no more than `windowMax` messages, and reports the count [BRK-26]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     for (let n = 0; n < 12; n += 1) await broker.publish(topic, envelopeOf("order-1", n));
@@ -96,7 +96,7 @@ export function consumingCases(bench: ContractBench): void {
     expect(broker.held(topic)).toBe(0);
   });
 
-  it("brings what a consumer that died had not settled, in order [BRK-27]", async () => {
+  it("redelivers a dead consumer's unsettled messages in order [BRK-27]", async () => {
     const [dying, other] = [bench.connect(), bench.connect()];
     const topic = await bench.topic();
     for (const n of [1, 2, 3]) await other.publish(topic, envelopeOf("order-1", n));
@@ -111,7 +111,7 @@ export function consumingCases(bench: ContractBench): void {
     }
   });
 
-  it("lets others go on while one subject waits for its next try, or says why not [BRK-26][RTY-04]", async () => {
+  it("delays a nacked message, delivers the other subjects too, and explains a missing `delaysAlone` [BRK-26] [RTY-04]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("slow", 0));
@@ -131,12 +131,12 @@ export function consumingCases(bench: ContractBench): void {
       }
       return seen.length === 9;
     });
-    expect(slowAfterMs).toBeGreaterThanOrEqual(1_400); // servers count in whole milliseconds of their own
+    expect(slowAfterMs).toBeGreaterThanOrEqual(1_400); // servers round to whole milliseconds on their own clocks
     const { delaysAlone } = broker.capabilities;
     if (delaysAlone !== true) expect(delaysAlone).not.toBe("");
   });
 
-  it("makes a topic twice without harm", async () => {
+  it("creates topics idempotently", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("order-1", 1));

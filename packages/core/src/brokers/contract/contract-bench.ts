@@ -7,15 +7,15 @@ import { BROKER_CLOCK, type BrokerClock, type BrokerOptions } from "../broker-op
 
 /** A server that brokers connect to. */
 export interface BrokerUnderTest {
-  /** One more broker, as another process would have. */
+  /** Create an independent broker client, as another process would. */
   connect(options?: BrokerOptions): Broker;
-  /** Send anything, as a sender would that is not ours. */
+  /** Send arbitrary bytes, as a third-party producer would. */
   putRaw(
     topic: string,
     body: Uint8Array,
     headers?: Readonly<Record<string, string>>,
   ): Promise<void>;
-  /** Remove what the tests made. */
+  /** Delete the resources that the tests created. */
   close(): Promise<void>;
 }
 
@@ -26,16 +26,14 @@ export interface BrokerContractOptions {
   open(): Promise<BrokerUnderTest>;
 }
 
-/** What the cases share. */
 export interface ContractBench {
   /** A broker that is closed after the case. */
   connect(options?: BrokerOptions): Broker;
-  /** A topic of the case's own, made. */
+  /** Create a topic for this case only. */
   topic(): Promise<string>;
   putRaw: BrokerUnderTest["putRaw"];
 }
 
-/** An envelope of a subject. */
 export function envelopeOf(subject: string, n: number, extensions = {}): Envelope {
   return createEnvelope({ type: "t.counted", source: "/test", subject, data: { n }, extensions });
 }
@@ -45,7 +43,7 @@ export function numberOf({ envelope }: Pick<BrokerDelivery, "envelope">): number
   return (envelope.data as { readonly n: number }).n;
 }
 
-/** Take so many, settle each with `ack`, and say what came. */
+/** Take and ack `count` deliveries, and return them. */
 export async function consume(
   broker: Broker,
   topic: string,
@@ -61,7 +59,10 @@ export async function consume(
   return taken;
 }
 
-/** Options for a broker, and a way to make it find that it was paused for longer than any lease, without waiting. */
+/**
+ * Broker options with a `pause` function that advances the broker's clock beyond any lease, simulating a long process
+ * pause.
+ */
 export function pausable(): { readonly options: BrokerOptions; pause(): void } {
   let pausedMs = 0;
   const clock: BrokerClock = { nowMs: () => performance.now() + pausedMs, timers: systemTimers };
@@ -88,14 +89,14 @@ export async function firstDeliveries(
   return [...seen];
 }
 
-/** The first that a topic brings. */
+/** Subscribe and return the first delivery. */
 export async function takeOne(broker: Broker, topic: string): Promise<BrokerDelivery> {
   const [delivery] = await broker.subscribe(topic).take(1);
   if (delivery === undefined) throw new Error(`topic '${topic}' ended`);
   return delivery;
 }
 
-/** A topic's name that no other run uses. */
+/** A topic name that is unique across runs. */
 export function newTopic(): string {
   return `t-${newId().slice(-12)}`;
 }

@@ -11,9 +11,8 @@ import { noteFirst } from "./run-through.contract.ts";
 const SUBJECTS = 4;
 const EACH = 5;
 
-/** What is left of a consumer that is killed. */
 export function killedConsumerCase(connect: () => Broker, elsewhere: () => BrokerElsewhere): void {
-  it("brings all that a killed process had in hand to its successor, nothing that it had settled, each subject in order [ORD-03][BRK-27]", async () => {
+  it("redelivers a killed process's unsettled messages, but not its acked ones, in order per subject [ORD-03] [BRK-27]", async () => {
     const [publisher, successor] = [connect(), connect()];
     const topic = newTopic();
     await publisher.createTopics([topic]);
@@ -52,6 +51,6 @@ export function killedConsumerCase(connect: () => Broker, elsewhere: () => Broke
 async function consumeAll(broker: Broker, topic: string, seen: Map<string, number[]>) {
   for await (const delivery of broker.subscribe(topic)) {
     noteFirst(seen, delivery.envelope.subject ?? "", numberOf(delivery));
-    await delivery.ack().catch(() => undefined); // comes again, and is a duplicate then
+    await delivery.ack().catch(() => undefined); // a failed ack only causes a duplicate
   }
 }

@@ -9,9 +9,9 @@ import {
   pausable,
 } from "./contract-bench.ts";
 
-/** Order of a subject, alone and in company. */
+/** Cases for per-subject order, with one consumer and with several. */
 export function orderCases(bench: ContractBench): void {
-  it("keeps the order of each subject, and promises none across them [BRK-03][BRK-04]", async () => {
+  it("keeps the order within each subject [BRK-03] [BRK-04]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     for (let n = 0; n < 20; n += 1) await broker.publish(topic, envelopeOf(`order-${n % 3}`, n));
@@ -24,7 +24,7 @@ export function orderCases(bench: ContractBench): void {
     expect(new Set(all.map(numberOf)).size).toBe(20);
   });
 
-  it("hands out the next of a subject only once the one before is settled [BRK-14]", async () => {
+  it("dispatches a subject's next message only after the previous one is settled [BRK-14]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     for (const n of [1, 2, 3]) await broker.publish(topic, envelopeOf("order-1", n));
@@ -51,7 +51,7 @@ export function orderCases(bench: ContractBench): void {
     );
   });
 
-  it("never has a subject in two hands, whoever consumes [ORD-03]", async () => {
+  it("never has two messages of a subject in flight, across consumers [ORD-03]", async () => {
     const topic = await bench.topic();
     const publisher = bench.connect();
     const subjects = 12;
@@ -75,7 +75,7 @@ export function orderCases(bench: ContractBench): void {
       const subscription = broker.subscribe(topic);
       while (acked < subjects * each) {
         const deliveries = await Promise.race([subscription.take(8), whenAll()]);
-        if (deliveries?.length === 0) return; // closed, since the case has failed elsewhere
+        if (deliveries?.length === 0) return; // closed because the case failed elsewhere
         await Promise.all((deliveries ?? []).map(handle));
       }
       await subscription.close();

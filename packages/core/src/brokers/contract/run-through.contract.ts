@@ -8,10 +8,10 @@ const SUBJECTS = 6;
 export const EACH = 12;
 const BREAKS_BEFORE = sized([6], [2, 6, 10]);
 
-/** Publish and consume while something breaks; then look at what came, first occurrences only. */
+/** Publish and consume while `injectFault` runs, then check the order of the first deliveries. */
 export async function runThrough(
   connect: () => Broker,
-  breakIt: () => Promise<void>,
+  injectFault: () => Promise<void>,
   alsoConsume?: (topic: string) => void,
 ): Promise<void> {
   const topic = newTopic();
@@ -23,14 +23,14 @@ export async function runThrough(
   const consume = async () => {
     for await (const delivery of consumer.subscribe(topic)) {
       noteFirst(seen, delivery.envelope.subject ?? "", numberOf(delivery));
-      await delivery.ack().catch(() => undefined); // comes again, and is a duplicate then
+      await delivery.ack().catch(() => undefined); // a failed ack only causes a duplicate
       if (isOver) return;
     }
   };
   const consuming = consume();
   alsoConsume?.(topic);
   for (let n = 0; n < EACH; n += 1) {
-    if (BREAKS_BEFORE.includes(n)) await breakIt();
+    if (BREAKS_BEFORE.includes(n)) await injectFault();
     for (let s = 0; s < SUBJECTS; s += 1) await publishSurely(publisher, topic, `order-${s}`, n);
   }
   await eventually("everything to have come", async () => {
@@ -44,23 +44,23 @@ export async function runThrough(
   expect([...seen.values()]).toEqual(Array.from({ length: SUBJECTS }, () => inOrder));
 }
 
-/** A consumer that goes: the one fault that there is also where nothing is but this process. */
+/** A consumer that closes without settling. This is the only fault that also applies to in-process brokers. */
 export function endedConsumerCase(connect: () => Broker): void {
-  it("loses nothing and keeps each subject's order when a consumer ends with envelopes in hand [ORD-03]", async () => {
+  it("loses nothing and keeps each subject's order when a consumer closes with deliveries in flight [ORD-03]", async () => {
     const dying = connect();
-    // Takes what it can get, and settles nothing of it.
-    const beginToDie = (topic: string) => void dying.subscribe(topic).take(SUBJECTS);
-    await runThrough(connect, () => dying.close({ drainMs: 0 }), beginToDie);
+    // Takes the available deliveries and never settles them.
+    const takeWithoutSettling = (topic: string) => void dying.subscribe(topic).take(SUBJECTS);
+    await runThrough(connect, () => dying.close({ drainMs: 0 }), takeWithoutSettling);
   });
 }
 
-/** First occurrences, by subject. */
+/** Record a number under its subject, ignoring duplicates. */
 export function noteFirst(seen: Map<string, number[]>, subject: string, n: number): void {
   const numbers = seen.get(subject) ?? [];
   if (!numbers.includes(n)) seen.set(subject, [...numbers, n]);
 }
 
-/** As a relay does: again until it is accepted, the next of a subject only after that. */
+/** Retry a publish until the broker accepts it, as a relay does to keep a subject's order. */
 export async function publishSurely(
   broker: Broker,
   topic: string,
