@@ -4,10 +4,10 @@ import { runInSlices } from "../verify/pausable.ts";
 import { verifyMachines } from "../verify/verify-project.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 
-/** The kind of the command with which the console asks for a machine's findings. */
+/** The command kind that the console uses to request a machine's `verify` findings. */
 export const VERIFY_COMMAND = "verify";
 
-/** A worker has other work, and its claim on a command lasts 15 s. The CLI has no time limit. */
+/** Bounded because a worker has other work and its claim on a command lasts 15 s. The CLI has no time limit. */
 const LIMITS = { statesMax: 10_000, timeMaxMs: 10_000 };
 const PAUSE_MS = 2;
 

@@ -1,7 +1,7 @@
 import { SagascopeError } from "../kernel/errors.ts";
 import { OperationRefusedError } from "./errors.ts";
 
-/** How long a request can be approved and used. */
+/** How long an approval request can be approved and used. */
 export const APPROVAL_TTL_MS = 24 * 60 * 60 * 1000;
 
 /** The permission that an action needs. Its approver needs the same one. */
@@ -13,16 +13,16 @@ export interface ConsoleAccount {
   readonly tokenId?: string;
 }
 
-/** The part of a request for a real bulk job or an erasure that approval depends on. */
+/** The fields of a real bulk job or erasure request that approval depends on. */
 export interface ApprovalRequester {
   readonly actor: string;
   /** Absent with direct database access. */
   readonly account?: ConsoleAccount;
-  /** Only ask for approval: start nothing, even if it is approved or needs no approval. */
+  /** Only request approval. Nothing starts, even if the action is already approved or needs no approval. */
   readonly requestOnly?: boolean;
 }
 
-/** Nothing was started, and a request for approval is stored. */
+/** The action was not started; an approval request was stored instead. */
 export class ApprovalRequestedError extends SagascopeError {
   readonly code = "APPROVAL_REQUESTED";
   readonly fault = "caller";

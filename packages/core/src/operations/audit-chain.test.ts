@@ -21,7 +21,7 @@ function chainOf(count: number) {
 }
 
 describe("findBrokenRow", () => {
-  it("finds nothing in a whole chain, an empty one included", () => {
+  it("returns undefined for an intact or empty chain", () => {
     expect(findBrokenRow(chainOf(5))).toBeUndefined();
     expect(findBrokenRow([])).toBeUndefined();
   });
@@ -34,13 +34,13 @@ describe("findBrokenRow", () => {
     },
   );
 
-  it("finds a missing row and a row put in", () => {
+  it("finds a missing row and an inserted row", () => {
     const rows = chainOf(5);
     expect(findBrokenRow(rows.filter(({ seq }) => seq !== "2"))).toBe("3");
     expect(findBrokenRow([...rows.slice(0, 2), ...rows.slice(1)])).toBe("2");
   });
 
-  it("goes on where the page before ended", () => {
+  it("continues from the last row of the previous page", () => {
     const rows = chainOf(6);
     expect(findBrokenRow(rows.slice(3), rows[2])).toBeUndefined();
     expect(findBrokenRow(rows.slice(3), rows[1])).toBe("4");

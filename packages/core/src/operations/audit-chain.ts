@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { type AuditTexts, type AuditValue, fitsDigest } from "./erasable-audit.ts";
 
-/** What the first row of the chain points back to. */
+/** The `prevHash` of the chain's first row. */
 export const AUDIT_GENESIS_HASH = "0".repeat(64);
 
 /** The fields that a row's hash covers. `at` is UTC with microseconds, `detail` the JSON text as stored. */
@@ -17,14 +17,14 @@ export interface AuditRowFields {
   readonly prevHash: string;
 }
 
-/** What a row has in addition if some of it is erasable. */
+/** Extra fields of a row that has erasable parts. */
 export interface ErasableParts {
   readonly value?: AuditValue | "erased" | null;
   /** The texts that the hash covers, if the row's own have been replaced by those of `value`. */
   readonly chained?: AuditTexts;
 }
 
-/** Hex SHA-256 over a row and the hash before it: a changed or missing row breaks every later one. */
+/** Hex SHA-256 over a row and the previous row's hash, so a changed or missing row breaks every later one. */
 export function auditHash(row: AuditRowFields): string {
   const fields = [
     row.seq,
@@ -41,9 +41,11 @@ export function auditHash(row: AuditRowFields): string {
 }
 
 /**
- * The first row that does not fit the chain, or undefined if all do. A row that comes with its erasable `value` must also match that.
+ * The `seq` of the first row that breaks the chain, or undefined if it is intact. A row with an erasable `value` must
+ * also match that value.
  *
- * @param after - the row before the first one given; by default they start the chain. So a long chain can be read in pages.
+ * @param after - the row preceding `rows`, so that a long chain can be verified in pages; by default `rows` start the
+ *   chain
  */
 export function findBrokenRow(
   rows: Iterable<AuditRowFields & ErasableParts & { readonly hash: string }>,

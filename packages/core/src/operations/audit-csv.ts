@@ -13,10 +13,10 @@ const COLUMNS = [
   "hash",
 ] as const;
 
-/** The heading of an export as CSV (RFC 4180). */
+/** The header line of a CSV export (RFC 4180). */
 export const AUDIT_CSV_HEADING = COLUMNS.join(",");
 
-/** One row of the audit as a line of CSV; fields that it lacks are empty. */
+/** One audit row as a CSV line; missing fields are empty. */
 export function auditCsvLine(
   row: Readonly<Partial<Record<(typeof COLUMNS)[number], unknown>>>,
 ): string {

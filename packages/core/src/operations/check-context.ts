@@ -30,13 +30,13 @@ export interface SampledInstance {
   } | null;
 }
 
-/** Both follow "machine 'm' version 1". */
+/** Both texts are sentence fragments that follow "machine 'm' version 1". */
 export interface ContextCheck {
   readonly lacking?: string;
   readonly unchecked?: string;
 }
 
-/** The snapshots of two runs of a first step, or why there are none. */
+/** The snapshots from running a first step twice, or the reason why it could not be run. */
 type Repeated = readonly JsonValue[] | string;
 
 /**
@@ -70,7 +70,8 @@ export function checkContext(
         const fields = fieldsAddedIn(fresh, known);
         if (fields.length > 0) return lacking(fieldsText(fields));
         if (fresh.length > 0) continue;
-        // An instance whose start has expired passes if it has every field that later ones would now get.
+        // An instance whose first step has expired passes if it has every field that the new code gives the other
+        // sampled instances.
         if (start === null && examples.length > 0 && fieldsAddedIn(examples, known).length === 0)
           continue;
         obstacle ??= typeof repeated === "string" ? repeated : "it began after their first step";

@@ -65,7 +65,7 @@ describe("a deploy with inline code", () => {
     expect([ran, problemsOf(both)]).toEqual([["old"], [undefined]]);
   });
 
-  it("does not give a pending call to the function that now stands in its place, nor use its attempts", async () => {
+  it("does not run a pending call on a different function at the same position, or use up its attempts", async () => {
     const ran: string[] = [];
     const failing = { push: () => Promise.reject.call(undefined) } as never;
     const first = await running(inline(failing, "old"));
@@ -103,7 +103,7 @@ describe("a deploy with inline code", () => {
     expect(ran).toEqual(["mail", "bill"]);
   });
 
-  it("holds an instance whose inline actors were swapped, and not one whose actor was fixed", async () => {
+  it("holds an instance whose inline actors were swapped, but not one whose actor was only fixed", async () => {
     const ran: string[] = [];
     let isUp = false;
     const mail = { src: fromPromise(async () => ran.push("mail")) };
@@ -184,7 +184,7 @@ describe("a deploy with named code only", () => {
     expect(ran).toEqual(["first, fixed"]);
   });
 
-  it("holds it when an actor that only spawn() starts was renamed", async () => {
+  it("holds an instance when an actor that only spawn() starts was renamed", async () => {
     const spawning = (name: string) =>
       setup({ actors: { [name]: fromPromise(async () => 1) } }).createMachine({
         id: "m",
@@ -196,7 +196,7 @@ describe("a deploy with named code only", () => {
     ]);
   });
 
-  it("holds it when a name is gone or a child machine has changed", async () => {
+  it("holds an instance when a name was removed or a child machine has changed", async () => {
     const first = await running(named([], "first"));
     expect(problemsOf(deploy(fromXState(named([], "second")), first))).toEqual([
       expect.stringContaining("action 'first' has no implementation"),

@@ -7,7 +7,7 @@ import type { ChartRecord } from "../ports/records.ts";
 import { machineIdOf, type Project } from "../projects/define-project.ts";
 import { checkContext, type SampledInstance } from "./check-context.ts";
 
-/** A chart version with work left, and some of the subjects that it belongs to. */
+/** A chart version with unfinished work, and some example subjects. */
 export interface VersionInUse extends ChartRecord {
   /** Running instances, and finished ones with side effects that are still pending. */
   readonly instances: number;
@@ -22,16 +22,24 @@ export interface VersionVerdict
     "chart" | "structureHash" | "id" | "fingerprints" | "chartAtUpgrade" | "sample"
   > {
   readonly chartId: number;
-  /** Why they would be held; undefined if they would continue. */
+  /** Why the instances would be held; undefined if they would continue. */
   readonly problem: string | undefined;
-  /** Why they would continue on code that may not be meant for them. It fails `project check`, as a problem does. */
+  /**
+   * Why the instances would continue on code that may not be meant for them. Like `problem`, it fails `project check`.
+   */
   readonly risk?: string;
   readonly warning?: string;
-  /** What could be wrong without any sign of it. It does not fail `project check`, because unchanged code gets it too. */
+  /**
+   * A possible problem that cannot be verified. It does not fail `project check`, because it is also reported for
+   * unchanged code.
+   */
   readonly unchecked?: string;
 }
 
-/** Judge each version as a worker of this project would when one of its instances has work, and look for what a worker would not notice. */
+/**
+ * Resolve each version as a worker of this project would when one of its instances has work, and also look for risks
+ * that a worker would not notice.
+ */
 export function checkDeploy(
   project: Project,
   versions: readonly VersionInUse[],
@@ -43,7 +51,8 @@ export function checkDeploy(
     const verdict = { machineId, version, chartId, instances, examples };
     if (lookup.kind === "missing") return { ...verdict, problem: lookup.why };
     const { unchecked, ...objections } = objectionsTo(record, lookup);
-    // A definition under `previous` is declared to be the old code, so only evidence counts against it.
+    // A definition under `previous` is declared to be the old code, so it is flagged only for proven problems, not
+    // unverifiable ones.
     const isDoubtful = unchecked !== undefined && lookup.runtime.definition === current;
     return { ...verdict, problem: undefined, ...objections, ...(isDoubtful && { unchecked }) };
   });

@@ -3,14 +3,14 @@ import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/recor
 import { type Finding, type Findings, finding, sumUp } from "./findings.ts";
 import { statusText } from "./status-text.ts";
 
-/** What is left of a letter's envelope. */
+/** The best available form of a dead letter's envelope. */
 export type ReplayOriginal =
   | { readonly kind: "original"; readonly text: string }
-  /** The sealed bytes cannot be opened: the redacted form is all there is. */
+  /** The sealed original cannot be decrypted, so only the redacted form is available. */
   | { readonly kind: "redacted"; readonly text: string; readonly why: string }
   | { readonly kind: "none"; readonly why: string };
 
-interface Question {
+interface ReplayCheckInput {
   readonly command: CommandRecord;
   readonly letter: LetterRecord;
   readonly original: ReplayOriginal;
@@ -21,8 +21,8 @@ interface Question {
   readonly receipt: { readonly fingerprint: string } | undefined;
 }
 
-/** Look at everything that can stand in the way of a replay, before anything moves. */
-export function checkReplay(env: PlanEnvironment, question: Question): Findings {
+/** Run every precondition check of a replay before anything is changed. */
+export function checkReplay(env: PlanEnvironment, question: ReplayCheckInput): Findings {
   const findings = [
     checkReason(question),
     checkOriginal(question),
@@ -35,12 +35,12 @@ export function checkReplay(env: PlanEnvironment, question: Question): Findings 
   return sumUp(findings, question.command.force);
 }
 
-function checkReason({ command }: Question): Finding | undefined {
+function checkReason({ command }: ReplayCheckInput): Finding | undefined {
   if (command.dryRun || (command.reason ?? "").trim() !== "") return undefined;
   return finding("Reason", "refusal", "a reason is required");
 }
 
-function checkOriginal({ letter, original }: Question): Finding {
+function checkOriginal({ letter, original }: ReplayCheckInput): Finding {
   if (original.kind === "original")
     return finding("Original", "fine", "the original can be decrypted");
   if (original.kind === "none") return finding("Original", "refusal", original.why);
@@ -50,7 +50,7 @@ function checkOriginal({ letter, original }: Question): Finding {
   return finding("Original", "forcible", `${original.why}; redacted fields would be sent as "***"`);
 }
 
-function checkMachine(env: PlanEnvironment, { target }: Question): Finding {
+function checkMachine(env: PlanEnvironment, { target }: ReplayCheckInput): Finding {
   if (target.kind === "none") return finding("Route", "refusal", target.why);
   const lookup = env.machines.current(target.machine);
   return lookup.kind === "found"
@@ -58,8 +58,8 @@ function checkMachine(env: PlanEnvironment, { target }: Question): Finding {
     : finding("Route", "refusal", lookup.why);
 }
 
-/** The chart the replay would run on, against the one the letter was captured on. */
-function checkChart(env: PlanEnvironment, question: Question): readonly Finding[] {
+/** Compare the chart that the replay would run on with the chart that the dead letter was captured on. */
+function checkChart(env: PlanEnvironment, question: ReplayCheckInput): readonly Finding[] {
   const { letter, target, instance } = question;
   if (target.kind === "none" || letter.structureHash === undefined) return [];
   const lookup =
@@ -88,13 +88,13 @@ function checkChart(env: PlanEnvironment, question: Question): readonly Finding[
   ];
 }
 
-function checkReceipt({ receipt }: Question): Finding {
+function checkReceipt({ receipt }: ReplayCheckInput): Finding {
   return receipt === undefined
     ? finding("Inbox", "fine", "not processed before")
     : finding("Inbox", "warning", "this envelope was processed before: a replay changes nothing");
 }
 
-function checkInstance({ instance, letter }: Question): Finding {
+function checkInstance({ instance, letter }: ReplayCheckInput): Finding {
   if (instance === undefined && letter.reason === "no_instance") {
     return finding("Instance", "warning", `'${letter.subject}' has not been started`);
   }
@@ -105,7 +105,7 @@ function checkInstance({ instance, letter }: Question): Finding {
     : finding("Instance", "warning", `${statusText(instance.status)}: it accepts no more events`);
 }
 
-function checkResolved({ letter }: Question): Finding | undefined {
+function checkResolved({ letter }: ReplayCheckInput): Finding | undefined {
   return letter.resolvedAt === undefined
     ? undefined
     : finding("Dead letter", "warning", "the dead letter is resolved already");

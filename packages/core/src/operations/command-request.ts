@@ -15,9 +15,9 @@ const REASON_CHARACTERS_MAX = 1_000;
 
 interface Request {
   readonly project: string;
-  /** True unless asked otherwise, everywhere an operator can ask. */
+  /** Defaults to true in every operator interface. */
   readonly dryRun: boolean;
-  /** Required for a real one; kept in the audit. */
+  /** Required unless this is a dry run. Stored in the audit log. */
   readonly reason?: string;
   readonly actor: string;
 }
@@ -42,7 +42,7 @@ export interface InstanceRequest extends Request {
 /** An operator's command. */
 export type CommandRequest = LetterRequest | InstanceRequest;
 
-/** A request as its row keeps it. */
+/** A validated request, in the form stored in its row. */
 export interface CheckedRequest {
   readonly project: string;
   readonly kind: string;
@@ -55,10 +55,10 @@ export interface CheckedRequest {
 }
 
 /**
- * A request with everything checked that can be without a worker.
+ * Validate everything about a request that can be checked without a worker.
  *
- * @throws {ReplayRefusedError} if a real request about a letter gives no reason, or one that is too long
- * @throws {OperationRefusedError} the same of an instance, or if the action is malformed
+ * @throws {ReplayRefusedError} if a real request on a dead letter has no reason, or the reason is too long
+ * @throws {OperationRefusedError} likewise for a request on an instance, or if the action is malformed
  */
 export function checkedRequest(request: CommandRequest): CheckedRequest {
   const { project, dryRun, actor } = request;
@@ -85,7 +85,7 @@ function jsonOf(steps: readonly EditStep[]): JsonValue {
 }
 
 function checkedReason(request: CommandRequest): string | undefined {
-  // A person may type a secret without thinking: it is masked before it is kept anywhere.
+  // An operator may paste a secret by accident, so the reason is masked before it is stored.
   const reason = redactErrorText(request.reason?.trim() ?? "");
   if (!request.dryRun && reason === "") throw refused(request, "a reason is required");
   if (reason.length > REASON_CHARACTERS_MAX) {
@@ -101,7 +101,7 @@ function refused(request: CommandRequest, problem: string): Error {
     : new ReplayRefusedError(`${request.kind}: ${problem}`);
 }
 
-/** What the audit keeps of a real request; a dry run leaves no trace. */
+/** The audit entries for a real request. Dry runs are not audited. */
 export function requestedAudit(commandId: string, request: CheckedRequest): readonly AuditEntry[] {
   if (request.dryRun) return [];
   const { kind, target, reason, actor, force } = request;
@@ -118,7 +118,7 @@ export function requestedAudit(commandId: string, request: CheckedRequest): read
   ];
 }
 
-/** How the audit names an instance. */
+/** An instance's `target` in the audit log. */
 export function instanceTarget(key: {
   readonly machineId: string;
   readonly subject: string;

@@ -1,16 +1,16 @@
 import type { LetterRecord, OpenCall } from "../ports/records.ts";
 import type { Settlement } from "../ports/step-commit.ts";
 
-/** What it takes to end calls from outside. */
+/** The writes that abort open service calls. */
 export interface CutCalls {
   readonly settlements: readonly Settlement[];
-  /** Letters of these calls, which nobody can replay any more. */
+  /** The ids of these calls' dead letters, which can no longer be replayed. */
   readonly letters: readonly string[];
 }
 
 /**
- * End calls from outside: what still comes of them moves nothing, a replay that had one tried again is over, and their
- * letters are resolved.
+ * Abort open calls: late results no longer affect the instance, any replay command that retried one of them is
+ * concluded, and their dead letters are resolved.
  */
 export function cutCalls(
   calls: readonly OpenCall[],

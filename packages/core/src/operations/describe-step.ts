@@ -7,7 +7,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import type { ReplayReport } from "./replay-report.ts";
 
-type StepStory = Pick<
+type StepDescription = Pick<
   ReplayReport,
   | "before"
   | "after"
@@ -20,13 +20,13 @@ type StepStory = Pick<
   | "machineVersion"
 >;
 
-/** What a plan's step does, for a person: redacted, and without anything that only the engine needs. */
+/** Describe a plan's step for an operator: redacted, and without engine internals. */
 export function describeStep(
   env: PlanEnvironment,
   machineId: string,
   instance: InstanceRecord | undefined,
   plan: Plan,
-): StepStory {
+): StepDescription {
   const { step } = plan;
   const show = (value: JsonValue) => env.capture.redact(value, machineId).value;
   const lookup =

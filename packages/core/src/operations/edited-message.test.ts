@@ -33,7 +33,7 @@ it("compresses an edited gzip body again", () => {
   expect(gunzipSync(message.body).toString()).toBe("[3,2]");
 });
 
-it("removes every value of a header, and leaves any body's bytes as they are", () => {
+it("removes every value of a header, and leaves the body's bytes unchanged", () => {
   const body = Buffer.from([0xff, 0, 0x20]);
   expect(edit(body, remove("/headers/a~1b"))).toMatchObject({
     isBodyEdited: false,

@@ -18,7 +18,7 @@ import {
   parseLetterEdit,
 } from "./letter-edit.ts";
 
-/** An imported message as an operator changed it. */
+/** An imported message after an operator's edit. */
 export interface EditedMessage {
   readonly message: RawMessage;
   readonly isBodyEdited: boolean;
@@ -48,7 +48,7 @@ export function editedMessage(
   return { message, isBodyEdited, removedHeaders, changes };
 }
 
-/** The message without the headers whose names match. */
+/** A copy of the message without the headers whose names match. */
 export function withoutHeaders(
   message: RawMessage,
   isRemoved: (name: string) => boolean,
@@ -73,7 +73,7 @@ function editedBody(
   steps: readonly EditStep[],
   removedHeaders: readonly string[],
 ): Uint8Array {
-  // With the headers, so that an error names a step by its position in the whole edit.
+  // Include the headers, so that an error gives the step's position in the whole edit.
   const headers = Object.fromEntries(removedHeaders.map((name) => [name, null]));
   const { body } = applyEdit({ body: parsedBody(stored.body), headers }, steps);
   if (body === undefined) throw new ReplayRefusedError("edit: the body cannot be removed");
@@ -85,7 +85,7 @@ function parsedBody(body: Uint8Array): JsonValue {
   try {
     return parseVerbatim(bodyText(expandedBody(body)) ?? "");
   } catch {
-    // Not the parser's message, which quotes the body.
+    // The parser's message is discarded because it quotes the body.
     throw new ReplayRefusedError("edit: the body is not JSON, so only headers can be removed");
   }
 }

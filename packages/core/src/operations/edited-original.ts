@@ -10,21 +10,22 @@ import type { ReplayOriginal } from "./check-replay.ts";
 import { applyEdit, changesOf, type EditChange, parseLetterEdit } from "./letter-edit.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
-/** A letter's envelope with other data: a new envelope, caused by the old one. */
+/** A dead letter's edited envelope: a new envelope, caused by the original. */
 export interface LetterEdit {
   readonly envelope: Envelope;
   /** Masked. */
   readonly changes: readonly EditChange[];
 }
 
-/** What a request's edit makes of an original. */
+/** The result of applying a request's edit to an original. */
 export type EditedOriginal =
   | { readonly kind: "edited"; readonly text: string; readonly edit: LetterEdit }
   | { readonly kind: "refused"; readonly why: string };
 
 /**
- * Change the data of a letter's envelope as a request asks. The id is the request's own, so that carrying it out again is a
- * duplicate; the new envelope is linked to the old one as its cause. Data that does not fit the schema declared for its type is refused.
+ * Apply a request's edit to the data of a dead letter's envelope. The new envelope takes the command's id, so executing
+ * the command twice yields a duplicate, and it names the original as its cause. Data that does not match the schema
+ * declared for its type is refused.
  */
 export function editedOriginal(
   env: PlanEnvironment,
@@ -42,7 +43,7 @@ export function editedOriginal(
   try {
     const before = parseVerbatim(original.text) as JsonObject;
     const steps = parseLetterEdit(command.parameters.edit);
-    const after = { ...applyEdit(before, steps), id: command.id, ...linkOf(before) };
+    const after = { ...applyEdit(before, steps), id: command.id, ...causationLinkTo(before) };
     const envelope = readEnvelope(stringifyTagged(after));
     const problem =
       target.kind === "machine" ? schemaProblem(env, target.machine, envelope) : undefined;
@@ -56,8 +57,8 @@ export function editedOriginal(
   }
 }
 
-/** Both belong to one conversation, and the old one is the cause of the new. */
-function linkOf({ id, correlationid }: JsonObject): JsonObject {
+/** Both envelopes share a correlation id, and the original is the cause of the edited one. */
+function causationLinkTo({ id, correlationid }: JsonObject): JsonObject {
   const own = id ?? null;
   return { causationid: own, correlationid: correlationid || own };
 }

@@ -2,7 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import type { JsonValue } from "../kernel/json.ts";
 import type { AuditEntry } from "../ports/step-commit.ts";
 
-/** The view `audit_entry` knows both of these. */
+/** The SQL view `audit_entry` depends on both `PLACEHOLDER` and `DIGEST_KEY`. */
 const PLACEHOLDER = "[erasable]";
 const DIGEST_KEY = "$erasable";
 const DIGEST_AT_END = /"\$erasable":"([0-9a-f]{64})"\}$/;
@@ -26,7 +26,10 @@ export interface AuditTexts {
   readonly detail: string;
 }
 
-/** What is stored beside the chain. An erasure deletes it, and without the salt the digest confirms no guess. */
+/**
+ * The erasable values, stored outside the chain. An erasure deletes them, and without the salt the digest cannot be
+ * used to confirm a guess.
+ */
 export interface AuditValue extends AuditTexts {
   readonly salt: string;
 }
@@ -74,7 +77,7 @@ function digestOf({ salt, target, reason, detail }: AuditValue): string {
 }
 
 /**
- * Whether what is stored beside a row of the chain is what the row's digest promises.
+ * Whether a row's erasable value matches the digest in the chain.
  *
  * @param value - `erased` only if an erasure's entry in the chain lists this row; null if nothing is stored
  */

@@ -6,7 +6,7 @@ export class ReplayRefusedError extends SagascopeError {
   readonly fault = "caller";
 }
 
-/** A request about an instance was refused before it was written; the message says what the operator has to change. */
+/** A request on an instance was refused before it was stored; the message says what the operator has to change. */
 export class OperationRefusedError extends SagascopeError {
   readonly code = "OPERATION_REFUSED";
   readonly fault = "caller";

@@ -8,7 +8,10 @@ const UNITS = [
   ["second", 1_000],
 ] as const;
 
-/** The limits that hold a call back, after "is waiting for". Between two claims none may be used up; then all are named. */
+/**
+ * Describe the limits that block a call, as text to follow "is waiting for". Between two claims no limit may be
+ * exhausted; in that case all limits are listed.
+ */
 export function awaitedLimits({ declared, used }: LimitFacts): string {
   const limits = (["keyConcurrency", "keyRate", "concurrency", "rate"] as const).flatMap((name) => {
     const limit = declared?.[name];

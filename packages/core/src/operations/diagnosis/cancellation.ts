@@ -1,15 +1,15 @@
 import type { ChartGraph } from "../../charts/graph.ts";
 
-interface Standing {
+interface InstanceState {
   readonly status: string;
   readonly states: readonly string[];
 }
 
 /**
- * Whether an operator ended an instance without compensation. A saga that was cancelled with compensation has the same status, but
- * it has reached its final state `failed`, where an instance that was still active cannot be.
+ * Whether an operator ended an instance without compensation. A saga cancelled with compensation has the same status,
+ * but it is in its final state `failed`, where a terminated instance cannot be.
  */
-export function isTerminated(graph: ChartGraph, { status, states }: Standing): boolean {
+export function isTerminated(graph: ChartGraph, { status, states }: InstanceState): boolean {
   return status === "cancelled" && !(states.join() === "failed" && hasSagaShape(graph));
 }
 

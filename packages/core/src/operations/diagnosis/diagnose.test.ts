@@ -152,7 +152,7 @@ describe("diagnose", () => {
     );
   });
 
-  it("says so when independent failures make the cause ambiguous", () => {
+  it("reports the cause as ambiguous when there are independent failures", () => {
     const cancel = {
       ...LETTER,
       id: "letter-2",
@@ -171,7 +171,7 @@ describe("diagnose", () => {
     });
   });
 
-  it("states once what the chains of several causes have in common", () => {
+  it("states the common prefix of several causes only once", () => {
     const calls = [DEAD, { ...DEAD, id: "2", src: "checkFraud" }];
     const both = at("payment", "capturing", { calls });
     expect(diagnosed([PAYING, both], { letters: [LETTER] }).instances[0]?.diagnosis.summary).toBe(
@@ -219,7 +219,7 @@ describe("diagnose", () => {
     });
   });
 
-  it("blames the missing worker for work that is pending", () => {
+  it("attributes pending work to the missing worker", () => {
     const pending = at("payment", "capturing", { calls: [{ ...DEAD, isDead: false }] });
     expect(diagnosed([PAYING, pending], {}, false).diagnosis?.summary).toContain(
       "no worker is running",
@@ -241,14 +241,14 @@ describe("diagnose", () => {
     });
   });
 
-  it("mentions a producer that finished without publishing, and what else may move the instance", () => {
+  it("mentions a producer that finished without publishing, and the other events that may advance the instance", () => {
     const declined = at("payment", "declined", { status: "done", phase: "completed" });
     expect(diagnosed([PAYING, declined]).diagnosis?.summary).toMatch(
       /it ended in the state declined\. order is waiting for cancel\./,
     );
   });
 
-  it("says that the cause is unknown when the event was recorded but not acted on", () => {
+  it("reports an unknown cause when the event was recorded but not acted on", () => {
     const events = [{ id: "e-1", subject: SUBJECT, topic: "events", type: "payment.captured" }];
     const done = at("payment", "captured", { status: "done", phase: "completed" });
     expect(diagnosed([PAYING, done], { events }).diagnosis).toMatchObject({
@@ -280,7 +280,7 @@ describe("diagnose", () => {
     expect(instances).toHaveLength(1);
   });
 
-  it("ends when machines wait for each other", () => {
+  it("terminates when machines wait for each other", () => {
     const waiting = (id: string, needs: string, gives: string) =>
       parseChart({
         id,
@@ -309,7 +309,7 @@ describe("diagnose", () => {
     });
   });
 
-  it("reports an instance with no call, timer or event as stuck, also to those that wait for it", () => {
+  it("reports an instance with no call, timer or event as stuck, also in the diagnosis of instances that wait for it", () => {
     const stuck = at("payment", "capturing");
     const text = "payment is stuck in capturing: it has no call or timer";
     expect(diagnosed([PAYING, stuck]).instances.map(({ diagnosis }) => diagnosis)).toMatchObject([
@@ -319,7 +319,7 @@ describe("diagnose", () => {
     expect(diagnosed([{ ...stuck, timers: ["after.5"] }]).diagnosis?.status).toBe("waiting");
   });
 
-  it("reports a dead letter of no machine, and nothing for an unknown subject", () => {
+  it("reports a dead letter without a machine, and nothing for an unknown subject", () => {
     const letter = {
       ...LETTER,
       machineId: undefined,
@@ -352,7 +352,7 @@ describe("the diagnosis of a saga", () => {
     ]);
   });
 
-  it("says that a cancellation waits for a running call", () => {
+  it("reports that a cancellation is waiting for a running call", () => {
     const calls = [{ ...DEAD, isDead: false, error: undefined }];
     expect(saga("steps.charge", { calls, isCancelling: true })?.summary).toContain(
       "is in flight. Its cancellation was requested: compensation starts once its calls have settled.",

@@ -6,19 +6,19 @@ import { type FollowedCause, followCauses } from "./follow-causes.ts";
 import { letterCause, withoutStep } from "./own-causes.ts";
 import type { FailureFacts, InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
-/** One machine's position for a subject. */
+/** A subject's instance in one machine, with its diagnosis. */
 export interface DiagnosedInstance
   extends Omit<InstanceFacts, "chart" | "calls" | "timers" | "timerDueAt" | "wakeAt" | "consumed"> {
   readonly diagnosis: Diagnosis;
 }
 
-/** Where a subject is in every machine, and why. */
+/** A subject's state in every machine, and the reason for it. */
 export interface SubjectDiagnosis {
   /** Undefined if the subject has no instance, open dead letter or pending delivery. */
   readonly diagnosis: Diagnosis | undefined;
   /** Oldest first. */
   readonly instances: readonly DiagnosedInstance[];
-  /** Its open dead letters, whether or not they block anything. */
+  /** The subject's open dead letters, whether or not they block anything. */
   readonly letters: readonly LetterFacts[];
 }
 
@@ -51,7 +51,10 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   return { diagnosis: first && toDiagnosis([first, ...others]), instances, letters };
 }
 
-/** The rest are in the subject's list of dead letters. */
+/**
+ * How many dead letters that block no instance are reported as causes. The rest appear in the subject's list of dead
+ * letters.
+ */
 const LOOSE_LETTERS_MAX = 1;
 
 function diagnoseInstance(facts: SubjectFacts, instance: InstanceFacts): Diagnosis {
@@ -61,7 +64,8 @@ function diagnoseInstance(facts: SubjectFacts, instance: InstanceFacts): Diagnos
   const [first, ...others] = (live.length > 0 ? live : found.slice(0, 1)).map(withoutDetails);
   if (first === undefined) return toDiagnosis([withoutCause(facts, instance)]);
   const diagnosis = toDiagnosis([first, ...others]);
-  // No producer is left. Say so, although a timer or an external event may still move it.
+  // If no producer can publish the event any more, report that, although a timer or an external event may still advance
+  // the instance.
   const stranded = found.filter(({ isDeadEnd, status }) => isDeadEnd && status === "blocked");
   const hasProducer = live.some(({ hops }) => hops > 0);
   if (diagnosis.status !== "waiting" || hasProducer || stranded[0] === undefined) return diagnosis;
@@ -69,7 +73,7 @@ function diagnoseInstance(facts: SubjectFacts, instance: InstanceFacts): Diagnos
   return toDiagnosis([{ ...cause, text: `${stranded[0].text} ${cause.text}` }]);
 }
 
-/** It is blocked while a dead letter says that something is left to compensate. */
+/** A failed saga is `blocked` while an open dead letter shows that something is left to compensate. */
 function failedSaga(
   { letters }: SubjectFacts,
   { machineId, subject }: InstanceFacts,

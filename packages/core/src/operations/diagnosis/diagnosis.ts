@@ -1,6 +1,7 @@
 /**
- * How an instance or subject stands. `blocked`: it needs an operator. `retrying`: work failed and will be retried. `running`: work
- * is in flight. `waiting`: for an external event, a timer or a service's limit. `unknown`: the stored data does not show why it is not moving.
+ * The status of an instance or subject. `blocked`: it needs an operator. `retrying`: work failed and will be retried.
+ * `running`: work is in flight. `waiting`: for an external event, a timer or a service's limit. `unknown`: the stored
+ * data does not show why it is not moving.
  */
 export const DIAGNOSIS_STATUSES = [
   "blocked",
@@ -14,23 +15,23 @@ export const DIAGNOSIS_STATUSES = [
 /** See {@link DIAGNOSIS_STATUSES}, which lists the most urgent first. */
 export type DiagnosisStatus = (typeof DIAGNOSIS_STATUSES)[number];
 
-/** One explanation, followed from the instance that waits to where the chain ends. */
+/** One explanation: a chain from the waiting instance to the root cause. */
 export interface DiagnosedCause {
   readonly status: DiagnosisStatus;
   /** Whole sentences, masked. */
   readonly text: string;
-  /** The machine at the end of the chain; absent for a dead letter of no machine. */
+  /** The machine at the end of the chain; absent for a dead letter without a machine. */
   readonly machineId?: string;
   readonly subject: string;
   /** The dead letter to dry-run and replay. */
   readonly letterId?: string;
   /** The machine is a saga that failed. If it has compensated, the status is still `finished`. */
   readonly isFailedSaga?: true;
-  /** Equal for causes that end at the same fact, however they were reached. */
+  /** Identifies the root cause: equal for chains that end at the same fact, however they reached it. */
   readonly root: string;
 }
 
-/** Why an instance or subject is where it is. */
+/** Why an instance or subject is in its current state. */
 export interface Diagnosis {
   readonly status: DiagnosisStatus;
   /** The whole diagnosis as text. */
@@ -41,7 +42,7 @@ export interface Diagnosis {
   readonly causes: readonly DiagnosedCause[];
 }
 
-/** Keep the most urgent causes, one per root. Failed sagas win, then earlier ones. */
+/** Keep the most urgent causes, one per root. Failed sagas take precedence, then causes earlier in the list. */
 export function toDiagnosis(found: readonly [DiagnosedCause, ...DiagnosedCause[]]): Diagnosis {
   const status =
     DIAGNOSIS_STATUSES.find((each) => found.some((cause) => cause.status === each)) ?? "unknown";
@@ -58,7 +59,7 @@ export function toDiagnosis(found: readonly [DiagnosedCause, ...DiagnosedCause[]
 /** The space after each link of a chain: `order is waiting for payment.captured.` */
 const AFTER_LINK = /(?<= waiting for \S+\.) /;
 
-/** Several causes, numbered. The links that all their chains begin with are stated once. */
+/** Format several causes as a numbered list. The prefix that all their chains share is stated once. */
 function listed(texts: readonly string[]): string {
   const chains = texts.map((text) => text.split(AFTER_LINK));
   const [first = []] = chains;
@@ -72,7 +73,7 @@ function listed(texts: readonly string[]): string {
   ].join(" ");
 }
 
-/** Active states, after "in". A chart without states has only its root, whose path is empty. */
+/** The active states, as text to follow "in". A chart without states has only its root, whose path is empty. */
 export function statesText(states: readonly string[]): string {
   return states.join(" and ") || "its root state";
 }

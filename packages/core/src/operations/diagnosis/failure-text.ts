@@ -1,6 +1,6 @@
 import type { FailureFacts } from "./subject-facts.ts";
 
-/** How a saga failed, after its name: `failed at step charge (card answered 503)`. */
+/** How a saga failed, as a clause to follow its name: `failed at step charge (card answered 503)`. */
 export function failureClause({ step, error, failedCompensation }: FailureFacts): string {
   const failed = step === undefined ? "failed" : `failed at step ${step} (${error})`;
   if (failedCompensation === undefined) return failed;

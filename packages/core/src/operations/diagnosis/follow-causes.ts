@@ -13,10 +13,13 @@ import { type OwnCause, ownCauses } from "./own-causes.ts";
 import { awaitedRequest, sagaWaitCause } from "./saga-waits.ts";
 import type { InstanceFacts, Position, RouteFacts, SubjectFacts } from "./subject-facts.ts";
 
-/** A cause with the number of machines that its chain passes. */
+/** A cause, with the number of machines in its chain. */
 export interface FollowedCause extends DiagnosedCause {
   readonly hops: number;
-  /** The producer can never publish the event. That is normal for a branch not taken, so it counts only if nothing else is left. */
+  /**
+   * The producer can never publish the event. That is normal for a branch not taken, so it is reported only if there is
+   * no other cause.
+   */
   readonly isDeadEnd?: true;
 }
 
@@ -29,8 +32,9 @@ interface Visit extends Position {
 }
 
 /**
- * Every reason why an instance has not moved: its own work, or else what holds up the producers of the events that it waits for.
- * Breadth first, so each producer is visited once per event type, by the shortest chain, and cycles end.
+ * Every reason why an instance has not advanced: its own work, or else whatever blocks the producers of the events that
+ * it waits for. The search is breadth-first, so each producer is visited once per event type, by the shortest chain,
+ * and cycles terminate.
  */
 export function followCauses(facts: SubjectFacts, instance: InstanceFacts): FollowedCause[] {
   const { machineId, subject } = instance;
@@ -148,7 +152,7 @@ function producersOf(facts: SubjectFacts, visit: Visit, route: RouteFacts) {
     });
 }
 
-/** Events of the route's type exist for the subject, and the instance took none of them. */
+/** Whether events of the route's type exist for the subject although the instance consumed none of them. */
 function wasMissed(facts: SubjectFacts, { instance, subject }: Visit, route: RouteFacts): boolean {
   const consumed = instance === undefined ? [] : instance.consumed;
   if (consumed === undefined || route.isKeyed) return false;

@@ -50,7 +50,7 @@ export function ownCauses(
   ];
 }
 
-/** Reasons of dead letters whose work did not fail: their error says what happened instead. */
+/** Dead-letter reasons that do not mean the work failed. Their error text describes what happened instead. */
 const SELF_EXPLAINING: readonly unknown[] = ["unstorable_result", "unused_event"];
 
 /** A dead letter as a clause. */
@@ -168,7 +168,7 @@ function failed(attempts: number, error: string | undefined): string {
   return `failed${times}${error ? ` (${error})` : ""}`;
 }
 
-/** The error of a failed step without its event and machine, which the diagnosis has just named. */
+/** A failed step's error without the event and machine prefix, because the diagnosis has already named both. */
 export function withoutStep(error: string): string {
   return error.replace(/^step '[^']*' of machine '[^']*' failed: /, "");
 }

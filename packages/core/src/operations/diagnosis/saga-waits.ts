@@ -18,7 +18,9 @@ export function declaredWakeTime(states: readonly string[], snapshot: unknown): 
   return typeof time === "string" && !Number.isNaN(Date.parse(time)) ? new Date(time) : undefined;
 }
 
-/** The reply or the end of a sleep that a saga without work of its own waits for; undefined for any other instance. */
+/**
+ * The cause for an otherwise idle saga that waits for a reply or for a sleep to end; undefined for any other instance.
+ */
 export function sagaWaitCause(facts: SubjectFacts, instance: InstanceFacts): OwnCause | undefined {
   const request = awaitedRequest(instance);
   if (request !== undefined) return requestCause(facts, instance, request);

@@ -3,7 +3,7 @@ import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { FailureReview } from "../failures/review-failure.ts";
 
-/** Names an instance. */
+/** Identifies an instance. */
 export interface Position {
   readonly machineId: string;
   readonly subject: string;
@@ -24,15 +24,18 @@ export interface InstanceFacts extends Position {
   readonly calls: readonly CallFacts[];
   /** Labels of its running timers: `after.5000`. */
   readonly timers: readonly string[];
-  /** When the first of them is due. */
+  /** When the earliest timer is due. */
   readonly timerDueAt?: Date | undefined;
-  /** The end that a sleeping saga computed. Its timer is due a moment later, because it runs from the commit. */
+  /**
+   * The wake time that a sleeping saga computed. Its timer is due slightly later, because the delay is counted from the
+   * commit.
+   */
   readonly wakeAt?: Date | undefined;
   /** The events that caused a transition, as `<seq> <id>` or else by id; undefined if part of its history has expired. */
   readonly consumed: readonly string[] | undefined;
   /** Why the worker that owns it has no code for its version. */
   readonly heldBecause?: string | undefined;
-  /** It is an active saga that has accepted a cancellation. */
+  /** Whether it is an active saga that has accepted a cancellation. */
   readonly isCancelling?: boolean | undefined;
   /** Set for a saga that has ended because a step or a compensation failed. */
   readonly failure?: FailureFacts | undefined;
@@ -57,11 +60,14 @@ export interface CallFacts {
   readonly error: string | undefined;
   /** Set while it is due and waits for its service's limits. */
   readonly waiting?: LimitFacts | undefined;
-  /** It has a `total` if the call stands for the items of a `forEach`. */
+  /** Has a `total` if the call represents the items of a `forEach`. */
   readonly items?: GroupProgress | undefined;
 }
 
-/** A service's limits, and how much of each is in use. They are unknown until a worker has claimed for the service. */
+/**
+ * A service's limits, and how much of each is in use. The limits are unknown until a worker has claimed calls of the
+ * service.
+ */
 export interface LimitFacts {
   readonly declared: DeclaredLimits | null;
   readonly used: Readonly<Record<keyof DeclaredLimits, number>>;
@@ -109,19 +115,19 @@ export interface RouteFacts {
 export interface MachineFacts {
   readonly machineId: string;
   readonly chart: Chart;
-  /** Where it publishes; undefined if an old worker registered it. */
+  /** The topic that it publishes to; undefined if an old worker registered it. */
   readonly topic: string | undefined;
   readonly hasWorker: boolean;
 }
 
-/** Everything that a diagnosis of one subject rests on, as of one moment. */
+/** A consistent snapshot of everything that the diagnosis of one subject depends on. */
 export interface SubjectFacts {
   readonly subject: string;
-  /** Those of the subject, oldest first, and those of its conversations where routes use `keyFrom`. */
+  /** The subject's instances, oldest first, plus those of its conversations where routes use `keyFrom`. */
   readonly instances: readonly InstanceFacts[];
   readonly letters: readonly LetterFacts[];
   readonly deliveries: readonly DeliveryFacts[];
-  /** The most recent events of those subjects. */
+  /** The most recent events of those instances' subjects. */
   readonly events: readonly {
     readonly seq?: string;
     readonly id: string;
@@ -136,12 +142,15 @@ export interface SubjectFacts {
     readonly topic: string;
     readonly types: readonly string[];
   }[];
-  /** The types that relays, feeds and routes take from each topic; null stands for all. Read only while a request is open. */
+  /**
+   * The types that relays, feeds and routes consume from each topic; null means all types. Loaded only while a saga
+   * request is open.
+   */
   readonly outlets?: readonly {
     readonly topic: string;
     readonly types: readonly string[] | null;
   }[];
-  /** The events of those requests' subjects that a relay has not delivered yet. */
+  /** Events that a relay has not delivered yet, for the subjects of open saga requests. */
   readonly relaying?: readonly {
     readonly subject: string;
     readonly relay: string;

@@ -5,7 +5,7 @@ import { OperationRefusedError } from "../errors.ts";
 /** An erasure is one transaction, so its size is bounded. A single subject is erased whatever its size. */
 export const ERASED_SUBJECTS_MAX = 1_000;
 export const ERASED_ROWS_MAX = 200_000;
-/** How long a dry run can be applied. */
+/** How long after its dry run an erasure can be applied. */
 export const ERASURE_PLAN_TTL_MS = 24 * 60 * 60 * 1000;
 
 /** Whose data to erase: some subjects, the subjects whose searchable field has a value, or both. */
@@ -19,7 +19,7 @@ export interface ErasureTarget {
   readonly endRunning?: boolean;
 }
 
-/** What an erasure counts, with the words for it. */
+/** The kinds of rows that an erasure counts, with their labels. */
 export const ERASED_KINDS = {
   instances: "Instances",
   history: "History steps",
@@ -53,7 +53,7 @@ export interface UnfinishedWork {
   readonly pendingMessages: number;
 }
 
-/** What a dry run found. It names the customer. */
+/** The result of a dry run. It contains data that identifies the customer. */
 export interface ErasurePlan {
   readonly target: ErasureTarget;
   readonly subjects: readonly string[];
@@ -62,21 +62,21 @@ export interface ErasurePlan {
     readonly machineId: string;
     readonly subject: string;
     readonly isRunning: boolean;
-    /** It is included only because another instance with this subject has the value. */
+    /** Included only because another instance with the same subject has the field value. */
     readonly isBySubjectOnly: boolean;
   }[];
   readonly unfinished: UnfinishedWork;
   readonly remaining: {
-    /** Other subjects whose data mentions the customer. An empty one stands for messages without a subject. */
+    /** Other subjects whose data mentions the customer. An empty string represents messages without a subject. */
     readonly mentions: readonly string[];
     /** Other subjects in the same conversations, such as child instances. */
     readonly related: readonly string[];
-    /** Entries that mention the customer and were not written in erasable form. */
+    /** The number of audit entries that mention the customer and were not written in erasable form. */
     readonly auditEntries: number;
   };
 }
 
-/** An erasure in the words that the console and the CLI both show. */
+/** The description of an erasure that both the console and the CLI show. */
 export interface ErasureWords {
   /** The kinds that have any rows. */
   readonly counts: readonly { readonly label: string; readonly count: number }[];
@@ -84,12 +84,12 @@ export interface ErasureWords {
   readonly remains: readonly string[];
 }
 
-/** A dry run, or the erasure that it became. */
+/** An erasure, from its dry run to its completion. */
 export interface Erasure {
   readonly id: string;
   /** Salted SHA-256 in hex over the target and the subjects. */
   readonly hash: string;
-  /** `expired` also if another erasure removed the same customer. */
+  /** Also `expired` if another erasure removed the same customer. */
   readonly status: "planned" | "done" | "expired";
   readonly counts: ErasureCounts;
   /** Null unless the status is `planned`. */
@@ -107,7 +107,7 @@ export function erasureRefused(problem: string): OperationRefusedError {
   return new OperationRefusedError(`erase: ${problem}`);
 }
 
-/** @throws {OperationRefusedError} if the target names nobody, or could match everybody */
+/** @throws {OperationRefusedError} if the target is empty, or could match every customer */
 export function checkedTarget(target: ErasureTarget): ErasureTarget {
   const { field, includeMentions = false, endRunning = false } = target;
   const subjects = [...new Set(target.subjects)].sort();

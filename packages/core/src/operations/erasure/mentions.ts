@@ -1,9 +1,15 @@
-/** What stands in place of erased text. */
+/** The placeholder for erased text. */
 export const ERASED = "[erased]";
 
-/** Scripts without spaces between words are left out, so that a name is found inside a sentence. */
+/**
+ * Word characters. Scripts without spaces between words are excluded, so that a name in such a script is found inside a
+ * sentence.
+ */
 const WORD = "0-9A-Za-z\\u00c0-\\u024f";
-/** These join the parts of one name: `order-1` is not mentioned by `order-1-b`, nor `li@x.org` by `a.li@x.org`. */
+/**
+ * Characters that join the parts of one name: `order-1` does not match inside `order-1-b`, nor `li@x.org` inside
+ * `a.li@x.org`.
+ */
 const JOINER = "_.@\\-";
 const BEFORE = `(^|[^${WORD}${JOINER}]|(?:^|[^${WORD}])[${JOINER}]|\\\\[nrt]|%[0-9A-F][0-9A-F])`;
 const AFTER = `($|[^${WORD}${JOINER}]|[${JOINER}](?:$|[^${WORD}]))`;
@@ -11,15 +17,15 @@ const AFTER = `($|[^${WORD}${JOINER}]|[${JOINER}](?:$|[^${WORD}]))`;
 const PATTERNS_MAX = 24;
 const TERMS_PER_PATTERN = 25;
 
-/** Whether finding a text in free text means something. `42` and `DE` are everywhere. */
+/** Whether a term is specific enough to search for in free text. Terms such as `42` and `DE` occur everywhere. */
 export function isDistinctive(term: string): boolean {
   if (!/\p{L}/u.test(term)) return term.length >= 6;
   return Buffer.byteLength(term) >= 4;
 }
 
 /**
- * Regular expressions that find any of these texts as a whole word, in any case, also inside JSON or a URL. They mean the same in
- * PostgreSQL (with `~*`) and in JavaScript.
+ * Regular expressions that find any of the terms as a whole word, case-insensitively, also inside JSON or a URL. They
+ * behave the same in PostgreSQL (with `~*`) and in JavaScript.
  */
 export function mentionPatterns(terms: readonly string[]): string[] {
   const distinct = [...new Set(terms.filter(isDistinctive))];
@@ -38,7 +44,7 @@ export function fieldPattern(field: string, value: string): string {
   return `${path.join(".*")}\\s*"?(?:${spellingsOf(value).join("|")})"?\\s*[,}]`;
 }
 
-/** A text with each mention replaced. */
+/** Replace each mention with `ERASED`. */
 export function withoutMentions(text: string, patterns: readonly string[]): string {
   const replaceAll = (within: string) =>
     patterns.reduce((rest, one) => rest.replace(new RegExp(one, "gi"), `$1${ERASED}$2`), within);
@@ -65,7 +71,7 @@ function spellingsOf(term: string): string[] {
   return [...new Set(all)].map(literal);
 }
 
-/** As `encode(…, 'escape')` shows it. */
+/** The text as PostgreSQL's `encode(…, 'escape')` prints it. */
 function asBytes(text: string): string {
   return [...Buffer.from(text.replaceAll("\\", "\\\\"))]
     .map((byte) => (byte < 128 ? String.fromCharCode(byte) : `\\${digits(byte, 8, 3)}`))
@@ -76,7 +82,10 @@ function digits(value: number, radix: number, length: number): string {
   return value.toString(radix).padStart(length, "0");
 }
 
-/** A database with the C locale folds the case of ASCII letters only. */
+/**
+ * Escape text for a regular expression. Non-ASCII letters are listed in both cases, because a database with the C
+ * locale case-folds only ASCII.
+ */
 function literal(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]|[\u0080-\uffff]/g, (character) => {
     if (character < "\u0080") return `\\${character}`;

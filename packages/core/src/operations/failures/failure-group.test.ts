@@ -13,7 +13,7 @@ const group = (message: string, more: Partial<StepFailure> = {}) =>
   );
 
 describe("a group of failed sagas", () => {
-  it("ignores ids and amounts, and its title has none", () => {
+  it("ignores ids and amounts, and omits them from its title", () => {
     const one = group("card answered 503 for order-42 of 12.90");
     expect(group("card answered 503 for order-43 of 7").fingerprint).toBe(one.fingerprint);
     expect(failureTitle(one)).toBe("card answered 503 for <id> of <n>");
@@ -73,7 +73,7 @@ describe("a rise in failed sagas", () => {
   });
 });
 
-describe("a saga that failed before unknown outcomes were recorded", () => {
+describe("a saga that failed in a release that did not record unknown outcomes", () => {
   const chart = parseChart(
     sagaBuilder("fulfil").step("charge", { invoke: "charge", compensate: "refund" }).build(),
   );

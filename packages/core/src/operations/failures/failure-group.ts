@@ -8,7 +8,9 @@ const TITLE_CHARACTERS_MAX = 200;
 
 /** The group of a failed saga, and its own error. */
 export interface GroupedFailure extends Pick<StepFailure, "step" | "reason"> {
-  /** Equal for one machine, step and reason, and errors that dead letters would group together. */
+  /**
+   * Equal for failures with the same machine, step and reason whose errors would be grouped together as dead letters.
+   */
   readonly fingerprint: string;
   /** Masked, with its causes. */
   readonly error: string;
@@ -30,13 +32,13 @@ export function groupFailure(
   return { fingerprint, step, reason, error: errorChainText(error, (text) => text) };
 }
 
-/** What all errors of a group say: one of them without its ids, quoted values and numbers, but with its status codes. */
+/** The title of a failure group: one of its errors without ids, quoted values and numbers, but with status codes. */
 export function failureTitle({ reason, error }: Pick<GroupedFailure, "reason" | "error">): string {
   if (reason === "timeout") return "timed out";
   const codes = error.split(": ").flatMap((part) => statusCodesOf(part));
   const spelled = (code: string) =>
     code.replace(/\d/g, (digit) => "ABCDEFGHIJ"[Number(digit)] ?? "");
-  // Letters survive the normalisation, so the codes are spelled with them meanwhile.
+  // Normalisation removes digits, so status codes are temporarily encoded as alphabetic characters.
   const hidden = codes.reduce(
     (text, code) => text.replace(new RegExp(`\\b${code}\\b`, "g"), `\uE000${spelled(code)}\uE000`),
     error,

@@ -1,26 +1,27 @@
-/** A rise is looked for in this many minutes, the current one included. */
+/** The window in which a rise is detected, in minutes, including the current minute. */
 export const RISE_MINUTES = 60;
-/** Fewer failures are single cases. */
+/** Fewer failures count as isolated cases. */
 export const RISE_FAILURES_MIN = 5;
 
-/** A short span finds an outage of a busy machine, and a long one that of a quiet machine. */
+/** Short spans detect an outage of a busy machine; long spans detect one of a low-traffic machine. */
 const SPANS_MINUTES = [1, 5, 15, RISE_MINUTES];
 const FACTOR = 3;
 const DEVIATIONS = 4;
 
-/** The failures of one group, and all sagas of its machine that ended. */
+/** Counts of one group's failures, and of all finished sagas of its machine. */
 export interface FailureCounts {
-  /** By minute, oldest first; {@link RISE_MINUTES} of each. */
+  /** Per minute, oldest first; both arrays have {@link RISE_MINUTES} entries. */
   readonly failed: readonly number[];
   readonly ended: readonly number[];
-  /** In the day before those minutes. */
+  /** Totals for the day before that window. */
   readonly failedBefore: number;
   readonly endedBefore: number;
 }
 
 /**
- * How many minutes ago a group last failed in a span where its share of the ended sagas was three times the usual one, and more than
- * chance explains; undefined if there is no such span. Shares, so that more traffic is no rise. Without history, 1 in 6 counts as usual.
+ * Minutes since a group last failed within a span where its failure rate was three times the baseline and statistically
+ * significant; undefined if there is no such span. Rates are compared instead of counts, so that more traffic is not a
+ * rise. Without history, the baseline is 1 in 6.
  */
 export function minutesSinceRise(counts: FailureCounts): number | undefined {
   const { failed, ended, failedBefore, endedBefore } = counts;
