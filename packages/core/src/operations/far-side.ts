@@ -1,22 +1,30 @@
 import type { LetterRecord } from "../ports/records.ts";
 
-/** Where the replay of a relay's, feed's or intake's dead letter goes. */
+/** The destination for replaying a relay's, feed's or intake's dead letter. */
 export type FarSide =
   | {
       readonly kind: "found";
-      /** For people: `relay 'to-kafka'`. */
+      /** Display name, such as `relay 'to-kafka'`. */
       readonly name: string;
-      /** What a dry run says instead of the name alone. */
+      /** Shown by a dry run instead of the name alone. */
       readonly detail?: string;
-      /** The envelope as it was sent, for the letter of another failure. */
+      /** The envelope as sent, used to capture a dead letter if delivery fails again. */
       readonly text: string;
-      /** Hand it on, by itself, once. @throws whatever the far side throws */
+      /**
+       * Deliver the event on its own, in a single attempt.
+       *
+       * @throws any error from the destination
+       */
       readonly hand: () => Promise<void>;
     }
   | { readonly kind: "none"; readonly why: string };
 
-/** Knows the far sides of a project's relays and feeds. */
+/** Resolves replay destinations among a project's relays and feeds. */
 export interface FarSides {
-  /** Nothing is handed on by looking. @throws {StoreUnavailableError} if the store cannot be reached */
+  /**
+   * Only looks up the destination; nothing is delivered.
+   *
+   * @throws {StoreUnavailableError} if the store cannot be reached
+   */
   find(letter: LetterRecord): Promise<FarSide>;
 }

@@ -1,24 +1,23 @@
 import type { LetterRecord } from "../ports/records.ts";
 import type { ReplayCheck } from "./replay-report.ts";
 
-/** One look: fine, worth a warning, or a refusal that `force` may or may not lift. */
+/** The result of one check: a pass, a warning, a refusal that `force` overrides, or an unconditional refusal. */
 export interface Finding extends ReplayCheck {
   readonly weight: "fine" | "warning" | "forcible" | "refusal";
 }
 
-/** Everything that was looked at, and what came of it. */
+/** All checks that were run, with the resulting refusals and warnings. */
 export interface Findings {
   readonly checks: readonly ReplayCheck[];
   readonly refusals: readonly string[];
   readonly warnings: readonly string[];
 }
 
-/** Say how one look came out. */
 export function finding(name: string, weight: Finding["weight"], detail: string): Finding {
   return { name, weight, detail, ok: weight === "fine" };
 }
 
-/** The warning for repeating a call whose dead letter says that it succeeded; nothing for any other. */
+/** A warning against repeating a call whose dead letter records that it succeeded; empty for any other dead letter. */
 export function repeatedSuccessFindings(
   letter: LetterRecord | undefined,
   src: string,
@@ -28,7 +27,7 @@ export function repeatedSuccessFindings(
   return [finding("Repeated call", "warning", detail)];
 }
 
-/** For a dead letter that paused its saga, the chart's failure branch alone would mislead. */
+/** Notes that a paused saga would pause again, because showing only the chart's failure branch would mislead. */
 export function pauseFindings(letter: LetterRecord): readonly Finding[] {
   if (letter.reason !== "paused") return [];
   const detail =
@@ -36,7 +35,7 @@ export function pauseFindings(letter: LetterRecord): readonly Finding[] {
   return [finding("Pause", "fine", detail)];
 }
 
-/** Sort what was found into what refuses and what warns. */
+/** Split findings into refusals and warnings. With `force`, forcible refusals become warnings. */
 export function sumUp(findings: readonly Finding[], force: boolean): Findings {
   const refused = ({ weight }: Finding) =>
     weight === "refusal" || (weight === "forcible" && !force);

@@ -7,7 +7,7 @@ import type { StepCommit } from "../ports/step-commit.ts";
 import { commitOf } from "../testing/fixtures/commit-makers.ts";
 import { groupCommits } from "./group-commits.ts";
 
-/** A store that notes what is committed together, and does not answer before it is told to. */
+/** A store that records which commits are grouped, and keeps each transaction pending until `answer` is called. */
 function slowStore() {
   const groups: (readonly string[])[] = [];
   const answers: ((error?: Error) => void)[] = [];
@@ -43,7 +43,7 @@ const settled = (promises: readonly Promise<CommittedSteps>[]) =>
     ),
   );
 
-/** Commits of subjects, the first of which is under way before the others come. */
+/** Commit each subject. The first commit is in flight before the others are submitted. */
 async function commitAll(store: LaneStore, subjects: readonly string[]) {
   const grouped = groupCommits(store);
   const all: Promise<CommittedSteps>[] = [];
@@ -51,11 +51,11 @@ async function commitAll(store: LaneStore, subjects: readonly string[]) {
     all.push(grouped.commit([commitOf(subject)]));
     if (all.length === 1) await new Promise(setImmediate);
   }
-  return { ends: settled(all) }; // heard from the start, however they end
+  return { ends: settled(all) }; // Attach handlers immediately, to avoid unhandled rejections.
 }
 
 describe("groupCommits", () => {
-  it("commits together what came while another was under way, and gives each its own calls", async () => {
+  it("groups the commits that arrive while another is in flight, and returns each caller's own effects", async () => {
     const { store, groups, answer } = slowStore();
     const { ends } = await commitAll(store, ["a", "b", "c"]);
     await answer();
@@ -80,7 +80,7 @@ describe("groupCommits", () => {
     await ends;
   });
 
-  it("starts a full transaction beside the one in flight", async () => {
+  it("starts a full transaction concurrently with the one in flight", async () => {
     const { store, groups, answer } = slowStore();
     const subjects = Array.from({ length: 203 }, (_subject, at) => `s${at}`);
     const { ends } = await commitAll(store, subjects);
@@ -91,7 +91,7 @@ describe("groupCommits", () => {
     await ends;
   });
 
-  it("does each alone when they do not fit together", async () => {
+  it("retries each commit separately after a conflict", async () => {
     const { store, groups, answer } = slowStore();
     const { ends } = await commitAll(store, ["x", "a", "b", "c"]);
     const conflict = new CommitConflictError("row", 1, 0);
@@ -100,7 +100,7 @@ describe("groupCommits", () => {
     expect(await ends).toEqual([["of x"], ["of a"], "CommitConflictError", ["of c"]]);
   });
 
-  it("tells all of them of an outage", async () => {
+  it("rejects every commit of the group during an outage", async () => {
     const { store, answer } = slowStore();
     const { ends } = await commitAll(store, ["x", "a", "b"]);
     await answer();

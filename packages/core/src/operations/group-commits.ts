@@ -3,45 +3,52 @@ import { groupCalls } from "../kernel/group-calls.ts";
 import type { CommittedSteps, LaneStore } from "../ports/engine-store.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
 
-/** Requests in one transaction: what they hold up is the audit chain, which has one end. */
-const TOGETHER_MAX = 200;
-/** Requests that are worth a transaction beside one in flight. */
-const BESIDE_MIN = 100;
+/**
+ * The most requests in one transaction. The transaction locks the single head of the audit chain, which blocks other
+ * writers.
+ */
+const GROUP_SIZE_MAX = 200;
+/** The fewest waiting requests that justify a second transaction while one is in flight. */
+const CONCURRENT_GROUP_MIN = 100;
 
 type Request = readonly StepCommit[];
 
 /**
- * A store whose commits of operators' requests go together: those of one turn, and those that come while some are under way, share
- * a transaction. Each writes the audit chain, so that by themselves they would follow one another, disk and all. If what
- * goes together does not fit, each is done alone, so that one that fails leaves the others as they are.
+ * Wrap a store so that operator commands share transactions: commits from one event-loop turn, and those that arrive
+ * while a commit is in flight, are grouped. Each commit appends to the audit chain, so separate commits would be
+ * serialized, including their disk flushes. If a group fails, each commit is retried alone, so that one failure does
+ * not affect the others.
  */
 export function groupCommits(store: LaneStore): LaneStore {
   return {
     ...store,
     commit: groupCalls({
       run: (requests) => commitTogether(store, requests),
-      choose: lanesApart,
+      choose: chooseDistinctLanes,
       groupsMax: 2,
-      besideMin: BESIDE_MIN,
+      besideMin: CONCURRENT_GROUP_MIN,
       isShared: (error) => error instanceof StoreUnavailableError,
     }),
   };
 }
 
-/** Commits of one transaction have different lanes; of one lane the first goes now. Dead letters without a subject have no lane. */
-function lanesApart(waiting: readonly Request[]): readonly number[] {
+/**
+ * Choose at most one request per lane for a transaction, the earliest first. Dead letters without a subject have no
+ * lane.
+ */
+function chooseDistinctLanes(waiting: readonly Request[]): readonly number[] {
   const lanes = new Set<string>();
   const chosen: number[] = [];
   for (const [at, request] of waiting.entries()) {
     const own = request.filter(({ subject }) => subject !== "").map(laneOf);
-    if (chosen.length === TOGETHER_MAX || own.some((lane) => lanes.has(lane))) continue;
+    if (chosen.length === GROUP_SIZE_MAX || own.some((lane) => lanes.has(lane))) continue;
     for (const lane of own) lanes.add(lane);
     chosen.push(at);
   }
   return chosen;
 }
 
-/** @returns to each request its own calls */
+/** @returns for each request, only the effects of its own lanes */
 async function commitTogether(
   store: LaneStore,
   requests: readonly Request[],

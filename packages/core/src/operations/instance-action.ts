@@ -4,7 +4,7 @@ import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { OperationRefusedError } from "./errors.ts";
 
-/** What an operator can do to a running instance. */
+/** The actions that an operator can apply to an instance. */
 export const INSTANCE_ACTIONS = [
   "send",
   "skip",
@@ -18,19 +18,19 @@ export const INSTANCE_ACTIONS = [
 
 export type InstanceActionKind = (typeof INSTANCE_ACTIONS)[number];
 
-/** One thing to be done to an instance. */
+/** An operator's action on an instance. */
 export type InstanceAction =
-  /** Give it an event, as if it had come from outside. */
+  /** Send it an event, as if from an external producer. */
   | SendAction
-  /** Answer the service call it waits for in the service's place. */
+  /** Supply the result of the service call that it is waiting for. */
   | SkipAction
-  /** Have it do again what it failed at. */
+  /** Retry the work that failed. */
   | ResumeAction
-  /** Terminate it where it is, without compensation. */
+  /** Terminate it in its current state, without compensation. */
   | CancelAction
   /** Cancel it with compensation. */
   | CompensateAction
-  /** Put it back to how it was after an earlier step. */
+  /** Restore its snapshot from an earlier step. */
   | RewindAction
   /** Run a failed saga again from its first step. */
   | RestartAction
@@ -38,7 +38,7 @@ export type InstanceAction =
   | MigrateAction;
 
 interface Guarded {
-  /** Refused unless the instance still has this revision: what the operator looked at. */
+  /** The revision that the operator saw. The action is refused if the instance has changed since. */
   readonly ifRevision?: number;
 }
 
@@ -50,19 +50,19 @@ export interface SendAction extends Guarded {
 
 export interface SkipAction extends Guarded {
   readonly kind: "skip";
-  /** The call's id in the chart; needed only where several are waited for. */
+  /** The call's id in the chart; needed only if several calls are pending. */
   readonly call?: string;
-  /** What the service is taken to have answered; null by default. */
+  /** The result to use in place of the service's; null by default. */
   readonly output?: JsonValue;
 }
 
 export interface ResumeAction extends Guarded {
   readonly kind: "resume";
-  /** The letter to resume from; needed only where several things failed. */
+  /** The dead letter to resume from; needed only if there are several failures. */
   readonly letterId?: string;
-  /** The call to be tried again, by its id in the chart. */
+  /** The call to retry, by its id in the chart. */
   readonly call?: string;
-  /** Go on from here instead of from right before the failure. */
+  /** Resume from this revision instead of the one just before the failure. */
   readonly revision?: number;
 }
 
@@ -81,7 +81,10 @@ export interface RewindAction extends Guarded {
 
 export interface RestartAction extends Guarded {
   readonly kind: "restart";
-  /** Steps without a compensation that are safe to run twice. A saga in which another one may have taken effect is refused. */
+  /**
+   * Steps without a compensation that are safe to run twice. The restart is refused if any other such step may have
+   * taken effect.
+   */
   readonly repeat?: readonly string[];
 }
 
@@ -89,11 +92,11 @@ export interface MigrateAction extends Guarded {
   readonly kind: "migrate";
   /** The version's name; the current one by default. */
   readonly version?: string;
-  /** Old state path to new one, for states that are not there any more. */
+  /** Maps old state paths to new ones, for states that no longer exist. */
   readonly states?: Readonly<Record<string, string>>;
 }
 
-/** What each kind of action asks for. */
+/** The fields that each kind of action accepts. */
 const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   send: ["event", "payload"],
   skip: ["call", "output"],
@@ -105,11 +108,11 @@ const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   migrate: ["version", "states"],
 };
 
-/** As long as an attribute of an envelope may be. */
+/** The same limit as for an envelope attribute. */
 const NAME_CHARACTERS_MAX = 1_024;
 
 /**
- * Read an action from JSON that nobody has checked: what a caller handed in, or a row that another version wrote.
+ * Parse an action from unvalidated JSON: a caller's input, or a row written by another version.
  *
  * @throws {OperationRefusedError} naming the field that is missing, unknown or malformed
  */
@@ -163,15 +166,15 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
   }
 }
 
-/** An action as its row keeps it: everything but its kind. */
+/** An action's stored parameters: every field except `kind`. */
 export function parametersOf({ kind: _kind, ...parameters }: InstanceAction): JsonObject {
   return parameters;
 }
 
 /**
- * The text that names an instance, a call or an event.
+ * Validate the name of an instance, call or event.
  *
- * @throws {OperationRefusedError} if it is blank, too long, or holds control characters
+ * @throws {OperationRefusedError} if it is blank, too long, or contains control characters
  */
 export function readName(kind: string, field: string, value: unknown): string {
   const isName =

@@ -52,7 +52,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** A service that answers only when its call is aborted. */
+/** A service that returns only when its call is aborted. */
 const untilAborted = ({ subject, signal }: { subject: string; signal: AbortSignal }) =>
   new Promise<string>((resolve) => {
     signal.addEventListener("abort", () => {
@@ -110,26 +110,29 @@ describe("an action on an instance over Postgres", () => {
     ["rewind", { kind: "rewind", revision: 1 }],
     ["cancel", { kind: "cancel" }],
     ["migrate", { kind: "migrate", version: "no such" }],
-  ])("touches no table in a dry run, and all it should in a real one: %s", async (name, action) => {
-    const subject = `dry-${name}`;
-    await publish(database.pool, "commands", "order.PLACE", subject, { total: 5 });
-    await instanceIn(subject, ["shipping"]);
+  ])(
+    "changes no table in a dry run, and the expected tables in a real run: %s",
+    async (name, action) => {
+      const subject = `dry-${name}`;
+      await publish(database.pool, "commands", "order.PLACE", subject, { total: 5 });
+      await instanceIn(subject, ["shipping"]);
 
-    const before = await tableChecksums(database.pool);
-    const foretold = await operate(subject, action, true);
-    expect(await tableChecksums(database.pool)).toEqual(before);
+      const before = await tableChecksums(database.pool);
+      const foretold = await operate(subject, action, true);
+      expect(await tableChecksums(database.pool)).toEqual(before);
 
-    const done = await operate(subject, action);
+      const done = await operate(subject, action);
 
-    expect({ ...done, dryRun: true, at: foretold.at }).toEqual(foretold);
-    const after = await tableChecksums(database.pool);
-    const changed = Object.keys(after).filter((table) => after[table] !== before[table]);
-    expect(changed).toEqual(
-      expect.arrayContaining(name === "migrate" ? ["audit"] : ["audit", "history", "instance"]),
-    );
-  });
+      expect({ ...done, dryRun: true, at: foretold.at }).toEqual(foretold);
+      const after = await tableChecksums(database.pool);
+      const changed = Object.keys(after).filter((table) => after[table] !== before[table]);
+      expect(changed).toEqual(
+        expect.arrayContaining(name === "migrate" ? ["audit"] : ["audit", "history", "instance"]),
+      );
+    },
+  );
 
-  it("skips a call that gave up, resolves its letter, and announces what the chart announces", async () => {
+  it("skips a dead-lettered call, resolves its dead letter, and publishes the chart's events", async () => {
     shop.services.chargeCard = failing;
     await publish(database.pool, "commands", "order.PLACE", "s-1", { total: 5 });
     const letter = await letterOf("s-1");
@@ -152,7 +155,7 @@ describe("an action on an instance over Postgres", () => {
     expect(events).toMatchObject([{ envelope: { data: { tx: "tx-by-hand" } } }]);
   });
 
-  it("resumes a call under its key, to the end of the story", async () => {
+  it("resumes a call with the same idempotency key, and audits it through to its outcome", async () => {
     shop.services.chargeCard = failing;
     await publish(database.pool, "commands", "order.PLACE", "r-1", { total: 5 });
     await letterOf("r-1");
@@ -174,7 +177,7 @@ describe("an action on an instance over Postgres", () => {
     );
   });
 
-  it("aborts the running call of an instance that it cancels, and keeps what came of it", async () => {
+  it("aborts the running call of a cancelled instance, and records the call's late result", async () => {
     shop.services.chargeCard = untilAborted;
     await publish(database.pool, "commands", "order.PLACE", "c-1", { total: 5 });
     await instanceIn("c-1", ["paying"]);
@@ -199,7 +202,7 @@ describe("an action on an instance over Postgres", () => {
     });
   });
 
-  it("puts an instance back, and makes its call anew", async () => {
+  it("rewinds an instance and makes its call again", async () => {
     await publish(database.pool, "commands", "order.PLACE", "w-1", { total: 5 });
     await instanceIn("w-1", ["shipping"]);
     shop.services.chargeCard = () => "tx-2";
@@ -217,7 +220,7 @@ describe("an action on an instance over Postgres", () => {
     ]);
   });
 
-  it("moves an instance to a version that was registered since", async () => {
+  it("migrates an instance to a version that was registered after it started", async () => {
     await publish(database.pool, "commands", "order.PLACE", "m-1", { total: 5 });
     await instanceIn("m-1", ["shipping"]);
     await registerProject(
@@ -240,8 +243,8 @@ describe("an action on an instance over Postgres", () => {
   });
 });
 
-describe("a request about an instance", () => {
-  /** What two workers need to carry out requests of a project that no engine runs. */
+describe("a command on an instance", () => {
+  /** The dependencies for two workers to execute commands while no engine is running the project. */
   async function twoWorkers(): Promise<{
     readonly workers: readonly OperationDependencies[];
     readonly close: () => Promise<void>;
@@ -265,7 +268,7 @@ describe("a request about an instance", () => {
     return { workers, close: pools.close };
   }
 
-  /** As if a worker had claimed it: the engine of this file leaves it alone. */
+  /** Mark the command as claimed by a worker, so that this file's engine does not pick it up. */
   const claimed = async (id: string) => {
     await database.pool.query(
       "UPDATE sagascope.operator_command SET status = 'running', claimed_by = 'first', claimed_until = NULL WHERE id = $1",
@@ -286,7 +289,7 @@ describe("a request about an instance", () => {
     ["rewind", { kind: "rewind", revision: 1 }, 3],
     ["cancel", { kind: "cancel" }, 3],
   ])(
-    "moves its instance once, however many workers carry it out at once: %s",
+    "changes its instance once, even when several workers execute it concurrently: %s",
     async (name, action, revision) => {
       const subject = `race-${name}`;
       await publish(database.pool, "commands", "order.PLACE", subject, { total: 5 });
@@ -317,7 +320,7 @@ describe("a request about an instance", () => {
     },
   );
 
-  it("calls a service again once, however many workers carry it out at once", async () => {
+  it("retries a service call once, even when several workers execute it concurrently", async () => {
     shop.services.chargeCard = failing;
     await publish(database.pool, "commands", "order.PLACE", "race-resume", { total: 5 });
     await letterOf("race-resume");
@@ -328,7 +331,7 @@ describe("a request about an instance", () => {
       const runs = [...workers, ...workers];
       await Promise.all(runs.map((worker) => runCommand(worker, command)));
       for (const worker of workers) await runCommand(worker, command);
-      // Open until its call ends, whatever a second execution found.
+      // The command stays open until its call ends, regardless of what a repeated execution found.
       expect(await findCommand(fromPg(database.pool), command.id)).toMatchObject({
         status: "running",
         result: { outcome: "retrying" },
@@ -342,7 +345,7 @@ describe("a request about an instance", () => {
     expect(shop.calls.filter((call) => call.includes("/race-resume/"))).toHaveLength(2);
   });
 
-  it("asked for twice by mistake does its work once, where it names the revision that was looked at", async () => {
+  it("takes effect once when submitted twice with ifRevision", async () => {
     shop.services.chargeCard = failing;
     await publish(database.pool, "commands", "order.PLACE", "twice", { total: 5 });
     await letterOf("twice");
@@ -357,7 +360,7 @@ describe("a request about an instance", () => {
     expect(await historyOf("twice")).toHaveLength(2);
   });
 
-  it("takes its turn among the events of its instance, whichever of two workers has it", async () => {
+  it("is serialized with its instance's events, whichever of two workers owns the lane", async () => {
     const SUBJECTS = 12;
     const ROUNDS = 8;
     const counter = {

@@ -2,53 +2,53 @@ import type { CommandRecord } from "../ports/records.ts";
 import type { InstanceActionKind } from "./instance-action.ts";
 import type { OperationReport, ReplayReport } from "./replay-report.ts";
 
-/** What an action on an instance came to, or in a dry run would come to. */
+/** The outcome of an action on an instance, or its predicted outcome in a dry run. */
 export type InstanceOutcome =
   | "processed"
-  /** Nothing in the chart takes the event now: nothing moved. */
+  /** The current state does not handle the event, so nothing changed. */
   | "ignored"
-  /** A service call is being tried again; the outcome follows when it ends. */
+  /** A service call is being retried; the final outcome follows when it ends. */
   | "retrying"
   | "dead_lettered"
-  /** The call was ended before its service answered. */
+  /** The call was aborted before its service responded. */
   | "cancelled"
-  /** It was allowed, and could not be carried out. */
+  /** The action passed its checks but could not be executed. */
   | "failed"
   | "refused";
 
-/** What is waited for: calls by name, timers by label. */
+/** Pending work: calls by name, timers by label. */
 export interface WaitedFor {
   readonly calls: readonly { readonly src: string; readonly ref: string }[];
   readonly timers: readonly { readonly label: string }[];
 }
 
-/** The whole story of an action on an instance, dry or real. Everything in it is redacted. */
+/** The full report of an action on an instance, dry run or real. All values are redacted. */
 export interface InstanceReport extends OperationReport {
   readonly kind: InstanceActionKind;
   readonly machineId: string;
   readonly outcome: InstanceOutcome;
-  /** The step that the instance is put back to. */
+  /** The revision that the instance is restored to. */
   readonly fromRevision?: number;
-  /** Of a restart: the step at which the saga had failed. */
+  /** For a restart, the step at which the saga had failed. */
   readonly failedStep?: string;
-  /** Chart versions, where the instance changes its own. */
+  /** The old and new chart versions, if the version changes. */
   readonly versions?: { readonly from: string; readonly to: string };
-  /** Where active states go in the other version. */
+  /** How active states map to the new version. */
   readonly moved: readonly { readonly from: string; readonly to: string }[];
-  /** Calls and timers that end with it. */
+  /** Calls and timers that the action cancels. */
   readonly ended: WaitedFor;
-  /** Calls and timers that go on as they are. */
+  /** Calls and timers that continue unchanged. */
   readonly kept: WaitedFor;
-  /** Letters that it resolves. */
+  /** The ids of the dead letters that the action resolves. */
   readonly resolves: readonly string[];
 }
 
-/** What came of an operator's request. */
+/** The result of an operator command. */
 export type CommandReport = ReplayReport | InstanceReport;
 
 const NOTHING: WaitedFor = { calls: [], timers: [] };
 
-/** A report that says nothing yet: the start of every other. */
+/** The empty report that every instance report is built from. */
 export function emptyInstanceReport(
   { dryRun, target }: Pick<CommandRecord, "dryRun" | "target">,
   kind: InstanceActionKind,

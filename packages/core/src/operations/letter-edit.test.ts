@@ -16,7 +16,7 @@ describe("applyEdit", () => {
     [{ op: "add", path: "/data/lines/0", value: 7 }, { lines: [7, { sku: "a" }, { sku: "b" }] }],
     [{ op: "remove", path: "/data/lines/0" }, { lines: [{ sku: "b" }] }],
     [{ op: "replace", path: "/data/a~1b", value: null }, { "a/b": null }],
-  ] as const)("does %j", (step, change) => {
+  ] as const)("applies %j", (step, change) => {
     const before = structuredClone(envelope);
     const edited = applyEdit(envelope, parseLetterEdit([step]));
     expect(edited.data).toEqual(JSON.parse(JSON.stringify({ ...envelope.data, ...change })));
@@ -24,7 +24,7 @@ describe("applyEdit", () => {
   });
 
   it.each(["/data/none", "/data/lines/2", "/data/lines/x", "/data/n/deeper"])(
-    "refuses a step that leads nowhere: %s",
+    "refuses a path that does not exist: %s",
     (path) => {
       const steps = parseLetterEdit([{ op: "replace", path, value: 1 }]);
       expect(() => applyEdit(envelope, steps)).toThrow(`edit[0].path '${path}' does not exist`);
@@ -50,7 +50,7 @@ describe("parseLetterEdit", () => {
   });
 });
 
-describe("a replay with other data", () => {
+describe("a replay with edited data", () => {
   const till: Till = { isBroken: false };
 
   async function sceneWith(payload?: JsonObject) {
@@ -77,7 +77,7 @@ describe("a replay with other data", () => {
 
   const GENUINE = [{ op: "replace", path: "/data/counterfeit", value: false }];
 
-  it("is a new envelope, caused by the old one, with the rest as it was sent", async () => {
+  it("creates a new envelope caused by the original, with all other data unchanged", async () => {
     const scene = await sceneWith();
     const dry = await replay(scene, GENUINE, true);
     expect(dry).toMatchObject({
@@ -110,7 +110,7 @@ describe("a replay with other data", () => {
     expect(JSON.stringify(await scene.engine.inspect.audit())).not.toContain("5555");
   });
 
-  it("happens once: the letter is resolved, and takes no second edit", async () => {
+  it("resolves the dead letter, so that a second edit is refused", async () => {
     const scene = await sceneWith();
     await replay(scene, GENUINE);
     expect(await replay(scene, GENUINE)).toMatchObject({
@@ -120,7 +120,7 @@ describe("a replay with other data", () => {
     expect((await scene.engine.findInstance("till", "p-1"))?.context).toEqual({ coins: [7] });
   });
 
-  it("is refused where the data does not fit the machine's schema, or leads nowhere", async () => {
+  it("is refused if the data does not match the machine's schema, or the path does not exist", async () => {
     const scene = await sceneWith({
       type: "object",
       properties: { n: { type: "integer", minimum: 1 } },

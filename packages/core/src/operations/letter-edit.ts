@@ -7,11 +7,11 @@ const STEPS_MAX = 100;
 const CHARACTERS_MAX = 256 * 1_024;
 const OPERATIONS = ["add", "replace", "remove"] as const;
 
-/** What an edit may change in an envelope, and in an imported message. */
+/** The paths that an edit may change in an envelope, and in an imported message. */
 export const ENVELOPE_ROOTS: readonly string[] = ["/data"];
 export const MESSAGE_ROOTS: readonly string[] = ["/body", "/headers"];
 
-/** One change to an envelope's data or an imported message before it is replayed, as JSON Patch (RFC 6902) has it. */
+/** One JSON Patch (RFC 6902) operation, applied to an envelope's data or an imported message before it is replayed. */
 export interface EditStep {
   readonly op: (typeof OPERATIONS)[number];
   /** JSON Pointer into the envelope, below `/data`; into an imported message, below `/body` or at `/headers/<name>`. */
@@ -19,7 +19,7 @@ export interface EditStep {
   readonly value?: JsonValue;
 }
 
-/** A change as people see it: values are masked as everything else is. */
+/** A change for display, with masked values. */
 export interface EditChange {
   readonly op: EditStep["op"];
   readonly path: string;
@@ -28,9 +28,9 @@ export interface EditChange {
 }
 
 /**
- * Read an edit that came from outside.
+ * Parse and validate an untrusted edit.
  *
- * @throws {ReplayRefusedError} naming the step and field that cannot be used
+ * @throws {ReplayRefusedError} naming the invalid step and field
  */
 export function parseLetterEdit(
   given: unknown,
@@ -52,8 +52,8 @@ function parseStep(given: unknown, place: string, roots: readonly string[]): Edi
   if (typeof path !== "string" || !roots.some((root) => `${path}/`.startsWith(`${root}/`))) {
     throw refused(`${place}.path must be a JSON Pointer at or below ${roots.join(" or ")}`);
   }
-  const [stranger] = Object.keys(rest);
-  if (stranger !== undefined) throw refused(`${place}.${stranger} is not known`);
+  const [unknownField] = Object.keys(rest);
+  if (unknownField !== undefined) throw refused(`${place}.${unknownField} is not known`);
   if (pointerNames(path).includes("__proto__")) throw refused(`${place}.path names '__proto__'`);
   if (known === "remove") return { op: known, path };
   if (value === undefined) throw refused(`${place}.value is missing`);
@@ -61,9 +61,9 @@ function parseStep(given: unknown, place: string, roots: readonly string[]): Edi
 }
 
 /**
- * An envelope with its data changed; the one that is given stays as it is.
+ * Apply an edit to a copy of an envelope.
  *
- * @throws {ReplayRefusedError} if a step leads nowhere
+ * @throws {ReplayRefusedError} if a step's path does not exist
  */
 export function applyEdit(envelope: JsonObject, steps: readonly EditStep[]): JsonObject {
   const edited = structuredClone(envelope) as Record<string, JsonValue>;
@@ -75,14 +75,15 @@ function applyStep(envelope: Record<string, JsonValue>, step: EditStep, place: s
   const names = pointerNames(step.path);
   const name = names.at(-1) ?? "";
   const holder = names.length === 1 ? envelope : valueAt(envelope, parentOf(step.path));
-  const nowhere = () => refused(`${place}.path '${step.path}' does not exist`);
-  if (typeof holder !== "object" || holder === null || hasNumberTag(holder)) throw nowhere();
+  const missingPathError = () => refused(`${place}.path '${step.path}' does not exist`);
+  if (typeof holder !== "object" || holder === null || hasNumberTag(holder))
+    throw missingPathError();
   if (Array.isArray(holder)) {
-    applyToList(holder, name, step, nowhere);
+    applyToList(holder, name, step, missingPathError);
     return;
   }
   const object = holder as Record<string, JsonValue>;
-  if (step.op !== "add" && !Object.hasOwn(object, name)) throw nowhere();
+  if (step.op !== "add" && !Object.hasOwn(object, name)) throw missingPathError();
   if (step.op === "remove") delete object[name];
   else object[name] = step.value ?? null;
 }
@@ -91,11 +92,11 @@ function applyToList(
   list: JsonValue[],
   name: string,
   { op, value = null }: EditStep,
-  nowhere: () => Error,
+  missingPathError: () => Error,
 ): void {
   const index = name === "-" ? list.length : /^(0|[1-9]\d*)$/.test(name) ? Number(name) : -1;
   const isThere = index >= 0 && (op === "add" ? index <= list.length : index < list.length);
-  if (!isThere) throw nowhere();
+  if (!isThere) throw missingPathError();
   if (op === "add") list.splice(index, 0, value);
   else if (op === "remove") list.splice(index, 1);
   else list[index] = value;
@@ -105,7 +106,7 @@ function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf("/"));
 }
 
-/** What an edit changes, read from what may be shown of the envelope before and after. */
+/** The changes that an edit makes, read from the masked envelope before and after it. */
 export function changesOf(
   steps: readonly EditStep[],
   shownBefore: JsonValue,

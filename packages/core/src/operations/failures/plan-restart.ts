@@ -28,7 +28,7 @@ import {
 import { type Parent, restartFindings } from "./restart-findings.ts";
 import { failureIn } from "./review-failure.ts";
 
-/** The types that a saga publishes when a step fails, is compensated, or ends it. */
+/** The event types that a saga publishes when a step fails, is compensated, or cannot be compensated. */
 const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;
 
 type Restart = Situation<RestartAction>;

@@ -10,11 +10,11 @@ import { type FailureReview, reviewFailure, stepsWithoutCompensation } from "./r
 /** A machine of the project that has routes for a saga's events. */
 export interface Parent {
   readonly machineId: string;
-  /** Its chart's names for those that report success. */
+  /** The parent chart's names for the saga events that report success. */
   readonly events: readonly string[];
-  /** It takes the saga's completion, or reacts to both its successes and its failures. */
+  /** Whether the parent consumes the saga's completion, or reacts to both its successes and its failures. */
   readonly needsResult: boolean;
-  /** Its instance with the saga's subject. Unknown if a route takes the key from the data. */
+  /** The parent's instance with the saga's subject. Undefined if a route takes the key from the event data. */
   readonly instance: InstanceRecord | undefined;
   readonly runtime: MachineRuntime | undefined;
 }
@@ -23,7 +23,7 @@ type Restart = Situation<RestartAction>;
 
 const refuse = (name: string, why: string): Finding => finding(name, "refusal", why);
 
-/** Whether running a saga again could repeat an effect, or go against a decision that was made since it failed. */
+/** Check whether running a saga again could repeat an effect, or contradict a decision made since it failed. */
 export function restartFindings(
   situation: Restart,
   { compiled: { chart } }: MachineRuntime,
@@ -110,7 +110,7 @@ function openWorkFindings({ work }: Restart, { unknown }: FailureReview): readon
   ];
 }
 
-/** A parent that has moved on could not take the result, so the saga would succeed for nothing. */
+/** A parent that has moved on could not accept the result, so a successful restart would be wasted. */
 function parentFinding(parent: Parent): Finding {
   const { machineId, instance, runtime, events, needsResult } = parent;
   if (instance === undefined || !needsResult) {

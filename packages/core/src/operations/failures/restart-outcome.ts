@@ -4,14 +4,14 @@ import { wasSkipped } from "../../sagas/conditions.ts";
 /** The outcomes of a restart that count as a success of its job. */
 export const RESTART_SUCCESSES = ["completed", "past_failed_step"] as const;
 
-/** What became of a restarted saga. It is `lost` if it has been deleted. */
+/** The outcome of a restarted saga; `lost` if it has been deleted. */
 export type RestartOutcome =
   | (typeof RESTART_SUCCESSES)[number]
   | "failed_again"
   | "cancelled"
   | "lost";
 
-/** A saga since its restart. */
+/** The state of a saga since its restart. */
 export interface RestartedRun {
   /** The first phase other than `running` that the run entered, or else `running`; null if the saga has been deleted. */
   readonly phase: string | null;

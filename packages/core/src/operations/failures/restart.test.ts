@@ -17,12 +17,15 @@ const withCode = (code: string) => Object.assign(new Error("request failed"), { 
 
 type Call = Pick<ServiceCall, "idempotencyKey" | "stepIdempotencyKey">;
 
-/** Like a payment provider, it answers a known key from its cache, even if that charge has since been refunded. */
+/**
+ * Like a payment provider, it returns the cached response for a known idempotency key, even if that charge has since
+ * been refunded.
+ */
 function fakeProvider() {
   const answered = new Set<string>();
   const provider = {
     held: new Set<string>(),
-    /** How the next requests end: refused, or carried out with the answer lost. */
+    /** Faults for the next requests: refused, or executed with the response lost. */
     faults: [] as ("refused" | "lost")[],
     isDown: false,
     async take({ idempotencyKey }: Call) {
@@ -78,7 +81,7 @@ const carrierDown = ({ carrier }: ReturnType<typeof shop>) => {
 };
 
 describe("restarting a failed saga", () => {
-  it("charges again after the refund, once, although it is restarted twice", async () => {
+  it("charges exactly once after the refund, even when restarted twice", async () => {
     const { bank, carrier, inputs, restart, phase } = await failed(carrierDown);
     expect([bank.held.size, await phase()]).toEqual([0, "compensated"]);
     carrier.isDown = false;
@@ -102,7 +105,7 @@ describe("restarting a failed saga", () => {
     expect([bank.held.size, carrier.held.size, await phase()]).toEqual([1, 1, "completed"]);
   });
 
-  it("is refused while it runs again", async () => {
+  it("is refused while the restarted saga is running", async () => {
     const { bench } = await failed(carrierDown);
     await bench.act(RESTART);
     expect(await bench.act(RESTART)).toMatchObject({ refusals: ["it is running"] });
@@ -122,7 +125,7 @@ describe("restarting a failed saga", () => {
     expect([(await restart({}, true)).refusals, bank.held.size]).toEqual([[], 0]);
   });
 
-  it("is refused until a charge whose answer was lost has been compensated", async () => {
+  it("is refused until a charge whose response was lost has been compensated", async () => {
     const { bank, bench, restart } = await failed(({ bank }) => {
       bank.faults = ["lost", "refused"];
     });
@@ -136,7 +139,7 @@ describe("restarting a failed saga", () => {
     expect(bank.held.size).toBe(1);
   });
 
-  it("accepts a lost answer that the saga compensated itself", async () => {
+  it("is allowed after a lost response that the saga compensated itself", async () => {
     const { bank, restart, phase } = await failed(
       ({ bank }) => {
         bank.faults = ["lost", "refused"];
@@ -194,7 +197,7 @@ describe("restarting a failed saga", () => {
     expect((await restart()).refusals).toEqual(["a cancellation was requested for this subject"]);
   });
 
-  it("calls every item of a forEach again, and only if none is left uncompensated", async () => {
+  it("calls every item of a forEach again, but only if none is left uncompensated", async () => {
     const run = async (faults: ("refused" | "lost")[]) => {
       const stock = fakeProvider();
       const bench = sagaBench(() =>
@@ -220,7 +223,7 @@ describe("restarting a failed saga", () => {
     expect(await run(["lost"])).toEqual(["refused", 1]);
   });
 
-  it("sends a request with a new id, and refuses one that was never answered", async () => {
+  it("sends a request with a new id, and is refused if a request was never answered", async () => {
     const bench = sagaBench(() =>
       sagaBuilder("order")
         .request("open", {

@@ -12,15 +12,15 @@ import type { SagaFailure } from "../../sagas/saga-types.ts";
 /** The error that ended a saga, with the `cause` chain of the call that threw it. Not masked. */
 export interface StepFailure extends SagaFailure, Pick<ErrorRecord, "causes"> {}
 
-/** What a failed saga has left in the outside world, by step name. */
+/** The external effects that a failed saga left behind, as step names. */
 export interface FailureReview {
   /** In the order in which they were compensated. */
   readonly compensated: readonly string[];
-  /** They took effect and have no compensation. */
+  /** Steps that took effect and have no compensation. */
   readonly irreversible: readonly string[];
-  /** They took effect, and their compensation failed or did not run. */
+  /** Steps that took effect, and whose compensation failed or did not run. */
   readonly outstanding: readonly string[];
-  /** They may have taken effect, and were not compensated. */
+  /** Steps that may have taken effect, and were not compensated. */
   readonly unknown: readonly string[];
 }
 
@@ -41,7 +41,7 @@ export function failureIn(
 }
 
 /**
- * Compare what a saga that has ended did with what it undid.
+ * Compare the steps that a finished saga executed with those that it compensated.
  *
  * @param calls - all of the instance's calls, oldest first
  */
@@ -85,9 +85,10 @@ export function stepsWithoutCompensation(chart: Chart): readonly string[] {
 }
 
 /**
- * The steps with an idempotency key that may have taken effect, and that neither succeeded nor was compensated.
+ * The steps with an idempotency key that may have taken effect, and that neither succeeded nor were compensated.
  *
- * @param accounted - steps whose latest key the saga has a result or a compensation for, even one that an operator supplied
+ * @param accounted - steps whose latest key has a result or a compensation in the saga, even one supplied by an
+ *   operator
  */
 function unsettledSteps(
   saga: SagaOutline,

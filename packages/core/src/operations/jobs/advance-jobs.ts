@@ -2,7 +2,7 @@ import type { CommandRecord } from "../../ports/records.ts";
 import type { JobAdvance, ReplayJobStore } from "../../ports/replay-jobs.ts";
 import { decideJob } from "./decide-job.ts";
 
-/** Jobs looked at in one go; more than anybody has at once. */
+/** The most jobs advanced in one pass; more than are expected to run at once. */
 const JOBS_MAX = 32;
 
 /** A worker that runs the new commands of its own shards without polling for them. */
@@ -11,7 +11,7 @@ export interface JobRunner {
   run(claimed: readonly CommandRecord[]): void;
 }
 
-/** Look at every bulk replay once, and let it do what it may. */
+/** Advance each replay job once, as far as its limits allow. */
 export async function advanceJobs(
   store: ReplayJobStore,
   runner?: JobRunner,
@@ -27,7 +27,7 @@ export async function advanceJobs(
   return looked;
 }
 
-/** Whether something moved, so that it is worth looking again soon. */
+/** Whether the job made progress, so that it is worth polling again soon. */
 export function hasMoved({ ended, handedOut, state, isWaiting }: JobAdvance): boolean {
   return ended > 0 || handedOut > 0 || (state === "running" && !isWaiting);
 }

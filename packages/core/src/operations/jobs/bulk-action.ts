@@ -25,7 +25,7 @@ export interface InstanceTarget {
   readonly revision: number;
 }
 
-/** @throws {OperationRefusedError} if the action is malformed, or cannot apply to many instances */
+/** @throws {OperationRefusedError} if the action is malformed, or cannot be applied in bulk */
 export function parseBulkAction({ kind, ...parameters }: BulkAction): BulkAction {
   if (!isBulkAction(kind)) {
     throw new OperationRefusedError(

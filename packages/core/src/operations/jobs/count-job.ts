@@ -3,13 +3,16 @@ import { RESTART_SUCCESSES } from "../failures/restart-outcome.ts";
 
 const SUCCESSES: readonly string[] = ["processed", "duplicate", "requested", ...RESTART_SUCCESSES];
 
-/** A letter of a job whose command has ended. */
+/** A job item whose command has finished. */
 export interface EndedLetter {
   readonly status: string;
   readonly outcome: string;
 }
 
-/** Whether a replay succeeded: its work was processed, now or before, or its command was published. A dry run cannot know what a service will answer. */
+/**
+ * Whether a replay succeeded: its work was processed, now or earlier, or its command was published. In a dry run
+ * `retrying` also counts, because the service's response cannot be predicted.
+ */
 export function isSuccess(
   { dryRun }: Pick<ReplayJobRecord, "dryRun">,
   { status, outcome }: EndedLetter,
@@ -18,7 +21,11 @@ export function isSuccess(
   return SUCCESSES.includes(outcome) || (dryRun && outcome === "retrying");
 }
 
-/** A job after some of its letters have ended. @param held - letters that are left alone because of them */
+/**
+ * Update a job's counters after some of its items have finished.
+ *
+ * @param held - the number of dead letters held back because of these failures
+ */
 export function withEnded(
   job: ReplayJobRecord,
   ended: readonly EndedLetter[],
@@ -41,7 +48,7 @@ export function withEnded(
   };
 }
 
-/** A job after letters were given to the workers, and others passed over. */
+/** Update a job's counters after dead letters were dispatched to workers or skipped. */
 export function withHandedOut(
   job: ReplayJobRecord,
   handedOut: number,
@@ -58,7 +65,7 @@ export function withHandedOut(
   };
 }
 
-/** A job after imported messages were sent. Nothing has been watched since the last of them. */
+/** Update a job's counters after imported messages were sent. Resets `watchedMs`, which counts from the latest send. */
 export function withSent(
   job: ReplayJobRecord,
   count: number,
@@ -78,9 +85,10 @@ export function withSent(
 }
 
 /**
- * A job after messages that it sent were imported again. Those sent before it was last resumed do not count towards its failure limit.
+ * Update a job's counters after messages that it sent were imported again. Messages sent before the job was last
+ * resumed do not count towards its failure limit.
  *
- * @param held - dead letters that are left alone because of them
+ * @param held - the number of dead letters held back because of these failures
  */
 export function withFailedAgain(
   job: ReplayJobRecord,

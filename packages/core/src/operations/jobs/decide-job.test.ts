@@ -29,23 +29,23 @@ const job = (
 });
 
 describe("decideJob", () => {
-  it("hands out as many as may be under way", () => {
+  it("dispatches up to the concurrency limit", () => {
     expect(decideJob(job({ counts: { open: 3 } }))).toMatchObject({ handOut: 5 });
     expect(decideJob(job({ counts: { open: 9 } }))).toMatchObject({ handOut: 0 });
   });
 
-  it("ends when every letter has ended one way or another, and not before", () => {
+  it("finishes only when every dead letter has an outcome", () => {
     const counts = { succeeded: 90, failed: 4, held: 3, skipped: 3 };
     expect(decideJob(job({ counts }))).toMatchObject({ state: "done", handOut: 0 });
     expect(decideJob(job({ counts: { ...counts, skipped: 2, open: 1 } })).state).toBe("running");
     expect(decideJob(job({ letters: 0 })).state).toBe("done");
   });
 
-  it.each(["paused", "cancelled", "done"] as const)("leaves one alone that is %s", (state) => {
+  it.each(["paused", "cancelled", "done"] as const)("does not change a job that is %s", (state) => {
     expect(decideJob(job({ state }))).toMatchObject({ state, handOut: 0 });
   });
 
-  it("waits for the whole canary before the rest goes", () => {
+  it("waits for the whole canary before dispatching the rest", () => {
     const canary = { canary: 3, canaryPassed: false };
     expect(decideJob(job(canary))).toMatchObject({ handOut: 3, canaryPassed: false });
     const waiting = job({ ...canary, handedOut: 3, counts: { open: 1, succeeded: 2 } });
@@ -56,7 +56,7 @@ describe("decideJob", () => {
     expect(decideJob(failed)).toMatchObject({ state: "paused", why: "1 of the first 3 failed" });
   });
 
-  it("pauses when more than the share fails, once there is enough to say so", () => {
+  it("pauses when the failure share exceeds pauseShare, once the sample is large enough", () => {
     const lately = (ended: number, failed: number) => decideJob(job({ lately: { ended, failed } }));
     expect(lately(9, 9).state).toBe("running");
     expect(lately(10, 2).state).toBe("running");
@@ -68,7 +68,7 @@ describe("decideJob", () => {
     expect(decideJob(few).state).toBe("paused");
   });
 
-  it("hands out what the rate has earned, and makes up for a second at most", () => {
+  it("dispatches what the rate limit allows, with a burst of at most one second", () => {
     const earned = (unusedRateMs: number, ratePerSecond = 4) =>
       decideJob(job({ ratePerSecond, unusedRateMs })).handOut;
     expect([earned(0), earned(249), earned(250), earned(600_000)]).toEqual([0, 0, 1, 4]);

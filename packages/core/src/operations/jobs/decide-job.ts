@@ -1,47 +1,51 @@
 import type { JobDecision, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 
-/** So many letters have to have ended before a share of failures says anything. */
+/** The number of dead letters that must have finished before the failure share is meaningful. */
 export const PAUSE_SAMPLE_MIN = 10;
-/** What was not used of a rate is made up for within this time, and no further back. */
+/** Unused rate accumulates for at most this long. */
 const BURST_MS = 1_000;
 
 /**
- * What comes next in a bulk replay: pause it, end it, or how many letters may go. Pure: the same look at a job always says
- * the same.
+ * Decide a replay job's next move: pause, finish, or dispatch a number of dead letters. A pure function of the job
+ * record.
  */
 export function decideJob(job: ReplayJobRecord): JobDecision {
   const { state, counts } = job;
-  const stay = { handOut: 0, state, canaryPassed: job.canaryPassed };
-  if (state !== "running") return stay;
+  const unchanged = { handOut: 0, state, canaryPassed: job.canaryPassed };
+  if (state !== "running") return unchanged;
   const ended = counts.succeeded + counts.failed + counts.held + counts.skipped;
-  if (ended >= job.letters) return { ...stay, state: "done" };
-  if (!job.canaryPassed) return duringCanary(job, stay);
+  if (ended >= job.letters) return { ...unchanged, state: "done" };
+  if (!job.canaryPassed) return duringCanary(job, unchanged);
   const why = tooManyFailures(job);
-  if (why !== undefined) return { ...stay, state: "paused", why };
-  return { ...stay, handOut: roomOf(job) };
+  if (why !== undefined) return { ...unchanged, state: "paused", why };
+  return { ...unchanged, handOut: dispatchCapacity(job) };
 }
 
-/** The rest waits until all of the canary has ended, and its imported messages have had time to fail again. */
-function duringCanary(job: ReplayJobRecord, stay: JobDecision): JobDecision {
+/**
+ * The remaining dead letters wait until the whole canary has finished, and its imported messages have had time to fail
+ * again.
+ */
+function duringCanary(job: ReplayJobRecord, unchanged: JobDecision): JobDecision {
   const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends } = job;
   if (counts.failed > 0 && counts.open === 0) {
     const of = counts.succeeded + counts.failed;
-    return { ...stay, state: "paused", why: `${counts.failed} of the first ${of} failed` };
+    return { ...unchanged, state: "paused", why: `${counts.failed} of the first ${of} failed` };
   }
   if (sends !== undefined && sends.failedAgain > 0)
-    return { ...stay, state: "paused", why: "the canary failed again after it was sent" };
+    return { ...unchanged, state: "paused", why: "the canary failed again after it was sent" };
   const left = Math.min(canary, letters) - handedOut;
-  if (left > 0 && counts.failed === 0) return { ...stay, handOut: Math.min(left, roomOf(job)) };
-  if (counts.open > 0) return stay;
+  if (left > 0 && counts.failed === 0)
+    return { ...unchanged, handOut: Math.min(left, dispatchCapacity(job)) };
+  if (counts.open > 0) return unchanged;
   if (sends?.withoutConsumer && canaryWaitMs > 0)
     return {
-      ...stay,
+      ...unchanged,
       state: "paused",
       why: "the canary was sent while no consumer was active",
     };
   if (sends !== undefined && sends.sent > 0 && sends.watchedMs < canaryWaitMs)
-    return { ...stay, isWaiting: true };
-  return { ...stay, canaryPassed: true, handOut: roomOf(job) };
+    return { ...unchanged, isWaiting: true };
+  return { ...unchanged, canaryPassed: true, handOut: dispatchCapacity(job) };
 }
 
 function tooManyFailures({ lately, pauseShare, letters }: ReplayJobRecord): string | undefined {
@@ -50,15 +54,20 @@ function tooManyFailures({ lately, pauseShare, letters }: ReplayJobRecord): stri
   return `${failed} of the last ${ended} failed, more than ${Math.round(pauseShare * 100)} %`;
 }
 
-function roomOf({ parallel, counts, ratePerSecond, unusedRateMs }: ReplayJobRecord): number {
+function dispatchCapacity({
+  parallel,
+  counts,
+  ratePerSecond,
+  unusedRateMs,
+}: ReplayJobRecord): number {
   const room = Math.max(0, parallel - counts.open);
   if (ratePerSecond === undefined) return room;
   const usableMs = Math.min(unusedRateMs, burstMsOf(ratePerSecond));
-  // A hair more, since what a rate earns in time is not exact.
+  // The epsilon absorbs floating-point error.
   return Math.min(room, Math.floor((usableMs * ratePerSecond) / 1_000 + 1e-6));
 }
 
-/** How long back a rate may be made up for: at least so long that one letter fits. */
+/** How long unused rate may accumulate: at least long enough to permit one dead letter. */
 export function burstMsOf(ratePerSecond: number): number {
   return Math.max(BURST_MS, 1_000 / ratePerSecond);
 }

@@ -34,14 +34,15 @@ export interface JobRequest extends Partial<Omit<JobSettings, "actor">> {
 }
 
 /**
- * The settings of a job, with defaults filled in: a dry run, five letters first, 32 at once, paused when a fifth fails.
+ * A job's settings with defaults applied: a dry run, a canary of 5, a concurrency of 32, and a pause when more than 20%
+ * fail.
  *
- * @throws {ReplayRefusedError} naming the setting that cannot be used, or if a real job gives no reason
+ * @throws {ReplayRefusedError} naming the invalid setting, or if a real job has no reason
  */
 export function jobSettingsOf(request: JobRequest): JobSettings {
   const { dryRun = true, force = false, actor, ratePerSecond } = request;
   const { parallel = DEFAULT_PARALLEL } = request;
-  // Nothing moves in a dry run: nothing has to be tried first, and a failure is what one wants to know of.
+  // A dry run changes nothing, so it needs no canary, and it should report every failure instead of pausing.
   const canary = dryRun ? 0 : (request.canary ?? DEFAULT_CANARY);
   const pauseShare = dryRun ? 1 : (request.pauseShare ?? DEFAULT_PAUSE_SHARE);
   const reason = checkedReason("replay-job", request.reason, !dryRun);
@@ -66,7 +67,7 @@ export interface JobPace {
   readonly ratePerSecond?: number | null;
 }
 
-/** @throws {ReplayRefusedError} naming what is out of its bounds */
+/** @throws {ReplayRefusedError} naming the setting that is out of range */
 export function requirePace({ parallel, ratePerSecond }: JobPace): void {
   if (parallel !== undefined) requireWithin("parallel", parallel, 1, PARALLEL_MAX);
   if (ratePerSecond === undefined || ratePerSecond === null) return;
@@ -75,9 +76,9 @@ export function requirePace({ parallel, ratePerSecond }: JobPace): void {
 }
 
 /**
- * What a job does to the letters of a selection.
+ * The kind of job that a selection was frozen for.
  *
- * @throws {ReplayRefusedError} if the selection was frozen for something that is no job
+ * @throws {ReplayRefusedError} if the selection was frozen for a different purpose
  */
 export function jobKindOf(
   purpose: SelectionPurpose | JobKind | "preview",
@@ -98,29 +99,29 @@ export function jobKindOf(
   );
 }
 
-/** The real job of a selection that is under way. */
+/** The real (not dry-run) job that is already processing a selection. */
 export interface RunningJob {
   readonly id: string;
   readonly actor: string;
 }
 
-/** What whoever comes second is told. */
+/** The error message for a second attempt to start a job on the same selection. */
 export function alreadyProblem(other: RunningJob | undefined): string {
   const by = other === undefined ? "" : ` by ${other.actor}, as job ${other.id}`;
   return `replay-job: this selection is already being processed${by}`;
 }
 
 /**
- * A reason as it is kept.
+ * Trim, mask and validate a reason for storage.
  *
- * @throws {ReplayRefusedError} if there has to be one and is none, or it is too long
+ * @throws {ReplayRefusedError} if a required reason is missing, or the reason is too long
  */
 export function checkedReason(
   what: string,
   given: string | undefined,
   isRequired = true,
 ): { readonly reason?: string } {
-  // A person may type a secret without thinking: it is masked before it is kept anywhere.
+  // An operator may paste a secret by accident, so the reason is masked before it is stored.
   const reason = redactErrorText(given?.trim() ?? "");
   if (isRequired && reason === "") {
     throw new ReplayRefusedError(`${what}: a reason is required`);
@@ -132,7 +133,7 @@ export function checkedReason(
   return reason === "" ? {} : { reason };
 }
 
-/** @throws {ReplayRefusedError} if a filter names more than any list should */
+/** @throws {ReplayRefusedError} if a filter has too many ids, overlong text or an invalid date */
 export function requireFilter(filter: LetterFilter): void {
   for (const [name, value] of Object.entries(filter)) {
     if (Array.isArray(value) && value.length > IDS_MAX) {
@@ -147,7 +148,7 @@ export function requireFilter(filter: LetterFilter): void {
   }
 }
 
-/** A filter as its selection keeps it. */
+/** A filter in the form stored with its selection. Id lists are reduced to their lengths. */
 export function filterJson({
   ids,
   exceptIds,
@@ -168,7 +169,7 @@ export function filterJson({
 export const JOB_CHANGES = ["pause", "resume", "cancel"] as const;
 export type JobChange = (typeof JOB_CHANGES)[number];
 
-/** From which states each change leads where. */
+/** The allowed source states and the target state of each change. */
 export const JOB_CHANGE_STATES = {
   pause: { from: ["running"], to: "paused" },
   resume: { from: ["paused"], to: "running" },
@@ -178,7 +179,7 @@ export const JOB_CHANGE_STATES = {
   { readonly from: readonly JobState[]; readonly to: JobState }
 >;
 
-/** What the audit keeps of something done to a job. */
+/** The audit entry for an action on a job. */
 export function jobAudit(
   job: { readonly id: string },
   entry: { readonly actor: string; readonly reason?: string; readonly outcome: string },
