@@ -57,13 +57,13 @@ describe.each([
     expect(await charged(bill("1", 1), next)).toEqual({ charged: 5 });
   });
 
-  it("are told from the current one by their charts if none has a version", async () => {
+  it("are distinguished from the current one by their charts if none has a version", async () => {
     const next = () => ({ ...bill(undefined, 100, LONGER), previous: [bill(undefined, 1)] });
     expect(await charged(bill(undefined, 1), next())).toEqual({ charged: 5 });
     expect(await charged(bill(undefined, 100, LONGER), next())).toEqual({ charged: 500 });
   });
 
-  it("fail the check if nothing tells them from the current one", async () => {
+  it("fail the check if they are indistinguishable from the current one", async () => {
     expect(await charged(bill("1", 1), { ...bill("1", 100), previous: [bill("1", 1)] })).toEqual({
       charged: 500,
       risk: expect.stringMatching(/has the same version and chart.*raise 'version'$/),
@@ -117,7 +117,7 @@ describe("a raised version without previous", () => {
     expect(await charged(bill("1", 1), later)).toEqual({ charged: 500 });
   });
 
-  it("refuses a compatibleWith that is no list of versions", () => {
+  it("rejects a compatibleWith that is not a list of versions", () => {
     expect(() => deploy({ ...billParts("2", 1), compatibleWith: "1" as never })).toThrow(
       "machines[0].compatibleWith",
     );
@@ -133,7 +133,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
     return engine;
   }
 
-  it("keeps running the code that it ran, and passes the check with a warning", async () => {
+  it("keeps running the same code, and passes the check with a warning", async () => {
     const engine = await upgraded(billMachine("1", 1), billMachine("2", 100));
     const current = billMachine("2", 100);
     expect(objections(current, engine)).toEqual({
@@ -144,7 +144,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
     });
   });
 
-  it("follows that code into previous, and is held by the next raise without it", async () => {
+  it("uses that code once it is under previous, and is held after the next raise if it is not", async () => {
     const engine = await upgraded(billMachine("1", 1), billMachine("2", 100));
     const next = billMachine("3", 1000);
     expect(objections(next, engine)).toHaveProperty("problem");
@@ -152,7 +152,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
     expect(await sent(listed, "CLOSE")).toMatchObject({ context: { charged: 500 } });
   });
 
-  it("gets no context field that its code has already done without", async () => {
+  it("does not add a context field that its code already ran without", async () => {
     const flow = (version: string, context: object) => ({
       chart: { id: "m", version, context, on: { GO: { actions: "note" } } },
       logic: { actions: { note: assign({ noted: true }) } },
@@ -177,7 +177,7 @@ describe("a changed saga", () => {
   it.each([
     ["reserve tax approval charge mail", "step 'charge' may read the result of 'tax'"],
     ["reserve approval mail charge", "step 'charge' may read the result of 'mail'"],
-  ])("holds old instances of which a step would lack a result: %s", async (steps, why) => {
+  ])("holds old instances if a step would lack a result: %s", async (steps, why) => {
     const ledger: string[] = [];
     const first = await started(saga("1", FIRST, ledger));
     const next = saga("2", steps, ledger);
@@ -278,7 +278,7 @@ describe("an added context field", () => {
     expect((await sent(next, "TRY")).context).toEqual({ tries: 2, limits: { max: 3, min: 1 } });
   });
 
-  it.each([json, xstate])("gets it in a migration", async (job) => {
+  it.each([json, xstate])("gets its initial value in a migration", async (job) => {
     const next = deploy(job({ tries: 0 }, "2"), await started(job({})));
     expect((await operate(next, "m", "s", { kind: "migrate" })).warnings).toEqual([]);
     expect((await sent(next, "TRY")).context).toEqual({ tries: 1 });
@@ -333,7 +333,7 @@ describe("an added context field", () => {
   });
 });
 
-describe("inline functions that one wrapper made", () => {
+describe("inline functions created by the same wrapper", () => {
   const ran: string[] = [];
   let isUp = false;
   const call = (name: string) => void ran.push(isUp || name === "mail" ? name : JSON.parse("down"));

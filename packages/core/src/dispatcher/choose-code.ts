@@ -4,7 +4,7 @@ import { hasSameShape } from "../charts/xstate/bind-version.ts";
 import { NO_VERSION } from "../projects/chart-version.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 
-/** A stored chart, and what else is known of its instances. */
+/** A stored chart, and the chart that was current when Sagascope was upgraded. */
 export interface StoredVersion {
   readonly chart: Chart;
   /** See `ChartRecord.chartAtUpgrade`. */
@@ -22,18 +22,18 @@ export interface Candidate {
    */
   readonly relation: "own" | "compatible" | "upgrade" | "other";
   readonly isSameShape: boolean;
-  /** How many values of the two charts differ. */
+  /** The number of values that differ between the two charts. */
   readonly distance: number;
 }
 
-/** A chart's version, as it is registered. */
+/** The version under which a chart is registered. */
 export function versionOf({ version = NO_VERSION }: Chart): string {
   return version;
 }
 
 /**
- * The code that may run a stored chart, the best first. `version` decides, because the rest of a chart may hold start-up values and
- * later edits. Only among definitions of one version does the most similar chart win.
+ * The definitions that may run a stored chart, best first. `version` decides, because the rest of a chart may contain
+ * start-up values and later edits. Chart similarity only breaks ties between definitions of the same version.
  */
 export function candidatesFor(stored: StoredVersion, current: MachineDefinition): Candidate[] {
   const { previous = [], compatibleWith: _own, ...shared } = current;

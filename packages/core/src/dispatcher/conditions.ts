@@ -1,26 +1,26 @@
-/** Promises of what is not so yet. */
+/** Lets callers wait for predicates to become true. */
 export interface Conditions {
-  /** Settles when a check finds it so; the first check is now. */
-  until(isSo: () => boolean): Promise<void>;
-  /** Something may have changed. */
+  /** Resolves when `predicate` returns true. It is evaluated immediately and on every `check`. */
+  until(predicate: () => boolean): Promise<void>;
+  /** Re-evaluate all pending predicates. */
   check(): void;
 }
 
 export function createConditions(): Conditions {
   const waiting = new Set<() => void>();
   return {
-    until: (isSo) =>
+    until: (predicate) =>
       new Promise((resolve) => {
-        const look = () => {
-          if (!isSo()) return;
-          waiting.delete(look);
+        const evaluate = () => {
+          if (!predicate()) return;
+          waiting.delete(evaluate);
           resolve();
         };
-        waiting.add(look);
-        look();
+        waiting.add(evaluate);
+        evaluate();
       }),
     check() {
-      for (const look of waiting) look();
+      for (const evaluate of waiting) evaluate();
     },
   };
 }

@@ -4,12 +4,12 @@ import { DEFAULT_LIMITS, nextBatchSize } from "./dispatcher-limits.ts";
 const { batchMax, besideMin } = DEFAULT_LIMITS;
 
 describe("the next transaction", () => {
-  it("takes half of what is enough for two, within its limit", () => {
+  it("takes half of the ready lanes, up to batchMax, when there are enough for two", () => {
     expect(nextBatchSize(DEFAULT_LIMITS, 51, 0)).toBe(26);
     expect(nextBatchSize(DEFAULT_LIMITS, 10 * batchMax, 0)).toBe(batchMax);
   });
 
-  it("takes all where there is little, another is under way, or no second one may be", () => {
+  it("takes all ready lanes when they are few, another is in flight, or batchesMax is 1", () => {
     expect(nextBatchSize(DEFAULT_LIMITS, 2 * besideMin - 1, 0)).toBe(batchMax);
     expect(nextBatchSize(DEFAULT_LIMITS, 51, 1)).toBe(batchMax);
     expect(nextBatchSize({ ...DEFAULT_LIMITS, batchesMax: 1 }, 51, 0)).toBe(batchMax);

@@ -1,16 +1,18 @@
-/** How much a dispatcher does at once. */
+/** The dispatcher's buffer, batch and concurrency limits. */
 export interface DispatcherLimits {
-  /** Deliveries held in memory, and as many due timers. */
+  /** Maximum buffered deliveries. The same limit applies separately to due timers. */
   readonly heldMax: number;
-  /** Deliveries, or due timers, read at a time. */
+  /** Maximum deliveries, or due timers, per read. */
   readonly readMax: number;
-  /** Pieces of work in one transaction. */
+  /** Maximum work items per transaction. */
   readonly batchMax: number;
-  /** Transactions under way. */
+  /** Maximum transactions in flight. */
   readonly batchesMax: number;
-  /** Pieces of work that are worth a transaction beside one that is under way; fewer wait for it and go together. */
+  /**
+   * Minimum ready work items to start a transaction while another is in flight. Fewer wait and are batched after it.
+   */
   readonly besideMin: number;
-  /** Between looks for what no wake-up announced: rows that committed late, timers, a lost notification. */
+  /** Fallback polling interval for work without a notification: late-committing rows, timers and lost notifications. */
   readonly sweepMs: number;
 }
 
@@ -24,17 +26,17 @@ export const DEFAULT_LIMITS: DispatcherLimits = {
 };
 
 /**
- * How many of the lanes that are able go into the next transaction. If there is enough for two and none is under way, half: all in one
- * would come back together, and worker and server would wait for each other in turn from then on.
+ * How many ready lanes the next transaction takes. If there are enough for two and none is in flight, it takes half. In
+ * a single batch they would all finish together, and from then on the worker and the database would take turns idling.
  */
 export function nextBatchSize(
   { batchMax, batchesMax, besideMin }: DispatcherLimits,
-  able: number,
-  underWay: number,
+  readyLanes: number,
+  inFlight: number,
 ): number {
-  const isForTwo = underWay === 0 && batchesMax > 1 && able >= 2 * besideMin;
-  return isForTwo ? Math.min(batchMax, Math.ceil(able / 2)) : batchMax;
+  const shouldSplit = inFlight === 0 && batchesMax > 1 && readyLanes >= 2 * besideMin;
+  return shouldSplit ? Math.min(batchMax, Math.ceil(readyLanes / 2)) : batchMax;
 }
 
-/** Results of relays in one transaction: as a rule one statement ends them all. */
+/** Maximum relay results per transaction. It can be high because one statement usually settles them all. */
 export const RELAY_RESULTS_MAX = 1_000;

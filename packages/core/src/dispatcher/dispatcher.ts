@@ -36,7 +36,7 @@ import type { PlanEnvironment } from "./planning/plan-environment.ts";
 import { createRelayOffers } from "./relays/relay-offers.ts";
 import { tellHook } from "./tell-hook.ts";
 
-/** Wait before work is tried again that could not be run here or now. */
+/** Delay before held work is retried. */
 const HOLD_MS = 500;
 
 export interface DispatcherDependencies {
@@ -46,30 +46,30 @@ export interface DispatcherDependencies {
   readonly relays: ReadonlyMap<string, RelayDefinition>;
   readonly logger: Logger;
   readonly limits: DispatcherLimits;
-  /** Carries out an operator's command in its lane; returns the service calls it created. */
+  /** Executes an operator command in its lane, and returns the service calls that it created. */
   readonly runCommand: (work: CommandWork) => Promise<readonly EffectRecord[]>;
-  /** Told of each piece of work that ended; a hook that throws changes nothing. */
+  /** Called with the result of each work item. An error thrown by the hook does not affect processing. */
   readonly onResult?: (result: BatchResult) => void;
 }
 
-/** The loop that reads deliveries and timers, keeps the lanes, and commits what they do. */
+/** The loop that reads deliveries and timers into lanes, and plans and commits their work. */
 export interface Dispatcher {
-  /** The shards held from now on; deliveries of others are forgotten. */
+  /** Replace the set of leased shards. Buffered deliveries of other shards are dropped. */
   setShards(shards: readonly ShardFence[]): void;
-  /** Shards among these that no lane works on: safe to release. */
+  /** The given shards that have no busy lane, and are therefore safe to release. */
   idleAmong(shards: readonly number[]): readonly number[];
-  /** There may be something new to read. */
+  /** Request a read, because the store may have new deliveries. */
   poke(): void;
-  /** There may be something to do that is not read. */
+  /** Run the scheduler without reading, because other work may be ready. */
   wake(): void;
   add(work: CommandWork): void;
   onEffectResult(effect: EffectRecord, outcome: EffectOutcome): void;
-  /** Service calls that ended and whose results are not committed yet. */
+  /** Finished service calls whose results are not committed yet. */
   heldEffectIds(): readonly string[];
   start(effects: EffectCalls): void;
-  /** Take no more work but results of service calls; settles when nothing else is under way. */
+  /** Stop taking work, except service call results. Resolves when nothing is in flight. */
   drain(): Promise<void>;
-  /** Settles when the results that were handed in are committed. */
+  /** Resolves when all submitted call results are committed. */
   settled(): Promise<void>;
   /** Stop retrying results that could not be committed. */
   close(): void;
@@ -82,12 +82,12 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const cache = createInstanceCache();
   const redeliveries = createRedeliveryWatch(() => performance.now());
   const claim = createDeliveryClaim(store);
-  const ready: BatchWork[] = []; // results of relays, whose lane is already theirs
+  const ready: BatchWork[] = []; // relay results, whose lanes are already marked busy
   let shards: readonly ShardFence[] = [];
   let effects: EffectCalls | undefined;
   let batches = 0;
-  let isReadAsked = false;
-  let asides = 0; // claims of relays and commands under way
+  let isReadRequested = false;
+  let backgroundTasks = 0; // relay claims and commands in flight
   let stopped = true;
   let isClosed = false;
   let sweepTimer: NodeJS.Timeout | undefined;
@@ -97,7 +97,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const logHeld = createHeldWorkLog(logger, nowMs);
   const batchDeps = { env, store, prepareCharts, cache, redeliveries };
   const runs = createLaneRuns({ ...batchDeps, following: lanes.following, nowMs });
-  const isQuiet = () => batches + asides + offers.underWay() + ready.length === 0;
+  const isQuiet = () => batches + backgroundTasks + offers.underWay() + ready.length === 0;
 
   const pumpNow = (): void => {
     if (isClosed) return;
@@ -110,7 +110,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     conditions.check();
   };
 
-  /** What one turn of the event loop brings goes together. */
+  /** Deferred, so that work arriving in the same event-loop turn is batched. */
   const pump = onceATurn(pumpNow);
 
   const startBatches = (): void => {
@@ -124,7 +124,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
       batches += 1;
       void run(works).finally(() => {
         batches -= 1;
-        if (isReadAsked || lanes.hungry(nowMs()).length > 0 || reader.isHungry()) read(false);
+        if (isReadRequested || lanes.hungry(nowMs()).length > 0 || reader.isHungry()) read(false);
         pumpNow();
       });
     }
@@ -136,8 +136,8 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
 
   const run = async (works: readonly Work[]): Promise<void> => {
     const { commands, toOffer, batch } = sortWork(works);
-    for (const work of commands) void aside(() => command(work));
-    if (toOffer.length > 0) void aside(() => relay(toOffer));
+    for (const work of commands) void runInBackground(() => command(work));
+    if (toOffer.length > 0) void runInBackground(() => relay(toOffer));
     if (batch.length === 0) return;
     const followers = runs.find(batch, limits.batchMax - batch.length);
     const ids = batch
@@ -162,16 +162,16 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     const outcome = await runBatch(batchDeps, batch, hold, followers);
     traceResults(outcome.results);
     const settling = { lanes, effects, nowMs: nowMs(), holdMs: HOLD_MS };
-    const isCrowded = lanes.heldDeliveries() > limits.heldMax / 2;
+    const isBufferCrowded = lanes.heldDeliveries() > limits.heldMax / 2;
     for (const result of outcome.results)
-      settle(settling, isCrowded ? shedRelayBacklog(result) : result);
+      settle(settling, isBufferCrowded ? shedRelayBacklog(result) : result);
     effects?.start(outcome.effects);
     if (outcome.hasDeliveries) poke();
   };
 
   const commitAlone = (one: BatchWork) => commitBatch([one], async () => undefined);
 
-  /** A result that could not be committed comes back as it is; anything else returns to its lane. */
+  /** An uncommitted relay result is requeued unchanged. Other work returns to its lane. */
   const retryLater = (work: BatchWork): void => {
     if (work.kind === "relay-result") ready.push(work);
     else lanes.putBack(work, nowMs() + HOLD_MS);
@@ -182,7 +182,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     tellHook(deps.onResult, logger, result);
     if (result.kind === "held" && !isRelayOutage(result)) logHeld(work, result.why);
     settleResult(settling, result);
-    // What follows in its lane is read again, in order.
+    // The lane's remaining deliveries are reread in order, so a read in flight is stale.
     if (isForgotten(result)) reader.discard();
     if (result.kind === "committed") wakeForTimers(result.plan.commit);
   };
@@ -191,14 +191,14 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     for (const timer of commit?.timers ?? []) wakeTimer.wakeIn(timer.delayMs);
   };
 
-  const aside = async (task: () => Promise<void>): Promise<void> => {
-    asides += 1;
+  const runInBackground = async (task: () => Promise<void>): Promise<void> => {
+    backgroundTasks += 1;
     await task();
-    asides -= 1;
+    backgroundTasks -= 1;
     pump();
   };
 
-  /** Handed to the far sides once the store knows: what comes of each is committed with whatever else is ready by then. */
+  /** Deliveries are sent once their claim is stored. Each result is committed with whichever batch is next. */
   const relay = async (deliveries: readonly DeliveryRecord[]): Promise<void> => {
     try {
       await offers.offer(deliveries);
@@ -265,18 +265,18 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     cache,
     limits,
     nowMs,
-    onRead: () => (isQuiet() ? pumpNow() : pump()), // an idle worker has nothing to wait a turn for
+    onRead: () => (isQuiet() ? pumpNow() : pump()), // an idle worker has nothing to batch with, so it starts immediately
     onOutage: (error) => failed("deliveries could not be read", error),
   });
 
-  /** What is new is read when the transaction under way has ended: until then it could not begin anyway. */
+  /** Defer the read until a transaction in flight ends, since new work could not start before then anyway. */
   const poke = (): void => {
-    if (batches > 0) isReadAsked = true;
+    if (batches > 0) isReadRequested = true;
     else read(false);
   };
 
   const read = (sweep: boolean): void => {
-    isReadAsked = false;
+    isReadRequested = false;
     if (!stopped && outage.isOver()) reader.read(sweep);
   };
 

@@ -1,7 +1,9 @@
 import { SagascopeError } from "../kernel/errors.ts";
 import type { EffectOutcome } from "./batches/work.ts";
 
-/** A delivery is for a relay that this worker's project does not have, as while a new version is rolled out. */
+/**
+ * A delivery is addressed to a relay that this worker's project does not define, for example during a rolling deploy.
+ */
 export class UnknownRelayError extends SagascopeError {
   readonly code = "UNKNOWN_RELAY";
   readonly fault = "infrastructure";
@@ -40,7 +42,10 @@ export function hasReturned(outcome: EffectOutcome): boolean {
   return outcome.kind === "answered" || outcome.error instanceof UnstorableResultError;
 }
 
-/** Not all items of a `forEach` succeeded. It has the name and code of the first one's error, which a saga's logic may test. */
+/**
+ * Not all items of a `forEach` succeeded. It carries the name and code of the first item error, which a saga's logic
+ * may test.
+ */
 export class ItemsFailedError extends Error {
   readonly code: string | undefined;
   /** Each item reports its own unknown outcome. */

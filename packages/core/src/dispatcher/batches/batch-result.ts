@@ -2,22 +2,22 @@ import type { OpenSpan } from "../../kernel/tracing.ts";
 import type { Plan } from "../planning/plan.ts";
 import type { Work } from "./work.ts";
 
-/** What became of one piece of work in the store. */
+/** The outcome of trying to commit one work item. */
 export type BatchResult =
   | {
       readonly kind: "committed";
       readonly work: Work;
       readonly plan: Plan;
-      /** Begun before it was planned; absent while nobody traces. */
+      /** Opened before planning. Absent when tracing is off. */
       readonly span?: OpenSpan;
     }
-  /** Not run here or now; nothing was written. */
+  /** This worker cannot run it, or not yet. Nothing was written. */
   | {
       readonly kind: "held";
       readonly work: Work;
       readonly why: string;
-      /** This worker lacks the code for it. */
+      /** The lane is dropped from memory and read again later, for example because this worker lacks its code. */
       readonly isElsewhere?: true;
     }
-  /** Somebody else ended it first. */
+  /** The work was already settled elsewhere, or its commit kept conflicting. */
   | { readonly kind: "gone"; readonly work: Work };

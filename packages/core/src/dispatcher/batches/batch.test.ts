@@ -28,7 +28,7 @@ const counter = {
 };
 const env = testPlanEnvironment([counter]);
 
-/** A store of instances and receipts that refuses what no longer fits, and counts what it is asked. */
+/** A store of instances and receipts that rejects conflicting commits and counts its calls. */
 function smallStore() {
   const instances = new Map<string, InstanceRecord>();
   const receipts = new Map<string, string>();
@@ -120,7 +120,7 @@ describe("a batch", () => {
     return { ...small, ...deps, run };
   }
 
-  it("needs no read for a lane it wrote before", async () => {
+  it("needs no read for a lane whose instance it has cached", async () => {
     await scene.run(delivery("1", "a"));
     expect(scene.asked).toEqual({ loads: 1, inbox: 0, commits: 1 });
     expect(await scene.run(delivery("2", "a"))).toEqual(["processed"]);
@@ -131,7 +131,7 @@ describe("a batch", () => {
     });
   });
 
-  it("is planned again on what the store holds when somebody else moved an instance [RTY-05]", async () => {
+  it("is replanned on fresh data when another writer changed an instance [RTY-05]", async () => {
     await scene.run(delivery("1", "a"), delivery("2", "b"));
     const moved = scene.instances.get("a");
     if (moved) scene.instances.set("a", { ...moved, revision: 7 });
@@ -144,7 +144,7 @@ describe("a batch", () => {
     expect(scene.instances.get("b")).toMatchObject({ revision: 2 });
   });
 
-  it("finds a redelivery by the receipt in its way, and asks the inbox first for a minute", async () => {
+  it("detects a redelivery by its conflicting receipt, then reads the inbox first for a minute", async () => {
     await scene.run(delivery("1", "a"));
     expect(await scene.run(delivery("1", "a"), delivery("2", "b"))).toEqual([
       "duplicate",
@@ -160,14 +160,14 @@ describe("a batch", () => {
     expect(scene.asked).toMatchObject({ inbox: 2 });
   });
 
-  it("does not take a redelivery to an instance that ended for a new event", async () => {
+  it("does not mistake a redelivery to a finished instance for a new event", async () => {
     await scene.run(delivery("1", "a"));
     await scene.run(delivery("2", "a", "CLOSE"));
     expect(await scene.run(delivery("1", "a"))).toEqual(["duplicate"]);
     expect(await scene.run(delivery("9", "a"))).toEqual(["dead_lettered"]);
   });
 
-  it("gives up nothing on an instance that may be stale", async () => {
+  it("never dead-letters on the basis of a possibly stale cached instance", async () => {
     await scene.run(delivery("1", "a"));
     const open = scene.instances.get("a");
     if (!open) throw new Error("nothing was written");
@@ -176,7 +176,7 @@ describe("a batch", () => {
     expect(await scene.run(delivery("2", "a"))).toEqual(["processed"]);
   });
 
-  it("keeps what was committed one by one before the store went away, and holds the rest", async () => {
+  it("keeps items committed separately before a store outage, and holds the rest", async () => {
     const { commit } = scene.store;
     let commits = 0;
     scene.store.commit = async (steps) => {

@@ -16,7 +16,7 @@ import { laneKey, laneOf } from "./work.ts";
 export interface BatchOutcome {
   readonly results: readonly BatchResult[];
   readonly effects: readonly EffectRecord[];
-  /** Whether there is something new to read. */
+  /** Whether the commit created deliveries to read. */
   readonly hasDeliveries: boolean;
 }
 
@@ -29,19 +29,18 @@ export interface BatchDependencies extends LoadDependencies {
 
 type LaneWork = PreparedWork["work"];
 
-/** Tries of one piece of work whose row moved between reading and writing. */
-const CONFLICT_TRIES_MAX = 3;
+/** Maximum commit attempts for a work item whose rows keep changing between read and write. */
+const CONFLICT_ATTEMPTS_MAX = 3;
 
 const NOTHING_WRITTEN: CommittedSteps = { effects: [], hasDeliveries: false };
 
 /**
- * Load, plan and commit work of different lanes together: first on instances as they were last written here, and if that no
- * longer fits, on what the store holds. If it still cannot be committed, each piece is done alone, so that a bad one leaves the
- * others as they are.
+ * Load, plan and commit the work of several lanes together: first on cached instances and, after a conflict, on fresh
+ * data. If the commit still fails, each item is run separately, so that one bad item does not affect the others.
  *
- * @param hold - recorded before anything is planned: what a crash from here on may have touched
- * @param followers - have a result only if they were committed
- * @throws {StoreUnavailableError} if the store cannot be reached; nothing was counted
+ * @param hold - records the claim before planning starts, so that a crash can be attributed to this work
+ * @param followers - appear in the results only if they were committed
+ * @throws {StoreUnavailableError} if the store is unreachable; no attempt is counted
  */
 export async function runBatch(
   deps: BatchDependencies,
@@ -53,7 +52,7 @@ export async function runBatch(
   const [loaded] = await Promise.all([loadUnknown(deps, prepared), hold()]);
   const known = prepared.map((item) => ({ item, plan: planSafely(deps, item, loaded.work) }));
   try {
-    const planned = await planAgainWhereDoubtful(deps, known, loaded);
+    const planned = await replanUnverified(deps, known, loaded);
     return await (followers ? commitRuns(deps, planned, followers) : commit(deps, planned));
   } catch (error) {
     if (isOutage(error)) throw error;
@@ -61,12 +60,12 @@ export async function runBatch(
     for (const { work } of prepared) deps.cache.drop(laneOf(work));
     const isDoubtful = error instanceof CommitConflictError && works.length > 1;
     return isDoubtful
-      ? runOnFreshView(deps, prepared)
-      : runEachAlone(deps, prepared, error, works.length === 1);
+      ? rerunOnFreshData(deps, prepared)
+      : runEachSeparately(deps, prepared, error, works.length === 1);
   }
 }
 
-/** If the runs cannot be committed, the batch goes on as if it had no followers. */
+/** If the runs cannot be committed, the batch is committed without its followers. */
 async function commitRuns(
   deps: BatchDependencies,
   planned: readonly PlannedWork[],
@@ -93,10 +92,10 @@ async function commit(
 }
 
 /**
- * Only a step compares revisions and meets receipts when it is written: what is decided otherwise must rest neither on a stale
- * instance nor on an inbox that was not asked.
+ * Only a step's commit checks revisions and receipts. Any other outcome is replanned on fresh data if it relied on a
+ * cached instance or skipped the inbox.
  */
-async function planAgainWhereDoubtful(
+async function replanUnverified(
   deps: BatchDependencies,
   planned: readonly PlannedWork[],
   { fromCache, askedInbox }: Loaded,
@@ -113,8 +112,8 @@ async function planAgainWhereDoubtful(
   );
 }
 
-/** Redeliveries and instances that moved show in a fresh view: most conflicts end here. */
-async function runOnFreshView(
+/** Fresh data reveals redeliveries and changed instances, which resolves most conflicts. */
+async function rerunOnFreshData(
   deps: BatchDependencies,
   prepared: readonly PreparedWork[],
 ): Promise<BatchOutcome> {
@@ -124,11 +123,11 @@ async function runOnFreshView(
     return await commit(deps, planned);
   } catch (error) {
     if (isOutage(error)) throw error;
-    return runEachAlone(deps, prepared, error, false);
+    return runEachSeparately(deps, prepared, error, false);
   }
 }
 
-async function runEachAlone(
+async function runEachSeparately(
   deps: BatchDependencies,
   prepared: readonly PreparedWork[],
   error: unknown,
@@ -145,7 +144,7 @@ async function runEachAlone(
       effects.push(...outcome.effects);
       hasDeliveries ||= outcome.hasDeliveries;
     } catch (failure) {
-      // What was committed before it stands, and its calls have to be run.
+      // Earlier items are already committed, so return them: their service calls must still be started.
       if (at === 0 || !isOutage(failure)) throw failure;
       return {
         results: [...results, ...prepared.slice(at).map(heldByOutage)],
@@ -169,7 +168,7 @@ async function runAlone(
   // A timer has no retries with backoff, so its write is repeated here before it is dead-lettered.
   let repeats = item.work.kind === "timer" ? 1 : 0;
   let failed = repeats > 0 ? undefined : failure;
-  for (let tries = 0; tries < CONFLICT_TRIES_MAX; tries += 1) {
+  for (let tries = 0; tries < CONFLICT_ATTEMPTS_MAX; tries += 1) {
     const fresh = await load(deps, [item]);
     const plan =
       failed === undefined
@@ -193,7 +192,7 @@ async function runAlone(
   return { ...NOTHING_WRITTEN, results: [{ kind: "gone", work: item.work }] };
 }
 
-/** Planning throws only for faults of our own; one of them must not stop the lanes beside it. */
+/** Planning throws only on an engine bug, which must not stop the other lanes of the batch. */
 function planSafely(deps: BatchDependencies, item: PreparedWork, loaded: LoadedWork): Plan {
   try {
     return planWork(deps.env, item, loaded);

@@ -4,7 +4,9 @@ import { inboxScope } from "../../inbox/scope.ts";
 import type { MachineCatalog } from "../machine-runtime.ts";
 import type { DecodedEnvelope, Dedup } from "./delivery-work.ts";
 
-/** Asked once, before the inbox is read, so that check and receipt use one key. Never throws. */
+/**
+ * Computed once, before the inbox is read, so that the duplicate check and the receipt use the same key. Never throws.
+ */
 export function dedupOf(
   machines: MachineCatalog,
   lane: { readonly machineId: string; readonly subject: string },
@@ -12,7 +14,7 @@ export function dedupOf(
 ): Dedup {
   if (decoded.kind === "corrupt") return { kind: "never" };
   const lookup = machines.current(lane.machineId);
-  // A key taken from the data would find the receipt of the event that was deferred.
+  // A key derived from the data would match the receipt of the original, deferred event.
   const isUnused = decoded.envelope.source === UNUSED_EVENT_SOURCE;
   const rule =
     lookup.kind === "found" && !isUnused ? lookup.runtime.definition.dedupKey : undefined;

@@ -5,12 +5,12 @@ import type { ReceiptKey } from "../../ports/engine-store.ts";
 import type { DeliveryRecord, InstanceRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 
-/** The envelope of a delivery, or why its text is none. */
+/** A delivery's envelope, or the error from decoding it. */
 export type DecodedEnvelope =
   | { readonly kind: "decoded"; readonly envelope: Envelope }
   | { readonly kind: "corrupt"; readonly error: unknown };
 
-/** Decode once, before the inbox is asked; a text that cannot be decoded is a letter, never an exception. */
+/** Decode once, before the inbox is read. Never throws: undecodable text becomes a dead letter. */
 export function decodeForPlan(text: string): DecodedEnvelope {
   try {
     return { kind: "decoded", envelope: readEnvelope(text) };
@@ -19,31 +19,30 @@ export function decodeForPlan(text: string): DecodedEnvelope {
   }
 }
 
-/** An envelope to be handled by a machine, with what the store knows about it. */
+/** An envelope for a machine to handle, with the stored state needed to plan it. */
 export interface DeliveryWork {
   readonly decoded: DecodedEnvelope;
-  /** The delivery it came by; a replay makes one up. */
+  /** The envelope's delivery. A replay supplies a synthetic one. */
   readonly delivery: Pick<
     DeliveryRecord,
     "sink" | "subject" | "topic" | "envelope" | "eventSeq" | "event" | "attempts" | "errors"
   >;
   readonly instance: InstanceRecord | undefined;
   readonly receipt: { readonly fingerprint: string } | undefined;
-  /** The key under which `receipt` was looked for, and the new one is written. */
+  /** The key used both to look up `receipt` and to write the new receipt. */
   readonly dedup: Dedup;
-  /** Tries before it is given up; default: what the machine's definition says. A replay has one. */
+  /** Attempts before dead-lettering. Defaults to the machine definition's limit. A replay sets it to 1. */
   readonly attemptsMax?: number;
-  /** Of the span of handling it, as W3C `traceparent`; without one, what it leads to names the envelope's own. */
+  /** W3C `traceparent` of the handling span. If absent, resulting work inherits the envelope's `traceparent`. */
   readonly traceparent?: string;
 }
 
-/** How the work ends in the store, for each way it can end. */
+/** The settlements to write for each possible outcome. */
 export interface DeliverySettlements {
   readonly done: readonly Settlement[];
   retry(attempts: number, delayMs: number, errors: readonly ErrorRecord[]): readonly Settlement[];
 }
 
-/** Whose order it is handled in. */
 export function laneOfDelivery({ delivery }: DeliveryWork): {
   readonly machineId: string;
   readonly subject: string;
@@ -51,10 +50,10 @@ export function laneOfDelivery({ delivery }: DeliveryWork): {
   return { machineId: delivery.sink, subject: delivery.subject };
 }
 
-/** Under which key the inbox is asked about an envelope. */
+/** How an envelope is deduplicated in the inbox. */
 export type Dedup =
   | { readonly kind: "key"; readonly key: ReceiptKey }
-  /** It is handled however often it comes. */
+  /** Not deduplicated: every delivery is handled. */
   | { readonly kind: "never" }
-  /** The project's function threw. */
+  /** The project's `dedupKey` function threw. */
   | { readonly kind: "failed"; readonly error: unknown };

@@ -5,18 +5,18 @@ import { laneKey } from "./work.ts";
 
 const INSTANCES_MAX = 2_000;
 
-/** What is known about an instance; `none`: there was none. */
+/** A cached instance, or `none` if it did not exist. */
 export type KnownInstance = InstanceRecord | "none";
 
 /**
- * Instances as this worker last saw or wrote them, so that the next step of a lane needs no read. What is in it may be stale: a
- * commit compares revisions, and whatever is decided without one is decided again on what the store holds.
+ * An LRU cache of the instances that this worker last read or wrote, so that a lane's next step needs no read. Entries
+ * may be stale: a step's commit checks the revision, and any outcome without a step is replanned on fresh data.
  */
 export interface InstanceCache {
   find(key: InstanceKey): KnownInstance | undefined;
-  /** What a read brought, unless something is known already: that may be newer. */
+  /** Cache the result of a read, unless an entry exists, which may be newer. */
   learn(key: InstanceKey, instance: KnownInstance): void;
-  /** Keep what commits wrote; an instance that ended is not kept. */
+  /** Cache the instances written by these commits. Finished instances are evicted. */
   keep(commits: readonly StepCommit[]): void;
   drop(key: InstanceKey): void;
   clear(): void;
@@ -25,7 +25,7 @@ export interface InstanceCache {
 export function createInstanceCache(max = INSTANCES_MAX): InstanceCache {
   const instances = new Map<string, KnownInstance>();
 
-  /** The map's order is that of use: the first one was not used for longest. */
+  /** The map is ordered by use: the first entry is the least recently used. */
   const put = (key: string, instance: KnownInstance): void => {
     instances.delete(key);
     instances.set(key, instance);
@@ -59,7 +59,7 @@ export function createInstanceCache(max = INSTANCES_MAX): InstanceCache {
   };
 }
 
-/** The instance as a commit leaves it. */
+/** The instance record after a commit. */
 export function instanceAfter(
   { machineId, subject }: InstanceKey,
   written: NonNullable<StepCommit["instance"]>,

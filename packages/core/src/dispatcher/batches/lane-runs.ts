@@ -10,14 +10,16 @@ import { prepareAll } from "./prepare-work.ts";
 import type { BatchWork } from "./sort-work.ts";
 import { laneOf } from "./work.ts";
 
-/** Characters of JSON from which rewriting a snapshot costs more than the rest of a step. */
+/** Snapshot size, in JSON characters, from which rewriting it costs more than the rest of a step. */
 const LARGE_LENGTH = 2_048;
-/** Planning blocks the event loop, and the other lanes of the batch wait for it. */
+/** Time limit for planning runs, which blocks the event loop and delays the batch's other lanes. */
 const PLANNING_MS = 50;
-/** After a run could not be committed, so that the step at fault is not planned again behind each one before it. */
+/**
+ * Runs are disabled for this long after one fails to commit, so that the faulty step is not replanned behind each of
+ * its predecessors.
+ */
 const PAUSE_MS = 5_000;
 
-/** A piece of work and the decision on it. */
 export interface PlannedWork {
   readonly item: PreparedWork;
   readonly plan: Plan;
@@ -28,16 +30,16 @@ export interface PlannedWork {
  * receipt and settlement. The work behind a run's first step stays in its lane until it is committed.
  */
 export interface LaneRuns {
-  /** The work that may follow this batch's, or undefined if there is none. */
+  /** The queued work that may join this batch, or undefined if there is none. */
   find(batch: readonly BatchWork[], countMax: number): Followers | undefined;
 }
 
-/** What may join one batch. */
+/** Queued work that may join a batch, behind its lane's current work. */
 export interface Followers {
   readonly works: readonly BatchWork[];
   /** The plans, each followed by those of its run. A run ends before the first work that is not a plain step. */
   extend(planned: readonly PlannedWork[]): Promise<readonly PlannedWork[]>;
-  /** The extended batch was not committed. */
+  /** Report that the extended batch failed to commit. */
   failed(): void;
 }
 
@@ -45,7 +47,7 @@ interface RunDependencies extends LoadDependencies {
   readonly env: PlanEnvironment;
   readonly store: LoadDependencies["store"] & Parameters<typeof prepareAll>[0]["store"];
   readonly cache: Pick<InstanceCache, "find">;
-  /** The work that its lane would do next, in order. */
+  /** The work queued behind `work` in its lane, in order. */
   readonly following: (work: BatchWork, countMax: number) => readonly BatchWork[];
   readonly nowMs: () => number;
 }
@@ -103,7 +105,7 @@ async function extend(
   return all;
 }
 
-/** Undefined if it fails: the work then meets that failure in its own turn. */
+/** Undefined if planning fails. The failure is handled when the work gets its own turn. */
 async function planOn(
   deps: RunDependencies,
   instance: InstanceRecord,

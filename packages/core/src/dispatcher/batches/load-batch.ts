@@ -5,24 +5,23 @@ import type { PreparedWork } from "../planning/plan-work.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 import { laneKey, laneOf } from "./work.ts";
 
-/** Where what a batch needs is read from. */
 export interface LoadDependencies {
   readonly store: Pick<LaneStore, "load">;
-  /** Make chart versions known to the catalog before planning. */
+  /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly cache: Pick<InstanceCache, "find">;
   readonly redeliveries: Pick<RedeliveryWatch, "areExpected">;
 }
 
-/** What planning knows, and how it came to know it. */
+/** The data for planning, and how fresh it is. */
 export interface Loaded {
   readonly work: LoadedWork;
-  /** Lanes whose instance was not read. */
+  /** Lanes whose instance came from the cache. */
   readonly fromCache: Pick<ReadonlySet<string>, "has">;
   readonly askedInbox: boolean;
 }
 
-/** Read only what is not known. */
+/** Read only uncached instances, and receipts only while redeliveries are expected. */
 export async function loadUnknown(
   deps: LoadDependencies,
   prepared: readonly PreparedWork[],
@@ -50,7 +49,7 @@ export async function loadUnknown(
 
 const NOTHING: LoadedWork = { instance: () => undefined, receipt: () => undefined };
 
-/** Read what planning needs, as the store holds it now. */
+/** Read all planning data from the store, bypassing the cache. */
 export async function load(
   deps: LoadDependencies,
   prepared: readonly PreparedWork[],
@@ -70,7 +69,7 @@ async function prepareChartsOf(
   await deps.prepareCharts([...chartIds].filter((id) => id !== undefined));
 }
 
-/** The result of an item needs no instance, whose snapshot holds all items. */
+/** The result of a `forEach` item is planned without its instance, whose snapshot contains all the items. */
 function lanesOf(prepared: readonly PreparedWork[]): readonly InstanceKey[] {
   return prepared
     .filter(({ work }) => work.kind !== "relay-result")

@@ -9,7 +9,7 @@ import type { BatchWork } from "./sort-work.ts";
 import { openHandling } from "./trace-work.ts";
 import { laneOf } from "./work.ts";
 
-/** Decode what is delivered, and read for each call that failed the envelope that led to it; only those wait for anything. */
+/** Decode deliveries, and load the causing envelope of each failed service call. */
 export async function prepareAll(
   {
     env,
@@ -36,7 +36,7 @@ function prepare({ machines }: PlanEnvironment, work: BatchWork): PreparedWork {
   return { work, span, decoded, dedup: dedupOf(machines, laneOf(work), decoded) };
 }
 
-/** Not an item, since that envelope may hold all items. */
+/** Excludes `forEach` items, whose causing envelope may contain all the items. */
 function failedCallOf(work: BatchWork): EffectRecord | undefined {
   if (work.kind !== "effect-result" || isItem(work.effect)) return undefined;
   return work.outcome.kind === "failed" ? work.effect : undefined;

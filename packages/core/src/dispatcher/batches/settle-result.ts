@@ -6,20 +6,22 @@ import type { EffectCalls } from "../planning/effect-calls.ts";
 import type { BatchResult } from "./batch-result.ts";
 import type { Work } from "./work.ts";
 
-/** What settling a result touches besides the lane. */
 export interface ResultSettling {
   readonly lanes: Lanes;
-  /** Undefined before the engine has started: no call is under way then. */
+  /** Undefined before the engine has started, when no call is in flight. */
   readonly effects: Pick<EffectCalls, "cancel" | "recordLate"> | undefined;
   readonly nowMs: number;
-  /** Wait before work is tried again that could not be run here or now. */
+  /** Delay before held work is retried. */
   readonly holdMs: number;
 }
 
-/** Wait before a lane is read again whose code this worker lacks: others may need the room that it would take. */
-const ELSEWHERE_MS = 5_000;
+/** Delay before rereading a lane whose code this worker lacks, which leaves the buffer space to other lanes. */
+const MISSING_CODE_RETRY_MS = 5_000;
 
-/** What waits in its lane is read again, in order: what a read under way brings of it does not count. */
+/**
+ * Whether the result drops its lane's buffered deliveries. They are reread in order, so any read in flight must be
+ * discarded.
+ */
 export function isForgotten(result: BatchResult): boolean {
   if (!isDelivery(result.work)) return false;
   return result.kind === "gone" || (result.kind === "held" && result.isElsewhere === true);
@@ -42,7 +44,7 @@ export function shedRelayBacklog(result: BatchResult): BatchResult {
     : result;
 }
 
-/** Bring what became of a piece of work back to its lane: it is over, waits, or is somebody else's. */
+/** Apply a result to its lane: finish the work, schedule its retry or abandon it. */
 export function settleResult(settling: ResultSettling, result: BatchResult): void {
   const { lanes, effects, nowMs, holdMs } = settling;
   const { work } = result;
@@ -54,7 +56,7 @@ export function settleResult(settling: ResultSettling, result: BatchResult): voi
   } else if (work.kind === "timer") {
     lanes.dropTimers(work);
   } else if (isForgotten(result)) {
-    lanes.abandon(work, nowMs + ELSEWHERE_MS);
+    lanes.abandon(work, nowMs + MISSING_CODE_RETRY_MS);
   } else {
     lanes.putBack(work, nowMs + holdMs);
   }

@@ -1,15 +1,15 @@
 import type { DeliveryRecord } from "../../ports/records.ts";
 import { isToRelay, type Work } from "./work.ts";
 
-/** Carried out by itself: it has transactions of its own. */
+/** Executed separately, because it has its own transactions. */
 export type CommandWork = Extract<Work, { readonly kind: "command" }>;
-/** Committed together with that of other lanes. */
+/** Committed together with the work of other lanes. */
 export type BatchWork = Exclude<Work, CommandWork>;
 
-/** Work by the way it is done. */
+/** Work grouped by how it is executed. */
 export interface SortedWork {
   readonly commands: readonly CommandWork[];
-  /** What relays have to hand on; the results come back as work for a batch. */
+  /** Deliveries for relays to send. Their results return as batch work. */
   readonly toOffer: readonly DeliveryRecord[];
   readonly batch: readonly BatchWork[];
 }

@@ -3,7 +3,7 @@ import type { TimerRecord } from "../../ports/records.ts";
 import type { BatchResult } from "./batch-result.ts";
 import type { Work } from "./work.ts";
 
-/** What the trace needs of an envelope; its text was parsed before, or is not JSON. */
+/** The envelope fields needed for a span. Tolerates text that is not JSON. */
 function traceOf(envelope: string): { readonly type: string; readonly traceparent?: string } {
   try {
     const { type, traceparent } = JSON.parse(envelope) as Readonly<Record<string, unknown>>;
@@ -16,7 +16,10 @@ function traceOf(envelope: string): { readonly type: string; readonly traceparen
   }
 }
 
-/** The span of handing an envelope to a machine, a relay or a feed; reads the envelope, so only for those who collect spans. */
+/**
+ * Describe the span for delivering an envelope to a machine, relay or feed. Parses the envelope, so call it only when
+ * tracing is on.
+ */
 export function spanOfHandover(
   what: "handle" | "relay",
   sink: string,
@@ -41,14 +44,17 @@ function spanOfTimer({ machineId, subject, label, traceparent }: TimerRecord): S
   return { name: `fire ${label}`, kind: "consumer", traceparent, attributes };
 }
 
-/** Begin the span of handling an envelope or firing a timer: before it is planned, since what it leads to is part of it. */
+/**
+ * Open the span for handling an envelope or firing a timer. It must be open before planning, because resulting work
+ * refers to it.
+ */
 export function openHandling(work: Work): OpenSpan | undefined {
   if (work.kind === "timer") return openSpan(() => spanOfTimer(work.timer));
   if (work.kind !== "delivery") return undefined;
   return openSpan(() => spanOfHandover("handle", work.delivery.sink, work.delivery));
 }
 
-/** Note what became of work, once it is committed; what was not is done, and noted, another time. */
+/** End the spans of committed work. Uncommitted work gets a new span when it is retried. */
 export function traceResults(results: readonly BatchResult[]): void {
   for (const result of results) {
     if (result.kind !== "committed") continue;

@@ -7,7 +7,7 @@ import type {
   TimerRecord,
 } from "../../ports/records.ts";
 
-/** One thing for a lane to do. */
+/** One work item of a lane. */
 export type Work =
   | { readonly kind: "delivery"; readonly delivery: DeliveryRecord }
   | {
@@ -23,7 +23,7 @@ export type Work =
   | { readonly kind: "timer"; readonly timer: TimerRecord }
   | { readonly kind: "command"; readonly command: CommandRecord; readonly lane: LaneName };
 
-/** Whose order it is: one subject of one consumer. */
+/** Identifies a lane, the unit of ordering: one subject of one consumer. */
 export interface LaneName {
   readonly machineId: string;
   readonly subject: string;
@@ -43,17 +43,17 @@ export function laneOf(work: Work): LaneName {
   }
 }
 
-/** An envelope that a relay hands on: no machine, so no step. */
+/** Whether the work is a delivery to a relay, which has no machine and so no step. */
 export function isToRelay(work: Work): work is Extract<Work, { readonly kind: "delivery" }> {
   return work.kind === "delivery" && work.delivery.kind === "relay";
 }
 
-/** One string a lane; subjects hold no NUL. */
+/** Unique per lane, because subjects cannot contain NUL. */
 export function laneKey(lane: LaneName): string {
   return `${lane.machineId}\0${lane.subject}`;
 }
 
-/** Names a piece of work among those held, so that it is not held twice. */
+/** Identifies a buffered work item, so that it is not buffered twice. */
 export function workKey(work: Work): string {
   switch (work.kind) {
     case "delivery":
@@ -68,11 +68,11 @@ export function workKey(work: Work): string {
   }
 }
 
-/** What a service call came to, after the engine's own tries. */
+/** The final outcome of a service call, after the engine's retries. */
 export type EffectOutcome = (
   | { readonly kind: "answered"; readonly output: JsonValue }
   | { readonly kind: "failed"; readonly error: unknown }
 ) & {
-  /** What a promise or callback of an XState machine sent before it ended. */
+  /** Events that an XState machine's promise or callback actor sent before it finished. */
   readonly sent?: readonly SentEvent[];
 };

@@ -15,24 +15,24 @@ import type { Plan } from "../planning/plan.ts";
 import type { PlanEnvironment } from "../planning/plan-environment.ts";
 import { DEFAULT_ATTEMPTS_MAX, settleFailure } from "./settle-failure.ts";
 
-/** An envelope being handled, as far as that came. */
+/** The context of handling an envelope. Optional fields are filled in as planning proceeds. */
 export interface Handling {
   readonly env: PlanEnvironment;
   readonly work: DeliveryWork;
   readonly settlements: DeliverySettlements;
-  /** Undefined while it is not known which chart takes it. */
+  /** Undefined until the chart version is resolved. */
   readonly runtime?: MachineRuntime | undefined;
-  /** Undefined where its text is none. */
+  /** Undefined if the text cannot be decoded. */
   readonly envelope?: Envelope | undefined;
 }
 
-/** Why an envelope is not handled. */
+/** Why an envelope is rejected. */
 export interface Refusal {
   readonly reason: DeadLetterReason;
   readonly error: unknown;
 }
 
-/** An envelope that no further try would change: a dead letter at once. */
+/** Dead-letter an envelope immediately, because a retry would not change the outcome. */
 export function refusedPlan(handling: Handling, { reason, error }: Refusal): Plan {
   const { delivery } = handling.work;
   const attempts = delivery.attempts + 1;
@@ -40,13 +40,13 @@ export function refusedPlan(handling: Handling, { reason, error }: Refusal): Pla
   return deadLetterPlan(handling, reason, errors, attempts);
 }
 
-/** An envelope whose every try ended its worker: what is known is what the tries before left. */
+/** Dead-letter an envelope whose attempts were used up by worker crashes, with the errors recorded so far. */
 export function spentPlan(handling: Handling): Plan {
   const { errors, attempts } = handling.work.delivery;
   return deadLetterPlan(handling, "max_attempts", errors, attempts);
 }
 
-/** What becomes of an envelope whose handling threw, in the step or when it was written. */
+/** Hold, retry or dead-letter an envelope whose step or commit threw. */
 export function failedPlan(handling: Handling, error: unknown): Plan {
   const { env, work, settlements } = handling;
   const { delivery } = work;
@@ -62,7 +62,7 @@ export function failedPlan(handling: Handling, error: unknown): Plan {
   return { outcome: "retry", error: record, commit: settleOnly(laneOfDelivery(work), again) };
 }
 
-/** Tries before an envelope is given up. */
+/** Attempts before an envelope is dead-lettered. */
 export function attemptsMaxOf({ work, runtime }: Handling): number {
   return work.attemptsMax ?? runtime?.definition.attemptsMax ?? DEFAULT_ATTEMPTS_MAX;
 }

@@ -1,12 +1,12 @@
 const WAIT_MS = 500;
 
-/** The store could not be reached: nothing is begun for a while, so that it is not asked again and again. */
+/** A short pause after the store was unreachable. No work starts during it, which avoids a tight retry loop. */
 export interface Outage {
   begin(): void;
   isOver(): boolean;
 }
 
-/** @param onOver - called a moment after each beginning */
+/** @param onOver - called just after the pause that each `begin` starts */
 export function createOutage(nowMs: () => number, onOver: () => void): Outage {
   let untilMs = 0;
   return {

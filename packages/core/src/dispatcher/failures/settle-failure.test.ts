@@ -3,7 +3,7 @@ import { StoreUnavailableError } from "../../kernel/errors.ts";
 import { settleFailure } from "./settle-failure.ts";
 
 describe("settleFailure", () => {
-  it("tries again until the last allowed attempt, then gives up", () => {
+  it("retries until the last allowed attempt, then dead-letters", () => {
     const error = new Error("card declined");
     expect(settleFailure(error, 0, 5)).toEqual({ action: "retry", attempts: 1 });
     expect(settleFailure(error, 3, 5)).toEqual({ action: "retry", attempts: 4 });
@@ -14,7 +14,7 @@ describe("settleFailure", () => {
     });
   });
 
-  it("never counts an outage of our own store, even at the cap", () => {
+  it("never counts a store outage as an attempt, even at the limit", () => {
     expect(settleFailure(new StoreUnavailableError("load"), 4, 5)).toEqual({ action: "hold" });
   });
 });

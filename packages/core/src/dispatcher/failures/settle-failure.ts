@@ -1,20 +1,21 @@
 import type { DeadLetterReason } from "../../dead-letters/letter.ts";
 import { SagascopeError } from "../../kernel/errors.ts";
 
-/** Tries of one envelope before it is a dead letter, where its machine says nothing. */
+/** Attempts before an envelope is dead-lettered, unless its machine sets `attemptsMax`. */
 export const DEFAULT_ATTEMPTS_MAX = 5;
 
-/** What becomes of work whose handling threw. */
+/** What to do with work whose handling threw. */
 export type FailureSettlement =
   | { readonly action: "retry"; readonly attempts: number }
   | { readonly action: "dead-letter"; readonly attempts: number; readonly reason: DeadLetterReason }
-  /** Our own stores are down: never the message's fault, never counted. */
+  /** The engine's store is down. That is not the message's fault, so no attempt is counted. */
   | { readonly action: "hold" };
 
 /**
- * Decide by the error's `fault` alone. A foreign error is the message's fault: the chart's code threw it.
+ * Decide by the error's `fault` alone. Any error that is not a `SagascopeError` came from the chart's code and counts
+ * against the message.
  *
- * @param attempts - tries before this one
+ * @param attempts - attempts before this one
  */
 export function settleFailure(
   error: unknown,

@@ -2,38 +2,41 @@ import type { Work } from "../batches/work.ts";
 import type { Suspect } from "../lanes/lane.ts";
 import type { Lanes } from "../lanes/lanes.ts";
 
-/** When work that may kill its worker is tried: alone, and in turn with everything else. */
+/** Schedules suspected poison messages: each runs in isolation, alternating with normal work. */
 export interface SuspectTurns {
-  /** Start the next suspect if it is its turn and all is quiet; true: one is due, and nothing else may begin. */
+  /**
+   * Start the next suspect if it is the suspects' turn and the worker is idle. Returns true if one is due, in which
+   * case no other work may start.
+   */
   isNext(): boolean;
-  /** Others had their turn, or had none to take. */
+  /** Report that normal work had its turn, or that there was none. */
   othersHadTheirs(): void;
-  /** A suspect is under way. */
+  /** Whether a suspect is running. */
   isAlone(): boolean;
 }
 
 export interface SuspectTurnsDependencies {
   readonly lanes: Pick<Lanes, "findSuspect" | "take">;
-  /** A service call to be tried by itself. */
+  /** The next service call that must run in isolation. */
   readonly nextCall: () => (() => Promise<void>) | undefined;
   readonly nowMs: () => number;
-  /** Nothing else is under way. */
+  /** Whether no other work is in flight. */
   readonly isQuiet: () => boolean;
   readonly tryAlone: (suspect: Suspect) => Promise<void>;
-  /** It could not be tried; its lane still waits for it. */
+  /** Called when a suspect could not be run. Its lane is still marked busy. */
   readonly onFailure: (work: Work, error: unknown) => void;
   readonly onEnd: () => void;
 }
 
 /**
- * A suspect waits until nothing else is under way and then runs by itself. Suspects and others take turns, so that
- * neither waits for all of the other.
+ * A suspect waits until nothing else is in flight and then runs in isolation. Suspects and normal work alternate, so
+ * that neither starves the other.
  */
 export function createSuspectTurns(deps: SuspectTurnsDependencies): SuspectTurns {
-  let isTheirTurn = true;
+  let isSuspectsTurn = true;
   let isAlone = false;
 
-  const runAlone = async (suspect: Suspect): Promise<void> => {
+  const runIsolated = async (suspect: Suspect): Promise<void> => {
     const work = deps.lanes.take(suspect);
     try {
       await deps.tryAlone(suspect);
@@ -44,16 +47,16 @@ export function createSuspectTurns(deps: SuspectTurnsDependencies): SuspectTurns
 
   const findNext = (): (() => Promise<void>) | undefined => {
     const suspect = deps.lanes.findSuspect(deps.nowMs());
-    return suspect === undefined ? deps.nextCall() : () => runAlone(suspect);
+    return suspect === undefined ? deps.nextCall() : () => runIsolated(suspect);
   };
 
   return {
     isNext() {
-      const run = isTheirTurn ? findNext() : undefined;
+      const run = isSuspectsTurn ? findNext() : undefined;
       if (run === undefined) return false;
       if (deps.isQuiet()) {
         isAlone = true;
-        isTheirTurn = false;
+        isSuspectsTurn = false;
         void run().finally(() => {
           isAlone = false;
           deps.onEnd();
@@ -62,7 +65,7 @@ export function createSuspectTurns(deps: SuspectTurnsDependencies): SuspectTurns
       return true;
     },
     othersHadTheirs() {
-      isTheirTurn = true;
+      isSuspectsTurn = true;
     },
     isAlone: () => isAlone,
   };

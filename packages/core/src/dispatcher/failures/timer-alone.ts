@@ -1,7 +1,10 @@
 import type { LaneStore } from "../../ports/engine-store.ts";
 import type { TimerRecord } from "../../ports/records.ts";
 
-/** Fire a timer while nothing else is done: a crash meanwhile is its own doing, and stays counted as a try. */
+/**
+ * Fire a timer in isolation. The attempt is counted up front and undone afterwards, so it stays counted only if the
+ * worker crashes.
+ */
 export async function timerAlone(
   store: Pick<LaneStore, "countTimerTry">,
   timer: TimerRecord,
@@ -11,7 +14,8 @@ export async function timerAlone(
   try {
     await fire();
   } finally {
-    // In an outage it stays counted; it takes several of those to be given up for nothing.
+    // If the store is down, the attempt stays counted. It would take several such outages to dead-letter the timer
+    // wrongly.
     await store.countTimerTry(timer, "is over").catch(() => undefined);
   }
 }

@@ -11,14 +11,14 @@ export interface TryAloneDependencies {
   readonly claim: DeliveryClaim;
   readonly offers: RelayOffers;
   readonly logger: Logger;
-  /** Plan and commit it; its claim is recorded already. */
+  /** Plan and commit the suspect. Its claim is already recorded. */
   readonly handle: (suspect: Suspect) => Promise<void>;
 }
 
 /**
- * Try what a worker may have died of, with nothing else under way, so that a second death counts against nothing else.
+ * Run a suspected poison message with nothing else in flight, so that another crash counts against it alone.
  *
- * @throws {StoreUnavailableError} if the store cannot be reached; nothing was counted
+ * @throws {StoreUnavailableError} if the store is unreachable; no attempt is counted
  */
 export function tryAlone(deps: TryAloneDependencies, suspect: Suspect): Promise<void> {
   const { deliveries, attempts } = suspect.kind === "timer" ? suspect.timer : suspect.delivery;
