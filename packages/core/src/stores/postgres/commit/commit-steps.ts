@@ -9,22 +9,21 @@ import type { Statement, TextRow } from "../statement.ts";
 import { type Committer, planStatements } from "./plan-statements.ts";
 import { askedEffects, WRITE_EFFECTS, writtenEffects } from "./write-effects.ts";
 
-/** What a commit wrote. */
 export interface WrittenSteps {
   /** The service calls created, leased to this worker. */
   readonly effects: readonly EffectRecord[];
   /** Projects with new deliveries. */
   readonly projects: readonly string[];
-  /** Topics that feeds read, with new events. */
+  /** Topics that have new events and are read by a feed. */
   readonly topics: readonly string[];
 }
 
-type Answers = readonly (readonly TextRow[])[];
+type Results = readonly (readonly TextRow[])[];
 
 /**
- * Write commits of different lanes in one transaction. Whatever no longer fits throws, and nothing is written.
+ * Write the commits of different lanes in one transaction. On a conflict, nothing is written.
  *
- * @throws {CommitConflictError} if part of a commit no longer fits
+ * @throws {CommitConflictError} if part of a commit conflicts with the stored state
  */
 export async function commitSteps(
   pool: SqlPool,
@@ -36,12 +35,12 @@ export async function commitSteps(
   } catch (error) {
     const conflict = conflictOf(error);
     if (conflict === undefined) throw error;
-    // An expired receipt may be all that stands in the way.
-    return sendAgain(pool, committer, commits);
+    // The conflict may only be an expired receipt, which the retry replaces.
+    return retryReplacingExpired(pool, committer, commits);
   }
 }
 
-async function sendAgain(
+async function retryReplacingExpired(
   pool: SqlPool,
   committer: Committer,
   commits: readonly StepCommit[],
@@ -60,22 +59,22 @@ async function send(
   replaceExpired: boolean,
 ): Promise<WrittenSteps> {
   const statements = planStatements(committer, commits, replaceExpired);
-  const answers = await run(pool, statements, commits);
-  const answerTo = (operation: string) =>
-    answers[statements.findIndex((statement) => statement.operation === operation)] ?? [];
+  const results = await run(pool, statements, commits);
+  const resultOf = (operation: string) =>
+    results[statements.findIndex((statement) => statement.operation === operation)] ?? [];
   return {
-    effects: writtenEffects(askedEffects(commits), answerTo(WRITE_EFFECTS)),
-    projects: deliveredProjects(answerTo(WRITE_EVENTS)),
-    topics: fedTopics(answerTo(WRITE_EVENTS)),
+    effects: writtenEffects(askedEffects(commits), resultOf(WRITE_EFFECTS)),
+    projects: deliveredProjects(resultOf(WRITE_EVENTS)),
+    topics: fedTopics(resultOf(WRITE_EVENTS)),
   };
 }
 
-/** In one round trip, unless the audit chain is written: each link of it needs the one before. */
+/** One round trip, unless there are audit entries: each needs the previous entry's hash. */
 function run(
   pool: SqlPool,
   statements: readonly Statement[],
   commits: readonly StepCommit[],
-): Promise<Answers> {
+): Promise<Results> {
   const audit = gather(commits, (commit) => commit.audit);
   if (audit.length === 0) return pool.batch("commit steps", statements);
   return pool.transaction("commit steps", (sql) =>

@@ -3,7 +3,7 @@ import { checked } from "../checked.ts";
 import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 
-/** `|| ''` keeps the planner from scanning the index of open commands, which it takes for empty, once per row. */
+/** `|| ''` stops the planner from scanning the index of open commands, which it estimates to be empty, once per row. */
 const FINISH_COMMANDS = overRows(
   "finish commands",
   { id: "text", status: "text", result: "json" },
@@ -20,7 +20,10 @@ const FINISH_COMMANDS = overRows(
     ),
 );
 
-/** A replayed call is on its way: the command stays open, shows what is known, and needs no lease, since the call has one. */
+/**
+ * While a replayed call is in flight, its command stays open and shows the progress so far. It needs no lease, because
+ * the call has one.
+ */
 const NOTE_PROGRESS = checked(
   "operator command",
   `
@@ -38,18 +41,23 @@ const CONCLUDE_COMMANDS = `
   FROM unnest($1::text[], $2::text[]) AS s (id, outcome)
   WHERE c.id = s.id AND c.status = 'running'`;
 
-type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
+type SettlementOf<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
-/** Fails if a command was already finished: a replay happens once. What an edit put in may be secret, and is not kept. */
-export function finishCommands(finished: readonly Of<"command-finished">[]): readonly Statement[] {
+/**
+ * Fails if a command has already finished, so a replay happens only once. An edit's parameters may contain secrets and
+ * are cleared.
+ */
+export function finishCommands(
+  finished: readonly SettlementOf<"command-finished">[],
+): readonly Statement[] {
   if (finished.length === 0) return [];
   const rows = finished.map((one) => [one.commandId, one.status, JSON.stringify(one.result)]);
   return [FINISH_COMMANDS(rows, finished.length)];
 }
 
-/** Fails if a command was already finished: a call starts over once for it. */
+/** Fails if a command has already finished, so a command restarts a call only once. */
 export function noteCommandProgress(
-  again: readonly Of<"effect-again" | "command-waits">[],
+  again: readonly SettlementOf<"effect-again" | "command-waits">[],
 ): readonly Statement[] {
   if (again.length === 0) return [];
   const values = [
@@ -60,9 +68,9 @@ export function noteCommandProgress(
   return [{ operation: "note command progress", text: NOTE_PROGRESS, values }];
 }
 
-/** The call that a command had tried again has ended. */
+/** Finish commands whose retried service call has ended. */
 export function concludeCommands(
-  concluded: readonly Of<"command-concluded">[],
+  concluded: readonly SettlementOf<"command-concluded">[],
 ): readonly Statement[] {
   if (concluded.length === 0) return [];
   const values = [

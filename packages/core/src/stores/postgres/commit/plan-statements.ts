@@ -21,7 +21,7 @@ import { createInstances, moveInstances, restartTimeBudgets } from "./write-inst
 import { writeReceipts } from "./write-receipts.ts";
 import { cancelTimers, endFiredTimers, writeTimers } from "./write-timers.ts";
 
-/** Who commits, and for how long it holds the calls that the commit creates. */
+/** The committing worker, and its lease duration for the service calls that the commit creates. */
 export interface Committer {
   readonly project: string;
   readonly workerId: string;
@@ -29,8 +29,9 @@ export interface Committer {
 }
 
 /**
- * The statements that write commits of different lanes, one a kind of row whatever the number of commits. What led to the
- * commits ends first, and must be found as it was left; calls and timers of states that were left end before new ones begin.
+ * The statements that write the commits of different lanes: one per kind of row, regardless of the number of commits.
+ * The work that caused the commits is settled first and must be unchanged. Calls and timers of exited states are
+ * cancelled before new ones are written.
  */
 export function planStatements(
   committer: Committer,
@@ -39,7 +40,7 @@ export function planStatements(
 ): readonly Statement[] {
   const texts = createSharedTexts();
   return [
-    ...endCauses(committer, commits),
+    ...settleCauses(committer, commits),
     ...writeReceipts(
       commits.map(({ receipt }) => receipt).filter((receipt) => receipt !== undefined),
       replaceExpired,
@@ -49,14 +50,17 @@ export function planStatements(
     ...restartTimeBudgets(commits),
     ...writeHistory(committer.workerId, texts, commits),
     ...writeStepEvents(gather(commits, ({ events }) => events)),
-    ...writeWaits(committer, commits),
+    ...writeEffectsAndTimers(committer, commits),
     ...settleItems(commits),
     ...writeDeadLetters(gather(commits, (commit) => commit.deadLetters)),
     ...writeCounts(committer.project, commits),
   ];
 }
 
-function endCauses({ project }: Committer, commits: readonly StepCommit[]): readonly Statement[] {
+function settleCauses(
+  { project }: Committer,
+  commits: readonly StepCommit[],
+): readonly Statement[] {
   const ofKind = byKind(gather(commits, (commit) => commit.settlements));
   return [
     ...endDeliveries(ofKind("delivery-done")),
@@ -73,7 +77,10 @@ function endCauses({ project }: Committer, commits: readonly StepCommit[]): read
   ];
 }
 
-function writeWaits(committer: Committer, commits: readonly StepCommit[]): readonly Statement[] {
+function writeEffectsAndTimers(
+  committer: Committer,
+  commits: readonly StepCommit[],
+): readonly Statement[] {
   const { project, workerId, effectLeaseMs: leaseMs } = committer;
   return [
     ...cancelEffects(cancelledEffectsOf(commits)),
@@ -84,13 +91,13 @@ function writeWaits(committer: Committer, commits: readonly StepCommit[]): reado
   ];
 }
 
-/** Sorts them once; then tells those of a kind. */
+/** Groups the settlements once and returns a lookup by kind. */
 function byKind(settlements: readonly Settlement[]) {
   const kinds = new Map<Settlement["kind"], Settlement[]>();
   for (const settlement of settlements) {
-    const alike = kinds.get(settlement.kind);
-    if (alike === undefined) kinds.set(settlement.kind, [settlement]);
-    else alike.push(settlement);
+    const sameKind = kinds.get(settlement.kind);
+    if (sameKind === undefined) kinds.set(settlement.kind, [settlement]);
+    else sameKind.push(settlement);
   }
   return <Kind extends Settlement["kind"]>(kind: Kind) =>
     (kinds.get(kind) ?? []) as Extract<Settlement, { readonly kind: Kind }>[];

@@ -4,20 +4,21 @@ import type { Statement } from "../statement.ts";
 import { tokensByShard } from "../tokens-by-shard.ts";
 
 /**
- * The shard token stands in the same statement as the end of the delivery: a worker that lost its shard ends nothing. Tokens are
- * an array by shard, compared by a subquery and not by a join, so that the rows are found by id whatever the statistics say.
+ * The fencing token is checked in the statement that settles the delivery, so a worker that lost its shard settles
+ * nothing. Tokens are passed as an array indexed by shard and compared in a subquery, not a join, so that rows are
+ * looked up by id regardless of statistics.
  */
-const TOKEN_HOLDS = (tokens: number) => `
+const TOKEN_IS_CURRENT = (tokens: number) => `
   ($${tokens}::bigint[])[d.shard + 1] =
     (SELECT l.token FROM sagascope.lane_shard l WHERE l.project = d.project AND l.shard = d.shard)`;
 
 const DELETE_DELIVERIES = checked(
   "delivery",
-  `DELETE FROM sagascope.delivery d WHERE d.id = ANY ($1::bigint[]) AND ${TOKEN_HOLDS(2)}`,
+  `DELETE FROM sagascope.delivery d WHERE d.id = ANY ($1::bigint[]) AND ${TOKEN_IS_CURRENT(2)}`,
   3,
 );
 
-/** Back to waiting: the wait is counted by the database's clock. */
+/** Reschedules deliveries. The delay is measured by the database's clock. */
 const RETRY_DELIVERIES = checked(
   "delivery",
   `
@@ -25,11 +26,11 @@ const RETRY_DELIVERIES = checked(
   SET attempts = s.attempts, deliveries = s.attempts, errors = s.errors::json,
       due_at = clock_timestamp() + s.delay_ms * interval '1 millisecond'
   FROM unnest($1::bigint[], $3::int[], $4::double precision[], $5::text[]) AS s (id, attempts, delay_ms, errors)
-  WHERE d.id = s.id AND ${TOKEN_HOLDS(2)}`,
+  WHERE d.id = s.id AND ${TOKEN_IS_CURRENT(2)}`,
   6,
 );
 
-/** The event stays if it is also for another subject. */
+/** The event is kept if it also has a delivery for another subject. */
 const DELETE_ERASED_EVENTS = `
   WITH erased AS (
     DELETE FROM sagascope.event e USING sagascope.delivery d
@@ -39,10 +40,12 @@ const DELETE_ERASED_EVENTS = `
   )
   DELETE FROM sagascope.delivery WHERE event_seq = ANY (ARRAY(SELECT seq FROM erased)) AND id <> ALL ($2::bigint[])`;
 
-type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
+type SettlementOf<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
 /** Fails if a delivery is gone or its shard has a new owner. */
-export function endDeliveries(done: readonly Of<"delivery-done">[]): readonly Statement[] {
+export function endDeliveries(
+  done: readonly SettlementOf<"delivery-done">[],
+): readonly Statement[] {
   if (done.length === 0) return [];
   const ids = done.map((settlement) => settlement.deliveryId);
   const tokens = tokensByShard(done.map((settlement) => settlement.fence));
@@ -56,7 +59,9 @@ export function endDeliveries(done: readonly Of<"delivery-done">[]): readonly St
 }
 
 /** Fails if a delivery is gone or its shard has a new owner. */
-export function putDeliveriesBack(retries: readonly Of<"delivery-retry">[]): readonly Statement[] {
+export function putDeliveriesBack(
+  retries: readonly SettlementOf<"delivery-retry">[],
+): readonly Statement[] {
   if (retries.length === 0) return [];
   const values = [
     retries.map((settlement) => settlement.deliveryId),

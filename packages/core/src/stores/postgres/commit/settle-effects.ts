@@ -6,10 +6,11 @@ import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 
 /**
- * Only a pending call with the token of its lease can end. Said by its end, not by its status, which would offer the index of
- * all pending calls to the planner.
+ * A call can end only while it is pending and its lease token matches. The check uses `finished_at`, because a
+ * condition on `status` would let the planner choose the index of all pending calls.
  *
- * A call that succeeded at once drops its copy of a large context. Others keep it, because their errors are masked with its secrets.
+ * A call that succeeded on its first attempt drops its copy of a large context. Other calls keep it, because the
+ * secrets in it are needed to mask their errors.
  */
 const updateEnded = overRows(
   "end service calls",
@@ -30,8 +31,8 @@ const updateEnded = overRows(
     ),
 );
 
-/** A call that gave up starts over under the same idempotency key. Its command waits for how it ends. */
-const START_AGAIN = checked(
+/** Restarts a dead-lettered call with the same idempotency key. Its command waits for the outcome. */
+const RESTART_EFFECTS = checked(
   "service call",
   `
   UPDATE sagascope.effect e
@@ -43,7 +44,10 @@ const START_AGAIN = checked(
   4,
 );
 
-/** The status it was found in stands in the statement: a call that ended or gave up meanwhile is another case. */
+/**
+ * Checks the status that was read earlier, because a call that has since ended or been dead-lettered needs different
+ * handling.
+ */
 const CUT_EFFECTS = checked(
   "service call",
   `
@@ -67,7 +71,7 @@ const WITHDRAW_EFFECTS = `
   FROM unnest($1::text[], $2::text[], $3::text[]) AS s (machine_id, subject, ref)
   WHERE e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref AND e.kind = 'invoke' AND e.finished_at IS NULL`;
 
-/** A replay that had such a call tried again is over with it. */
+/** Also finishes any replay command that was retrying a cancelled call. */
 const CANCEL_EFFECTS = `
   WITH cancelled AS (
     UPDATE sagascope.effect e
@@ -86,7 +90,7 @@ type Ended = Extract<
   Settlement,
   { readonly kind: "effect-done" | "effect-failed" | "effect-dead" }
 >;
-type Again = Extract<Settlement, { readonly kind: "effect-again" }>;
+type Restart = Extract<Settlement, { readonly kind: "effect-again" }>;
 type Cut = Extract<Settlement, { readonly kind: "effect-cut" }>;
 
 const STATUS = { "effect-done": "done", "effect-failed": "failed", "effect-dead": "dead" } as const;
@@ -103,24 +107,24 @@ export function endEffects(ended: readonly Ended[]): readonly Statement[] {
   return [updateEnded(rows, rows.length)];
 }
 
-/** What was not answered, as `undefined`, is null in JSON. */
+/** An `undefined` result is stored as JSON null. */
 function jsonOf(value: unknown): string {
   return JSON.stringify(value ?? null);
 }
 
-/** Fails if the call is not one that gave up. */
-export function startEffectsAgain(again: readonly Again[]): readonly Statement[] {
-  if (again.length === 0) return [];
+/** Fails unless the call is dead-lettered. */
+export function startEffectsAgain(restarts: readonly Restart[]): readonly Statement[] {
+  if (restarts.length === 0) return [];
   const values = [
-    again.map((settlement) => settlement.effectId),
-    again.map((settlement) => settlement.commandId),
-    again.map((settlement) => JSON.stringify(settlement.replay)),
-    again.length,
+    restarts.map((settlement) => settlement.effectId),
+    restarts.map((settlement) => settlement.commandId),
+    restarts.map((settlement) => JSON.stringify(settlement.replay)),
+    restarts.length,
   ];
-  return [{ operation: "start service calls again", text: START_AGAIN, values }];
+  return [{ operation: "start service calls again", text: RESTART_EFFECTS, values }];
 }
 
-/** Fails if a call is no longer in the status it was found in. */
+/** Fails if a call's status has changed since it was read. */
 export function cutEffects(cut: readonly Cut[]): readonly Statement[] {
   if (cut.length === 0) return [];
   const values = [
@@ -134,7 +138,7 @@ export function cutEffects(cut: readonly Cut[]): readonly Statement[] {
   ];
 }
 
-/** Runs after the commits' calls are written. */
+/** Must run after the commits' calls are written. */
 export function withdrawEffects(commits: readonly StepCommit[]): readonly Statement[] {
   const calls = gather(commits, ({ machineId, subject, settlements }) =>
     settlements
@@ -150,7 +154,7 @@ export function withdrawEffects(commits: readonly StepCommit[]): readonly Statem
   return [{ operation: "withdraw service calls", text: WITHDRAW_EFFECTS, values }];
 }
 
-/** End the open calls of states that were left; a call already on its way comes back as a late result. */
+/** Cancel the open calls of exited states. A call already in flight returns as a late result. */
 export function cancelEffects(
   cancelled: readonly {
     readonly machineId: string;

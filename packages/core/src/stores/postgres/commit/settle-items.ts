@@ -17,7 +17,10 @@ const PARK_GROUP = checked(
 
 const OF_REVISION = "machine_id = $1 AND subject = $2 AND revision = $3";
 
-/** Each waiting item names the next. `$5` is an object, not rows: with stale statistics a join would compare every pair. */
+/**
+ * Each waiting item points to the next. `$5` is a JSON object rather than rows, because with stale statistics a join
+ * would compare every pair.
+ */
 const HOLD_ITEMS = `
   UPDATE sagascope.effect
   SET status = CASE WHEN $5::jsonb ? ref THEN 'waiting' ELSE status END,
@@ -25,7 +28,7 @@ const HOLD_ITEMS = `
       items = jsonb_build_object('isItem', true, 'next', $5::jsonb -> ref)
   WHERE ${OF_REVISION} AND kind = 'invoke' AND id > $4`;
 
-/** Also locks the group, so that the statement after it sees what other workers have committed. */
+/** Also locks the group, so that the next statement sees other workers' commits. */
 const COUNT_ITEM = `
   UPDATE sagascope.effect
   SET items = items || jsonb_build_object(
@@ -54,10 +57,12 @@ const ADMIT_ITEM = `
 const OPEN_GROUP =
   "machine_id = $1 AND subject = $2 AND ref = $3 AND (finished_at IS NULL OR status = 'dead')";
 
-/** A statement of its own, so that the stop sees an item that another worker has just admitted. */
+/**
+ * A separate statement, so that the snapshot of `STOP_GROUP` includes an item that another worker has just admitted.
+ */
 const LOCK_GROUP = `SELECT FROM sagascope.effect WHERE ${OPEN_GROUP} FOR NO KEY UPDATE`;
 
-/** The commit of an item locks it before its group, so waiting for a locked item could deadlock. */
+/** An item's commit locks the item before its group, so waiting for a locked item here could deadlock. */
 const STOP_GROUP = `
   WITH stopped AS (
     UPDATE sagascope.effect SET items = coalesce(items, '{}') || '{"isStopped": true}'
@@ -74,7 +79,10 @@ const STOP_GROUP = `
 const SUPPLY_RESULT =
   "UPDATE sagascope.effect SET status = 'done', output = $2::json WHERE id = $1";
 
-/** Runs after the commits' calls are written. All workers lock groups in the same order, so their batches do not deadlock. */
+/**
+ * Must run after the commits' calls are written. All workers lock groups in the same order, so their batches do not
+ * deadlock.
+ */
 export function settleItems(commits: readonly StepCommit[]): readonly Statement[] {
   const laneOf = ({ machineId, subject }: StepCommit) => `${machineId} ${subject}`;
   const ordered = commits

@@ -5,7 +5,7 @@ import type { Statement } from "../statement.ts";
 import { createSharedTexts } from "./shared-texts.ts";
 import { createInstances, moveInstances } from "./write-instances.ts";
 
-const SUBJECTS = ["o-1", "o-2"]; // a page has room for a few versions of each
+const SUBJECTS = ["o-1", "o-2"]; // few enough that several versions of each row fit in a page
 
 let database: TestDatabase;
 let chartId: number;
@@ -34,12 +34,12 @@ async function run(statements: readonly Statement[]): Promise<void> {
   for (const { text, values } of statements) await database.pool.query(text, [...values]);
 }
 
-it("writes a step into no index of instances, and an end into the one of states", async () => {
+it("updates an instance without index writes (HOT), except that its final states are indexed", async () => {
   const texts = createSharedTexts();
   await run(createInstances("shop", texts, written(1, ["open"])));
   await run(moveInstances(texts, written(2, ["paid"])));
   await run(moveInstances(texts, written(3, ["packed"])));
-  // Sessions tell their counts when they end; these are of this test's database alone.
+  // Sessions flush their statistics when they end. These cover only this test's database.
   const counted = async () => {
     const { rows } = await database.pool.query<{ moved: number; kept: number }>(
       `SELECT pg_stat_get_xact_tuples_updated(c.oid)::int + pg_stat_get_tuples_updated(c.oid)::int AS moved,

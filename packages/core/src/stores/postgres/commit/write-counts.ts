@@ -5,8 +5,8 @@ import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 
 /**
- * Appended, never updated: commits of all workers write here at once, and none may wait for another. `fold-counts.ts` adds them
- * up later.
+ * Append-only, so that concurrent commits never wait for each other's row locks. `fold-counts.ts` aggregates the rows
+ * later.
  */
 const insertCounts = overRows(
   "count work",
@@ -20,7 +20,7 @@ const insertCounts = overRows(
   SELECT c.* FROM ${rows} c`,
 );
 
-/** One row a machine, whatever the number of commits. */
+/** One row per machine, regardless of the number of commits. */
 export function writeCounts(project: string, commits: readonly StepCommit[]): readonly Statement[] {
   const counts = countWork(commits);
   if (counts.size === 0) return [];

@@ -5,7 +5,10 @@ import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
 
-/** A redelivery is of a recent failure. One failure has up to three entries: its id, and two that pair it with its twin. */
+/**
+ * Only recent failures are redelivered, so the list is capped. One failure takes up to three entries: its id, and two
+ * that pair it with its duplicate.
+ */
 const DELIVERY_IDS_MAX = 300;
 
 /** A seal is bound to an id, so a further occurrence replaces the stored message only if it has the dead letter's own id. */
@@ -13,18 +16,22 @@ const REPLACE_MESSAGE = ["envelope", "redacted_paths", "sealed", "seal_key_id"]
   .map((name) => `${name} = CASE WHEN l.id = excluded.id THEN excluded.${name} ELSE l.${name} END`)
   .join(", ");
 
-/** `$31` is the `subjectWorkKey` of an envelope's dead letter, and null for any other. */
+/** `$31` is the `subjectWorkKey` for an envelope's dead letter, and null for other dead letters. */
 const WORK_KEY = `CASE WHEN $31::text IS NOT NULL AND EXISTS (
     SELECT FROM sagascope.dead_letter
     WHERE work_key IN ($4, $31) AND project = $2 AND consumer = $3 AND (work_key = $31 OR subject <> $8))
   THEN $31 ELSE $4::text END`;
-/** Another subject's dead letter took the key meanwhile. The commit fails like any conflict, and its retry sees that row. */
+/**
+ * Detects that another subject's dead letter took the key concurrently. The commit fails like any other conflict, and
+ * its retry sees that row.
+ */
 const IS_SAME_SUBJECT = `CASE WHEN $31 IS NULL THEN true ELSE sagascope.expect('instance', 1, (l.subject = $8)::int) END`;
 
 /**
- * The same work given up again is one more occurrence of its letter, which opens again. A letter of a chart state carries
- * the errors of every service call of the instance that failed, oldest first, and then its own, unless they are those of such a call.
- * A possible redelivery is counted here, because only this statement knows whether it was new.
+ * Dead-lettering the same work again adds an occurrence to its dead letter and reopens it. A chart state's dead letter
+ * carries the errors of all the instance's failed service calls, oldest first, followed by its own unless they
+ * duplicate a call's. A possible redelivery is counted here, because only this statement can determine whether it was
+ * new.
  */
 const WRITE_LETTER = `
   WITH letter AS (
@@ -83,7 +90,7 @@ const RESOLVE_LETTERS_OF_EFFECTS = `
   FROM unnest($1::text[], $2::text[]) AS s (work_key, resolution)
   WHERE l.work_key = s.work_key AND l.project = $3 AND l.resolved_at IS NULL`;
 
-/** Letters are rare beside steps: one statement each. */
+/** Dead letters are rare compared with steps, so each gets its own statement. */
 export function writeDeadLetters(letters: readonly NewDeadLetter[]): readonly Statement[] {
   return letters.map((letter) => ({
     operation: "write dead letter",
@@ -130,9 +137,9 @@ function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
   ];
 }
 
-type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
+type SettlementOf<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
-/** Close letters whose replay came through. */
+/** Resolve dead letters whose replay succeeded. */
 export function resolveLetters(commits: readonly StepCommit[]): readonly Statement[] {
   const resolved = commits.flatMap(({ settlements }) => {
     const commandId = settlements.find((one) => one.kind === "command-finished")?.commandId ?? "";
@@ -149,10 +156,10 @@ export function resolveLetters(commits: readonly StepCommit[]): readonly Stateme
   return [{ operation: "resolve dead letters", text: RESOLVE_LETTERS, values }];
 }
 
-/** Close the letters of service calls that gave up once, and have ended well or been ended by an operator since. */
+/** Resolve the dead letters of service calls that have since succeeded or been ended by an operator. */
 export function resolveLettersOfEffects(
   project: string,
-  effects: readonly Of<"letters-of-effect-resolved">[],
+  effects: readonly SettlementOf<"letters-of-effect-resolved">[],
 ): readonly Statement[] {
   if (effects.length === 0) return [];
   const values = [

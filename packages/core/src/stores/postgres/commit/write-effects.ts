@@ -7,7 +7,10 @@ import type { Statement, TextRow } from "../statement.ts";
 
 export const WRITE_EFFECTS = "write service calls";
 
-/** The lease is written with the row, so that no claim stands between commit and call. A queued call has no attempt yet, and no lease. */
+/**
+ * The lease is written with the row, so the call can start after the commit without a separate claim. A queued call has
+ * no attempt or lease yet.
+ */
 const insertEffects = overRows(
   WRITE_EFFECTS,
   {
@@ -40,28 +43,31 @@ const LINK_COMMAND = `
   UPDATE sagascope.effect SET command_id = $5, replay = $6::json
   WHERE machine_id = $1 AND subject = $2 AND revision = $3 AND ref = $4`;
 
-interface Asked {
+interface RequestedEffect {
   readonly commit: StepCommit;
   readonly effect: EffectWrite;
 }
 
-/** The calls that commits ask for, in order. */
-export function askedEffects(commits: readonly StepCommit[]): readonly Asked[] {
+/** The service calls that the commits request, in order. */
+export function askedEffects(commits: readonly StepCommit[]): readonly RequestedEffect[] {
   return gather(commits, (commit) => commit.effects.map((effect) => ({ commit, effect })));
 }
 
-/** Write calls, leased to this worker, their first try counted. Answers with their ids, in ascending order. */
+/**
+ * Insert calls leased to this worker, with their first attempt counted. The insert returns their ids, which ascend in
+ * input order.
+ */
 export function writeEffects(
   owner: { readonly project: string; readonly workerId: string; readonly leaseMs: number },
-  asked: readonly Asked[],
+  requested: readonly RequestedEffect[],
 ): readonly Statement[] {
-  if (asked.length === 0) return [];
-  const insert = insertEffects(asked.map(rowOf), owner.project, owner.workerId, owner.leaseMs);
-  return [insert, ...asked.flatMap(linkCommand)];
+  if (requested.length === 0) return [];
+  const insert = insertEffects(requested.map(rowOf), owner.project, owner.workerId, owner.leaseMs);
+  return [insert, ...requested.flatMap(linkCommand)];
 }
 
 /** Few calls have a command, so the insert has no columns for it. */
-function linkCommand({ commit, effect }: Asked): readonly Statement[] {
+function linkCommand({ commit, effect }: RequestedEffect): readonly Statement[] {
   const { revision, ref, commandId, replay } = effect;
   if (commandId === undefined) return [];
   const origin = replay === undefined ? null : JSON.stringify(replay);
@@ -69,7 +75,7 @@ function linkCommand({ commit, effect }: Asked): readonly Statement[] {
   return [{ operation: "link a service call to its command", text: LINK_COMMAND, values }];
 }
 
-function rowOf({ commit, effect }: Asked): Row {
+function rowOf({ commit, effect }: RequestedEffect): Row {
   const call = JSON.stringify(effect.call);
   return [
     commit.machineId,
@@ -88,21 +94,21 @@ function rowOf({ commit, effect }: Asked): Row {
   ];
 }
 
-/** The call without its context, if that saves enough. */
+/** The call without its context; null if that would save too little. */
 function briefCall(call: EffectCall, length: number): string | null {
   const brief = JSON.stringify({ ...call, context: {} });
   return length - brief.length < LARGE_SNAPSHOT_LENGTH ? null : brief;
 }
 
-/** The calls as they were written. Ids were drawn in the order in which the calls stood, whatever order they come back in. */
+/** The records of the inserted calls. Ids are assigned in input order, but `RETURNING` may return them in any order. */
 export function writtenEffects(
-  asked: readonly Asked[],
+  requested: readonly RequestedEffect[],
   rows: readonly TextRow[],
 ): readonly EffectRecord[] {
   const ids = rows.map(([id]) => BigInt(id ?? 0)).sort((one, other) => (one < other ? -1 : 1));
-  return asked
+  return requested
     .map(({ commit, effect }, at) => toRecord(commit, effect, String(ids[at])))
-    .filter((_, at) => !asked[at]?.effect.isQueued);
+    .filter((_, at) => !requested[at]?.effect.isQueued);
 }
 
 function toRecord(commit: StepCommit, effect: EffectWrite, id: string): EffectRecord {

@@ -16,7 +16,7 @@ const insertHistory = overRows(
   SELECT h.*, $15 FROM ${rows} h`,
 );
 
-/** One row a step, for timelines and time travel. */
+/** One row per step, for timelines and time travel. */
 export function writeHistory(
   workerId: string,
   texts: SharedTexts,

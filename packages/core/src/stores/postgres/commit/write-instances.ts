@@ -24,7 +24,7 @@ const insertInstances = overRows(
   SELECT i.*, $10, CASE WHEN i.status <> 'active' THEN clock_timestamp() END FROM ${rows} i`,
 );
 
-/** Compare-and-set: a revision that moved meanwhile writes nothing. */
+/** Compare-and-set: nothing is written if the revision has changed. */
 const updateInstances = overRows("move instances", { ...COLUMNS, expected: "int" }, (rows) =>
   checked(
     "instance",
@@ -39,7 +39,9 @@ const updateInstances = overRows("move instances", { ...COLUMNS, expected: "int"
   ),
 );
 
-/** With an effect id, only if that is a call which the instance waits for: a replayed action does not move it. */
+/**
+ * With an effect id, applies only if the instance awaits that call. A replayed action does not restart the time budget.
+ */
 const markResumed = overRows(
   "restart time budgets",
   { machine_id: "text", subject: "text", effect_id: "bigint" },
@@ -58,24 +60,27 @@ const RESUMING_EVENTS: ReadonlySet<string> = new Set([
 
 type WithInstance = StepCommit & { readonly instance: NonNullable<StepCommit["instance"]> };
 
-/** Fails if an instance appeared meanwhile. */
+/** Fails if an instance was created concurrently. */
 export function createInstances(
   project: string,
   texts: SharedTexts,
   commits: readonly StepCommit[],
 ): readonly Statement[] {
-  const created = writing(commits).filter((commit) => commit.instance.expectedRevision === 0);
+  const created = withInstance(commits).filter((commit) => commit.instance.expectedRevision === 0);
   if (created.length === 0) return [];
   const rows = created.map((commit) => [...rowOf(texts, commit), commit.instance.correlationId]);
   return [insertInstances(rows, project)];
 }
 
-/** Fails if an instance moved meanwhile. Of consecutive steps of one instance, only the last one's snapshot is written. */
+/**
+ * Fails if an instance's revision has changed. For consecutive steps of one instance, only the last snapshot is
+ * written.
+ */
 export function moveInstances(
   texts: SharedTexts,
   commits: readonly StepCommit[],
 ): readonly Statement[] {
-  const moved = writing(commits).filter((commit) => commit.instance.expectedRevision > 0);
+  const moved = withInstance(commits).filter((commit) => commit.instance.expectedRevision > 0);
   if (moved.length === 0) return [];
   const rows: Row[] = [];
   let expected: number | undefined;
@@ -88,7 +93,7 @@ export function moveInstances(
   return [updateInstances(rows, rows.length)];
 }
 
-/** An instance whose work an operator starts again gets its whole time budget again. */
+/** An instance gets its full time budget back when an operator restarts its work. */
 export function restartTimeBudgets(commits: readonly StepCommit[]): readonly Statement[] {
   const rows: Row[] = [];
   for (const { machineId, subject, history, settlements } of commits) {
@@ -99,7 +104,7 @@ export function restartTimeBudgets(commits: readonly StepCommit[]): readonly Sta
   return rows.length === 0 ? [] : [markResumed(rows)];
 }
 
-function writing(commits: readonly StepCommit[]): readonly WithInstance[] {
+function withInstance(commits: readonly StepCommit[]): readonly WithInstance[] {
   return commits.filter((commit): commit is WithInstance => commit.instance !== undefined);
 }
 

@@ -16,10 +16,10 @@ const insertOf = (rows: string) => `
   SELECT r.scope, r.key, r.fingerprint, r.receipt, clock_timestamp() + r.ttl_ms * interval '1 millisecond'
   FROM ${rows} r`;
 
-/** The primary key settles races: a second insert of one key waits for the first transaction. */
+/** The primary key resolves races: a second insert of the same key waits for the first transaction. */
 const insertReceipts = overRows("write receipts", COLUMNS, insertOf);
 
-/** A receipt that has expired no longer answers and is replaced. */
+/** An expired receipt no longer deduplicates, so it is replaced. */
 const replaceExpiredReceipts = overRows("write receipts", COLUMNS, (rows) =>
   checked(
     "receipt",
@@ -33,9 +33,9 @@ const replaceExpiredReceipts = overRows("write receipts", COLUMNS, (rows) =>
 );
 
 /**
- * Fails if one of the keys is already answered for.
+ * Fails if one of the keys already has a receipt.
  *
- * @param replaceExpired - a receipt whose time is over may stand in the way: dearer, and seldom so
+ * @param replaceExpired - overwrite expired receipts, which is slower and rarely needed
  */
 export function writeReceipts(
   receipts: readonly Receipt[],

@@ -32,7 +32,7 @@ const DELETE_TIMERS = `
   USING unnest($1::text[], $2::text[], $3::text[]) AS d (machine_id, subject, ref)
   WHERE t.machine_id = d.machine_id AND t.subject = d.subject AND t.ref = d.ref`;
 
-/** The revision tells the timer that fired from one set again under the same name. */
+/** The revision distinguishes the timer that fired from one set again under the same name. */
 const END_FIRED_TIMERS = checked(
   "timer",
   `
@@ -62,7 +62,7 @@ export function endFiredTimers(
   return [{ operation: "end fired timers", text: END_FIRED_TIMERS, values }];
 }
 
-/** Take back the timers of states that were left; before new ones are set, since a state may be entered again. */
+/** Cancel the timers of exited states. Must run before new timers are set, because a state may be re-entered. */
 export function cancelTimers(commits: readonly StepCommit[]): readonly Statement[] {
   const cancelled = gather(commits, (commit) =>
     commit.cancelledTimers.map((ref) => ({ commit, ref })),

@@ -7,16 +7,15 @@ import { prefixTransactions } from "./prefix-transactions.ts";
 import { SERVER_IDENTITY, type ServerPin } from "./server-pin.ts";
 import { type SessionSettings, settingsSql } from "./session-settings.ts";
 
-/** A peer that has not closed its side this long after our goodbye is unreachable. */
+/** A peer that has not closed its side this long after we end the connection is considered unreachable. */
 const CLOSE_MS = 1_000;
 /** Timeouts that the URL may override. The driver would send them as startup parameters, which PgBouncer rejects. */
 const URL_SETTINGS = ["statement_timeout", "lock_timeout", "idle_in_transaction_session_timeout"];
 /** The server keeps 63 bytes of an application name; the rest is for the tag. */
 const NAME_LENGTH_MAX = 50;
 
-/** The driver's options and ours. */
 export interface ClientOptions extends pg.ClientConfig {
-  /** In addition to, or instead of, the base settings. */
+  /** Extends or overrides the base settings. */
   readonly settings?: SessionSettings;
   readonly pin?: ServerPin;
 }
@@ -53,7 +52,7 @@ export class ConfiguredClient extends pg.Client {
       if (value) this.#settings[name] = String(value);
       this.connectionParameters[name] = false;
     }
-    // An unheard error event would end the process. The next statement reports the failure.
+    // An unhandled error event would crash the process. The next statement reports the failure.
     this.on("error", () => undefined);
   }
 

@@ -10,8 +10,8 @@ const parsers = new Map<number, Parser>();
 );
 
 /**
- * The parsers that `pg` comes with. Its own table is global: an application may have changed it with `pg.types.setTypeParser` or
- * `pg.defaults.parseInt8`, even before this module was loaded.
+ * The default parsers of `pg`. Its parser table is global, so an application may have changed it with
+ * `pg.types.setTypeParser` or `pg.defaults.parseInt8`, even before this module was loaded.
  */
 export const DEFAULT_TYPES = {
   getTypeParser: (oid: number): Parser => parsers.get(oid) ?? String,

@@ -69,7 +69,7 @@ for (const [title, mode, query] of [
       return pooler?.stop;
     });
 
-    it("gives the same results whatever the database's defaults, also after an error", async () => {
+    it("returns the same results regardless of the database's defaults, even after an error", async () => {
       const sql = open(url, { max: 3 });
       const statement = { operation: "ask", text: `${SENSITIVE} WHERE $1`, values: [true] };
       const ask = async () => {
@@ -86,7 +86,7 @@ for (const [title, mode, query] of [
       await Promise.all(Array.from({ length: 9 }, ask));
     });
 
-    it("leaves no setting behind for other clients", async () => {
+    it("leaks no setting to other clients", async () => {
       await open(url, { settings: { enable_seqscan: "off" } }).query("ask", "SELECT 1");
       const other = await new pg.Client(url).connect();
       onTestFinished(() => other.end());
@@ -103,7 +103,7 @@ for (const [title, mode, query] of [
       );
     });
 
-    it("waits for a slow statement, but not for a silent connection whose session is gone", async () => {
+    it("waits for a slow statement, but not for an unresponsive connection whose session is gone", async () => {
       const patient = open(url, { quietMs: 750, probeMs: 30_000 });
       await patient.query("ask", "SELECT 1"); // a statement queued in a pooler is not yet running
       await patient.query("sleep", "SELECT pg_sleep(2)");
@@ -133,7 +133,7 @@ for (const [title, mode, query] of [
       expect((await database.pool.query("TABLE sagascope.t")).rows).toEqual([]);
     });
 
-    it("listens if it can, and says so if it cannot", async () => {
+    it("listens for notifications, or reports that listening is unsupported", async () => {
       const seen: string[] = [];
       const listening = await listenOn({
         connectionString: url,

@@ -3,9 +3,9 @@ import { STEADY_CONNECTION } from "../steady-connection.ts";
 import { type AnswerPatience, watchAnswers } from "../watch-answers.ts";
 import { type ClientOptions, ConfiguredClient } from "./configured-client.ts";
 
-/** How a pool differs from the default one. */
+/** Overrides of the default pool settings. */
 export interface PoolOptions extends AnswerPatience, Pick<ClientOptions, "settings" | "pin"> {
-  /** Connections; default 10. */
+  /** Maximum number of connections; default 10. */
   readonly max?: number;
   /** Time allowed for getting a connection; default 10 s. */
   readonly connectMs?: number;
@@ -18,7 +18,7 @@ export const CONSOLE_POOL: PoolOptions = {
   name: "sagascope-web",
   max: 10,
   connectMs: 5_000,
-  // Compiling a query with many subqueries takes longer than running it.
+  // JIT-compiling a query with many subqueries takes longer than running it.
   settings: { statement_timeout: "10s", jit: "off" },
 };
 

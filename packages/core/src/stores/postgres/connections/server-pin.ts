@@ -1,8 +1,8 @@
 import pg from "pg";
 
 /**
- * Identifies one run of one server with one copy of the schema. A timeline id would not do: a server restored from a disk snapshot
- * keeps its timeline.
+ * Identifies one run of one server with one copy of the schema. A timeline id is not enough, because a server restored
+ * from a disk snapshot keeps its timeline.
  */
 export const SERVER_IDENTITY = `concat(extract(epoch FROM pg_postmaster_start_time()), '/', to_regnamespace('sagascope')::oid)`;
 
@@ -10,8 +10,8 @@ export const SERVER_IDENTITY = `concat(extract(epoch FROM pg_postmaster_start_ti
 const CHANGED = "sagascope.server_was_restarted_or_replaced";
 
 /**
- * Ties connections to the first server that one of them reached. After a failover or a restore, ids, revisions and lease tokens
- * are issued a second time, so a statement built from what a process read earlier could match an unrelated row.
+ * Pins connections to the first server that any of them reached. After a failover or restore, ids, revisions and lease
+ * tokens are reissued, so a statement built from earlier reads could match an unrelated row.
  */
 export interface ServerPin {
   /** Aborted when a connection reaches another server. No statement of that connection has run. */
@@ -19,12 +19,12 @@ export interface ServerPin {
   /**
    * An SQL expression for the connection to evaluate, which fails on any server but the pinned one.
    *
-   * @param identity - {@link SERVER_IDENTITY} as the connection read it
+   * @param identity - the {@link SERVER_IDENTITY} that the connection read
    */
   guard(connection: pg.Connection, identity: string): string;
 }
 
-/** A pin that is not tied to a server yet. */
+/** Create a pin that is not yet bound to a server. */
 export function createServerPin(): ServerPin {
   const changed = new AbortController();
   let pinned: string | undefined;

@@ -3,7 +3,10 @@ import pg from "pg";
 /** PostgreSQL run-time parameters by name. */
 export type SessionSettings = Readonly<Record<string, string>>;
 
-/** Everything that changes how a statement is parsed, which rows it finds, how a value is printed, or when a transaction is ended. */
+/**
+ * Every setting that affects how a statement is parsed, which rows it finds, how values are formatted, or when a
+ * transaction is terminated.
+ */
 const BASE_SETTINGS: SessionSettings = {
   TimeZone: "UTC",
   DateStyle: "ISO, MDY",

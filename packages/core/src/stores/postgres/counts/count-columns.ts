@@ -1,6 +1,6 @@
 import { WORK_COUNTED, type WorkCounted } from "../../../ports/work-counts.ts";
 
-/** Column of a count: `deadLettered` is kept as `dead_lettered`. */
+/** The column name for a counter, such as `dead_lettered` for `deadLettered`. */
 export function countColumn(what: WorkCounted): string {
   return what.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }

@@ -17,8 +17,8 @@ afterAll(() => database.drop());
 const APPEND = "INSERT INTO sagascope.work_entry (project, machine_id, steps) VALUES ('p', $1, 1)";
 const startedBy = (machineId: string) => ({ project: "p", machineId, bucket: 0 });
 
-describe("adding up what was counted", () => {
-  it("loses and doubles nothing while several write and several add up", async () => {
+describe("folding work counts", () => {
+  it("neither loses nor double-counts entries with concurrent writers and folders", async () => {
     const sql = fromPg(database.pool);
     let writing = true;
     const seen: number[] = [];
@@ -45,11 +45,11 @@ describe("adding up what was counted", () => {
       ["m-0", expected],
       ["m-1", expected],
     ]);
-    // Whoever looked meanwhile never saw less than before.
+    // Concurrent readers never saw a total decrease.
     expect(seen).toEqual([...seen].sort((one, other) => one - other));
   });
 
-  it("leaves all of it to others if it dies before its end", async () => {
+  it("leaves all entries for the next fold when its transaction rolls back", async () => {
     await database.pool.query(APPEND, ["dying"]);
     const client = await database.pool.connect();
     await client.query("BEGIN");
@@ -63,7 +63,7 @@ describe("adding up what was counted", () => {
     );
   });
 
-  it("is told by the minute and by the hour, with what is not added up yet", async () => {
+  it("reports counts per minute and per hour, including entries not yet folded", async () => {
     const insert =
       "INSERT INTO sagascope.work_entry (at, project, machine_id, steps) VALUES ($1, 'p', 'timed', $2)";
     await database.pool.query(insert, ["2026-03-01T10:00:30Z", 1]);
@@ -89,7 +89,7 @@ describe("adding up what was counted", () => {
     ]);
   });
 
-  it("forgets minutes and hours that are long past, and no totals", async () => {
+  it("deletes old minute and hour rows but keeps totals", async () => {
     await database.pool.query(
       "INSERT INTO sagascope.work_entry (at, project, machine_id, steps) VALUES ('2020-01-01', 'p', 'ancient', 3)",
     );

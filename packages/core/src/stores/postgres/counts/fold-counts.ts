@@ -2,9 +2,11 @@ import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
 import { COUNT_COLUMNS } from "./count-columns.ts";
 
-/** A bite of a few hundred milliseconds, so that no minute's row is locked for long. */
+/** A batch takes a few hundred milliseconds, so no minute row stays locked for long. */
 const ENTRIES_MAX = 20_000;
-/** Charts of the last day look at hours; minutes are for the last hour, and for whoever comes the next day. */
+/**
+ * Charts of the last day read hourly rows. Minute rows serve the last hour, and investigations on the following day.
+ */
 const MINUTES_KEPT = "2 days";
 const HOURS_KEPT = "400 days";
 
@@ -14,8 +16,8 @@ const ADDED = COUNT_COLUMNS.map((column) => `${column} = c.${column} + excluded.
 );
 
 /**
- * Entries go and their sums are added in one statement: none is counted twice or lost, whoever else folds, and whenever one of
- * them dies. Sorted, so that two who fold at once wait for each other instead of deadlocking.
+ * One statement deletes the entries and adds their sums, so none is lost or counted twice, even with concurrent folds
+ * or crashes. Rows are sorted so that concurrent folds wait for each other instead of deadlocking.
  */
 const FOLD = `
   WITH entry AS (
@@ -34,7 +36,7 @@ const FOLD = `
   )
   SELECT count(*)::int AS entries FROM entry`;
 
-const FORGET = `
+const DELETE_EXPIRED = `
   WITH gone AS (
     DELETE FROM sagascope.work_count
     WHERE (grain = 'minute' AND at < ${NOW} - interval '${MINUTES_KEPT}')
@@ -44,23 +46,23 @@ const FORGET = `
   SELECT count(*)::int AS count FROM gone`;
 
 /**
- * Add what was counted since to the minute, the hour and the total of its machine. Any worker may do it at any time.
+ * Add new work entries to their machine's minute, hour and total rows. Any worker may call this at any time.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function foldCounts(sql: Sql): Promise<void> {
   for (;;) {
     const [row] = await sql.query<{ entries: number }>("fold counts", FOLD, [ENTRIES_MAX]);
-    if ((row?.entries ?? 0) < ENTRIES_MAX) return; // what comes meanwhile waits for the next time
+    if ((row?.entries ?? 0) < ENTRIES_MAX) return; // entries that arrive meanwhile are left for the next call
   }
 }
 
 /**
- * Forget minutes that are two days old and hours that are 400 days old; totals stay.
+ * Delete minute rows older than two days and hour rows older than 400 days. Totals are kept.
  *
- * @returns how many rows went
+ * @returns the number of deleted rows
  */
 export async function forgetOldCounts(sql: Sql): Promise<number> {
-  const [row] = await sql.query<{ count: number }>("forget old counts", FORGET);
+  const [row] = await sql.query<{ count: number }>("forget old counts", DELETE_EXPIRED);
   return row?.count ?? 0;
 }

@@ -15,7 +15,7 @@ const SUMS = WORK_COUNTED.map((what) => `sum(${countColumn(what)})::float8 AS "$
   ", ",
 );
 
-/** What was not added up yet counts, too. A bucket is so many whole minutes or hours. */
+/** Includes entries not yet folded. A bucket is a whole number of minutes or hours. */
 const READ_SPANS = `
   SELECT project, machine_id AS "machineId",
          floor(extract(epoch FROM at - $2::timestamptz) * 1000 / $3::float8)::int AS bucket, ${SUMS}
