@@ -2,7 +2,10 @@ import { createLogThrottle } from "../kernel/log-throttle.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { laneOf, type Work } from "./batches/work.ts";
 
-/** Logs why work is held: each reason at once and then at most once per minute, with the lane that met it as an example. */
+/**
+ * Logs why work is held. Each reason is logged immediately and then at most once per minute, with one affected lane as
+ * an example.
+ */
 export function createHeldWorkLog(
   logger: Logger,
   nowMs: () => number,

@@ -5,7 +5,10 @@ import { addedOptionsOf } from "../sagas/added-options.ts";
 import { findMissingResult } from "../sagas/missing-results.ts";
 import { type Candidate, type StoredVersion, versionOf } from "./choose-code.ts";
 
-/** Objections to running a stored chart on code that has all its names. Each follows "machine 'm' version 1", and says what to do. */
+/**
+ * Objections to running a stored chart on code that defines all of its names. Each message continues "machine 'm'
+ * version 1" and includes a remedy.
+ */
 export interface Judgement {
   /** Its instances must wait for other code. */
   readonly hold?: string | undefined;
@@ -14,12 +17,15 @@ export interface Judgement {
   readonly warning?: string | undefined;
 }
 
-/** What an operator can do about a version whose code is gone. */
+/** The message for a version whose code is missing, with the operator's options. */
 export function missingCodeText(problem: string): string {
   return `needs logic that is missing or has changed in this deployment (${problem}): start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'`;
 }
 
-/** The charts whose code has run a stored chart's instances. What one of them has is not new to those instances. */
+/**
+ * The charts whose code has already run a stored chart's instances. Anything in one of them is not new to those
+ * instances.
+ */
 export function earlierChartsOf({ chart, chartAtUpgrade }: StoredVersion): readonly Chart[] {
   return chartAtUpgrade === undefined ? [chart] : [chart, chartAtUpgrade];
 }
@@ -53,7 +59,7 @@ export function judgeCode(
   return { ...judgement, warning: warnings.filter(Boolean).join(". It also ") || undefined };
 }
 
-/** What to do about an edit that does not suit the instances of a chart. */
+/** The remedy for an edit that is incompatible with a chart's running instances. */
 export function raiseVersionText(chart: Chart): string {
   return `raise 'version' and ${choiceText(chart)}`;
 }
@@ -69,7 +75,7 @@ function judgeOtherVersion(stored: StoredVersion, candidate: Candidate): Judgeme
   const remedy = `${choice}, or move its instances with 'sagascope instances migrate'`;
   const missing = missingResultText(stored, chart);
   if (missing !== undefined) return { hold: `cannot run ${code}, ${missing}: ${remedy}` };
-  // Nothing but a changed function explains a new version of the same machine.
+  // If the version changed but the states did not, a function must have changed.
   if (definition.logic.xstate !== undefined && isSameShape) {
     const why = "which has the same states and so presumably other functions";
     return { hold: `cannot run ${code}, ${why}: ${remedy}` };

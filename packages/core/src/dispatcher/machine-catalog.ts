@@ -10,16 +10,16 @@ import { candidatesFor, type StoredVersion } from "./choose-code.ts";
 import { earlierChartsOf, judgeCode, missingCodeText } from "./judge-code.ts";
 import { buildMachineRuntime, type MachineCatalog, type MachineLookup } from "./machine-runtime.ts";
 
-/** A catalog that can learn versions it has not compiled yet. */
+/** A catalog that loads and compiles chart versions on demand. */
 export interface LearningCatalog extends MachineCatalog {
-  /** Load and compile the versions that are not known. A version that does not compile is known as missing, with why. */
+  /** Load and compile uncached versions. A version that fails to compile is cached as missing, with the reason. */
   prepare(chartIds: readonly number[]): Promise<void>;
 }
 
 /**
- * Compile the current charts, and older versions when an instance needs them, with this worker's present logic.
+ * Compile the current charts now, and older versions when an instance needs them, against this worker's logic.
  *
- * @throws {InvalidChartError} if a current chart does not fit its logic: such a worker must not start
+ * @throws {InvalidChartError} if a current chart does not match its logic, in which case the worker must not start
  */
 export function createMachineCatalog(
   definitions: readonly MachineDefinition[],
@@ -62,7 +62,7 @@ export function createMachineCatalog(
   };
 }
 
-/** A stored version with the code that may run it, or why this project has none. */
+/** Compile a stored version against the definition that may run it, or return why the project has none. */
 export function compileVersion(
   record: ChartRecord,
   definition: MachineDefinition | undefined,
@@ -96,7 +96,7 @@ export function compileVersion(
       const { hold, risk, warning } = judgeCode(stored, candidate, candidates, record.fingerprints);
       why ||= hold ?? "";
       isRefused ||= hold !== undefined;
-      // Doubtful code is no way around a refusal.
+      // Once a better candidate was rejected, do not fall back to a risky one.
       if (hold !== undefined || (isRefused && risk !== undefined)) continue;
       return {
         kind: "found",

@@ -21,15 +21,18 @@ export interface MachineRuntime {
   readonly compiled: CompiledMachine;
   readonly graph: ChartGraph;
   readonly definition: MachineDefinition;
-  /** State paths tagged `dead-letter`: entering one leaves a letter. */
+  /** State paths tagged `dead-letter`. Entering one writes a dead letter. */
   readonly deadLetterStates: ReadonlySet<string>;
-  /** Invoke ids whose failure the chart answers by itself. */
+  /** Invoke ids whose failure the chart handles. */
   readonly handledErrors: ReadonlySet<string>;
-  /** Keys of its transitions on events, wildcards included, sorted: what none of them matches is unknown to it. */
+  /**
+   * The sorted event keys of the chart's transitions, including wildcards. An event that matches none is unknown to the
+   * machine.
+   */
   readonly eventKeys: readonly string[];
 }
 
-/** The machine to run a piece of work on, or why this worker cannot. */
+/** The machine to run a work item on, or why this worker cannot run it. */
 export type MachineLookup =
   | {
       readonly kind: "found";
@@ -43,8 +46,8 @@ export type MachineLookup =
   | { readonly kind: "missing"; readonly why: string };
 
 /**
- * Finds machines: the current version for a new instance, the version it started with for a running one.
- * Synchronous, since planning is pure: versions are loaded before.
+ * Looks up machines: the current version for a new instance, and the original version for a running one. Planning is
+ * pure, so lookups are synchronous and versions must be loaded beforehand.
  */
 export interface MachineCatalog {
   current(machineId: string): MachineLookup;
@@ -85,7 +88,7 @@ export function buildMachineRuntime(
   };
 }
 
-/** Whether a machine has a transition on an event, in whatever state. */
+/** Whether a machine has a transition for an event in any state. */
 export function takesEvent({ eventKeys }: Pick<MachineRuntime, "eventKeys">, event: string) {
   return eventKeys.some((key) => matchesEvent(event, key));
 }

@@ -2,12 +2,12 @@ import { isCompensating } from "../charts/compensating.ts";
 import { DEAD_LETTER_TAG } from "../charts/dead-letter-tag.ts";
 import type { InstancePhase } from "../ports/step-commit.ts";
 
-/** Tag of a final state that a hand-written chart reaches by undoing what was done. */
+/** The tag for a hand-written chart's final state that is reached by compensating. */
 const UNDONE_TAG = "compensated";
 
 /**
- * How far an instance has come. A saga that ends after undoing is `compensated`, as is any chart that ends
- * in a state tagged so; one that ends in a state tagged `dead-letter` has `failed` and waits for a person.
+ * An instance's phase. A saga that finishes after compensating is `compensated`, as is any chart that finishes in a
+ * state with that tag. An instance in a state tagged `dead-letter` has `failed` and needs an operator.
  */
 export function phaseOf(
   step: {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createDeliveryClaim } from "./delivery-claim.ts";
 
-/** A store whose writes end when the test says so. */
+/** A store whose writes finish only when the test ends them. */
 function slowStore() {
   const writes: { ids: readonly string[]; alone: boolean; end: () => void }[] = [];
   return {
@@ -13,8 +13,8 @@ function slowStore() {
 
 const soon = () => new Promise((resolve) => setImmediate(resolve));
 
-describe("the claim of what a worker handles", () => {
-  it("is written one after the other, each time with all that is being handled", async () => {
+describe("a worker's delivery claim", () => {
+  it("is written serially, each time with all deliveries being handled", async () => {
     const store = slowStore();
     const claim = createDeliveryClaim(store);
     const first = claim.begin(["1"]);
@@ -32,7 +32,7 @@ describe("the claim of what a worker handles", () => {
     await Promise.all([second, third]);
   });
 
-  it("no longer names what has ended", async () => {
+  it("omits deliveries that have finished", async () => {
     const store = slowStore();
     const claim = createDeliveryClaim(store);
     void claim.begin(["1"]);
@@ -44,7 +44,7 @@ describe("the claim of what a worker handles", () => {
     expect(store.writes.map(({ ids }) => ids)).toEqual([["1"], ["2"]]);
   });
 
-  it("is written even when the write before it failed", async () => {
+  it("is written even if the previous write failed", async () => {
     const written: (readonly string[])[] = [];
     let isUp = false;
     const claim = createDeliveryClaim({
@@ -59,7 +59,7 @@ describe("the claim of what a worker handles", () => {
     expect(written).toEqual([["1", "2"]]);
   });
 
-  it("is not written again for what a read wrote", async () => {
+  it("is not rewritten for deliveries that a read claimed", async () => {
     const store = slowStore();
     const claim = createDeliveryClaim(store);
     const read = claim.beginRead();
@@ -72,7 +72,7 @@ describe("the claim of what a worker handles", () => {
     expect(next.alsoIds).toEqual(["1", "2"]);
   });
 
-  it("is written again when another write may have come after the read's", async () => {
+  it("is rewritten if another write may have overwritten the read's claim", async () => {
     const store = slowStore();
     const claim = createDeliveryClaim(store);
     const read = claim.beginRead();
@@ -86,7 +86,7 @@ describe("the claim of what a worker handles", () => {
     expect(store.writes.map(({ ids }) => ids)).toEqual([["1"], ["1", "2"]]);
   });
 
-  it("names a suspect by itself for as long as it is handled", async () => {
+  it("contains only the suspect while a suspect is handled", async () => {
     const log: string[] = [];
     const claim = createDeliveryClaim({
       holdDeliveries: async (ids, alone) => void log.push(`${alone ? "alone" : "claim"} [${ids}]`),

@@ -1,29 +1,29 @@
 import type { LaneStore } from "../../ports/engine-store.ts";
 
 /**
- * Says in the store which deliveries a crash of this worker may be the fault of. The store holds what was written last, so
- * writes go one after the other and each one holds all that is being handled.
+ * Records in the store which deliveries this worker is handling, so that a crash can be attributed to them. The last
+ * write wins, so writes are serialised and each contains the complete set.
  */
 export interface DeliveryClaim {
-  /** Settles once the store knows that these are being handled. */
+  /** Resolves once the stored claim includes these deliveries. */
   begin(ids: readonly string[]): Promise<void>;
   end(ids: readonly string[]): void;
-  /** Handle one by itself, while nothing else is: a crash meanwhile is its own doing. */
+  /** Handle one delivery in isolation, so that a crash is attributed to it alone. */
   alone<Result>(id: string, handle: () => Promise<Result>): Promise<Result>;
-  /** A read is about to write the claim: of these, and of what it reads. */
+  /** Call before a read that also writes the claim. That claim covers `alsoIds` and the rows read. */
   beginRead(): ClaimingRead;
 }
 
 /** The claim that a read writes. */
 export interface ClaimingRead {
   readonly alsoIds: readonly string[];
-  /** What the read brought, and so wrote; nothing if it brought nothing. */
+  /** Report the ids that the read returned and therefore claimed. An empty read writes no claim. */
   wrote(ids: readonly string[]): void;
 }
 
 export function createDeliveryClaim(store: Pick<LaneStore, "holdDeliveries">): DeliveryClaim {
   const handled = new Set<string>();
-  let recorded: ReadonlySet<string> = new Set(); // what the store holds, as far as it is known
+  let recorded: ReadonlySet<string> = new Set(); // the ids known to be in the stored claim
   let writes = 0;
   let last: Promise<void> = Promise.resolve();
   let next: Promise<void> | undefined;
@@ -36,7 +36,7 @@ export function createDeliveryClaim(store: Pick<LaneStore, "holdDeliveries">): D
     if (mine === writes) recorded = new Set(ids);
   };
 
-  /** Whoever asks while a write is on its way shares the one after it. */
+  /** All callers that arrive during a write share the next write. */
   const write = (): Promise<void> => {
     next ??= last
       .catch(() => undefined)
@@ -59,7 +59,7 @@ export function createDeliveryClaim(store: Pick<LaneStore, "holdDeliveries">): D
     async alone(id, handle) {
       await hold([id], true);
       const result = await handle();
-      await hold([], false).catch(() => undefined); // the next claim says it again
+      await hold([], false).catch(() => undefined); // if this fails, the next claim overwrites it
       return result;
     },
     beginRead() {
@@ -68,7 +68,7 @@ export function createDeliveryClaim(store: Pick<LaneStore, "holdDeliveries">): D
       return {
         alsoIds,
         wrote(ids) {
-          // A write that went beside it may have come after it.
+          // A concurrent write may have overwritten the read's claim.
           if (ids.length > 0)
             recorded = writes === before ? new Set([...alsoIds, ...ids]) : new Set();
         },

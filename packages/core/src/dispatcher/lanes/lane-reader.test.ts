@@ -11,7 +11,7 @@ import { createLanes } from "./lanes.ts";
 const soon = () => new Promise((resolve) => setImmediate(resolve));
 const fence = (shard: number, token = "1"): ShardFence => ({ shard, token });
 
-/** A store of ids by shard, all of one subject a shard, with a reader over it. */
+/** A reader over a fake store of delivery ids by shard, with one subject per shard. */
 function readerOver(rows: Map<number, number[]>, limits = { heldMax: 100, readMax: 10 }) {
   const lanes = createLanes();
   let rowsRead = 0;
@@ -44,7 +44,7 @@ function readerOver(rows: Map<number, number[]>, limits = { heldMax: 100, readMa
       throw error;
     },
   });
-  /** Do everything that is held and end it in the store; returns the ids in the order they were done. */
+  /** Finish all buffered deliveries and delete them from the store. Returns their ids in processing order. */
   const work = (): string[] => {
     const done: string[] = [];
     for (;;) {
@@ -59,7 +59,7 @@ function readerOver(rows: Map<number, number[]>, limits = { heldMax: 100, readMa
       lanes.finish(taken);
     }
   };
-  /** Reads wait from now on until what this returns is called. */
+  /** Blocks reads until the returned function is called. */
   const hold = (): (() => void) => {
     const gate = new EventEmitter();
     pause = once(gate, "open");
@@ -85,8 +85,8 @@ const toDelivery = (id: number, shard: number, token: string): DeliveryRecord =>
   dueInMs: 0,
 });
 
-describe("the reader of lanes", () => {
-  it("reads on page by page, as far as there is room", async () => {
+describe("the lane reader", () => {
+  it("reads page by page until the buffer is full", async () => {
     const rows = new Map([0, 1, 2].map((shard) => [shard, [1, 4, 7, 10].map((id) => id + shard)]));
     const { reader, lanes, work } = readerOver(rows, { heldMax: 8, readMax: 3 });
     reader.setShards([fence(0), fence(1), fence(2)], true);
@@ -99,7 +99,7 @@ describe("the reader of lanes", () => {
     expect(lanes.heldDeliveryIds()).toEqual(["9", "10", "11", "12"]);
   });
 
-  it("reads what a shard just gained still holds before anything that is new in it", async () => {
+  it("reads a newly gained shard's backlog before its new deliveries", async () => {
     const rows = new Map([
       [0, [50]],
       [1, Array.from({ length: 25 }, (_row, at) => at + 1)],
@@ -110,7 +110,7 @@ describe("the reader of lanes", () => {
     expect(work()).toEqual(["50"]);
 
     const release = hold();
-    reader.read(false); // on its way while the shard comes
+    reader.read(false); // in flight when the shard is gained
     rows.set(1, [...(rows.get(1) ?? []), 51]);
     reader.setShards([fence(0), fence(1)], true);
     release();
@@ -118,7 +118,7 @@ describe("the reader of lanes", () => {
     expect(work().map(Number)).toEqual([...Array.from({ length: 25 }, (_row, at) => at + 1), 51]);
   });
 
-  it("reads a long backlog of one subject to its end in order, while more comes", async () => {
+  it("reads one subject's long backlog in order while more deliveries arrive", async () => {
     const rows = new Map([[0, Array.from({ length: 130 }, (_row, at) => at + 1)]]);
     const { reader, work } = readerOver(rows);
     reader.setShards([fence(0)], true);
@@ -133,7 +133,7 @@ describe("the reader of lanes", () => {
     expect(done.map(Number)).toEqual(Array.from({ length: 131 }, (_row, at) => at + 1));
   });
 
-  it("reads about as many rows of a hot subject as it works off", async () => {
+  it("reads about as many rows of a hot subject as it processes", async () => {
     const rows = new Map([[0, Array.from({ length: 2_000 }, (_row, at) => at + 1)]]);
     const { reader, work, rowsRead } = readerOver(rows, { heldMax: 2_000, readMax: 1_000 });
     reader.setShards([fence(0)], true);
@@ -146,7 +146,7 @@ describe("the reader of lanes", () => {
     expect(rowsRead()).toBeLessThan(2 * 2_000);
   });
 
-  it("finds a row that committed late, and never takes what follows it first", async () => {
+  it("finds a row that committed late, and processes it before later rows", async () => {
     const rows = new Map([
       [0, [1]],
       [1, [5]],
@@ -155,7 +155,7 @@ describe("the reader of lanes", () => {
     reader.setShards([fence(0), fence(1)], true);
     await soon();
     work();
-    rows.get(0)?.push(3, 7); // 3 was on its way while 5 was read; 7 came after it
+    rows.get(0)?.push(3, 7); // 3 was uncommitted when 5 was read; 7 was inserted later
     reader.read(false);
     await soon();
     expect(work()).toEqual(["3", "7"]);

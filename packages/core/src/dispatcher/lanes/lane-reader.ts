@@ -7,32 +7,32 @@ import type { DeliveryClaim } from "./delivery-claim.ts";
 import { HELD_PER_LANE_MAX, type Lanes, type Page } from "./lanes.ts";
 import { createTimerReader } from "./timer-reader.ts";
 
-/** Deliveries that are claimed as they are read, with their instances: what one commit takes with ease. */
+/** Maximum deliveries that a read claims and returns with their instances. This many fit easily into one commit. */
 const CLAIMED_MAX = 64;
 
-/** How much is read and held. */
 export interface ReaderLimits {
   readonly heldMax: number;
   readonly readMax: number;
 }
 
-/** Brings deliveries and due timers from the store into the lanes, one read at a time. */
+/** Reads deliveries and due timers from the store into the lanes, one read at a time. */
 export interface LaneReader {
   /**
-   * Read what is new, and what lanes with room again left in the store. Never two at once: one under way reads again.
+   * Read new deliveries, and refill lanes that have a backlog and free buffer space. If a read is in flight, another
+   * follows it.
    *
-   * @param sweep - also look for due timers
+   * @param sweep - also read due timers
    */
   read(sweep: boolean): void;
   /**
-   * The shards held from now on.
+   * Replace the set of leased shards.
    *
-   * @param gained - some are new: timers of theirs may be due
+   * @param gained - whether any are new, and so may have due timers
    */
   setShards(shards: readonly ShardFence[], gained: boolean): void;
-  /** What is on its way was read for lanes that have changed since: it is read again. */
+  /** Discard the read in flight, because its lanes have changed since it started, and read again. */
   discard(): void;
-  /** There is more in the store than is held, and room for it. */
+  /** Whether the store has a backlog and at least half of the buffer is free. */
   isHungry(): boolean;
   stop(): void;
 }
@@ -44,38 +44,38 @@ export function createLaneReader(deps: {
   readonly cache: Pick<InstanceCache, "learn">;
   readonly limits: ReaderLimits;
   readonly nowMs: () => number;
-  /** Something may be in the lanes now. */
+  /** Called after a read that may have added work to the lanes. */
   readonly onRead: () => void;
   readonly onOutage: (error: unknown) => void;
 }): LaneReader {
   const { store, lanes, limits, nowMs } = deps;
   const timers = createTimerReader(store, lanes, {
     ...limits,
-    // Waiting timers take no room, and reading all of them at once would delay the backlog that they wait for.
+    // Waiting timers use no buffer space, and reading all of them at once would delay the backlog that they wait for.
     waitingPagesMax: limits.heldMax / limits.readMax,
   });
   let shards: readonly ShardFence[] = [];
-  let epoch = 0; // moves when what is being read no longer counts
+  let epoch = 0; // incremented to invalidate the read in flight
   let reading = false;
-  let asked: { sweep: boolean } | undefined;
+  let requested: { sweep: boolean } | undefined;
   let isFull = false;
   let stopped = false;
 
-  const room = () => limits.heldMax - lanes.heldDeliveries();
+  const freeSpace = () => limits.heldMax - lanes.heldDeliveries();
 
   const addPage = (page: Page): void => {
-    if (lanes.addPage(page, nowMs())) ask(true);
+    if (lanes.addPage(page, nowMs())) requestRead(true);
     deps.onRead();
   };
 
   /**
-   * Read from the start on what is not held, of all lanes or only some.
+   * Read unbuffered deliveries from the start of the backlog, for all lanes or only the given ones.
    *
-   * @returns whether it ended at its limit; undefined if there is no room, or what was read no longer counts
+   * @returns whether the page reached its limit; undefined if there is no buffer space or the read was invalidated
    */
   const readPage = async (only?: readonly LaneName[]): Promise<boolean | undefined> => {
     const wanted = only === undefined ? limits.readMax : only.length * HELD_PER_LANE_MAX;
-    const limit = Math.min(limits.readMax, wanted, room());
+    const limit = Math.min(limits.readMax, wanted, freeSpace());
     if (limit <= 0 || shards.length === 0 || stopped) return undefined;
     const startedIn = epoch;
     const deliveries = await store.readDeliveries({
@@ -91,12 +91,12 @@ export function createLaneReader(deps: {
   };
 
   /**
-   * Read a few and claim them in one go, so that what comes one by one costs one exchange before it is committed.
+   * Read and claim a small page together, so that a lone delivery needs only one round trip before its commit.
    *
-   * @returns whether there are more than a few
+   * @returns whether more deliveries may remain
    */
-  const readFew = async (): Promise<boolean> => {
-    const limit = Math.min(CLAIMED_MAX, room());
+  const readAndClaim = async (): Promise<boolean> => {
+    const limit = Math.min(CLAIMED_MAX, freeSpace());
     if (limit <= 0 || shards.length === 0 || stopped || isFull) return true;
     const startedIn = epoch;
     const claiming = deps.claim.beginRead();
@@ -109,13 +109,13 @@ export function createLaneReader(deps: {
     });
     claiming.wrote(deliveries.map(({ id }) => id));
     if (epoch !== startedIn) return false;
-    for (const delivery of deliveries) learn(delivery);
+    for (const delivery of deliveries) cacheInstance(delivery);
     addPage({ deliveries, isCut: deliveries.length >= limit });
     return deliveries.length >= limit;
   };
 
-  /** A lane that is at work is about to write something newer. */
-  const learn = (delivery: DeliveryRecord): void => {
+  /** Skips busy lanes, which are about to write a newer instance. */
+  const cacheInstance = (delivery: DeliveryRecord): void => {
     const lane = laneOf({ kind: "delivery", delivery });
     if (delivery.instance !== undefined && !lanes.isBusy(lane)) {
       deps.cache.learn(lane, delivery.instance);
@@ -128,22 +128,22 @@ export function createLaneReader(deps: {
     deps.onRead();
   };
 
-  const readHungry = async (): Promise<void> => {
+  const refillLanes = async (): Promise<void> => {
     for (let names = lanes.hungry(nowMs()); names.length > 0; names = lanes.hungry(nowMs())) {
       if ((await readPage(names)) === undefined) return;
     }
   };
 
   const readNew = async (): Promise<void> => {
-    if (!(await readFew())) return;
+    if (!(await readAndClaim())) return;
     do {
-      isFull = (await readPage()) ?? room() <= 0;
-    } while (isFull && room() > 0);
+      isFull = (await readPage()) ?? freeSpace() <= 0;
+    } while (isFull && freeSpace() > 0);
   };
 
   const readOnce = async (sweep: boolean): Promise<void> => {
     if (sweep) await readTimers();
-    await readHungry();
+    await refillLanes();
     await readNew();
   };
 
@@ -151,36 +151,36 @@ export function createLaneReader(deps: {
     reading = true;
     try {
       await readOnce(sweep);
-      for (let next = asked; next !== undefined && !stopped; next = asked) {
-        asked = undefined;
+      for (let next = requested; next !== undefined && !stopped; next = requested) {
+        requested = undefined;
         await readOnce(next.sweep);
       }
     } catch (error) {
       deps.onOutage(error);
     } finally {
-      asked = undefined;
+      requested = undefined;
       reading = false;
     }
   };
 
-  const ask = (sweep: boolean) => {
+  const requestRead = (sweep: boolean) => {
     if (stopped) return;
-    if (reading) asked = { sweep: sweep || (asked?.sweep ?? false) };
+    if (reading) requested = { sweep: sweep || (requested?.sweep ?? false) };
     else void readAll(sweep);
   };
 
   return {
-    read: ask,
+    read: requestRead,
     setShards(next, gained) {
       shards = next;
       epoch += 1;
-      ask(gained);
+      requestRead(gained);
     },
     discard() {
       epoch += 1;
-      ask(false);
+      requestRead(false);
     },
-    isHungry: () => isFull && room() >= limits.heldMax / 2,
+    isHungry: () => isFull && freeSpace() >= limits.heldMax / 2,
     stop() {
       stopped = true;
       epoch += 1;

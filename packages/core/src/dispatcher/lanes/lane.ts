@@ -8,20 +8,23 @@ interface Urgent {
   readonly notBeforeMs: number;
 }
 
-/** What one subject of one consumer has to do, as far as it is held in memory. */
+/** The buffered work of one subject for one consumer. */
 export interface Lane {
   readonly key: string;
   readonly name: LaneName;
   /** Waiting deliveries in id order; the first one blocks the others until it is settled. */
   readonly queue: DeliveryRecord[];
   readonly urgent: Urgent[];
-  /** What it does now. */
+  /** The work in flight. */
   current: Work | undefined;
   /** Monotonic time before which the first delivery is not tried. */
   notBeforeMs: number;
-  /** More of it waits in the store: it is read by itself when it has room, and left out of other reads until then. */
+  /**
+   * Whether the store has more deliveries for this lane. If so, general reads skip it, and it is read separately when
+   * it has buffer space.
+   */
   hasMore: boolean;
-  /** Monotonic time before which what the store holds of it is not read. */
+  /** Monotonic time before which the lane's backlog is not read. */
   readAtMs: number;
   /** Consecutive reads, without progress in between, that found its next delivery waiting for a timer. */
   timerWaits: number;
@@ -51,15 +54,15 @@ export function isDoingDelivery({ current }: Lane): boolean {
   return current !== undefined && isDelivery(current);
 }
 
-/** Deliveries run ahead of attempts only when a worker died that held it. */
+/** `deliveries` exceeds `attempts` only if a worker died while holding the delivery. */
 export function isSuspect(delivery: DeliveryRecord): boolean {
   return delivery.deliveries > delivery.attempts;
 }
 
-/** Work that may have ended a worker, and so is tried by itself. */
+/** A suspected poison message: work that may have crashed a worker, and so runs in isolation. */
 export type Suspect = Extract<Work, { readonly kind: "delivery" | "timer" }>;
 
-/** Taken up by a worker before this one, and not ended: as when it died. */
+/** An earlier worker fetched the timer without settling it, for example because it crashed. */
 function isSuspectTimer(work: Work): work is Extract<Work, { readonly kind: "timer" }> {
   return work.kind === "timer" && work.timer.deliveries > 1;
 }
@@ -74,7 +77,7 @@ function unblocked(urgent: readonly Urgent[]): readonly Urgent[] {
   return urgent.filter(({ work }, at) => work.kind !== "timer" || at === first);
 }
 
-/** The suspect of a lane that is due: a timer, or the delivery at its head, which blocks it until it is tried by itself. */
+/** A lane's due suspect: a timer, or its head delivery, which blocks the queue until it has run in isolation. */
 export function suspectOf(
   { queue, urgent, notBeforeMs }: Lane,
   nowMs = Number.POSITIVE_INFINITY,
@@ -93,7 +96,7 @@ export function removeSuspect({ urgent }: Lane, suspect: Suspect): void {
   if (at >= 0) urgent.splice(at, 1);
 }
 
-/** When something of the lane may be done; undefined if nothing waits. */
+/** When the lane's next work is due, or undefined if it has none. */
 export function dueAtMs({ urgent, queue, notBeforeMs }: Lane): number | undefined {
   let due = queue.length > 0 ? notBeforeMs : undefined;
   for (const { notBeforeMs: atMs } of unblocked(urgent))
@@ -101,7 +104,7 @@ export function dueAtMs({ urgent, queue, notBeforeMs }: Lane): number | undefine
   return due;
 }
 
-/** Take out what a lane does next, of what is due. A suspect is left where it is. */
+/** Take the lane's next due work. Suspects are skipped. */
 export function nextOf(lane: Lane, nowMs: number, only: "results" | undefined): Work | undefined {
   return takeUrgent(lane, nowMs, only) ?? (only === undefined ? headOf(lane, nowMs) : undefined);
 }
@@ -128,7 +131,10 @@ function headOf({ queue, notBeforeMs }: Lane, nowMs: number): Work | undefined {
   return { kind: "delivery", delivery };
 }
 
-/** The answers behind an answer, or the deliveries behind a delivery, up to the first work that is different or was tried before. */
+/**
+ * The successful call results queued behind one, or the deliveries queued behind a delivery. Stops at the first item
+ * that is of another kind or has been attempted before.
+ */
 export function followingIn(
   { urgent, queue }: Lane,
   current: Work,
@@ -157,14 +163,14 @@ function isAnswer(work: Work): work is Extract<Work, { readonly kind: "effect-re
   );
 }
 
-/** Almost always at the end; a row that committed late goes before those with a higher id. */
+/** Usually appends, but a row that committed late is inserted before those with higher ids. */
 export function insertInOrder(queue: DeliveryRecord[], delivery: DeliveryRecord): void {
   let at = queue.length;
   while (at > 0 && isLower(delivery.id, queue[at - 1]?.id ?? "")) at -= 1;
   queue.splice(at, 0, delivery);
 }
 
-/** Ids are whole numbers without leading zeros, in text. */
+/** Ids are integer strings without leading zeros. */
 function isLower(one: string, other: string): boolean {
   return one.length === other.length ? one < other : one.length < other.length;
 }

@@ -34,7 +34,7 @@ const ids = (works: readonly Work[]) =>
 const idsFrom = (from: number, upTo: number) =>
   Array.from({ length: upTo - from + 1 }, (_item, at) => from + at);
 
-/** Read a page of all lanes, or only of some; cut if it ended at its limit. */
+/** Add a page read for all lanes, or for `only` these. `isCut` means that it reached its limit. */
 function readPage(
   lanes: Lanes,
   deliveries: readonly DeliveryRecord[],
@@ -47,7 +47,7 @@ function readPage(
 const subjectsOf = (names: readonly { readonly subject: string }[]) =>
   names.map(({ subject }) => subject);
 
-/** Do what is ready, one after the other. */
+/** Take and finish up to `count` ready work items, one at a time. */
 function doNext(lanes: Lanes, count: number): string[] {
   const done: string[] = [];
   for (let at = 0; at < count; at += 1) {
@@ -59,7 +59,7 @@ function doNext(lanes: Lanes, count: number): string[] {
   return done;
 }
 
-/** The work that is ready; a test that expects some fails without. */
+/** Take one ready work item, or throw if there is none. */
 function takeOne(lanes: Lanes): Work {
   const [work] = lanes.takeReady(1, 0);
   if (work === undefined) throw new Error("nothing was ready");
@@ -130,7 +130,7 @@ describe("timers in a lane", () => {
 });
 
 describe("lanes", () => {
-  it("give one piece of work a lane at a time, in id order, also when a lower id comes late", () => {
+  it("yield one work item per lane at a time, in id order, even if a lower id arrives late", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(2, "b"), delivery(3, "a")]);
     readPage(lanes, [delivery(1, "a")]);
@@ -142,14 +142,14 @@ describe("lanes", () => {
     expect(ids(lanes.takeReady(10, 0))).toEqual(["3"]);
   });
 
-  it("hold nothing twice", () => {
+  it("never buffer a delivery twice", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a")]);
     readPage(lanes, [delivery(1, "a")]);
     expect(lanes.heldDeliveries()).toBe(1);
   });
 
-  it("keep what follows behind a delivery that waits, and no other lane", () => {
+  it("block only the lane of a delivery that is waiting to be retried", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a"), delivery(2, "a"), delivery(3, "b")]);
     const [head, other] = lanes.takeReady(10, 0);
@@ -162,14 +162,14 @@ describe("lanes", () => {
     expect(ids(lanes.takeReady(10, 100))).toEqual(["1"]);
   });
 
-  it("do not try a delivery before it is due that waited when it was read", () => {
+  it("respect the remaining retry delay of a delivery that was read", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a", { dueInMs: 100 })]);
     expect(lanes.takeReady(10, 99)).toEqual([]);
     expect(ids(lanes.takeReady(10, 100))).toEqual(["1"]);
   });
 
-  it("let timers and results pass a delivery that waits, unless they wait themselves", () => {
+  it("let timers and results overtake a delayed delivery, unless they are delayed too", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a")]);
     lanes.putBack(takeOne(lanes), 1_000);
@@ -182,17 +182,17 @@ describe("lanes", () => {
     expect(ids(lanes.takeReady(10, 50))).toEqual(["timer"]);
   });
 
-  it("give nothing but results of calls to a worker that stops", () => {
+  it("yield only call results while the worker is stopping", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a")]);
     lanes.add({ kind: "timer", timer: timerOf("b") });
     expect(lanes.takeReady(10, 0, "results")).toEqual([]);
   });
 
-  describe("of a subject with more than is held", () => {
+  describe("with a backlog larger than the lane's buffer", () => {
     const all = idsFrom(1, 130).map((id) => delivery(id, "a"));
 
-    it("leave the rest in the store, and say so once there is room", () => {
+    it("leave the rest in the store, and ask for a refill once there is space", () => {
       const lanes = createLanes();
       readPage(lanes, all.slice(0, 60));
       expect(lanes.heldDeliveries()).toBe(50);
@@ -202,7 +202,7 @@ describe("lanes", () => {
       expect(subjectsOf(lanes.hungry(0))).toEqual(["a"]);
     });
 
-    it("are read by themselves until nothing is left of them", () => {
+    it("are read separately until the backlog is empty", () => {
       const lanes = createLanes();
       readPage(lanes, all.slice(0, 60));
       const done = doNext(lanes, 50);
@@ -216,7 +216,7 @@ describe("lanes", () => {
       expect(done).toEqual(idsFrom(1, 130).map(String));
     });
 
-    it("have more when the page that is read for them is cut", () => {
+    it("still have a backlog if their page reached its limit", () => {
       const lanes = createLanes();
       readPage(lanes, all.slice(0, 60));
       doNext(lanes, 50);
@@ -226,7 +226,7 @@ describe("lanes", () => {
     });
   });
 
-  it("read a lane again in order when a delivery turns out to be somebody else's", () => {
+  it("reread a lane in order when one of its deliveries was settled elsewhere", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a"), delivery(2, "a"), delivery(3, "b")]);
     const [first] = lanes.takeReady(1, 0);
@@ -240,7 +240,7 @@ describe("lanes", () => {
     expect(doNext(lanes, 9)).toEqual(["3", "2", "4"]);
   });
 
-  it("leave a lane in the store for a while that cannot be done here", () => {
+  it("delay rereading a lane that this worker cannot run", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a"), delivery(2, "b")]);
     const [first] = lanes.takeReady(1, 0);
@@ -253,7 +253,7 @@ describe("lanes", () => {
     expect(subjectsOf(lanes.hungry(5_000))).toEqual(["a"]);
   });
 
-  it("leave a suspect, and what follows it, to be asked for by itself", () => {
+  it("skip a suspect and the deliveries behind it until it is taken explicitly", () => {
     const lanes = createLanes();
     const suspect = delivery(1, "a", { deliveries: 2, attempts: 1 });
     readPage(lanes, [suspect, delivery(2, "a"), delivery(3, "b", { deliveries: 1, attempts: 1 })]);
@@ -266,7 +266,7 @@ describe("lanes", () => {
     expect(doNext(lanes, 9)).toEqual(["2"]);
   });
 
-  it("leave a timer that a worker died with to be asked for by itself, and go on with the rest", () => {
+  it("skip a suspect timer until it is taken explicitly, and continue with other work", () => {
     const lanes = createLanes();
     const suspect = { kind: "timer" as const, timer: { ...timerOf("a"), deliveries: 2 } };
     lanes.add(suspect);
@@ -286,7 +286,7 @@ describe("lanes", () => {
     expect(lanes.findSuspect(9)).toBeUndefined();
   });
 
-  it("forget the waiting deliveries of a shard that was lost, but not what is being done", () => {
+  it("drop a lost shard's queued deliveries, but keep those in flight", () => {
     const lanes = createLanes();
     const lost = { fence: { shard: 7, token: "1" } };
     const kept = { fence: { shard: 8, token: "1" } };

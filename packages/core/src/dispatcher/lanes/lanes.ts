@@ -16,8 +16,8 @@ import {
 import { createReadyLanes } from "./ready-lanes.ts";
 
 /**
- * How much of one lane's backlog is held in memory: enough to keep it busy, little enough that one blocked subject does not
- * fill the worker.
+ * Maximum buffered deliveries per lane: enough to keep it busy, yet few enough that one blocked subject cannot fill the
+ * worker's buffer.
  */
 export const HELD_PER_LANE_MAX = 50;
 
@@ -25,79 +25,86 @@ export const HELD_PER_LANE_MAX = 50;
 const TIMER_POLL_MS = 250;
 const TIMER_POLL_MAX_MS = 5_000;
 
-/** What one read brought: of its lanes, everything in the store that was not held already, from the first on. */
+/** The result of one read: the unbuffered deliveries of its lanes, starting from the oldest and without gaps. */
 export interface Page {
   readonly deliveries: readonly DeliveryRecord[];
-  /** The read ended at its limit: there may be more behind. */
+  /** Whether the read reached its limit, so that more may remain. */
   readonly isCut: boolean;
   /** The lanes that were read, if only some were. */
   readonly only?: readonly LaneName[];
 }
 
-/** What a worker holds in memory, by lane. Each lane does one thing at a time; lanes run side by side. */
+/** A worker's buffered work, by lane. Each lane runs one work item at a time, and lanes run concurrently. */
 export interface Lanes {
-  /** Hold a result, timer or command. */
+  /** Buffer a result, timer or command. */
   add(work: Exclude<Work, { kind: "delivery" }>): void;
   /**
-   * Hold the deliveries of a page, as far as their lanes have room. One that waits for a timer stays in the store, with those behind it.
+   * Buffer a page's deliveries, up to each lane's limit. A delivery that waits for a timer stays in the store, as do
+   * those behind it.
    *
    * @returns whether a lane began to wait for a timer, so that due timers should be read
    */
   addPage(page: Page, nowMs: number): boolean;
   /**
-   * Take work of idle lanes that is due, each lane busy until {@link Lanes.finish}. A suspect is left where it is.
+   * Take due work from idle lanes. Each lane is then busy until {@link Lanes.finish}. Suspected poison messages are
+   * skipped.
    *
-   * @param only - `results` leaves everything but the results of service calls
+   * @param only - `results` takes only service call results
    */
   takeReady(limit: number, nowMs: number, only?: "results"): readonly Work[];
-  /** What the lane of work that was taken would do next, of the same kind. It stays in the lane until {@link Lanes.finish}. */
+  /**
+   * Work of the same kind queued behind `work`, which is in flight. It stays in the lane until {@link Lanes.finish}.
+   */
   following(work: Work, countMax: number): readonly BatchWork[];
-  /** Work that is due and may have ended a worker: handed out more often than it was tried. */
+  /** Due work that may have crashed a worker: it has more deliveries than attempts. */
   findSuspect(nowMs: number): Suspect | undefined;
   take(suspect: Suspect): Work;
-  /** The work is over. */
+  /** Remove completed work and free its lane. */
   finish(work: Work): void;
   /**
-   * The work is not ours to end, or not now: what its lane still waits for is read again, in order.
+   * Drop work that this worker cannot settle, or not yet. The lane's pending deliveries are reread in order.
    *
-   * @param readAtMs - and not before
+   * @param readAtMs - the earliest time for that read
    */
   abandon(work: Work, readAtMs?: number): void;
-  /** The timer cannot fire here or now. It is read again while it is due, and so are the later timers of its lane. */
+  /**
+   * Drop a timer that this worker cannot fire now, along with the later timers of its lane. They are reread while they
+   * are due.
+   */
   dropTimers(work: Extract<Work, { kind: "timer" }>): void;
-  /** The work stays: tried again after a wait. */
+  /** Return work to its lane, to be retried after a delay. */
   putBack(work: Work, notBeforeMs: number): void;
-  /** Replace a delivery that stays by how the store holds it now. */
+  /** Replace a buffered delivery with its current stored state. */
   update(delivery: DeliveryRecord): void;
-  /** Forget the waiting deliveries of shards that are no longer held. */
+  /** Drop the queued deliveries of shards that are no longer leased. */
   dropShards(shards: ReadonlySet<number>): void;
   isBusyIn(shard: number): boolean;
   isBusy(lane: LaneName): boolean;
   heldDeliveryIds(): readonly string[];
   heldDeliveries(): number;
   heldTimers(): number;
-  /** Service calls whose results are held. */
+  /** Service calls whose results are buffered. */
   heldEffectIds(): readonly string[];
-  /** When the next work that waits is due, in monotonic ms; undefined if none waits. */
+  /** When the next delayed work is due, in monotonic ms, or undefined if there is none. */
   nextDueMs(nowMs: number): number | undefined;
-  /** Lanes of which more waits in the store. */
+  /** Lanes with a backlog in the store. */
   withMore(): readonly LaneName[];
-  /** Those of them that have room again. */
+  /** Lanes with a backlog in the store and free buffer space. */
   hungry(nowMs: number): readonly LaneName[];
   busyLanes(): number;
-  /** Lanes that could do something now. */
+  /** The number of idle lanes with due work. */
   ableLanes(nowMs: number): number;
 }
 
 export function createLanes(): Lanes {
   const lanes = new Map<string, Lane>();
   const heldKeys = new Set<string>(); // results, timers and commands
-  const heldIn = new Map<string, Lane>(); // by id of the delivery
-  const heldEffects = new Map<string, string>(); // work key → id of the call
+  const laneByDeliveryId = new Map<string, Lane>(); // by delivery id
+  const heldEffects = new Map<string, string>(); // work key → call id
   const ready = createReadyLanes();
   const withMore = new Set<Lane>();
   let busy = 0;
-  let timers = 0; // held
+  let timers = 0; // buffered timers
 
   const laneFor = (name: LaneName): Lane => {
     const key = laneKey(name);
@@ -108,9 +115,10 @@ export function createLanes(): Lanes {
     return lane;
   };
 
-  /** Of a delivery that is held, without making its lane's key again. */
+  /** Finds a buffered delivery's lane by id, which avoids rebuilding the lane key. */
   const laneOfWork = (work: Work): Lane =>
-    (isDelivery(work) ? heldIn.get(work.delivery.id) : undefined) ?? laneFor(laneOf(work));
+    (isDelivery(work) ? laneByDeliveryId.get(work.delivery.id) : undefined) ??
+    laneFor(laneOf(work));
 
   const setMore = (lane: Lane, hasMore: boolean): void => {
     lane.hasMore = hasMore;
@@ -140,8 +148,8 @@ export function createLanes(): Lanes {
     settleLane(lane);
   };
 
-  const forget = (lane: Lane, from: number): void => {
-    for (const delivery of lane.queue.splice(from)) heldIn.delete(delivery.id);
+  const dropQueued = (lane: Lane, from: number): void => {
+    for (const delivery of lane.queue.splice(from)) laneByDeliveryId.delete(delivery.id);
   };
 
   const remove = (lane: Lane, work: Work): void => {
@@ -156,12 +164,12 @@ export function createLanes(): Lanes {
     const at = lane.queue.findIndex(({ id }) => id === work.delivery.id);
     if (at >= 0) {
       lane.queue.splice(at, 1);
-      heldIn.delete(work.delivery.id);
+      laneByDeliveryId.delete(work.delivery.id);
     }
     lane.notBeforeMs = 0;
   };
 
-  /** Work that ended may have fired or cancelled the timer that the lane's next delivery waits for. */
+  /** Finished work may have fired or cancelled the timer that the lane's next delivery waits for. */
   const endTimerWait = (lane: Lane): void => {
     if (lane.timerWaits === 0 || lane.queue.length > 0) return;
     lane.timerWaits = 0;
@@ -175,7 +183,7 @@ export function createLanes(): Lanes {
     lane.timerWaits += 1;
   };
 
-  /** @returns false if it, and with it all that follows, has to stay in the store */
+  /** @returns false if the delivery, and therefore all later ones of its lane, must stay in the store */
   const accept = (lane: Lane, delivery: DeliveryRecord, nowMs: number): boolean => {
     if (delivery.waitsForTimer) waitForTimer(lane, nowMs);
     else lane.timerWaits = 0;
@@ -184,7 +192,7 @@ export function createLanes(): Lanes {
       return false;
     }
     insertInOrder(lane.queue, delivery);
-    heldIn.set(delivery.id, lane);
+    laneByDeliveryId.set(delivery.id, lane);
     if (lane.queue[0] === delivery && !isDoingDelivery(lane)) {
       lane.notBeforeMs = nowMs + delivery.dueInMs;
     }
@@ -207,7 +215,7 @@ export function createLanes(): Lanes {
     addPage(page, nowMs) {
       const refused = new Set<Lane>();
       for (const delivery of page.deliveries) {
-        if (heldIn.has(delivery.id)) continue;
+        if (laneByDeliveryId.has(delivery.id)) continue;
         const lane = laneFor({ machineId: delivery.sink, subject: delivery.subject });
         if (refused.has(lane)) continue;
         if (!accept(lane, delivery, nowMs)) refused.add(lane);
@@ -257,7 +265,7 @@ export function createLanes(): Lanes {
       const lane = laneOfWork(work);
       remove(lane, work);
       if (isDelivery(work)) {
-        forget(lane, 0);
+        dropQueued(lane, 0);
         setMore(lane, true);
         lane.readAtMs = readAtMs;
         lane.timerWaits = 0;
@@ -293,7 +301,7 @@ export function createLanes(): Lanes {
       for (const lane of [...lanes.values()]) {
         const [first] = lane.queue;
         if (first === undefined || !shards.has(first.fence.shard)) continue;
-        forget(lane, isDoingDelivery(lane) ? 1 : 0);
+        dropQueued(lane, isDoingDelivery(lane) ? 1 : 0);
         setMore(lane, false);
         settleLane(lane);
       }
@@ -308,8 +316,8 @@ export function createLanes(): Lanes {
 
     isBusy: (name) => lanes.get(laneKey(name))?.current !== undefined,
 
-    heldDeliveryIds: () => [...heldIn.keys()],
-    heldDeliveries: () => heldIn.size,
+    heldDeliveryIds: () => [...laneByDeliveryId.keys()],
+    heldDeliveries: () => laneByDeliveryId.size,
     heldTimers: () => timers,
     heldEffectIds: () => [...heldEffects.values()],
     busyLanes: () => busy,

@@ -1,4 +1,4 @@
-/** @returns a function that has the task done once, however often it is called, in the event loop's next turn */
+/** @returns a function that schedules `task` for the next event-loop turn, coalescing repeated calls */
 export function onceATurn(task: () => void): () => void {
   let isDue = false;
   return () => {

@@ -18,7 +18,7 @@ const timer = (subject: string) => ({
   },
 });
 
-/** A lane with something to do from a time on. */
+/** A lane with work that is due at `notBeforeMs`. */
 function laneDue(subject: string, notBeforeMs: number): Lane {
   const lane = createLane({ machineId: "m", subject });
   lane.urgent.push({ work: timer(subject), notBeforeMs });
@@ -27,8 +27,8 @@ function laneDue(subject: string, notBeforeMs: number): Lane {
 
 const subjectsOf = (lanes: Iterable<Lane>) => [...lanes].map(({ name }) => name.subject);
 
-describe("lanes that are ready", () => {
-  it("are able once their time has come, whatever the order in which they were put", () => {
+describe("ready lanes", () => {
+  it("become due at their time, regardless of insertion order", () => {
     const ready = createReadyLanes();
     for (const [subject, dueMs] of [
       ["late", 30],
@@ -44,7 +44,7 @@ describe("lanes that are ready", () => {
     expect(ready.nextDueMs(10)).toBe(30);
   });
 
-  it("say the next time again when the lane that was next is taken out", () => {
+  it("recompute the next due time when the earliest lane is removed", () => {
     const ready = createReadyLanes();
     const soon = laneDue("soon", 10);
     ready.put(soon);
@@ -56,7 +56,7 @@ describe("lanes that are ready", () => {
     expect(ready.nextDueMs(30)).toBeUndefined();
   });
 
-  it("wait again when what they have to do is put off", () => {
+  it("wait again when their work is postponed", () => {
     const ready = createReadyLanes();
     const lane = laneDue("a", 0);
     ready.put(lane);

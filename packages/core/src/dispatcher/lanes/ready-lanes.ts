@@ -1,27 +1,27 @@
 import { dueAtMs, type Lane, suspectOf } from "./lane.ts";
 
-/** Lanes with something to do that do nothing now: those that may begin, and those that wait for a time. */
+/** Idle lanes that have work, either due or delayed. */
 export interface ReadyLanes {
-  /** The lane has something to do; again when that changed. */
+  /** Add a lane that has work. Call it again whenever that work changes. */
   put(lane: Lane): void;
   remove(lane: Lane): void;
-  /** Lanes of which something is due, longest waiting first. */
+  /** Lanes with due work, longest waiting first. */
   due(nowMs: number): Iterable<Lane>;
   ableCount(nowMs: number): number;
   /** Lanes with a suspect at their head. */
   suspects(): Iterable<Lane>;
-  /** When the next lane that waits may begin; undefined if none waits. */
+  /** When the next delayed lane is due, or undefined if there is none. */
   nextDueMs(nowMs: number): number | undefined;
 }
 
-/** Many lanes may wait for a time, as after an outage: they are looked at only when one of them is due. */
+/** Many lanes may be delayed, for example after an outage, so they are scanned only when one of them is due. */
 export function createReadyLanes(): ReadyLanes {
-  const able = new Set<Lane>();
+  const dueLanes = new Set<Lane>();
   const waiting = new Map<Lane, number>();
   const suspects = new Set<Lane>();
-  let nowMs = Number.NEGATIVE_INFINITY; // the latest time that was asked about
-  let nextMs = Number.POSITIVE_INFINITY; // no lane in `waiting` is due before
-  let isExact = true; // and one is due then
+  let nowMs = Number.NEGATIVE_INFINITY; // the latest time passed in
+  let nextMs = Number.POSITIVE_INFINITY; // lower bound on the due times in `waiting`
+  let isExact = true; // whether a lane is due exactly at `nextMs`
 
   const stopWaiting = (lane: Lane): void => {
     if (waiting.get(lane) === nextMs) isExact = false;
@@ -31,10 +31,10 @@ export function createReadyLanes(): ReadyLanes {
   const sort = (lane: Lane, atMs: number): void => {
     stopWaiting(lane);
     if (atMs <= nowMs) {
-      able.add(lane);
+      dueLanes.add(lane);
       return;
     }
-    able.delete(lane);
+    dueLanes.delete(lane);
     waiting.set(lane, atMs);
     if (atMs > nextMs) return;
     nextMs = atMs;
@@ -63,17 +63,17 @@ export function createReadyLanes(): ReadyLanes {
       sort(lane, atMs);
     },
     remove(lane) {
-      able.delete(lane);
+      dueLanes.delete(lane);
       stopWaiting(lane);
       suspects.delete(lane);
     },
     due(atMs) {
       wake(atMs);
-      return able;
+      return dueLanes;
     },
     ableCount(atMs) {
       wake(atMs);
-      return able.size;
+      return dueLanes.size;
     },
     suspects: () => suspects,
     nextDueMs(atMs) {

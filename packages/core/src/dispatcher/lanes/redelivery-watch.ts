@@ -1,13 +1,13 @@
-/** For how long redeliveries are expected after one was seen. */
+/** How long redeliveries are expected after one was seen. */
 const EXPECTED_MS = 60_000;
 
 /**
- * Whether the inbox is asked before a step is planned. Redeliveries are rare: as a rule the receipt's key refuses one when the
- * step is written, and the batch is planned again. That costs a transaction, so that once it happened the inbox is asked first for
- * a while.
+ * Decides whether the inbox is read before a step is planned. Redeliveries are rare, so normally it is not: the
+ * receipt's unique key fails the commit and the batch is replanned. That wastes a transaction, so after one such
+ * failure the inbox is read first for a while.
  */
 export interface RedeliveryWatch {
-  /** A commit met something that was there already. */
+  /** Report a failed commit, which may have been caused by a redelivery. */
   seen(): void;
   areExpected(): boolean;
 }
@@ -22,5 +22,5 @@ export function createRedeliveryWatch(nowMs: () => number): RedeliveryWatch {
   };
 }
 
-/** The inbox is always asked. */
+/** Always read the inbox first. */
 export const ALWAYS_EXPECTED: RedeliveryWatch = { seen: () => undefined, areExpected: () => true };

@@ -1,8 +1,8 @@
 import type { ShardFence } from "../../ports/step-commit.ts";
 
-/** What differs between the shards held so far and those held from now on. */
+/** The difference between two sets of leased shards. */
 export interface ShardChange {
-  /** Held no longer, or under another token: somebody may have worked on them in between. */
+  /** Shards no longer leased, or leased under a new token. Another worker may have processed them in the meantime. */
   readonly lost: readonly ShardFence[];
   readonly hasGained: boolean;
 }

@@ -1,11 +1,11 @@
 import type { LaneStore, TimerPlace } from "../../ports/engine-store.ts";
 import type { Lanes } from "./lanes.ts";
 
-/** Brings due timers from the store into the lanes. */
+/** Reads due timers from the store into the lanes. */
 export interface TimerReader {
   /**
-   * Read page after page, as far as there is room. What had no room is read next time, before anything is read again: timers that
-   * cannot fire here stay due, and would hide all later ones from whoever begins at the first one each time.
+   * Read pages until the buffer is full. The next read resumes where this one stopped: timers that this worker cannot
+   * fire stay due, and would hide all later ones if every read began at the first.
    */
   read(shards: readonly number[]): Promise<void>;
   /** Whether the last read left out timers that wait for earlier work of their instances. */

@@ -1,6 +1,6 @@
 const LONGEST_TIMEOUT_MS = 2 ** 31 - 1;
 
-/** One timer for all that is due later: it fires at the earliest time that was asked for. */
+/** A single timer that fires at the earliest requested time. */
 export interface WakeTimer {
   wakeIn(delayMs: number): void;
 }

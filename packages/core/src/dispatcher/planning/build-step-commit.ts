@@ -29,26 +29,26 @@ import { stopsOfStep } from "./stop-steps.ts";
 import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
 import { unusedEventLetters } from "./unused-events.ts";
 
-/** Why a step is taken: for the history row and the causation of what it publishes. */
+/** The cause of a step, recorded in its history row and in the causation of the events that it publishes. */
 export interface StepCause {
   readonly kind: HistoryWrite["causeKind"];
   readonly id: string;
   readonly seq?: HistoryWrite["causeSeq"];
-  /** The chart's event as people read it. */
+  /** The chart event's display name. */
   readonly event: string;
-  /** The envelope that led here, directly or through a call or timer. */
+  /** The envelope that caused the step, directly or through a call or timer. */
   readonly causeEventId: string;
-  /** How long the chain of envelopes up to that one is. */
+  /** The length of the causation chain up to that envelope. */
   readonly causeDepth: number;
   readonly correlationId: string;
   readonly traceparent?: string;
-  /** Errors that led here, should the step end in a state that leaves a letter. */
+  /** The errors that led to the step, recorded if it enters a dead-letter state. */
   readonly errors?: readonly ErrorRecord[];
 }
 
 type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> & Omit<CallFacts, "revision">;
 
-/** Everything to be written for a step that was taken. */
+/** Build all the rows to write for a step. */
 export function buildStepCommit(
   env: PlanEnvironment,
   runtime: MachineRuntime,
@@ -177,7 +177,7 @@ function effectWrite(
 }
 
 /**
- * The envelopes of what an instance publishes.
+ * Wrap an instance's outgoing events in envelopes.
  *
  * @param revision - undefined if no step publishes them
  */

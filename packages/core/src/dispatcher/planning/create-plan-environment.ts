@@ -30,9 +30,10 @@ interface EnvironmentOptions {
 }
 
 /**
- * Compile a project's machines for planning. Workers and the deploy preview share it, so that both decide alike.
+ * Compile a project's machines for planning. Workers and the deploy preview share this, so that they make the same
+ * decisions.
  *
- * @throws {InvalidChartError} if a chart does not fit its logic
+ * @throws {InvalidChartError} if a chart does not match its logic
  */
 export function createPlanEnvironment(
   options: EnvironmentOptions,
