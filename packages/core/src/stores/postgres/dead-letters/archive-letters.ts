@@ -10,7 +10,7 @@ const ARCHIVE = `
 const RESTORE = `
   UPDATE sagascope.dead_letter SET archived_at = NULL
   WHERE id = ANY ($1::text[]) AND archived_at IS NOT NULL RETURNING id`;
-const HINT = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
+const NOTIFY_CHANGE = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
 
 const WOULD_ARCHIVE = `
   SELECT id FROM sagascope.dead_letter
@@ -23,10 +23,10 @@ const FIND_SELECTION =
 const LIST_LETTERS = `
   SELECT letter_id AS id FROM sagascope.letter_selection_item WHERE selection_no = $1 ORDER BY ordinal`;
 
-/** Each stands in the audit by itself, whose chain others wait for meanwhile. */
+/** Each dead letter gets its own audit entry, and other writers wait for the chain's lock meanwhile. */
 const IDS_MAX = 10_000;
 
-/** These letters, or those of a frozen selection whose hash says that it is the one that was seen. */
+/** Explicit ids, or a frozen selection with a hash proving that it is the one the operator saw. */
 export type LettersMeant =
   | { readonly ids: readonly string[] }
   | { readonly selectionId: string; readonly hash: string };
@@ -34,7 +34,7 @@ export type LettersMeant =
 /** The dead letters to archive or restore. */
 export type ArchiveRequest = LettersMeant & {
   readonly kind: "archive" | "restore";
-  /** Only say which would move. */
+  /** Only report which dead letters would change. */
   readonly dryRun?: boolean;
   readonly actor: string;
   readonly reason?: string;
@@ -77,7 +77,7 @@ export async function archiveLetters(
         detail: {},
       })),
     );
-    await tx.query("hint at changes", HINT);
+    await tx.query("hint at changes", NOTIFY_CHANGE);
     return moved;
   });
 }

@@ -7,14 +7,15 @@ export const CAUSE_TITLE = `
        THEN coalesce(left(substring((errors -> -1 ->> 'name') || ': ' || (errors -> -1 ->> 'message') FROM '^[^\\n]*$'), 160), cause_title)
        ELSE cause_title END`;
 
-/** A fingerprint and its family, as a list for `IN`: notes and an assignee of the family apply to each of its variants. */
+/** A fingerprint and its family, as a list for `IN`. A family's notes and assignee apply to all its variants. */
 export function withFamily(fingerprint: string): string {
   return `(${fingerprint}, split_part(${fingerprint}, '.', 1))`;
 }
 
 /**
- * Joins that sample the cause `c.fingerprint` among the dead letters of a condition: `latest` failed last, and `first` and `newest`
- * were captured first and last. Each is one index lookup, so the size of the cause does not matter.
+ * Joins that sample the dead letters of cause `c.fingerprint` that match `condition`. `latest` failed most recently;
+ * `first` and `newest` were captured first and last. Each is one index lookup, so the size of the cause does not
+ * matter.
  */
 export function joinSamples(condition: string): string {
   const orders = { latest: "last_seen_at DESC", first: "captured_at", newest: "captured_at DESC" };

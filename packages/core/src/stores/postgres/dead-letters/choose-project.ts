@@ -1,7 +1,9 @@
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import type { Sql } from "../sql.ts";
 
-/** From the tallies: looking at every letter for its project takes longer than freezing them. */
+/**
+ * Reads the tallies, because scanning every dead letter for its project would take longer than freezing the selection.
+ */
 const LIST_PROJECTS = `
   SELECT project FROM (
     SELECT project, letters FROM sagascope.letter_tally

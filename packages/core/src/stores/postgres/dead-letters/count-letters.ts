@@ -8,7 +8,7 @@ import {
 
 const VALUES_MAX = 200;
 
-/** A value that letters have, and how many have it. */
+/** A facet value and the number of dead letters that have it. */
 export interface LetterFacet {
   readonly value: string;
   readonly letters: number;

@@ -15,7 +15,7 @@ const LIST_OPEN_LETTERS = `
   SELECT ${LETTER_COLUMNS} FROM sagascope.dead_letter
   WHERE consumer = $1 AND subject = $2 AND project = $3 AND resolved_at IS NULL ORDER BY captured_at, id`;
 
-/** What {@link toLetter} reads. */
+/** The input of {@link toLetter}. */
 export interface LetterRow {
   readonly id: string;
   readonly consumer: string;
@@ -41,7 +41,7 @@ export interface LetterRow {
   readonly state_errors: readonly { readonly name: string }[] | null;
 }
 
-/** Dead letters with their sealed originals, for workers only: one answer per id, in order. */
+/** Dead letters with their sealed originals, for workers only. Returns one result per id, in order. */
 export async function findLetters(
   sql: Sql,
   project: string,
@@ -52,7 +52,7 @@ export async function findLetters(
   return letterIds.map((id) => byId.get(id));
 }
 
-/** The letters of an instance that nobody has dealt with, oldest first. */
+/** An instance's unresolved dead letters, oldest first. */
 export async function listOpenLetters(
   sql: Sql,
   project: string,
@@ -66,7 +66,6 @@ export async function listOpenLetters(
   return rows.map(toLetter);
 }
 
-/** A row as a record. */
 export function toLetter(row: LetterRow): LetterRecord {
   return {
     id: row.id,

@@ -10,7 +10,7 @@ import { withFamily } from "./cause-sql.ts";
 const NOTE_CHARACTERS_MAX = 4_000;
 const NAME_CHARACTERS_MAX = 200;
 
-const FIND_CARE = `
+const FIND_ASSIGNMENT = `
   SELECT g.assignee, g.assigned_by AS "assignedBy", g.assigned_at AS "assignedAt"
   FROM sagascope.letter_group g WHERE g.fingerprint IN ${withFamily("$1")} ORDER BY g.assigned_at DESC LIMIT 1`;
 const LIST_NOTES = `
@@ -29,7 +29,7 @@ const LIST_CAUSES = `
   JOIN sagascope.dead_letter l ON l.id = i.letter_id
   WHERE s.id = $1 AND s.hash = $2 AND s.purpose = 'assign' ORDER BY 1 LIMIT $3`;
 const HAS_LETTERS = "SELECT 1 FROM sagascope.dead_letter WHERE fingerprint = $1 LIMIT 1";
-const HINT = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
+const NOTIFY_CHANGE = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
 
 /** A cause's assignee and its notes, oldest first. */
 export interface LetterCare {
@@ -44,10 +44,9 @@ export interface LetterCare {
   }[];
 }
 
-/** A cause's assignee and notes. */
 export async function findLetterCare(sql: Sql, fingerprint: string): Promise<LetterCare> {
   const [[care], notes] = await Promise.all([
-    sql.query<Omit<LetterCare, "notes">>("find care of group", FIND_CARE, [fingerprint]),
+    sql.query<Omit<LetterCare, "notes">>("find care of group", FIND_ASSIGNMENT, [fingerprint]),
     sql.query<LetterCare["notes"][number]>("list notes of group", LIST_NOTES, [fingerprint]),
   ]);
   return { ...(care ?? { assignee: null, assignedBy: null, assignedAt: null }), notes };
@@ -129,7 +128,7 @@ export async function assignSelection(
         ...reason,
       })),
     );
-    await tx.query("hint at changes", HINT);
+    await tx.query("hint at changes", NOTIFY_CHANGE);
     return causes;
   });
 }
@@ -172,7 +171,7 @@ async function care(
     await write(tx);
     const target = `cause ${fingerprint}`;
     await appendAudit(tx, [{ actor, action: "group", target, ...reason, outcome, detail }]);
-    await tx.query("hint at changes", HINT);
+    await tx.query("hint at changes", NOTIFY_CHANGE);
   });
 }
 

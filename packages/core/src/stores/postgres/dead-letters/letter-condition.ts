@@ -16,14 +16,17 @@ export interface LetterSearch {
   readonly capturedFrom?: Date;
   /** An exact range, used instead of `capturedFrom`. Counts then read the dead letters in the range rather than the tallies. */
   readonly capturedWithin?: { readonly from?: Date; readonly before?: Date };
-  /** A part of the subject; see {@link subjectPattern}. */
+  /** A substring of the subject; see {@link subjectPattern}. */
   readonly subject?: string;
 }
 
-/** A part of a subject is looked for among so many letters, the newest that fit the rest; further back no index leads. */
+/**
+ * A subject search scans at most this many dead letters, the newest that match the other filters. No index supports
+ * searching further back.
+ */
 export const LOOKED_THROUGH_MAX = 20_000;
 
-/** In the words of the partial indexes. */
+/** These conditions match the predicates of the partial indexes exactly. */
 const STATES = {
   open: "resolved_at IS NULL",
   resolved: "resolved_at IS NOT NULL AND archived_at IS NULL",
@@ -31,7 +34,7 @@ const STATES = {
   all: "archived_at IS NULL",
 } as const satisfies Record<LetterState, string>;
 
-/** Of the tallies. */
+/** The same states, as conditions on the tallies. */
 const TALLIED_STATES = {
   open: "state = 'open'",
   resolved: "state = 'resolved'",
@@ -39,11 +42,11 @@ const TALLIED_STATES = {
   all: "state <> 'archived'",
 } as const satisfies Record<LetterState, string>;
 
-const SAME = `
+const FILTERS = `
   ($1::text IS NULL OR consumer = $1) AND ($2::text IS NULL OR reason = $2)
   AND ($3::text IS NULL OR fingerprint = $3) AND ($4::text IS NULL OR event_type = $4)`;
 
-/** All but the subject, as a condition on `dead_letter` whose values are {@link searchValues}. */
+/** Every filter except the subject, as a condition on `dead_letter`. Its parameters come from {@link searchValues}. */
 export function letterCondition({
   state,
   capturedWithin,
@@ -51,7 +54,7 @@ export function letterCondition({
   const captured = capturedWithin
     ? "captured_at >= ($5::timestamptz[])[1] AND captured_at < ($5::timestamptz[])[2]"
     : "($5::timestamptz IS NULL OR captured_at >= $5)";
-  return `${STATES[state]} AND ${SAME} AND ${captured}`;
+  return `${STATES[state]} AND ${FILTERS} AND ${captured}`;
 }
 
 /** The values of $1 to $6. */
@@ -81,16 +84,19 @@ export function searchValues(search: LetterSearch): readonly unknown[] {
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** Tallies stay by the hour two days longer than this. */
-const BY_THE_HOUR_MS = 2 * DAY_MS;
+/** Hourly tallies are kept two days longer than this. */
+const HOURLY_RANGE_MS = 2 * DAY_MS;
 
-/** Tallies are kept by the hour and later by the day, so that is where counting, and therefore listing, begins. */
+/**
+ * Round a start time down to the tallies' granularity (hours, or days for older ones), so that counts and lists cover
+ * the same range.
+ */
 export function talliedFrom(from: Date, now: Date): Date {
-  const unitMs = now.getTime() - from.getTime() > BY_THE_HOUR_MS ? DAY_MS : HOUR_MS;
+  const unitMs = now.getTime() - from.getTime() > HOURLY_RANGE_MS ? DAY_MS : HOUR_MS;
   return new Date(Math.floor(from.getTime() / unitMs) * unitMs);
 }
 
-/** The letters whose subject fits, of those that are looked through. */
+/** The dead letters within the scan limit whose subject matches. */
 export function matchingLetters(search: Pick<LetterSearch, "state" | "capturedWithin">): string {
   return `
     SELECT * FROM (
@@ -101,8 +107,8 @@ export function matchingLetters(search: Pick<LetterSearch, "state" | "capturedWi
 }
 
 /**
- * How many letters there are of each cause, consumer, reason, type, source and state, as the body of a WITH query: from the tallies, or
- * counted among those that are looked through where a part of the subject is given.
+ * The body of a WITH query that counts dead letters by cause, consumer, reason, type, source and state. It reads the
+ * tallies or, with a subject filter, counts the matches within the scan limit.
  */
 export function letterSums(search: LetterSearch): string {
   const columns = "fingerprint, consumer, reason, event_type, source, state";
@@ -118,7 +124,7 @@ export function letterSums(search: LetterSearch): string {
     FROM (${tallies(search)}) tally GROUP BY ${columns} HAVING sum(letters) > 0`;
 }
 
-/** Rows of both tables of tallies, in one view of the store; for an exact range, one such row per dead letter. */
+/** The rows of both tally tables, in one snapshot. For an exact range, returns one equivalent row per dead letter. */
 export function tallies(search: Pick<LetterSearch, "state" | "capturedWithin">): string {
   const { state, capturedWithin } = search;
   if (capturedWithin) {
@@ -130,6 +136,6 @@ export function tallies(search: Pick<LetterSearch, "state" | "capturedWithin">):
   const of = (table: string) => `
     SELECT fingerprint, consumer, reason, event_type, source, state, hour, letters, came_back
     FROM sagascope.${table}
-    WHERE ${TALLIED_STATES[state]} AND ${SAME} AND ($5::timestamptz IS NULL OR hour >= $5) AND $6::text IS NULL`;
+    WHERE ${TALLIED_STATES[state]} AND ${FILTERS} AND ($5::timestamptz IS NULL OR hour >= $5) AND $6::text IS NULL`;
   return `${of("letter_tally")} UNION ALL ${of("letter_tally_change")}`;
 }

@@ -7,7 +7,7 @@ import { listLetterGroups } from "./list-letter-groups.ts";
 import { measureOpenLetters } from "./measure-open-letters.ts";
 import { searchLetters } from "./search-letters.ts";
 
-/** Letters of twenty causes over thirty days, a fifth of them resolved, some of these archived. */
+/** Dead letters of 20 causes over 30 days. A fifth are resolved, and some of those are archived. */
 const WRITE_LETTERS = `
   INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, subject, event_type, attempts, errors,
     fingerprint, cause_title, captured_at, last_seen_at, resolved_at, archived_at)
@@ -16,7 +16,7 @@ const WRITE_LETTERS = `
     'Error: cause ' || n % 20, at, at, CASE WHEN n % 5 = 0 THEN at END, CASE WHEN n % 50 = 0 THEN at END
   FROM (SELECT n, clock_timestamp() - n * interval '2 minutes' AS at FROM generate_series(1, 20000) n) letters`;
 
-describe("reads of very many letters", () => {
+describe("queries over many dead letters", () => {
   let database: TestDatabase;
   let recorded: { readonly text: string; readonly values: readonly unknown[] }[] = [];
   let sql: Sql;
@@ -36,7 +36,7 @@ describe("reads of very many letters", () => {
   });
   afterAll(() => database.drop());
 
-  /** How the server goes about the statements of a read. */
+  /** The query plans of the statements that `read` runs. */
   async function plansOf(read: () => Promise<unknown>): Promise<string> {
     recorded = [];
     await read();
@@ -58,29 +58,29 @@ describe("reads of very many letters", () => {
     { state: "open", eventType: "no-such-type" },
   ];
 
-  it.each(SEARCHES)("find a page of %j by an index", async (search) => {
+  it.each(SEARCHES)("use an index scan for a page of %j", async (search) => {
     const plans = await plansOf(() => searchLetters(sql, search, { limit: 50 }));
     expect(plans).toMatch(/Index (Only )?Scan/);
     expect(plans).not.toContain("Seq Scan on dead_letter");
   });
 
-  it("find a page far behind by an index", async () => {
+  it("use an index scan for a deep page", async () => {
     const cursor = `${Date.now() * 1_000 - 10 * 86_400_000_000}.l-000001`;
     const plans = await plansOf(() => searchLetters(sql, { state: "open" }, { cursor, limit: 50 }));
     expect(plans).toMatch(/Index (Only )?Scan/);
     expect(plans).not.toContain("Seq Scan on dead_letter");
   });
 
-  it.each(SEARCHES)("count %j without looking at a letter", async (search) => {
+  it.each(SEARCHES)("count %j without reading the dead-letter table", async (search) => {
     expect(await plansOf(() => countLetters(sql, search))).not.toContain("dead_letter");
   });
 
-  it.each(SEARCHES)("group %j with one look by an index for each cause", async (search) => {
+  it.each(SEARCHES)("group %j with index lookups per cause", async (search) => {
     const plans = await plansOf(() => listLetterGroups(sql, search, 100));
     expect(plans).not.toContain("Seq Scan on dead_letter");
   });
 
-  it("measure what is open with one look by an index for each cause that is listed", async () => {
+  it("measure open dead letters with index lookups per listed cause", async () => {
     const span = { since: new Date(Date.now() - 40 * 86_400_000), bucketMs: 86_400_000 };
     const measure = () => measureOpenLetters(sql, span, 6);
     const { byConsumer, buckets, causes, causeCount } = await measure();
@@ -93,11 +93,11 @@ describe("reads of very many letters", () => {
 
     const statements = (await plansOf(measure)).split("\n");
     const looking = statements.filter((plan) => plan.includes("dead_letter"));
-    expect([statements.length, looking.length]).toEqual([5, 1]); // one reads the masking rules
+    expect([statements.length, looking.length]).toEqual([5, 1]); // one statement reads the masking rules
     expect(looking[0]).not.toContain("Seq Scan on dead_letter");
   });
 
-  it("count what is there, whatever it is narrowed to", async () => {
+  it("return correct counts for each filter", async () => {
     const count = async (search: LetterSearch) => (await countLetters(sql, search)).letters;
     expect(await count({ state: "open" })).toBe(16_000);
     expect(await count({ state: "resolved" })).toBe(3_600);

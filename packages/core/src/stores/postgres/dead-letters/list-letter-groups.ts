@@ -12,7 +12,7 @@ import { type CauseSample, titleCauses } from "./title-causes.ts";
 
 const TREND_HOURS = 24;
 const NAMES_MAX = 5;
-/** Exact times are read of so many causes, those with the newest captures. */
+/** Exact times are read for at most this many causes, those captured most recently. */
 const CANDIDATES_MAX = 500;
 
 /** The dead letters of one cause that match a search. */
@@ -76,7 +76,7 @@ const LIST_HOURS = (search: LetterSearch) => `
 
 interface HourRow {
   readonly fingerprint: string;
-  /** 0 is the running hour. */
+  /** 0 is the current hour. */
   readonly hoursAgo: number;
   readonly letters: number;
 }

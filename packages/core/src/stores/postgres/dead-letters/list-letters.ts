@@ -44,7 +44,7 @@ export interface LetterSummary {
   readonly resolution: string | null;
   /** The cause's fingerprint. */
   readonly fingerprint: string;
-  /** Of an imported message that was replayed. */
+  /** Set for an imported message that was replayed. */
   readonly replay?: SendStatus;
 }
 
@@ -66,7 +66,7 @@ export interface LetterView extends LetterSummary {
   readonly callId?: string | null;
 }
 
-/** Dead letters in the order they were captured; open ones unless asked for all. */
+/** Dead letters in capture order. Only open ones, unless `all` is set. */
 export async function listLetters(
   sql: Sql,
   filter: {
@@ -74,7 +74,7 @@ export async function listLetters(
     readonly machineId?: string;
     /** Fingerprint of the cause. */
     readonly cause?: string;
-    /** Only what was put out of sight, which is resolved. */
+    /** Only archived dead letters, which are always resolved. */
     readonly archived?: boolean;
     readonly limit: number;
   },

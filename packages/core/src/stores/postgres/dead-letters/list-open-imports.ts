@@ -1,6 +1,6 @@
 import type { Sql } from "../sql.ts";
 
-/** Dead letters per source whose destinations are read. */
+/** How many dead letters per source are sampled for their destinations. */
 const SAMPLE_MAX = 5_000;
 
 const LIST = `
@@ -22,7 +22,7 @@ export interface OpenImports {
   readonly origins: readonly string[];
 }
 
-/** A project's open imported dead letters by source, whether or not it still declares that source. */
+/** A project's open imported dead letters by source, including sources that it no longer declares. */
 export function listOpenImports(sql: Sql, project: string): Promise<readonly OpenImports[]> {
   return sql.query<OpenImports>("list open imports", LIST, [project]);
 }

@@ -1,7 +1,10 @@
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 
-/** Masks fields that quote an error message by today's redaction rules, which may be stricter than those at capture. */
+/**
+ * Mask fields that quote an error message, using the current redaction rules, which may be stricter than those at
+ * capture.
+ */
 export async function maskTexts<Row extends object>(
   sql: Sql,
   rows: readonly Row[],

@@ -42,7 +42,7 @@ export interface OpenLetters {
   readonly causeCount: number;
 }
 
-/** As they were tallied when they were written, and what changed since, in one view. */
+/** The folded tallies and the changes since, read in one snapshot. */
 const OPEN = `
   SELECT fingerprint, consumer, hour, letters FROM sagascope.letter_tally WHERE state = 'open'
   UNION ALL

@@ -32,7 +32,7 @@ const SET_KEYS = `
   UPDATE sagascope.dead_letter l SET message_key = s.key
   FROM unnest($1::text[], $2::text[]) AS s (id, key) WHERE l.id = s.id AND l.message_key IS NULL`;
 
-/** The unique index decides a race; the condition keeps the usual case out of the server's error log. */
+/** The unique index resolves races. The condition keeps the common conflict out of the server's error log. */
 const RESERVE = `
   UPDATE sagascope.operator_command c SET message_key = $2
   WHERE id = $1 AND status = 'running' AND NOT EXISTS (
@@ -55,7 +55,6 @@ interface Row extends LetterRow {
   readonly delivery_ids: readonly string[] | null;
 }
 
-/** {@link ImportedLetterStore} over Postgres. */
 export function postgresImportedLetters(sql: SqlPool, project: string): ImportedLetterStore {
   const list = async (text: string, ...values: unknown[]): Promise<readonly ImportedLetter[]> => {
     const rows = await sql.query<Row>("list imported dead letters", text, [project, ...values]);

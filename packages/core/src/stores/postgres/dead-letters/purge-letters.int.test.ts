@@ -16,7 +16,7 @@ beforeEach(() => database.pool.query("TRUNCATE sagascope.dead_letter CASCADE"));
 
 const sql = () => fromPgPool(database.pool);
 
-/** Letters that were seen and, if asked for, resolved so many days ago. */
+/** Insert dead letters last seen `days` ago, and resolved then if `isResolved`. */
 const putLetters = (prefix: string, letters: number, days: number, isResolved: boolean) =>
   database.pool.query(
     `INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, subject, event_type, attempts, errors,
@@ -38,7 +38,7 @@ async function left(): Promise<number> {
   return rows[0].n;
 }
 
-it("deletes letters of an age in bites, each of them counted in the audit", async () => {
+it("purges by age in batches, and audits the count of each batch", async () => {
   await putLetters("over-", 4_500, 40, true);
   await putLetters("open-", 30, 40, false);
   await putLetters("young-", 20, 1, true);
@@ -51,7 +51,7 @@ it("deletes letters of an age in bites, each of them counted in the audit", asyn
   expect(await left()).toBe(20);
 });
 
-it("leaves an open letter alone unless told otherwise, also by its id", async () => {
+it("keeps an open dead letter unless `unresolved` is set, even when purging by id", async () => {
   await putLetters("open-", 1, 40, false);
   expect(await purgeLetters(sql(), { id: "open-1", ...BY })).toEqual({ letters: 0 });
   expect(await purgeLetters(sql(), { id: "open-1", unresolved: true, ...BY })).toEqual({
@@ -59,12 +59,12 @@ it("leaves an open letter alone unless told otherwise, also by its id", async ()
   });
 });
 
-it("takes bites from an index, however many letters stay", async () => {
+it("reads batches through an index, regardless of how many dead letters remain", async () => {
   await putLetters("open-", 3_000, 40, false);
   await putLetters("over-", 10, 40, true);
   await database.pool.query("ANALYZE sagascope.dead_letter");
   const pool = new pg.Pool({ connectionString: database.url, max: 1 });
-  pool.on("error", () => undefined); // the drop ends sessions that are still closing
+  pool.on("error", () => undefined); // dropping the database terminates sessions that are still closing
   try {
     const read = async () => {
       await pool.query("SELECT pg_stat_force_next_flush()");

@@ -3,15 +3,15 @@ import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
-/** Letters deleted in one transaction, with their occurrences: a small bite, so that no lock is held for long. */
-const BITE_LETTERS = 2_000;
+/** Dead letters deleted per transaction, with their occurrences. Small, so that no lock is held for long. */
+const BATCH_SIZE = 2_000;
 
 const OF_PROJECT = "($2::text IS NULL OR project = $2)";
 const BY_ID = `id = $1 AND ${OF_PROJECT}`;
 const IS_RESOLVED = "resolved_at IS NOT NULL";
 /**
- * Of resolved letters the age counts from when they were resolved, of open ones from when they were seen last. Each has an index of
- * its own, in whose words and order it is asked for.
+ * Age is measured from `resolved_at` for resolved dead letters and from `last_seen_at` for open ones. Each has its own
+ * index, whose predicate and order the query matches.
  */
 const OLD_RESOLVED = {
   at: "resolved_at",
@@ -28,15 +28,15 @@ const countText = (condition: string) =>
   `SELECT count(*)::int AS n FROM sagascope.dead_letter WHERE ${condition}`;
 const purgeText = (condition: string) =>
   `WITH gone AS (DELETE FROM sagascope.dead_letter WHERE ${condition} RETURNING 1) SELECT count(*)::int AS n FROM gone`;
-/** They are locked, since one that is just opened again must stay. */
-const biteText = ({ at, condition }: typeof OLD_OPEN) => `
+/** Locks the rows, because a dead letter that is concurrently reopened must be kept. */
+const batchText = ({ at, condition }: typeof OLD_OPEN) => `
   WITH old AS MATERIALIZED (
-    SELECT id FROM sagascope.dead_letter WHERE ${condition} ORDER BY ${at} LIMIT ${BITE_LETTERS} FOR UPDATE
+    SELECT id FROM sagascope.dead_letter WHERE ${condition} ORDER BY ${at} LIMIT ${BATCH_SIZE} FOR UPDATE
   ), gone AS (
     DELETE FROM sagascope.dead_letter l USING old o WHERE l.id = o.id RETURNING 1
   )
   SELECT count(*)::int AS n FROM gone`;
-const HINT = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
+const NOTIFY_CHANGE = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
 
 /** The dead letters to purge: one by id, or all older than an age. */
 export interface LetterPurge {
@@ -64,7 +64,7 @@ export async function purgeLetters(sql: SqlPool, purge: LetterPurge): Promise<{ 
   if ((id === undefined) === (olderThanMs === undefined)) {
     throw new OperationRefusedError("purge: exactly one of id and age is needed");
   }
-  // NaN compares with nothing: it must never come to mean everything.
+  // Every comparison with NaN is false, and NaN must never end up meaning "purge everything".
   if (olderThanMs !== undefined && !(Number.isFinite(olderThanMs) && olderThanMs >= 0)) {
     throw new OperationRefusedError(`purge: the age must be 0 or more, got ${olderThanMs}`);
   }
@@ -74,7 +74,9 @@ export async function purgeLetters(sql: SqlPool, purge: LetterPurge): Promise<{ 
     const condition = unresolved ? BY_ID : `${BY_ID} AND ${IS_RESOLVED}`;
     const values = [id, project];
     if (dryRun) return { letters: await counted(sql, COUNTING, countText(condition), values) };
-    return { letters: await purgeBite(sql, { ...purge, ...reason }, purgeText(condition), values) };
+    return {
+      letters: await purgeBatch(sql, { ...purge, ...reason }, purgeText(condition), values),
+    };
   }
   const [clock] = await sql.query<{ before: Date }>("read clock", BEFORE, [olderThanMs]);
   const values = [clock?.before, project];
@@ -82,7 +84,7 @@ export async function purgeLetters(sql: SqlPool, purge: LetterPurge): Promise<{ 
   for (const part of unresolved ? [OLD_RESOLVED, OLD_OPEN] : [OLD_RESOLVED]) {
     letters += dryRun
       ? await counted(sql, COUNTING, countText(part.condition), values)
-      : await purgePart(sql, { ...purge, ...reason }, biteText(part), values);
+      : await purgePart(sql, { ...purge, ...reason }, batchText(part), values);
   }
   return { letters };
 }
@@ -96,14 +98,14 @@ async function purgePart(
   values: readonly unknown[],
 ): Promise<number> {
   for (let letters = 0; ; ) {
-    const bite = await purgeBite(sql, purge, text, values);
-    letters += bite;
-    if (bite < BITE_LETTERS) return letters;
+    const deleted = await purgeBatch(sql, purge, text, values);
+    letters += deleted;
+    if (deleted < BATCH_SIZE) return letters;
   }
 }
 
-/** Delete some, and write down that they are gone, both or neither. */
-function purgeBite(
+/** Delete one batch and audit it, atomically. */
+function purgeBatch(
   sql: SqlPool,
   { id, olderThanMs, unresolved = false, actor, reason }: LetterPurge,
   text: string,
@@ -117,7 +119,7 @@ function purgeBite(
     const detail = JSON.parse(JSON.stringify({ ...what, unresolved, deleted: letters }));
     const why = reason === undefined ? {} : { reason };
     await appendAudit(tx, [{ actor, action: "purge", target, ...why, outcome: "purged", detail }]);
-    await tx.query("hint at changes", HINT);
+    await tx.query("hint at changes", NOTIFY_CHANGE);
     return letters;
   });
 }

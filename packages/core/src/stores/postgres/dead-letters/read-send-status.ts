@@ -8,13 +8,16 @@ import { listInputs } from "../workers/list-inputs.ts";
 
 const CAUGHT_UP = `SELECT project, name, caught_up_at AS "caughtUpAt", clock_timestamp() AS now FROM sagascope.letter_source`;
 
-/** Of `dead_letter l`. The failure of a replay that covered it reopens the dead letter that was sent instead. */
+/**
+ * A condition on `dead_letter l`. When the replay that covered it fails, the dead letter that was sent in its place is
+ * the one that reopens.
+ */
 export const COVERING_REPLAY_FAILED = `(l.resolution = 'covered' AND EXISTS (
   SELECT FROM sagascope.dead_letter r
   WHERE r.message_key = l.message_key AND r.source = 'external' AND r.project = l.project AND r.id <> l.id
     AND (r.occurrences > r.sent_occurrence AND r.resolved_at IS NULL OR r.occurrences > 1 AND r.last_seen_at > l.sent_at)))`;
 
-/** Of `operator_command c`: 1 if it sent a message to a destination that had no consumer, else 0. */
+/** An expression on `operator_command c`: 1 if it sent a message to a destination that had no consumer, else 0. */
 export const WITHOUT_CONSUMER = `((c.result -> 'delivery' ->> 'consumers' = '0') IS TRUE)::int`;
 
 /** An earlier release recorded a replay only as the resolution. */
@@ -30,7 +33,11 @@ export interface Send extends Omit<SendFacts, "sources" | "now"> {
   readonly sources: readonly string[];
 }
 
-/** Read the status of all sources once. @returns a function that judges replays by it */
+/**
+ * Read the status of all sources once.
+ *
+ * @returns a function that derives a replay's status from it
+ */
 export async function readSendJudge(sql: Sql): Promise<(send: Send) => SendStatus> {
   type Row = { project: string; name: string; caughtUpAt: Date | null; now: Date };
   const rows = await sql.query<Row>("list when sources caught up", CAUGHT_UP);
@@ -60,7 +67,7 @@ export async function withSendStatus<
 ): Promise<readonly (Letter & { readonly replay?: SendStatus })[]> {
   const ids = letters.filter(({ source }) => source === "external").map(({ id }) => id);
   if (ids.length === 0) return letters;
-  // Sources first: whatever they had imported by then is in the dead letters that are read next.
+  // Read the sources first, so that everything they have imported by then is in the dead letters read next.
   const judge = await readSendJudge(sql);
   type Row = Omit<Send, "sources"> & { readonly id: string; readonly consumer: string };
   const sends = await sql.query<Row>("list sent dead letters", SENDS, [ids]);

@@ -11,7 +11,7 @@ import { SUMMARY_COLUMNS } from "./list-letters.ts";
 import { maskTexts } from "./mask-texts.ts";
 import { withSendStatus } from "./read-send-status.ts";
 
-/** A letter as a list shows it. */
+/** A dead letter in a search result. */
 export interface FoundLetter extends LetterSummary {
   readonly machineVersion: string | null;
   readonly archivedAt: Date | null;
@@ -31,7 +31,7 @@ interface Row extends FoundLetter {
   readonly fits: boolean;
 }
 
-/** The page begins right after the cursor's letter, whether that is still there or not. */
+/** The page starts right after the cursor's dead letter, even if that has been deleted. */
 const PAGE = (search: LetterSearch, isFirst: boolean) => `
   SELECT ${SUMMARY_COLUMNS}, machine_version AS "machineVersion", archived_at AS "archivedAt",
          (extract(epoch FROM captured_at) * 1000000)::bigint::text AS micros, true AS fits
@@ -44,7 +44,7 @@ const AFTER = `
   captured_at <= to_timestamp(0) + $7::bigint * interval '1 microsecond'
   AND (captured_at < to_timestamp(0) + $7::bigint * interval '1 microsecond' OR id > $8)`;
 
-/** The last letter that was looked at comes along, for the next page begins there. */
+/** Also returns the last scanned row, because the next page starts there. */
 const MATCHING_PAGE = (search: LetterSearch, isFirst: boolean) => `
   WITH newest AS MATERIALIZED (
     SELECT id, captured_at, row_number() OVER (ORDER BY captured_at DESC, id) AS n, subject ~* $6 AS fits
@@ -77,10 +77,10 @@ export async function searchLetters(
   const text = (search.subject ? MATCHING_PAGE : PAGE)(search, cursor === undefined);
   const values = [...searchValues(search), ...after, limit + 1];
   const found = await sql.query<Row>("search letters", text, values);
-  const fitting = found.filter(({ fits }) => fits);
-  const shown = await maskTexts(sql, fitting.slice(0, limit), "causeTitle");
-  const lookedEnough = fitting.length <= limit && found.some(({ fits }) => !fits);
-  const last = fitting.length > limit ? shown.at(-1) : lookedEnough ? found.at(-1) : undefined;
+  const matching = found.filter(({ fits }) => fits);
+  const shown = await maskTexts(sql, matching.slice(0, limit), "causeTitle");
+  const lookedEnough = matching.length <= limit && found.some(({ fits }) => !fits);
+  const last = matching.length > limit ? shown.at(-1) : lookedEnough ? found.at(-1) : undefined;
   return {
     rows: await withSendStatus(
       sql,

@@ -13,7 +13,7 @@ import type { Sql, SqlPool } from "../sql.ts";
 
 const BATCH = 200;
 
-/** An original whose key id is not in the ring need not be read. */
+/** Skips reading an original whose key id is not in the ring. */
 const nextOf = ({ table, keyId, isLost }: SealedColumn): string => `
   SELECT id, ${keyId} AS "keyId", ${isLost} AS "isLost",
          CASE WHEN ${keyId} = ANY ($1::text[]) THEN sealed END AS sealed
@@ -25,7 +25,7 @@ interface Original {
   readonly id: string;
   readonly keyId: string;
   readonly isLost: boolean;
-  /** In the ring, of the key that decrypts it. */
+  /** The position in the ring of the key that decrypts it. */
   readonly position: number | undefined;
 }
 
@@ -43,7 +43,7 @@ export interface SealedSurvey {
   })[];
 }
 
-/** Decrypt every sealed value, because an id does not identify a key. */
+/** Decrypts every sealed value, because the same key id may have been used for different secrets. */
 export async function surveySealed(sql: Sql, ring: SealKeyRing | undefined): Promise<SealedSurvey> {
   const keys = (ring === undefined ? [] : fingerprintsOf(ring)).map((key) => ({
     ...key,

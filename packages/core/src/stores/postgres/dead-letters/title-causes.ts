@@ -7,14 +7,16 @@ export interface CauseSample extends Omit<TitledCause, "title"> {
   readonly titles: readonly [string, ...string[]];
 }
 
-/** Replace each row's sample with a masked title that holds for the whole cause, and differs from the other rows' titles. */
+/**
+ * Replace each row's sample with a masked title that describes the whole cause and differs from the other rows' titles.
+ */
 export async function titleCauses<Row extends { readonly sample: CauseSample }>(
   sql: Sql,
   rows: readonly Row[],
 ): Promise<(Omit<Row, "sample"> & { readonly title: string })[]> {
   if (rows.length === 0) return [];
   const { shared } = await readDisplayRedaction(sql);
-  // Masked first: a value with a part left out would no longer be recognised.
+  // Mask first, because a shortened secret would no longer be recognised.
   const mask = (title: string): string => shared.redactText(title);
   const causes = rows.map(
     ({

@@ -12,7 +12,7 @@ import type { Sql, SqlPool } from "../sql.ts";
 
 const FIND_SEALED = `
   SELECT source, sealed, seal_key_id AS "keyId", redacted_paths AS "redactedPaths" FROM sagascope.dead_letter WHERE id = $1`;
-const HINT = `SELECT pg_notify('sagascope_change', '{"a":1}')`;
+const NOTIFY_CHANGE = `SELECT pg_notify('sagascope_change', '{"a":1}')`;
 const PATHS_MAX = 100;
 
 /** A request to reveal fields of a sealed original. */
@@ -62,7 +62,7 @@ export async function unsealLetter(
   const target = `dead letter ${id}`;
   await sql.transaction("audit unsealing", async (tx) => {
     await appendAudit(tx, [{ actor, action: "unseal", target, ...reason, outcome, detail }]);
-    await tx.query("hint at changes", HINT);
+    await tx.query("hint at changes", NOTIFY_CHANGE);
   });
   if (opened.kind === "closed") throw refused(opened.why);
   return fields.map((path) => {
@@ -90,7 +90,7 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
     const envelope =
       row.source === "external"
         ? messageView(unpackMessage(bytes).message)
-        : parsed(bytes.toString("utf8"));
+        : parseOrText(bytes.toString("utf8"));
     const { keyId, redactedPaths } = row;
     return { kind: "opened", envelope, keyId: keyId ?? "", redactedPaths };
   } catch (error) {
@@ -98,8 +98,8 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
   }
 }
 
-/** An original that is no JSON is shown as the text it is, under the empty pointer. */
-function parsed(text: string): unknown {
+/** An original that is not JSON is shown as plain text, under the empty pointer. */
+function parseOrText(text: string): unknown {
   try {
     return parseTagged(text);
   } catch {
