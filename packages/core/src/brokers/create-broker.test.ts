@@ -12,12 +12,12 @@ import { BrokerRefusedError, BrokerUnavailableError } from "./errors.ts";
 
 const LEASE_MS = 10_000;
 
-/** A driver that brings what a test hands it, and a clock that stands still until it is told to go on. */
-function openScene(
+/** A broker over a fake driver that delivers what the test pushes, with a manual clock. */
+function setup(
   options: {
     readonly publish?: () => Promise<void>;
     readonly logger?: Logger;
-    /** Subject `late`: brought while the subscription ends. */
+    /** Deliver a message of subject `late` while the subscription is closing. */
     readonly bringsWhilePausing?: boolean;
     readonly fetched?: () => Promise<void>;
   } = {},
@@ -67,7 +67,7 @@ function openScene(
     ack: async () => void told.push(`ack ${name}`),
     requeue: async () => ({ kind: "kept" }),
     release: async (wasHandedOut) => {
-      await turnOfTheLoop(); // as whoever asks a server
+      await turnOfTheLoop(); // simulates a round trip
       told.push(`release ${name}${wasHandedOut ? " out" : ""}`);
     },
   });
@@ -80,7 +80,7 @@ function openScene(
       return arrivals;
     },
     inflow: () => inflow,
-    /** Whatever waits for a time has waited long enough: once it has begun to wait. */
+    /** Fire all pending timers on the next turn of the event loop, so that they have been scheduled first. */
     expireTimers: () =>
       setImmediate(() => {
         for (const run of due.splice(0)) run();
@@ -94,9 +94,9 @@ function openScene(
 const ids = (deliveries: readonly { readonly envelope: { readonly id: string } }[]) =>
   deliveries.map(({ envelope }) => envelope.id);
 
-describe("what all brokers share", () => {
-  it("gives back what was held for half of its lease, with what follows it, instead of handing it out late [BRK-28]", async () => {
-    const { broker, told, bring, pass } = openScene();
+describe("createBroker", () => {
+  it("releases a message buffered for over half its lease, with its subject's later messages [BRK-28]", async () => {
+    const { broker, told, bring, pass } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"], ["a-2", "a"]);
     pass(LEASE_MS / 2 + 1);
@@ -112,7 +112,7 @@ describe("what all brokers share", () => {
     const fetch = new Promise<void>((resolve) => {
       land = resolve;
     });
-    const { broker, told, bring, pass, inflow } = openScene({ fetched: () => fetch });
+    const { broker, told, bring, pass, inflow } = setup({ fetched: () => fetch });
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"], ["a-2", "a"]);
     pass(LEASE_MS / 2 + 1);
@@ -127,8 +127,8 @@ describe("what all brokers share", () => {
     expect(ids(await next)).toEqual(["a-1"]);
   });
 
-  it("does not trust a renewal that came after the lease ran out [BRK-28]", async () => {
-    const { broker, told, bring, pass, expireTimers } = openScene();
+  it("does not trust a renewal that completed after the lease expired [BRK-28]", async () => {
+    const { broker, told, bring, pass, expireTimers } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"]);
     pass(LEASE_MS + 1);
@@ -139,22 +139,22 @@ describe("what all brokers share", () => {
     await eventually("the release", async () => told.includes("release a-1"));
   });
 
-  it("hands out what is younger [BRK-28]", async () => {
-    const { broker, bring, pass } = openScene();
+  it("dispatches a message buffered for less than half its lease [BRK-28]", async () => {
+    const { broker, bring, pass } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"]);
     pass(LEASE_MS / 2 - 1);
     expect(ids(await subscription.take(10))).toEqual(["a-1"]);
   });
 
-  it("says of what was lost with its connection that it comes again, and goes on with its subject [BRK-09]", async () => {
-    const { broker, told, bring, inflow } = openScene();
+  it("rejects the ack of a message lost with its connection, and accepts the redelivery [BRK-09]", async () => {
+    const { broker, told, bring, inflow } = setup();
     const subscription = broker.subscribe("t");
     const arrivals = bring(["a-1", "a"], ["a-2", "a"]);
     const [first] = await subscription.take(1);
     inflow()?.lost(arrivals);
     await expect(first?.ack()).rejects.toBeInstanceOf(BrokerUnavailableError);
-    await first?.ack(); // settled here, whatever came of it
+    await first?.ack(); // already settled locally, although the first ack failed
     expect(broker.held("t")).toBe(0);
     bring(["a-1", "a"]);
     const [again] = await subscription.take(1);
@@ -162,15 +162,15 @@ describe("what all brokers share", () => {
     expect(told).toContain("ack a-1");
   });
 
-  it("has given back what was brought while it ended before it lets go of its source [BRK-26]", async () => {
-    const { broker, told } = openScene({ bringsWhilePausing: true });
+  it("releases messages that arrive during close before it closes the source [BRK-26]", async () => {
+    const { broker, told } = setup({ bringsWhilePausing: true });
     broker.subscribe("t");
     await broker.close();
     expect(told).toEqual(["release late-1", "closed", "disconnected"]);
   });
 
-  it("hands back what is held and lets go of what is out when its time to end is over [BRK-26]", async () => {
-    const { broker, told, bring, expireTimers } = openScene();
+  it("releases buffered messages on close, and in-flight ones after the drain timeout [BRK-26]", async () => {
+    const { broker, told, bring, expireTimers } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"], ["a-2", "a"], ["b-1", "b"]);
     await subscription.take(1);
@@ -184,12 +184,12 @@ describe("what all brokers share", () => {
     expect(told.slice(2)).toEqual(["release a-1 out", "closed", "disconnected"]);
   });
 
-  it("tells of an outage once, at its first and last call, and logs no text that may hold a password [BRK-32]", async () => {
+  it("reports the start and end of an outage once, without logging text that may contain a password [BRK-32]", async () => {
     const lines: string[] = [];
     const log = (message: string, fields?: object) => lines.push(JSON.stringify([message, fields]));
     const logger = { debug: log, info: log, warn: log, error: log };
     let isDown = true;
-    const { broker, told } = openScene({
+    const { broker, told } = setup({
       logger,
       publish: async () => {
         if (isDown) throw new BrokerUnavailableError("test", "no redis://user:hunter2@host");
@@ -209,10 +209,10 @@ describe("what all brokers share", () => {
     expect(lines.join()).not.toContain("hunter2");
   });
 
-  it("tells of what it is refused once, with its words, to whoever consumes, and is not healthy until that works [BRK-32]", () => {
+  it("logs a rejection once to the subscriber's logger, and is unhealthy until the operation succeeds [BRK-32]", () => {
     const lines: Record<string, unknown>[] = [];
     const logger = jsonLogger((line) => lines.push(JSON.parse(line)));
-    const { broker, told, inflow } = openScene();
+    const { broker, told, inflow } = setup();
     broker.subscribe("t", { logger });
     const missing = new MissingExtraError("redis");
     for (let tries = 0; tries < 3; tries += 1) inflow()?.failed(missing);
@@ -230,8 +230,8 @@ describe("what all brokers share", () => {
     expect([broker.health(), lines.length]).toEqual([{ healthy: true, inFlight: 0 }, 3]);
   });
 
-  it("is not healthy because of one thing alone that is refused, whatever else works, until its subscription ends", async () => {
-    const { broker, inflow } = openScene();
+  it("stays unhealthy while one part is rejected and others succeed, until its subscription closes", async () => {
+    const { broker, inflow } = setup();
     const subscription = broker.subscribe("t");
     inflow()?.apart().failed(new BrokerRefusedError("test", "no such shard"));
     inflow()?.worked();

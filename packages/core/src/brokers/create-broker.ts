@@ -35,7 +35,7 @@ export function createBroker(
   checkByteLimit("maxBytes", maxBytes);
   const watch = createConnectionWatch(driver.name, options, options.logger);
   const publishing = watch.part();
-  const asking = watch.part();
+  const pinging = watch.part();
   const subscriptions = new Set<SubscriptionInUse>();
   const settledBy = new WeakMap<BrokerDelivery, SubscriptionInUse>();
   let closing: Promise<void> | undefined;
@@ -61,9 +61,9 @@ export function createBroker(
   const ping = async (): Promise<void> => {
     try {
       await driver.ping?.();
-      asking.worked();
+      pinging.worked();
     } catch (error) {
-      asking.failed(error);
+      pinging.failed(error);
       throw error;
     }
   };
@@ -73,7 +73,7 @@ export function createBroker(
       await publish();
       publishing.worked();
     } catch (error) {
-      // What it does not take is its sender's to know.
+      // A rejected message is the publisher's error and does not affect broker health.
       if (isDestinationOutage(error)) publishing.failed(error);
       throw error;
     }
@@ -177,7 +177,7 @@ export function createBroker(
   };
 }
 
-/** Text goes out as it is, so that a relay's far side has the bytes that its sender wrote. */
+/** Text is sent unchanged, so that a relay's destination receives the exact bytes that the producer wrote. */
 function toMessage(topic: string, given: Envelope | string, maxBytes: number): OutgoingMessage {
   const text = typeof given === "string" ? given : encodeEnvelope(given, { maxBytes });
   const { id, subject = "" } =

@@ -12,7 +12,7 @@ export interface FailingService {
   readonly adapter: DeadLetterAdapter;
   /** An adapter for a queue that does not exist. */
   readonly missing: DeadLetterAdapter;
-  /** Where the service consumes. */
+  /** The queue, topic or subject that the service consumes. */
   readonly origin: string;
   /** Bodies that the system can carry. */
   readonly bodies: readonly [Buffer, ...Buffer[]];
@@ -83,7 +83,7 @@ export function deadLetterQueueContract(name: string, start: () => Promise<Faili
       expect(second?.key ?? second?.message.headers[MARKER_HEADER]).toBe(first.key ?? "marker");
     });
 
-    test("fails, replays, fails again, rejoins, and after the fix is handled exactly once", async (bench) => {
+    test("keeps a message that fails again as one dead letter, and handles it exactly once after the fix", async (bench) => {
       const { service, queue } = bench;
       const [body] = service.bodies;
       await bench.fail(body);

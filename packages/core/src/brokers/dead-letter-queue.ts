@@ -24,7 +24,7 @@ export interface DeadLetterQueue {
   /**
    * Check that the account may import, put back, and replay to these destinations, without delivering a message.
    *
-   * @returns one sentence for each thing that it may not do, or that cannot be checked
+   * @returns one message for each operation that is denied or cannot be checked
    */
   checkPermissions?(destinations: readonly string[]): Promise<readonly string[]>;
   /** What an earlier configuration of the source has left at the broker, and how to remove it. Changes nothing. */
@@ -33,7 +33,7 @@ export interface DeadLetterQueue {
   open(): Promise<DeadLetterReader>;
   /** The origin of a stored message that had none when it was imported, if the broker can confirm one now. */
   findOrigin?(message: RawMessage): Promise<string | undefined>;
-  /** Whether the origin that was stored with a message can only have been a wrong guess. It then counts as having none. */
+  /** Whether a message's stored origin must be a wrong guess. If so, the message is treated as having no origin. */
   doubtsOrigin?(message: RawMessage): Promise<boolean>;
   /** Prepare sending a message to the consumer that failed. Sends nothing. */
   planReplay(
@@ -48,13 +48,13 @@ export interface DeadLetterQueue {
     },
   ): Promise<Redelivery>;
   /**
-   * Where a replay reaches every consumer: identifies the message that failed, with the same text for each consumer's failure of it.
-   * One replay then covers all of their dead letters. Undefined if the message does not say.
+   * For systems where a replay reaches every consumer: an id of the original message, equal across all consumers'
+   * failures of it. One replay then covers all of their dead letters. Undefined if the message lacks that information.
    */
   identify?(message: RawMessage): string | undefined;
   /**
-   * Where failed messages stay in place, and other tools can retry or remove them: the current state of each, in order. It must throw
-   * if it cannot tell. Such a queue gives each failure a `key`.
+   * For systems where failed messages stay in place and other tools can retry or remove them: the current state of each
+   * message, in order. Must throw if the states cannot be determined. Such a queue gives each failure a `key`.
    */
   findStates?(messages: readonly RawMessage[]): Promise<readonly KeptState[]>;
   /** Prepare undoing the import of a message. Absent if importing leaves messages where they are. */
@@ -62,7 +62,7 @@ export interface DeadLetterQueue {
   close(): Promise<void>;
 }
 
-/** What has become of a failed message that its queue keeps. `retried` does not say whether the retry succeeded. */
+/** The state of a failed message that stays in its queue. `retried` does not imply that the retry succeeded. */
 export type KeptState = "failed" | "retried" | "removed";
 
 /** What a broker reports about a dead-letter queue. */
@@ -88,19 +88,21 @@ export type DeadLetterAdapter = (
 
 /** Reads batches of bounded size. After an error, close it and open another. */
 export interface DeadLetterReader {
-  /** The next batch; may be empty after a short wait. Once `signal` is aborted, only what has already been received. */
+  /**
+   * The next batch; may be empty after a short wait. Once `signal` is aborted, returns only messages already received.
+   */
   read(signal: AbortSignal): Promise<readonly FailedMessage[]>;
-  /** The last batch is stored. A batch that is not acknowledged is delivered again. */
+  /** Acknowledge the last batch once it is stored. An unacknowledged batch is redelivered. */
   ack(): Promise<void>;
   close(): Promise<void>;
 }
 
-/** A message and what its queue says about the failure. */
+/** A message with the failure details that its queue recorded. */
 export interface FailedMessage extends Failure {
   readonly message: RawMessage;
-  /** Identifies this failure, so that a redelivery is not imported twice. Absent if nothing does. */
+  /** Identifies this failure, so that a redelivery is not imported twice. Absent if the message has no usable id. */
   readonly id?: string;
-  /** The broker knows that this is no redelivery, even if the id is known. */
+  /** The broker guarantees that this is not a redelivery, even if the id has been seen before. */
   readonly isFirstDelivery?: boolean;
   /** Identifies the message across failures, where a replay cannot add a header. */
   readonly key?: string;
@@ -108,7 +110,7 @@ export interface FailedMessage extends Failure {
   readonly twin?: { readonly content: string; readonly isCopy: boolean };
 }
 
-/** What a dead letter's headers say. All of it is untrusted. */
+/** Failure details read from a dead letter's headers. All fields are untrusted. */
 export interface Failure {
   /** The queue, topic or subject where it failed. */
   readonly origin?: string;
@@ -122,7 +124,7 @@ export interface Failure {
 
 /** A message that is ready to be sent to a destination that exists. */
 export interface Redelivery {
-  /** For people: `queue 'billing'`. */
+  /** For display: `queue 'billing'`. */
   readonly destination: string;
   /** Consumers that get the message; undefined if the broker does not report them. 0 pauses a bulk job's canary. */
   readonly consumers?: number;

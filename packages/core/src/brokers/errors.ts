@@ -45,7 +45,7 @@ export class BrokerAddressMissingError extends SagascopeError {
   }
 }
 
-/** By its code, because an adapter may come from another copy of the package. */
+/** Checks the code rather than the class, because an adapter may come from another copy of the package. */
 export function isAddressMissing(error: unknown): error is Error {
   return isError(error) && "code" in error && error.code === "BROKER_ADDRESS_MISSING";
 }
@@ -60,7 +60,7 @@ export class BrokerRefusedError extends SagascopeError {
   }
 }
 
-/** Whether an error says that the broker was not reached, rather than what it answered. */
+/** Whether an error means that the broker was unreachable, as opposed to an error response. */
 export function isOutage(error: unknown): boolean {
   if (error instanceof BrokerDeniedError || error instanceof BrokerNotReadyError) return false;
   if (error instanceof BrokerAddressMissingError) return false;

@@ -7,7 +7,7 @@ import type { EncodeMessage } from "./broker.ts";
 import type { AddressedMessage } from "./broker-driver.ts";
 import { STRUCTURED_CONTENT_TYPE } from "./read-arrival.ts";
 
-/** Without `encode`, text goes out byte for byte. */
+/** Without `encode`, text is sent byte for byte. */
 export function addressedMessage(
   given: Envelope | string,
   encode: EncodeMessage | undefined,
@@ -34,7 +34,6 @@ function structured(given: Envelope | string): ReturnType<EncodeMessage> {
   return { body, contentType: STRUCTURED_CONTENT_TYPE };
 }
 
-/** The headers, with the content type among them. */
 export function withContentType({ headers, contentType }: AddressedMessage): [string, string][] {
   return Object.entries({ ...(contentType && { "content-type": contentType }), ...headers });
 }

@@ -69,7 +69,10 @@ function massTransitFailure({ headers, body }: RawMessage, queue: string, vhost:
   };
 }
 
-/** Of `rabbitmq://host/vhost/queue`. The host is ignored: a replay only ever goes to the source's own broker. */
+/**
+ * The queue in `rabbitmq://host/vhost/queue`. The host is ignored, since a replay only ever goes to the source's own
+ * broker.
+ */
 function queueOfAddress(address: string, vhost: string): string | undefined {
   try {
     const parts = new URL(address).pathname.split("/").filter(Boolean).map(decodeURIComponent);

@@ -6,20 +6,20 @@ import type { OnUndecodable } from "./broker.ts";
 import type { Arrival } from "./broker-driver.ts";
 import { type ReadSettings, rawMessageOf, readArrival } from "./read-arrival.ts";
 
-/** A message that is here. */
+/** A received message that is buffered or in flight. */
 export interface Held {
   readonly arrival: Arrival;
   readonly lane: string;
   readonly envelope: Envelope | undefined;
   readonly isStructured: boolean;
-  /** Why it is no envelope. */
+  /** The decoding error, if it is not an envelope. */
   readonly problem: unknown;
   redeliveries: number;
   renewedAtMs: number;
   isLost: boolean;
 }
 
-/** What arrived, read. One that is no envelope has a lane of its own: nothing waits for it. */
+/** Decode a received message. An undecodable one gets its own lane, so that it blocks no other message. */
 export function toHeld(arrival: Arrival, settings: ReadSettings, nowMs: number): Held {
   const read = readArrival(arrival, settings);
   const isEnvelope = read.kind === "envelope";
@@ -35,7 +35,10 @@ export function toHeld(arrival: Arrival, settings: ReadSettings, nowMs: number):
   };
 }
 
-/** Last first: whoever gets the first one again must find those behind it there as well. */
+/**
+ * Release in reverse order, so that a consumer that receives the first message again also finds its successors
+ * available.
+ */
 export async function releaseAll(all: readonly Held[]): Promise<void> {
   for (const { arrival, isLost } of [...all].reverse()) {
     if (!isLost) await ignoring(arrival.release(false));
@@ -52,12 +55,12 @@ export async function tellUndecodable(
 ): Promise<void> {
   const { topic, onUndecodable } = to;
   const { name, message } = isError(problem) ? problem : new Error(String(problem));
-  const told = { topic, bytes: arrival.body.byteLength, error: { name, message } };
+  const summary = { topic, bytes: arrival.body.byteLength, error: { name, message } };
   if (onUndecodable === undefined) throw new InvalidConfigError("onUndecodable", "is not set");
-  await onUndecodable(told, rawMessageOf(arrival));
+  await onUndecodable(summary, rawMessageOf(arrival));
 }
 
-/** What a connection that breaks while it is let go of says is of no use to anybody. */
+/** Ignore errors during cleanup, where a broken connection is not actionable. */
 export async function ignoring(work: Promise<unknown>): Promise<void> {
   await work.catch(() => undefined);
 }

@@ -13,7 +13,7 @@ import {
 } from "./message-field.ts";
 import { textOf } from "./raw-headers.ts";
 
-/** Where a plain JSON message has what an event needs. Give `type`, `typeFrom`, or both for a fallback. */
+/** Maps the fields of a plain JSON message to event attributes. Give `type`, `typeFrom`, or both for a fallback. */
 export interface JsonMapping {
   readonly type?: string;
   readonly typeFrom?: MessageField;
@@ -139,7 +139,7 @@ function missing(name: string, field: MessageField | undefined): never {
   throw new InvalidJsonError("value", `${name} found no text or number${where}`);
 }
 
-/** The same when a message is redelivered, and different for two messages with equal content. */
+/** An id that is stable across redeliveries, and differs between two messages with equal content. */
 function brokerIdOf({ properties, headers }: RawMessage): string {
   const { messageId, MessageId, stream, topic, partition, id, sequence, offset, timestamp } =
     properties;

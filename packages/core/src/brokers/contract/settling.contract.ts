@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import { type ContractBench, consume, envelopeOf, numberOf, takeOne } from "./contract-bench.ts";
 
-/** What publishing, acknowledging and handing back mean. */
+/** Cases for publish, ack and nack. */
 export function settlingCases(bench: ContractBench): void {
-  it("brings an envelope back byte by byte, with its links and extensions [BRK-01][BRK-02][BRK-11]", async () => {
+  it("delivers an envelope byte for byte, with its correlation ids and extensions [BRK-01] [BRK-02] [BRK-11]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     const text =
@@ -28,7 +28,7 @@ export function settlingCases(bench: ContractBench): void {
     });
   });
 
-  it("brings an equal envelope for one that was published as an object [BRK-11]", async () => {
+  it("delivers an equal envelope when it was published as an object [BRK-11]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     const sent = envelopeOf("order-1", 1, { tenant: "acme" });
@@ -39,7 +39,7 @@ export function settlingCases(bench: ContractBench): void {
     expect(Buffer.from(delivery?.body ?? []).toString("utf8")).toBe(encodeEnvelope(sent));
   });
 
-  it("refuses what is no envelope, before it is sent", async () => {
+  it("rejects a corrupt or oversized envelope before sending it", async () => {
     const broker = bench.connect({ maxBytes: 2_000 });
     const topic = await bench.topic();
     await expect(broker.publish(topic, "{}")).rejects.toMatchObject({ code: "ENVELOPE_CORRUPT" });
@@ -50,7 +50,7 @@ export function settlingCases(bench: ContractBench): void {
     expect(await consume(broker, topic, 1, { idleMs: 0 })).toEqual([]);
   });
 
-  it("brings what was handed back at once, before anything later of its subject, and counts [BRK-06][BRK-07][BRK-27]", async () => {
+  it("redelivers a nacked message before later ones of its subject, and counts the attempts [BRK-06] [BRK-07] [BRK-27]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("order-1", 1, { xsmattempt: 7 }));
@@ -70,7 +70,7 @@ export function settlingCases(bench: ContractBench): void {
     ]);
   });
 
-  it("drops what is handed back for good [BRK-08]", async () => {
+  it("discards a message nacked with `requeue: false` [BRK-08]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("order-1", 1));
@@ -86,7 +86,7 @@ export function settlingCases(bench: ContractBench): void {
     expect(await consume(broker, topic, 1, { idleMs: 0 })).toEqual([]);
   });
 
-  it("lets whoever settles twice, or what is another broker's, have no effect [BRK-09]", async () => {
+  it("ignores a second settlement, and settlement through another broker [BRK-09]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("order-1", 1));
@@ -104,7 +104,7 @@ export function settlingCases(bench: ContractBench): void {
     expect(await consume(broker, topic, 1, { idleMs: 0 })).toEqual([]);
   });
 
-  it("delivers an id that was published before: a replay is lost in no window [BRK-31]", async () => {
+  it("does not deduplicate by id, so a replay is never dropped [BRK-31]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     const envelope = envelopeOf("order-1", 1);
@@ -114,7 +114,7 @@ export function settlingCases(bench: ContractBench): void {
     expect(both.map((delivery) => delivery.envelope.id)).toEqual([envelope.id, envelope.id]);
   });
 
-  it("does not bring again what is unsettled, to nobody [BRK-05]", async () => {
+  it("does not deliver an in-flight message to another consumer [BRK-05]", async () => {
     const [broker, other] = [bench.connect(), bench.connect()];
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("order-1", 1));

@@ -5,11 +5,11 @@ import { eventually } from "../../testing/fixtures/eventually.ts";
 import type { UndecodableMessage } from "../broker.ts";
 import { type ContractBench, consume, envelopeOf, numberOf } from "./contract-bench.ts";
 
-/** Messages that are no envelopes. */
+/** Cases for undecodable messages. */
 export function unreadableCases(bench: ContractBench): void {
-  it("passes a message that is no envelope to the hook, with a summary that is safe to log, and acknowledges it then [BRK-29]", async () => {
-    const told: UndecodableMessage[] = [];
-    const onUndecodable = (message: UndecodableMessage) => void told.push(message);
+  it("passes an undecodable message to the hook with a log-safe summary, then acks it [BRK-29]", async () => {
+    const reported: UndecodableMessage[] = [];
+    const onUndecodable = (message: UndecodableMessage) => void reported.push(message);
     const broker = bench.connect({ maxBytes: 4_000, onUndecodable });
     const topic = await bench.topic();
     await bench.putRaw(topic, Buffer.from("secret: hunter2"));
@@ -19,19 +19,19 @@ export function unreadableCases(bench: ContractBench): void {
     expect((await consume(broker, topic, 1)).map(numberOf)).toEqual([1]);
     expect(await consume(broker, topic, 1, { idleMs: 0 })).toEqual([]);
 
-    expect(told.map(({ bytes }) => bytes).sort((a, b) => a - b)).toEqual([10, 15, 5_000]);
-    expect(told.map(({ error }) => error.name).sort()).toEqual([
+    expect(reported.map(({ bytes }) => bytes).sort((a, b) => a - b)).toEqual([10, 15, 5_000]);
+    expect(reported.map(({ error }) => error.name).sort()).toEqual([
       "EnvelopeCorruptError",
       "EnvelopeCorruptError",
       "EnvelopeTooLargeError",
     ]);
-    expect(JSON.stringify(told)).not.toContain("hunter2");
-    told.splice(0);
+    expect(JSON.stringify(reported)).not.toContain("hunter2");
+    reported.splice(0);
     expect(await consume(bench.connect({ onUndecodable }), topic, 1, { idleMs: 0 })).toEqual([]);
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
   });
 
-  it("keeps an unreadable message until it was recorded [BRK-29]", async () => {
+  it("keeps an undecodable message until the hook succeeds [BRK-29]", async () => {
     let tries = 0;
     const broker = bench.connect({
       onUndecodable() {
@@ -51,7 +51,7 @@ export function unreadableCases(bench: ContractBench): void {
     expect(tries).toBe(2);
   });
 
-  it("leaves an unreadable message with the broker until a hook takes its body and headers [BRK-29]", async () => {
+  it("leaves an undecodable message with the broker until a hook receives its body and headers [BRK-29]", async () => {
     const [unable, topic] = [bench.connect(), await bench.topic()];
     await bench.putRaw(topic, Buffer.from("<order/>"), { tenant: "acme" });
     void unable.subscribe(topic).take(1);
@@ -79,7 +79,7 @@ export function unreadableCases(bench: ContractBench): void {
     expect((await consume(bench.connect(), topic, 2)).map(numberOf)).toEqual([1, 2]);
   });
 
-  it("reads what others send in binary mode, where messages have headers", async () => {
+  it("reads a third party's binary-mode event from its headers", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await bench.putRaw(topic, Buffer.from('{"n":5}'), {

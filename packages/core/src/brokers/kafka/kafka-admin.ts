@@ -20,8 +20,8 @@ export interface AdminSession {
 }
 
 /**
- * A request holds the client's lock until it ends. Setting a token or disconnecting needs that lock and would block the event loop
- * meanwhile, so they take turns with the requests, and the first request waits for the first token.
+ * A request holds the client's lock until it ends. Setting a token or disconnecting needs that lock and would block the
+ * event loop meanwhile, so both are serialised with the requests. The first request waits for the first token.
  */
 export function openAdmin(
   { AdminClient }: KafkaPackage,
@@ -38,7 +38,7 @@ export function openAdmin(
   const firstRefresh = new Promise<string | undefined>((resolve) => {
     onResult = resolve;
   });
-  // Not made from the producer: that copies the producer's lock, which blocks for ever if it is held just then.
+  // Not created from the producer: that copies the producer's lock, and deadlocks if the lock is held at that moment.
   const admin = AdminClient.create(
     withSafeTokenRefresh(settings, timeoutMs, { onResult, schedule: inTurn }),
   ) as KafkaAdmin & KafkaQueries;

@@ -11,8 +11,8 @@ import type { KafkaProducer } from "./kafka-client.ts";
 import { call } from "./kafka-producer.ts";
 
 /**
- * This server shares out the partitions of a classic group by the clock, without waiting for who still has something in hand, and takes
- * no commits meanwhile, as Kafka would; several consumers in company can be tested with the newer protocol only.
+ * Unlike Kafka, the mock server rebalances a classic group on a timer, without waiting for members with messages in
+ * flight, and rejects commits meanwhile. Tests with several consumers therefore need the newer protocol.
  */
 const PROTOCOL = "consumer";
 

@@ -1,8 +1,8 @@
 import { loadExtra } from "../../kernel/load-extra.ts";
 
 /**
- * The part that is used of the package `@confluentinc/kafka-javascript`, its callback API. Declared here and not taken from the package:
- * it brings a library in C of its own, which is fetched or compiled, so that nothing of ours installs it, not even to check types.
+ * The subset of the callback API of `@confluentinc/kafka-javascript` that is used. It is declared here because the
+ * package downloads or compiles a C library, so this repository does not install it, even for type checks.
  */
 export interface KafkaPackage {
   readonly Producer: new (settings: KafkaSettings, topicSettings?: KafkaSettings) => KafkaProducer;
@@ -13,7 +13,7 @@ export interface KafkaPackage {
   readonly AdminClient: { create(settings: KafkaSettings): KafkaAdmin };
 }
 
-/** Settings of librdkafka by their names, and callbacks. */
+/** librdkafka properties and callbacks, by name. */
 export type KafkaSettings = Readonly<Record<string, unknown>>;
 
 export interface KafkaPartition {
@@ -32,9 +32,9 @@ export interface KafkaMessage extends KafkaOffset {
   readonly headers?: readonly Readonly<Record<string, Buffer | string>>[];
 }
 
-/** What the client throws, and hands to callbacks. */
+/** The error that the client throws or passes to callbacks. */
 export interface KafkaError extends Error {
-  /** Below zero: of the library. Otherwise of Kafka's protocol. */
+  /** Negative for librdkafka errors; otherwise a Kafka protocol error code. */
   readonly code: number;
 }
 
@@ -70,7 +70,7 @@ export interface KafkaProducer extends KafkaHandle {
     headers: readonly Readonly<Record<string, Buffer | string>>[],
   ): unknown;
   setPollInBackground(does: boolean): unknown;
-  /** Hands over what waits first, within this time. */
+  /** Flushes pending messages first, within the timeout. */
   disconnect(timeoutMs: number, done: () => void): unknown;
   on(event: "event.error", hear: (error: KafkaError) => void): unknown;
   on(
@@ -84,13 +84,13 @@ export interface KafkaConsumer extends KafkaHandle {
   setDefaultConsumeTimeout(ms: number): void;
   subscribe(topics: readonly string[]): unknown;
   consume(max: number, answer: Answer<readonly KafkaMessage[]>): void;
-  /** Returns once it is on its way; `offset_commit_cb` of the settings is told what became of it. */
+  /** Returns once the request is queued; the result goes to the `offset_commit_cb` setting. */
   commit(offsets: readonly KafkaOffset[]): unknown;
   pause(partitions: readonly KafkaPartition[]): unknown;
   resume(partitions: readonly KafkaPartition[]): unknown;
   incrementalAssign(partitions: readonly KafkaPartition[]): unknown;
   incrementalUnassign(partitions: readonly KafkaPartition[]): unknown;
-  /** Whether the group has given what was ours to others already. */
+  /** Whether the group has already reassigned this consumer's partitions. */
   assignmentLost(): boolean;
   queryWatermarkOffsets(
     topic: string,
@@ -149,7 +149,7 @@ export interface KafkaDescription extends KafkaResult {
   readonly authorizedOperations?: readonly number[];
 }
 
-/** A name of its own: whoever bundles or checks these sources need not have the package. */
+/** Not a literal, so that bundlers and type checks do not need the package. */
 const PACKAGE: string = "@confluentinc/kafka-javascript";
 
 /** @throws {MissingExtraError} if the package is not installed */

@@ -22,7 +22,7 @@ import {
 } from "./kafka-settings.ts";
 import { createKafkaSource, type KafkaSourceParts } from "./kafka-source.ts";
 
-/** The library keeps the time of a publish itself; ours is there in case it does not. */
+/** librdkafka enforces the publish timeout. Our own timeout is a fallback that fires this much later. */
 const GRACE_MS = 1_000;
 
 /** A producer that connects on first use, and consumers with the same settings. It throws the broker errors. */
@@ -44,7 +44,6 @@ export interface KafkaConnection {
   close(): Promise<void>;
 }
 
-/** See {@link KafkaConnection}. */
 export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
   const { timeoutMs, handoverMs, aheadMax, leaseMs, connection = {} } = options;
   const client = { url: options.url, timeoutMs, connection };
@@ -59,7 +58,7 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
         timeoutMs,
       }),
     close: (producer) => producer.close(),
-    isAnswer: isSound,
+    isAnswer: isStillUsable,
     isDenied: (error) => blame(error) instanceof BrokerDeniedError,
   });
   const use: KafkaConnection["use"] = (act) =>
@@ -109,8 +108,10 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
   };
 }
 
-/** Whether a producer that says this can be used on: it reconnects by itself, and gives up for good only after a fatal error. */
-function isSound(error: unknown): boolean {
+/**
+ * Whether a producer is still usable after this error. It reconnects automatically, and stops only after a fatal error.
+ */
+function isStillUsable(error: unknown): boolean {
   if (error instanceof SagascopeError) return !isOutage(error); // a failed login, which it retries
   const { code } = (error ?? {}) as { readonly code?: unknown };
   return typeof code === "number" && code !== CODES.fatal && !(error instanceof DOMException);

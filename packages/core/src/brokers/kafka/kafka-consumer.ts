@@ -14,22 +14,22 @@ import { CODES } from "./kafka-errors.ts";
 import { watchLogin } from "./kafka-login.ts";
 import { ask, call } from "./kafka-producer.ts";
 
-/** How long a closing consumer waits for a revocation to follow an assignment that it refused. */
+/** How long a closing consumer waits for a revocation to follow an assignment that it rejected. */
 const REVOCATION_WAIT_MS = 1_000;
 
-/** What a consumer hears from its group. */
+/** Consumer group and client events. */
 export interface ConsumerEvents {
-  /** These are ours from now on. */
+  /** These partitions were assigned to this consumer. */
   onAssigned(partitions: readonly number[]): void;
   /**
-   * Others are to have these. They are ours until this has settled.
+   * These partitions are being revoked. The consumer keeps them until the returned promise settles.
    *
-   * @param isLost others have them already
+   * @param isLost - they have already been reassigned
    */
   onRevoked(partitions: readonly number[], isLost: boolean): Promise<void>;
-  /** Everything of a partition was brought, up to this offset. */
+  /** A partition was fetched to its end, which is this offset. */
   onEnd(partition: number, offset: number): void;
-  /** The library is in trouble; what it is told by may pass. */
+  /** librdkafka reported an error, which may be transient. */
   onTrouble(error: KafkaError): void;
 }
 
@@ -39,23 +39,23 @@ export interface ConsumerOptions {
   readonly timeoutMs: number;
 }
 
-/** A member of a group that reads one topic; partitions by their numbers. It reconnects by itself. */
+/** A consumer group member that reads one topic. It reconnects automatically. */
 export interface ConsumerSession {
-  /** What is there, up to so many, without waiting. The group is heard of by it as well. */
+  /** Return up to `max` fetched messages without waiting. Also serves rebalance and commit callbacks. */
   take(max: number): Promise<readonly KafkaMessage[]>;
-  /** One at a time. The server's word comes with what is taken: only who takes hears of it. */
+  /** Only one commit may be in flight. Its result arrives through `take`, so the caller must keep polling. */
   commit(offsets: ReadonlyMap<number, number>): Promise<void>;
   pause(partitions: readonly number[]): void;
   resume(partitions: readonly number[]): void;
-  /** Ask the server for something small; rejects if it does not answer in time. */
+  /** Send a small metadata request; rejects on timeout. */
   probe(): Promise<void>;
-  /** The offset behind a partition's last message. */
+  /** The offset after a partition's last message. */
   endOf(partition: number): Promise<number>;
   /** Leave the group. */
   close(): Promise<void>;
 }
 
-/** What the group says may come when the consumer was closed already, which throws. */
+/** A rebalance event may arrive after the consumer is closed, when calls on it throw. Returns false in that case. */
 function whileOpen(act: () => unknown): boolean {
   try {
     act();
@@ -74,8 +74,9 @@ export async function openConsumer(
   const toPartition = (partition: number): KafkaPartition => ({ topic, partition });
 
   /**
-   * A closing client refuses an assignment, but librdkafka does not finish closing until its latest rebalance event is answered.
-   * Usually a revocation follows and is answered instead. Answering both crashes the process, as the first answer frees the client.
+   * A closing client rejects an assignment, but librdkafka does not finish closing until its latest rebalance event is
+   * answered. Usually a revocation follows and is answered instead. Answering both crashes the process, as the first
+   * answer frees the client.
    */
   const answerWhileClosing = () => whileOpen(() => consumer.incrementalUnassign([]));
   let lateAnswer: NodeJS.Timeout | undefined;
@@ -96,14 +97,15 @@ export async function openConsumer(
         .then(() => whileOpen(() => consumer.incrementalUnassign(given)));
     }
   };
-  // `commitCb` would be simpler, but says that offsets are committed once they are on their way.
-  let hearCommit: (error: KafkaError | undefined, of: readonly KafkaOffset[]) => void = () => {};
+  // `commitCb` would be simpler, but it reports success as soon as the request is queued.
+  let onCommitResult: (error: KafkaError | undefined, of: readonly KafkaOffset[]) => void =
+    () => {};
   const login = watchLogin(settings, timeoutMs);
   const consumer: KafkaConsumer & KafkaLog = new KafkaConsumer({
     ...login.settings,
     rebalance_cb: rebalance,
     offset_commit_cb: (error: KafkaError | undefined, of: readonly KafkaOffset[]) =>
-      hearCommit(error, of),
+      onCommitResult(error, of),
   }) as KafkaConsumer & KafkaLog;
   consumer.on("event.log", login.hear);
   consumer.on("event.error", events.onTrouble);
@@ -111,7 +113,7 @@ export async function openConsumer(
   await login.explain(() =>
     call((done) => consumer.connect({ timeout: timeoutMs, allTopics: false }, done)),
   );
-  consumer.setDefaultConsumeTimeout(0); // waiting would take a thread of Node's few for each consumer
+  consumer.setDefaultConsumeTimeout(0); // a blocking wait would occupy one libuv pool thread per consumer
   consumer.subscribe([topic]);
 
   return {
@@ -119,16 +121,16 @@ export async function openConsumer(
     commit(offsets) {
       const list = [...offsets].map(([partition, offset]) => ({ topic, partition, offset }));
       const isOurs = ({ partition, offset }: KafkaOffset) => offsets.get(partition) === offset;
-      const word = new Promise<void>((resolve, reject) => {
-        hearCommit = (error, of) => {
-          if (!of.every(isOurs)) return; // of an earlier one that was given up
+      const committed = new Promise<void>((resolve, reject) => {
+        onCommitResult = (error, of) => {
+          if (!of.every(isOurs)) return; // the result of an earlier commit that timed out
           if (error) reject(error);
           else resolve();
         };
       });
       return withinTime({ timeoutMs }, () => {
         consumer.commit(list);
-        return word;
+        return committed;
       });
     },
     pause: (partitions) => void consumer.pause(partitions.map(toPartition)),

@@ -19,7 +19,7 @@ function stored(body: Buffer, properties = {}): RawMessage {
   return { body, headers: {}, rawHeaders: [], properties };
 }
 
-async function openScene(more: Partial<KafkaDeadLetterOptions> = {}) {
+async function setup(more: Partial<KafkaDeadLetterOptions> = {}) {
   const kafka = closedAfterTest(await startKafka("orders"));
   const fail = (text: string, partition = 0) =>
     kafka.produce("dlt", { partition, key: null, value: Buffer.from(text), headers: [] });
@@ -47,7 +47,7 @@ describe.skipIf(isMissing)(
   { timeout: 60_000 },
   () => {
     it("counts the records that its group has not imported", async () => {
-      const { fail, queue } = await openScene();
+      const { fail, queue } = await setup();
       expect(await queue.inspect()).toEqual({ messages: 1 });
       const reader = await queue.open();
       await nextBodies(reader);
@@ -60,7 +60,7 @@ describe.skipIf(isMissing)(
     });
 
     it("skips old records with auto.offset.reset=latest, but none that arrive while it is stopped", async () => {
-      const { kafka, fail, queue } = await openScene({
+      const { kafka, fail, queue } = await setup({
         connection: { "auto.offset.reset": "latest" },
       });
       const earliest = closedAfterTest(kafkaDeadLetters({ ...kafka.options, topic: "dlt" })("g"));
@@ -76,21 +76,21 @@ describe.skipIf(isMissing)(
     });
 
     it("replays 1.5 MB, and warns that the topic must allow it", async () => {
-      const { kafka, queue } = await openScene();
+      const { kafka, queue } = await setup();
       const plan = await queue.planReplay(stored(LARGE), "orders", "marker");
       expect(plan.warnings.at(-1)).toContain("max.message.bytes");
       await plan.send();
       expect((await kafka.next()).value?.equals(LARGE)).toBe(true);
     });
 
-    it("refuses a record above its own maxBytes in the dry run", async () => {
-      const { queue } = await openScene({ maxBytes: 1_000 });
+    it("rejects a record above its own maxBytes in the dry run", async () => {
+      const { queue } = await setup({ maxBytes: 1_000 });
       await expect(queue.planReplay(stored(LARGE), "orders", "m")).rejects.toThrow(
         "the record has 1500017 bytes, and this source sends at most 66536",
       );
     });
 
-    it("says that the topic refused a large record, and keeps replaying others", async () => {
+    it("reports that the topic rejected a large record, and keeps replaying others", async () => {
       const queue = await openGated({ produceMaxBytes: 1_048_588 });
       const replay = async (body: Buffer) =>
         (await queue.planReplay(stored(body), "orders", "m")).send();
@@ -105,7 +105,7 @@ describe.skipIf(isMissing)(
       ["", null],
       ["edited", Buffer.from("edited")],
     ])("replays a tombstone with the body '%s'", async (body, value) => {
-      const { kafka, queue } = await openScene();
+      const { kafka, queue } = await setup();
       const tombstone = stored(Buffer.from(body), { isTombstone: true });
       await (await queue.planReplay(tombstone, "orders", "marker")).send();
       expect((await kafka.next()).value).toEqual(value);
@@ -132,7 +132,7 @@ describe.skipIf(isMissing)(
     );
 
     it("checks permissions without creating a destination", async () => {
-      const { queue } = await openScene();
+      const { queue } = await setup();
       for (let times = 0; times < 2; times += 1)
         expect(await queue.checkPermissions?.(["orders", "none"])).toEqual([
           expect.stringContaining("cannot replay: topic 'none' does not exist"),

@@ -4,7 +4,7 @@ import { blame, isTransient } from "./kafka-errors.ts";
 
 const kafkaError = (code: number) => Object.assign(new Error("what it says"), { code });
 
-describe("what Kafka's client says", () => {
+describe("Kafka error classification", () => {
   it.each([
     ["a message that was not delivered in time", -192, "BROKER_UNAVAILABLE"],
     ["a connection that broke", -195, "BROKER_UNAVAILABLE"],
@@ -30,7 +30,7 @@ describe("what Kafka's client says", () => {
     });
   });
 
-  it("leaves our own errors as they are, and takes what has no code for an outage", () => {
+  it("passes Sagascope errors through, and treats errors without a code as outages", () => {
     const missing = new MissingExtraError("@confluentinc/kafka-javascript");
     expect(blame(missing)).toBe(missing);
     for (const error of [
@@ -41,9 +41,9 @@ describe("what Kafka's client says", () => {
     }
   });
 
-  it("may be asked again while the group is being shared out anew, and not once it is a matter of what was asked", () => {
-    const mayPass = (code: number) => isTransient({ code });
-    expect([27, 16, 22, 25, -185, -195].map(mayPass)).not.toContain(false);
-    expect([29, 3, 82, -150, -165].map(mayPass)).not.toContain(true);
+  it("treats rebalance and connection errors as transient, and rejections as permanent", () => {
+    const isTransientCode = (code: number) => isTransient({ code });
+    expect([27, 16, 22, 25, -185, -195].map(isTransientCode)).not.toContain(false);
+    expect([29, 3, 82, -150, -165].map(isTransientCode)).not.toContain(true);
   });
 });
