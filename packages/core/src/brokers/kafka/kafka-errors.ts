@@ -7,10 +7,10 @@ import {
 } from "../errors.ts";
 import type { KafkaError } from "./kafka-client.ts";
 
-/** The kind, for people and logs. */
+/** The broker's name in errors and logs. */
 export const NAME = "kafka";
 
-/** Codes of the library (below zero) and of Kafka's protocol that we act upon. */
+/** The librdkafka (negative) and Kafka protocol error codes that need special handling. */
 export const CODES = {
   assign: -175,
   revoke: -174,
@@ -21,11 +21,11 @@ export const CODES = {
   topicForbidden: 29,
   clusterForbidden: 31,
   topicExists: 36,
-  /** A generation or epoch that is over, a member that is to join again, a group that is being shared out. */
+  /** Rebalance errors: illegal generation, unknown member id, rebalance in progress, stale member epoch. */
   sharingOut: [22, 25, 27, 113],
 } as const;
 
-/** The library's own words for: what was asked for cannot be, rather than: nobody answered. */
+/** librdkafka codes that mean an invalid request rather than an unreachable server. */
 const LOCAL_REFUSALS: ReadonlySet<number> = new Set([
   -188, // unknown topic
   -190, // unknown partition
@@ -38,15 +38,15 @@ const MESSAGE_FAULTS: ReadonlySet<number> = new Set([
   18, // batch larger than a log segment
   87, // invalid record
 ]);
-/** User and password, or rights: as the library says it, and as the server does. */
+/** Authentication and authorisation failures, from librdkafka or the server. */
 const DENIALS: ReadonlySet<number> = new Set([
   -169, // authentication failure
   CODES.topicForbidden,
-  30, // a group
+  30, // group authorisation failed
   CODES.clusterForbidden,
-  58, // SASL
+  58, // SASL authentication failed
 ]);
-/** Answers of a server that is busy with itself: asked again, it may do it. */
+/** Server errors that may succeed on retry. */
 const TRANSIENT: ReadonlySet<number> = new Set([
   5, // leader not available
   6, // not the leader
@@ -65,20 +65,20 @@ const TRANSIENT: ReadonlySet<number> = new Set([
   46, // duplicate sequence number
   47, // invalid producer epoch
   56, // storage error
-  59, // unknown producer, of a server that has forgotten
+  59, // unknown producer id: the server lost its state
 ]);
-/** Whether the same request may succeed in a moment. */
+/** Whether a retry of the same request may succeed. */
 export function isTransient({ code }: Pick<KafkaError, "code">): boolean {
   if (code > 0) return TRANSIENT.has(code);
   return !LOCAL_REFUSALS.has(code) && code !== CODES.fatal;
 }
 
-/** What the client says, in words that all brokers have. */
+/** Convert a Kafka client error to the common broker errors. */
 export function blame(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
   const { code } = error as { readonly code?: unknown };
   const problem = error.message;
-  // A time that is over has a number of its own, which means something else here.
+  // A timeout's `DOMException` has a numeric `code` that is unrelated to Kafka's codes.
   if (typeof code !== "number" || error instanceof DOMException) {
     return new BrokerUnavailableError(NAME, problem, { cause: error });
   }
@@ -90,7 +90,6 @@ export function blame(error: unknown): unknown {
     : new BrokerUnavailableError(NAME, problem, { cause: error });
 }
 
-/** Whether an error has one of these codes. */
 export function hasCode(error: unknown, ...codes: readonly number[]): boolean {
   const { code } = (error ?? {}) as { readonly code?: unknown };
   return typeof code === "number" && codes.includes(code);

@@ -5,7 +5,10 @@ import { createMadeTopics } from "../made-topics.ts";
 import type { KafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 
-/** Existing topics. Each is looked up before its first use, because a server may create a topic that is merely named. */
+/**
+ * Existing topics. Each is looked up before its first use, because a server may auto-create any topic that a request
+ * names.
+ */
 export function kafkaExisting(kafka: KafkaConnection): ExistingDriver {
   const check = async (topic: string) => void (await kafka.partitionsOf(topic));
   const found = createMadeTopics(check);

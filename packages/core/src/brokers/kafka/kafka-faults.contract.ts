@@ -14,8 +14,8 @@ import { kafkaBroker } from "./kafka-broker.ts";
 
 const LEASE_MS = 3_000;
 const TIMEOUT_MS = 3_000;
-/** What comes of that is the last case here. */
-const FORGETS = "the server of the tests has logs, offsets and groups in memory";
+/** The last case in this file covers a restart that loses this state. */
+const NO_PERSISTENCE = "the server of the tests has logs, offsets and groups in memory";
 
 /** The fault cases on the Kafka stand-in. */
 export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
@@ -48,7 +48,7 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
     await server?.kill();
   });
 
-  brokerFaultsContract({ restarts: FORGETS }, () => ({
+  brokerFaultsContract({ restarts: NO_PERSISTENCE }, () => ({
     connect,
     elsewhere: () => ({
       imports: {
@@ -60,7 +60,7 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
     ...faultsOf(proxy),
   }));
 
-  it("commits no further than to the first unsettled message, and brings the rest again, of each subject in order [BRK-30]", async () => {
+  it("commits only up to the first unsettled message, and redelivers the rest in order per subject [BRK-30]", async () => {
     const topic = newTopic();
     const [publisher, dying] = [connect(), connect()];
     await publisher.createTopics([topic]);
@@ -71,7 +71,7 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
     const subscription = dying.subscribe(topic);
     const settled = new Map<string, number[]>();
     const total = () => [...settled.values()].reduce((sum, { length }) => sum + length, 0);
-    // The first of order-0 stays unsettled; everything else is.
+    // Leave order-0's first message unsettled, and ack the other subjects' messages.
     await eventually("all others", async () => {
       for (const delivery of await subscription.take(8)) {
         const { subject = "" } = delivery.envelope;
@@ -90,14 +90,17 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
       await delivery.ack();
     }
     expect(again.get("order-0")).toEqual([0, 1, 2]);
-    // Of the subjects that share its partition, what was settled behind it comes again; of the others nothing does.
+    // Later acked messages in order-0's partition are redelivered; those in other partitions are not.
     for (const [, numbers] of again) expect(numbers).toEqual([...numbers].sort((a, b) => a - b));
     expect(again.size).toBeLessThan(subjects.length);
   });
 
-  it("tells of an outage and of its end, and goes on with a server that was killed and has forgotten everything", async () => {
-    const told: string[] = [];
-    const hooks = { onDisconnect: () => told.push("gone"), onReconnect: () => told.push("back") };
+  it("reports an outage and the reconnect, and continues after the server restarts without its data", async () => {
+    const events: string[] = [];
+    const hooks = {
+      onDisconnect: () => events.push("gone"),
+      onReconnect: () => events.push("back"),
+    };
     const broker = connect(hooks);
     const topic = newTopic();
     await broker.createTopics([topic]);
@@ -111,7 +114,7 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
     await expect(broker.publish(topic, envelopeOf("order-1", 1))).rejects.toMatchObject({
       code: "BROKER_UNAVAILABLE",
     });
-    expect([broker.health().healthy, told]).toEqual([false, ["gone"]]);
+    expect([broker.health().healthy, events]).toEqual([false, ["gone"]]);
     server = await startMockKafka(proxy.port);
     target.port = server.port;
 
@@ -121,7 +124,7 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
         () => false,
       ),
     );
-    expect(told.slice(0, 2)).toEqual(["gone", "back"]);
+    expect(events.slice(0, 2)).toEqual(["gone", "back"]);
     const [next] = await subscription.take(1);
     expect(next && numberOf(next)).toBe(2);
     await next?.ack();

@@ -23,18 +23,21 @@ export interface GroupOnTopic {
   readonly startsAtEnd: boolean;
 }
 
-/** Asks about topics and groups without joining or creating any. It throws the client's errors. */
+/** Queries topics and groups without joining or creating any. It throws the client's errors. */
 export interface KafkaInspector {
   /** Offsets that the group has not committed; more than the records if the topic is compacted or transactional. */
   lag(of: GroupOnTopic): Promise<number>;
   /** The codes of the ACL operations that the account has on a topic; undefined if the server does not report them. */
   operationsOn(topic: string): Promise<readonly number[] | undefined>;
-  /** Rejects if the account may not see the group's offsets. The client's `describeGroups` would say more, but it crashes the process on any error. */
+  /**
+   * Rejects if the account may not see the group's offsets. The client's `describeGroups` would return more, but it
+   * crashes the process on any error.
+   */
   checkGroup(group: string, topic: string): Promise<void>;
   close(): Promise<void>;
 }
 
-/** See {@link KafkaInspector}. It connects on first use. */
+/** Connects on first use. */
 export function openInspector(
   client: KafkaPackage,
   settings: KafkaSettings,

@@ -3,7 +3,7 @@ import type { KafkaSettings } from "./kafka-client.ts";
 import { blame, CODES, hasCode, NAME } from "./kafka-errors.ts";
 import { withSafeTokenRefresh } from "./token-refresh.ts";
 
-/** librdkafka logs an identical error every 30 seconds, so an older one is over. */
+/** librdkafka repeats a persistent error in its log every 30 seconds, so an older entry is no longer current. */
 const REPEATED_MS = 35_000;
 const LOG_ERRORS = 3;
 
@@ -14,13 +14,12 @@ const LOG_ERRORS = 3;
 export interface LoginWatch {
   /** The settings to make the client with. */
   readonly settings: KafkaSettings;
-  /** Takes the client's log events. */
+  /** Handles the client's log events. */
   hear(entry: { readonly message: string }): void;
   /** Run a call. If it gets no answer, it rejects with the login's failure, if there was one. */
   explain<Result>(act: () => Promise<Result>): Promise<Result>;
 }
 
-/** See {@link LoginWatch}. */
 export function watchLogin(settings: KafkaSettings, timeoutMs: number): LoginWatch {
   let logged: { readonly error: Error; readonly atMs: number } | undefined;
   let tokenProblem: string | undefined;

@@ -5,45 +5,51 @@ import type { OffsetCommits } from "./offset-commits.ts";
 import { createPartitionProgress, type PartitionProgress } from "./partition-progress.ts";
 import type { PartitionState } from "./plan-pauses.ts";
 
-/** A partition that is ours, and what of it is out. */
-interface Owned {
+/** An assigned partition and its unsettled messages. */
+interface AssignedPartition {
   readonly partition: number;
   readonly progress: PartitionProgress;
-  /** What was brought and is neither settled nor given back, with its offset. */
+  /** Fetched messages that are neither settled nor released, with their offsets. */
   readonly out: Map<Arrival, number>;
   isLeaving: boolean;
-  /** The end that was last committed without a message. */
+  /** The last end offset committed by `commitEnds`. */
   committedEnd?: number;
 }
 
-/** The partitions that a consumer has: what of them is out, and what of that may be committed. */
+/** Tracks a consumer's assigned partitions, their unsettled messages and their committable offsets. */
 export interface KafkaPartitions {
   assign(partitions: readonly number[]): void;
   has(partition: number): boolean;
-  /** Take note of messages; those of partitions that are not ours, or not for long, are left to others. */
+  /**
+   * Register fetched messages. Those of unassigned or revoked partitions are dropped, since the next owner fetches
+   * them.
+   */
   receive(messages: readonly KafkaMessage[]): readonly Arrival[];
-  /** There is nothing to come before this offset. */
+  /** Record that no more messages precede this offset. */
   reached(partition: number, offset: number): void;
-  /** Commit the ends that were reached, where all is settled. Every message that was fetched must have been received. */
+  /**
+   * Commit the end offsets of partitions with no unsettled messages. Every fetched message must have been passed to
+   * `receive`.
+   */
   commitEnds(): void;
   /**
-   * Others are to have these. What waits goes back; what is in somebody's hands may be settled until all of it is, or until `isOver`
-   * settles. What is settled by then is committed; the rest is lost to whoever has it.
+   * Give up revoked partitions. Buffered messages are dropped. Waits until the in-flight ones are settled or `isOver`
+   * resolves, and for their commits. Messages still unsettled are then marked lost.
    */
   handOver(partitions: readonly number[], isOver: Promise<void>): Promise<void>;
-  /** Others have these already, or will: all, where none are named. */
+  /** Drop partitions without waiting, and mark their unsettled messages lost. Default: all partitions. */
   lose(partitions?: readonly number[]): void;
   states(): readonly (PartitionState & { readonly next: number | undefined })[];
 }
 
 export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): KafkaPartitions {
-  const all = new Map<number, Owned>();
+  const all = new Map<number, AssignedPartition>();
   const changes = createBroadcast();
 
-  const toArrival = (owned: Owned, message: KafkaMessage): Arrival => {
+  const toArrival = (owned: AssignedPartition, message: KafkaMessage): Arrival => {
     const { topic, partition, offset, timestamp, key, value, headers = [] } = message;
     let redeliveries = 0;
-    /** Whether it was still ours to settle. */
+    /** Stop tracking the message. Returns false if it was already settled or lost. */
     const done = (): boolean => {
       const was = owned.out.delete(arrival);
       changes.notify();
@@ -61,7 +67,7 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
         if (!done()) return;
         owned.progress.settled(offset);
         const committable = owned.progress.committable() ?? 0;
-        // With one before it unsettled there is nothing that Kafka could note: that one's commit takes this along.
+        // While an earlier message is unsettled, the offset cannot advance. That message's commit will cover this one.
         if (committable > offset) await commits.commit(owned.partition, committable);
       },
       async requeue() {
@@ -113,7 +119,7 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
         if (end === undefined || isLeaving || progress.ahead() > 0) continue;
         if (end === committedEnd || end === progress.committable()) continue;
         owned.committedEnd = end;
-        commits.commit(partition, end).catch(() => undefined); // the next message's commit reports a lasting fault
+        commits.commit(partition, end).catch(() => undefined); // a persistent failure surfaces in the next message's commit
       }
     },
     async handOver(partitions, isOver) {

@@ -4,7 +4,7 @@ import type { KafkaConnection } from "./kafka-connection.ts";
 /** Kafka's codes of ACL operations. */
 const OPERATIONS = { Read: 3, Write: 4 } as const;
 
-/** What the account may not do of importing from a topic and replaying to others. */
+/** Report the permissions that the account lacks for importing from a topic and replaying to others. */
 export async function checkKafkaPermissions(
   kafka: KafkaConnection,
   { topic, group }: { readonly topic: string; readonly group: string },

@@ -7,7 +7,7 @@ type Report = Parameters<Extract<Parameters<KafkaProducer["on"]>[1], (...args: n
 
 const kafkaError = (code: number): KafkaError => Object.assign(new Error("no"), { code });
 
-/** A client whose server answers what a test says. */
+/** A fake client with scripted server responses. */
 function fakeKafka(
   answers: {
     readonly create?: KafkaError;
@@ -61,8 +61,8 @@ const brokerOn = (client: KafkaPackage, more = {}) =>
 
 afterEach(() => vi.useRealTimers());
 
-describe("Kafka, asked whether it is there", () => {
-  it("asks for no topic, since one that is asked for may be made", async () => {
+describe("Kafka ping", () => {
+  it("names no topic, since a metadata request may auto-create it", async () => {
     const { client, asked, created } = fakeKafka();
     await brokerOn(client).ping?.();
     expect([asked, created]).toEqual([
@@ -72,7 +72,7 @@ describe("Kafka, asked whether it is there", () => {
     expect(asked).toMatchObject([{ allTopics: false }]);
   });
 
-  it("says that it is not", async () => {
+  it("rejects and reports unhealthy when the server is unreachable", async () => {
     const { client } = fakeKafka({ ping: kafkaError(-195) });
     const broker = brokerOn(client);
     await expect(broker.ping?.()).rejects.toMatchObject({ code: "BROKER_UNAVAILABLE" });
@@ -80,8 +80,8 @@ describe("Kafka, asked whether it is there", () => {
   });
 });
 
-describe("Kafka, publishing", () => {
-  it("takes the subject for the key and the text for the value [BRK-30]", async () => {
+describe("Kafka publish", () => {
+  it("uses the subject as the key and the text as the value [BRK-30]", async () => {
     const { client, produced } = fakeKafka();
     await brokerOn(client, { prefix: "acme", createsTopics: false }).publish("orders", TEXT);
     const [topic, partition, value, key, , , headers] = produced[0] ?? [];
@@ -89,7 +89,7 @@ describe("Kafka, publishing", () => {
     expect(headers).toEqual([{ "content-type": "application/cloudevents+json; charset=utf-8" }]);
   });
 
-  it("throws what the delivery report says, an outage or a refusal [BRK-10]", async () => {
+  it("throws the delivery report's error as an outage or a rejection [BRK-10]", async () => {
     for (const [code, expected] of [
       [-192, "BROKER_UNAVAILABLE"],
       [10, "BROKER_REFUSED"],
@@ -100,14 +100,14 @@ describe("Kafka, publishing", () => {
     }
   });
 
-  it("names the package that is missing", async () => {
+  it("names the missing client package", async () => {
     const broker = kafkaBroker({ url: "kafka://nowhere.invalid" });
     await expect(broker.publish("orders", TEXT)).rejects.toThrow("@confluentinc/kafka-javascript");
   });
 });
 
-describe("Kafka, making topics", () => {
-  it("makes each once, with the partitions and copies that were asked for", async () => {
+describe("Kafka topic creation", () => {
+  it("creates each topic once, with the configured partitions and replicas", async () => {
     const { client, created, admin } = fakeKafka();
     const broker = brokerOn(client, { partitions: 3, replicas: 2 });
     await broker.createTopics(["orders"]);
@@ -116,7 +116,7 @@ describe("Kafka, making topics", () => {
     expect(admin.disconnect).toHaveBeenCalledOnce();
   });
 
-  it("leaves the number of copies to the server, and makes none where that is not wanted", async () => {
+  it("uses the server's replication factor by default, and creates nothing with `createsTopics: false`", async () => {
     const own = fakeKafka();
     await brokerOn(own.client).createTopics(["orders"]);
     expect(own.created).toEqual([{ topic: "orders", num_partitions: 16, replication_factor: -1 }]);
@@ -129,12 +129,12 @@ describe("Kafka, making topics", () => {
     ["is there already", 36, false],
     ["may not be made and is there", 29, true],
     ["cannot be made by request and is there", -165, true],
-  ])("takes a topic that %s", async (_, code, has) => {
+  ])("accepts a topic that %s", async (_, code, has) => {
     const { client } = fakeKafka({ create: kafkaError(code), has });
     await brokerOn(client).createTopics(["orders"]);
   });
 
-  it("throws if a topic may not be made and is not there, and asks again the next time", async () => {
+  it("throws if creating a missing topic is denied, and retries on the next call", async () => {
     vi.useFakeTimers();
     const { client, created } = fakeKafka({ create: kafkaError(31), has: false });
     const broker = brokerOn(client);

@@ -11,22 +11,25 @@ import type {
 import { CODES, hasCode } from "./kafka-errors.ts";
 import { type LoginWatch, watchLogin } from "./kafka-login.ts";
 
-/** A producer, connected. It reconnects by itself. */
+/** A connected producer. It reconnects automatically. */
 export interface ProducerSession extends Pick<LoginWatch, "explain"> {
-  /** @throws {KafkaError} unless the server has it */
+  /** @throws {KafkaError} unless the server acknowledges the record */
   produce(topic: string, record: KafkaRecord): Promise<void>;
   /** 0 if the topic does not exist. Lists all topics, because asking for one may create it. */
   countPartitions(topic: string): Promise<number>;
-  /** Make a topic, unless it is there. A server that does not let us, or knows no such request, may have it all the same. */
+  /**
+   * Create a topic unless it exists. If the server denies or does not support the request, succeeds if the topic exists
+   * anyway.
+   */
   createTopic(topic: NewTopic): Promise<void>;
-  /** Ask for the servers, and for no topic: one that is asked for may be made. */
+  /** Request cluster metadata without naming a topic, which could auto-create it. */
   ping(): Promise<void>;
   close(): Promise<void>;
 }
 
-/** What is produced. A null value is a tombstone. */
+/** A null value is a tombstone. */
 export interface KafkaRecord {
-  /** Default: by the key. */
+  /** Default: chosen by the key. */
   readonly partition?: number;
   readonly key: Buffer | string | null;
   readonly value: Buffer | null;
@@ -36,17 +39,17 @@ export interface KafkaRecord {
 export interface NewTopic {
   readonly topic: string;
   readonly num_partitions: number;
-  /** -1: as the server has it. */
+  /** -1 uses the server's default. */
   readonly replication_factor: number;
 }
 
-/** For a topic that may be about to be there. */
-const LOOKS = 10;
-const LOOK_MS = 100;
+/** Polling for a topic that the server may be auto-creating. */
+const TOPIC_POLLS = 10;
+const TOPIC_POLL_INTERVAL_MS = 100;
 
 export interface ProducerOptions {
   readonly settings: KafkaSettings;
-  /** For what is no publishing. */
+  /** Settings for the admin client. */
   readonly adminSettings: KafkaSettings;
   readonly timeoutMs: number;
 }
@@ -61,7 +64,7 @@ export async function openProducer(
   const login = watchLogin(settings, timeoutMs);
   const producer = new client.Producer(login.settings) as KafkaProducer & KafkaLog;
   producer.on("event.log", login.hear);
-  /** Publishes without an answer yet. */
+  /** Publishes that are waiting for a delivery report. */
   const pending = new Set<Settle>();
   producer.on("event.error", ignore);
   producer.on("delivery-report", (error, { opaque }) => (opaque as Settle)(error ?? undefined));
@@ -118,10 +121,10 @@ export async function openProducer(
   };
 }
 
-/** A server that makes topics itself does so when one is asked for, and has it a moment later. */
+/** A server with auto-creation creates a topic on the first metadata request, and lists it shortly afterwards. */
 async function exists(producer: KafkaProducer, topic: string, timeoutMs: number): Promise<boolean> {
-  for (let looks = 0; looks < LOOKS; looks += 1) {
-    if (looks > 0) await delay(LOOK_MS);
+  for (let polls = 0; polls < TOPIC_POLLS; polls += 1) {
+    if (polls > 0) await delay(TOPIC_POLL_INTERVAL_MS);
     const { topics } = await ask<KafkaMetadata>((answer) =>
       producer.getMetadata({ topic, timeout: timeoutMs }, answer),
     );
@@ -135,14 +138,14 @@ function disconnect(producer: KafkaProducer, timeoutMs: number): Promise<void> {
   return new Promise((resolve) => void producer.disconnect(timeoutMs, () => resolve()));
 }
 
-/** A call of the client's as a promise. */
+/** Promisify a callback-style client call. */
 export function call(run: (done: (error?: KafkaError | null) => void) => unknown): Promise<void> {
   return new Promise((resolve, reject) => {
     run((error) => (error ? reject(error) : resolve()));
   });
 }
 
-/** The same with a result. */
+/** Like `call`, with a result. */
 export function ask<Result>(
   run: (answer: (error: KafkaError | null | undefined, result: Result) => void) => unknown,
 ): Promise<Result> {
@@ -151,5 +154,5 @@ export function ask<Result>(
   });
 }
 
-/** What goes wrong is told by the calls that it concerns. */
+/** Errors are reported by the calls that they affect. */
 function ignore(): void {}

@@ -8,8 +8,8 @@ import {
 
 const of = (url: string, connection = {}) => ({ url, timeoutMs: 5_000, connection });
 
-describe("settings of Kafka's client", () => {
-  it("are plain for kafka:// and nobody", () => {
+describe("Kafka client settings", () => {
+  it("use plaintext without SASL for a kafka:// URL without a user", () => {
     const settings = clientSettings(of("kafka://127.0.0.1:9092"));
     expect(settings).toMatchObject({
       "bootstrap.servers": "127.0.0.1:9092",
@@ -21,7 +21,7 @@ describe("settings of Kafka's client", () => {
   it.each([
     ["kafka://u:p@h:9092", "sasl_plaintext", "PLAIN"],
     ["kafkas://u:p@h:9093?mechanism=SCRAM-SHA-512", "sasl_ssl", "SCRAM-SHA-512"],
-  ])("log in as the URL %s says", (url, security, mechanism) => {
+  ])("take the SASL login from the URL %s", (url, security, mechanism) => {
     expect(clientSettings(of(url))).toMatchObject({
       "security.protocol": security,
       "sasl.mechanism": mechanism,
@@ -30,17 +30,17 @@ describe("settings of Kafka's client", () => {
     });
   });
 
-  it("take TLS without a user, and what is escaped in a password", () => {
+  it("allow TLS without a user, and decode an escaped password", () => {
     expect(clientSettings(of("kafkas://h:9093"))).toMatchObject({ "security.protocol": "ssl" });
     expect(clientSettings(of("kafka://u:p%40ss%2F@h"))).toMatchObject({ "sasl.password": "p@ss/" });
   });
 
-  it("give way to what the user's own say: more servers, a certificate", () => {
+  it("let `connection` override the servers and add a CA certificate", () => {
     const own = { "bootstrap.servers": "a:9092,b:9092", "ssl.ca.location": "/ca.pem" };
     expect(clientSettings(of("kafkas://a:9092", own))).toMatchObject(own);
   });
 
-  it("do not give way where a promise rests on them [BRK-30]", () => {
+  it("ignore overrides that would break delivery guarantees [BRK-30]", () => {
     const own = { "enable.idempotence": false, acks: "0", "enable.auto.commit": true };
     expect(producerSettings(of("kafka://h", own), 1)).toMatchObject({
       "enable.idempotence": true,
@@ -69,7 +69,7 @@ describe("settings of Kafka's client", () => {
     expect(ignoredProperties(own)).toEqual([]);
   });
 
-  it("name each property that is ignored, unless it agrees", () => {
+  it("report each ignored property, unless its value matches the fixed one", () => {
     expect(
       ignoredProperties({ acks: -1, "delivery.timeout.ms": 1, "enable.auto.commit": true }),
     ).toEqual([
@@ -78,7 +78,7 @@ describe("settings of Kafka's client", () => {
     ]);
   });
 
-  it("make publishing idempotent, acknowledged by all replicas and limited in time [BRK-30][BRK-10]", () => {
+  it("make publishing idempotent, acknowledged by all replicas and subject to a timeout [BRK-30] [BRK-10]", () => {
     expect(producerSettings(of("kafka://h"), 1_048_576)).toMatchObject({
       "enable.idempotence": true,
       acks: "all",
@@ -87,7 +87,7 @@ describe("settings of Kafka's client", () => {
     });
   });
 
-  it("let nothing be committed but what is settled [BRK-30]", () => {
+  it("disable auto-commit, so that only settled offsets are committed [BRK-30]", () => {
     expect(
       consumerSettings(of("kafka://h"), { group: "g.t", leaseMs: 10_000, protocol: "classic" }),
     ).toMatchObject({
@@ -99,7 +99,7 @@ describe("settings of Kafka's client", () => {
     });
   });
 
-  it("leave to the server what it decides in the newer protocol of groups", () => {
+  it("omit the properties that the server controls under the `consumer` group protocol", () => {
     const group = { group: "g", leaseMs: 9_000, protocol: "consumer" } as const;
     const settings = consumerSettings(of("kafka://h"), group);
     expect(settings["group.protocol"]).toBe("consumer");

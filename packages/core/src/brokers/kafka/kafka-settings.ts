@@ -1,27 +1,33 @@
 import type { KafkaSettings } from "./kafka-client.ts";
 
-/** Waits between tries to reach a server. */
-const AGAIN_MIN_MS = 100;
-const AGAIN_MAX_MS = 1_000;
-/** A fetch waits so long at the server for a first message, and what is asked over its connection meanwhile waits along. */
+/** Reconnect backoff. */
+const RECONNECT_MIN_MS = 100;
+const RECONNECT_MAX_MS = 1_000;
+/**
+ * How long a fetch waits at the server for its first message. Other requests on the same connection are blocked
+ * meanwhile.
+ */
 const FETCH_WAIT_MS = 100;
-/** The library refuses less than a second more than that. */
+/** librdkafka requires at least one second more than `FETCH_WAIT_MS`. */
 const SOCKET_MIN_MS = 2_000;
-/** What surrounds a message's body: key, headers, framing. */
+/** Allowance for a message's key, headers and framing. */
 const FRAME_BYTES = 65_536;
-/** Fetched and not asked for yet, for a consumer; each is fetched again if its partition goes to another. */
-const AHEAD_KBYTES = 16_384;
-const AHEAD_MESSAGES = 1_000;
-/** Published and not on its way yet, at most. */
+/** Prefetch limits per consumer. Prefetched messages are fetched again if their partition is reassigned. */
+const PREFETCH_KBYTES = 16_384;
+const PREFETCH_MESSAGES = 1_000;
+/** Limit of the producer's send queue. */
 const QUEUE_KBYTES = 65_536;
-/** Between signs of life, of the time after which a consumer is taken for dead. */
-const HEARTBEATS = 4;
-/** Between looks for partitions that were added. */
+/** Heartbeats per session timeout. */
+const HEARTBEATS_PER_SESSION = 4;
+/** How often metadata is refreshed to detect added partitions. */
 const REFRESH_MS = 30_000;
-/** A consumer that has not looked for so long is taken for hung. It looks far more often, whatever its user does. */
+/**
+ * A consumer that has not polled for this long is considered hung. The source polls far more often, however slow the
+ * application is.
+ */
 const MAX_POLL_MS = 300_000;
 
-/** Properties that `connection` cannot change, with the reason, and the values that agree with it. */
+/** Properties that `connection` cannot change, each with the reason and the values that match the fixed one. */
 const FIXED: readonly (readonly [names: RegExp, reason: string, agreeing?: RegExp])[] = [
   [/^(request\.required\.)?acks$/, "publishing always waits for all replicas", /^(all|-1)$/],
   [/^enable\.idempotence$/, "publishing is always idempotent", /^true$/],
@@ -48,14 +54,17 @@ export function startsAtEnd(connection: KafkaSettings = {}): boolean {
   return /^(latest|largest|end)$/i.test(String(connection["auto.offset.reset"]));
 }
 
-/** What both kinds of clients are told. */
+/** Settings common to producers and consumers. */
 export interface ClientSettings {
   readonly url: string;
   readonly timeoutMs: number;
   readonly connection: KafkaSettings;
 }
 
-/** Servers, TLS and credentials of a URL, and how long is waited. `connection` takes the place of these, and of nothing that promises rest on. */
+/**
+ * Servers, TLS and credentials from the URL, plus timeouts. `connection` overrides these, but not the `FIXED`
+ * properties that delivery guarantees depend on.
+ */
 export function clientSettings({ url, timeoutMs, connection }: ClientSettings): KafkaSettings {
   const { protocol, host, username, password, searchParams } = new URL(url);
   const isSecure = protocol === "kafkas:";
@@ -75,16 +84,16 @@ export function clientSettings({ url, timeoutMs, connection }: ClientSettings): 
     "client.id": "sagascope",
     "socket.timeout.ms": Math.max(SOCKET_MIN_MS, timeoutMs),
     "socket.nagle.disable": true,
-    "reconnect.backoff.ms": AGAIN_MIN_MS,
-    "reconnect.backoff.max.ms": AGAIN_MAX_MS,
-    log_level: 0, // what goes wrong is told by calls and events; the library would write it to standard error
+    "reconnect.backoff.ms": RECONNECT_MIN_MS,
+    "reconnect.backoff.max.ms": RECONNECT_MAX_MS,
+    log_level: 0, // calls and events report errors; librdkafka would also write them to standard error
     ...Object.fromEntries(allowed),
   };
 }
 
 /**
- * Each message once and in order as far as the server is asked, with the word of all replicas in sync, or an error in time [BRK-30]. Keys
- * go to partitions as with Kafka's own Java client, so that one subject is in order whoever publishes.
+ * An idempotent, ordered producer that waits for all in-sync replicas or fails within the timeout [BRK-30]. Keys are
+ * partitioned as by Kafka's Java client, so a subject stays ordered whichever client publishes it.
  */
 export function producerSettings(settings: ClientSettings, maxBytes: number): KafkaSettings {
   return {
@@ -100,26 +109,26 @@ export function producerSettings(settings: ClientSettings, maxBytes: number): Ka
   };
 }
 
-/** How consumers share a topic. */
+/** Consumer group settings. */
 export interface GroupSettings {
   readonly group: string;
   readonly leaseMs: number;
   readonly protocol: "classic" | "consumer";
 }
 
-/** Nothing is committed by itself, and partitions move alone, while the others go on. */
+/** Auto-commit is off, and rebalancing is incremental, so partitions that do not move keep being consumed. */
 export function consumerSettings(
   settings: ClientSettings,
   { group, leaseMs, protocol }: GroupSettings,
 ): KafkaSettings {
   return {
     "fetch.wait.max.ms": FETCH_WAIT_MS,
-    "queued.max.messages.kbytes": AHEAD_KBYTES,
-    "queued.min.messages": AHEAD_MESSAGES,
-    "auto.offset.reset": "earliest", // a group that is new, or whose offsets are gone, skips nothing
-    ...(protocol === "classic" ? sharedByMembers(leaseMs) : {}),
+    "queued.max.messages.kbytes": PREFETCH_KBYTES,
+    "queued.min.messages": PREFETCH_MESSAGES,
+    "auto.offset.reset": "earliest", // a new group, or one whose offsets expired, skips no messages
+    ...(protocol === "classic" ? classicGroupSettings(leaseMs) : {}),
     "topic.metadata.refresh.interval.ms": REFRESH_MS,
-    "max.poll.interval.ms": Math.max(MAX_POLL_MS, leaseMs), // the library refuses less than the session timeout
+    "max.poll.interval.ms": Math.max(MAX_POLL_MS, leaseMs), // librdkafka rejects a value below the session timeout
     ...clientSettings(settings),
     "group.id": group,
     "group.protocol": protocol,
@@ -129,11 +138,11 @@ export function consumerSettings(
   };
 }
 
-/** With the newer protocol the server shares partitions out, and has these settings itself. */
-function sharedByMembers(leaseMs: number): KafkaSettings {
+/** Classic protocol only. With the `consumer` protocol, the server assigns partitions and owns these settings. */
+function classicGroupSettings(leaseMs: number): KafkaSettings {
   return {
     "partition.assignment.strategy": "cooperative-sticky",
     "session.timeout.ms": leaseMs,
-    "heartbeat.interval.ms": Math.floor(leaseMs / HEARTBEATS),
+    "heartbeat.interval.ms": Math.floor(leaseMs / HEARTBEATS_PER_SESSION),
   };
 }

@@ -13,8 +13,8 @@ const messageAt = (offset: number): KafkaMessage => ({
   value: Buffer.from(String(offset)),
 });
 
-/** A source on consumers that bring what a test lays before them. */
-function openScene(roomOf: (out: number) => number = (out) => 8 - out) {
+/** A source over fake consumers that return the messages a test queues. */
+function setup(roomOf: (out: number) => number = (out) => 8 - out) {
   const pushed: Arrival[] = [];
   const lost: Arrival[] = [];
   const consumers: { events: ConsumerEvents; next: KafkaMessage[]; log: string[] }[] = [];
@@ -38,7 +38,7 @@ function openScene(roomOf: (out: number) => number = (out) => 8 - out) {
       ...IDLE_INFLOW,
       room: () => roomOf(pushed.length - settled),
       push: (arrivals) => void pushed.push(...arrivals),
-      recall: (arrivals) => arrivals.slice(1), // the first is in somebody's hands
+      recall: (arrivals) => arrivals.slice(1), // the first is in flight
       lost: (arrivals) => void lost.push(...arrivals),
     },
     {
@@ -57,12 +57,12 @@ function openScene(roomOf: (out: number) => number = (out) => 8 - out) {
   return { source, consumers, pushed, lost, committed, settle };
 }
 
-/** What is looked for comes within milliseconds, but on a busy machine. */
-const until = (look: () => void) => vi.waitFor(look, { timeout: 30_000, interval: 5 });
+/** Conditions normally hold within milliseconds; the long timeout is for busy machines. */
+const until = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 
-describe("a consumer of a Kafka topic", () => {
-  it("commits what is settled without a gap, and nothing past what is not [BRK-30]", async () => {
-    const { source, consumers, pushed, committed, settle } = openScene();
+describe("a Kafka source", () => {
+  it("commits the contiguous settled offsets, and never past an unsettled one [BRK-30]", async () => {
+    const { source, consumers, pushed, committed, settle } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [consumer] = consumers;
     consumer?.events.onAssigned([0]);
@@ -79,8 +79,8 @@ describe("a consumer of a Kafka topic", () => {
     await source.close();
   });
 
-  it("hands a partition over once what is out of it is settled and committed, and what waits goes back", async () => {
-    const { source, consumers, pushed, committed, lost, settle } = openScene();
+  it("gives up a revoked partition once in-flight messages are committed, dropping buffered ones", async () => {
+    const { source, consumers, pushed, committed, lost, settle } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [consumer] = consumers;
     consumer?.events.onAssigned([0]);
@@ -98,8 +98,8 @@ describe("a consumer of a Kafka topic", () => {
     await source.close();
   });
 
-  it("resumes a partition that it paused for others and is given again, since the library keeps the pause", async () => {
-    const { source, consumers, pushed, settle } = openScene();
+  it("resumes a paused partition when it is reassigned, since librdkafka remembers the pause", async () => {
+    const { source, consumers, pushed, settle } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [consumer] = consumers;
     consumer?.events.onAssigned([0, 1]);
@@ -115,8 +115,8 @@ describe("a consumer of a Kafka topic", () => {
     await source.close();
   });
 
-  it("begins anew once the group has gone on without it, and does not hear the consumer that it left", async () => {
-    const { source, consumers, pushed, lost } = openScene();
+  it("rejoins after losing its assignment, and ignores events from the old consumer", async () => {
+    const { source, consumers, pushed, lost } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [old] = consumers;
     old?.events.onAssigned([0]);
@@ -127,15 +127,15 @@ describe("a consumer of a Kafka topic", () => {
     await until(() => expect(consumers).toHaveLength(2));
     const next = consumers[1];
     next?.events.onAssigned([0]);
-    await old?.events.onRevoked([0], false); // as it is being closed
+    await old?.events.onRevoked([0], false); // emitted while the old consumer closes
     next?.next.push(messageAt(0));
     await until(() => expect(pushed).toHaveLength(2));
     expect(old?.log).toEqual(["closed"]);
     await source.close();
   });
 
-  it("pauses a partition whose first message stays unsettled while others come, and goes on once it is", async () => {
-    const { source, consumers, pushed, settle } = openScene();
+  it("pauses a partition that is `aheadMax` past an unsettled message, and resumes once it is settled", async () => {
+    const { source, consumers, pushed, settle } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [consumer] = consumers;
     consumer?.events.onAssigned([0]);
@@ -148,9 +148,9 @@ describe("a consumer of a Kafka topic", () => {
     await source.close();
   });
 
-  it("pauses everything while there is no room, so that it hears its group and takes nothing", async () => {
+  it("pauses all partitions while the buffer is full, so that it can poll without fetching", async () => {
     let isFull = true;
-    const { source, consumers } = openScene(() => (isFull ? 0 : 8));
+    const { source, consumers } = setup(() => (isFull ? 0 : 8));
     await until(() => expect(consumers).toHaveLength(1));
     const [consumer] = consumers;
     consumer?.events.onAssigned([0, 1]);
@@ -160,11 +160,11 @@ describe("a consumer of a Kafka topic", () => {
     await source.close();
   });
 
-  it("tells why it cannot begin, also where nobody was even asked", async () => {
-    const told: unknown[] = [];
+  it("reports a startup failure that happens before any server is contacted", async () => {
+    const errors: unknown[] = [];
     const missing = new MissingExtraError("@confluentinc/kafka-javascript");
     const source = createKafkaSource(
-      { ...IDLE_INFLOW, failed: (error) => void told.push(error) },
+      { ...IDLE_INFLOW, failed: (error) => void errors.push(error) },
       {
         ensure: async () => undefined,
         onMissing: () => undefined,
@@ -174,7 +174,7 @@ describe("a consumer of a Kafka topic", () => {
         open: () => Promise.reject(missing),
       },
     );
-    await until(() => expect(told).toContain(missing));
+    await until(() => expect(errors).toContain(missing));
     await source.close();
   });
 });

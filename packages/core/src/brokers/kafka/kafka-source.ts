@@ -10,13 +10,13 @@ import { planPauses } from "./plan-pauses.ts";
 
 export interface KafkaSourceParts {
   readonly ensure: () => Promise<void>;
-  /** The topic may be gone. */
+  /** Called when the topic may have been deleted. */
   readonly onMissing: () => void;
   readonly open: (events: ConsumerEvents) => Promise<ConsumerSession>;
   readonly timeoutMs: number;
-  /** How long a partition that another consumer is to have stays, for what of it is in somebody's hands. */
+  /** How long a revoked partition is kept while its in-flight messages are settled. */
   readonly handoverMs: number;
-  /** Offsets of a partition that may be brought beyond its first unsettled one. */
+  /** How many offsets of a partition may be fetched past its first unsettled one. */
   readonly aheadMax: number;
   /**
    * Also commit the end of a partition that has nothing unsettled. Without that, a group that starts at the end skips what arrives
@@ -25,41 +25,45 @@ export interface KafkaSourceParts {
   readonly commitsEnds?: boolean;
 }
 
-/** Between looks at what the library has fetched. */
-const LOOK_MS = 20;
-/** The same while it is waited for the word that offsets are committed, which comes by the same way. */
-const COMMIT_LOOK_MS = 1;
-/** Without room for so long, partitions are paused, so that the group can be heard without anything being brought. */
-const FULL_MS = 250;
-/** Sooner if so many came while there was no room. */
-const SPARE_MAX = 16;
+/** How often librdkafka is polled for fetched messages. */
+const POLL_INTERVAL_MS = 20;
+/** The polling interval while a commit is in flight, since its result arrives through the same poll. */
+const COMMIT_POLL_INTERVAL_MS = 1;
+/**
+ * After the buffer has been full for this long, partitions are paused, so that polling for group events returns no
+ * messages.
+ */
+const PAUSE_AFTER_FULL_MS = 250;
+/** Pause earlier if this many messages arrived while the buffer was full. */
+const OVERFLOW_MAX = 16;
 const BATCH_MAX = 256;
-/** Waits after failures in a row. */
-const AGAIN_MIN_MS = 50;
-const AGAIN_MAX_MS = 2_000;
-/** How often a topic that seems empty is looked at, for messages that were on their way. */
-const LOOKS = 2;
+/** Backoff after consecutive failures. */
+const BACKOFF_MIN_MS = 50;
+const BACKOFF_MAX_MS = 2_000;
+/** How many times a topic must appear empty, to allow for messages in transit. */
+const EMPTY_CHECKS = 2;
 
 /**
- * A member of a consumer group. What is handed back stays here, at the head of its subject, and others of its partition go on beside it;
- * the committed offset waits, so that nothing unsettled is ever skipped. A partition changes hands only once what is out of it is settled.
+ * A consumer group member. A nacked message stays in the local buffer at the head of its subject, while other subjects
+ * of its partition continue. The committed offset does not advance past it, so no unsettled message is skipped. A
+ * revoked partition is given up once its in-flight messages are settled, or after `handoverMs`.
  */
 export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): BrokerSource {
   const stopped = new AbortController();
   const { signal } = stopped;
   const paused = new Set<number>();
   let session: ConsumerSession | undefined;
-  /** Whose events are listened to. */
+  /** Identifies the current consumer; events from earlier ones are ignored. */
   let current: object | undefined;
-  let isBringing = true;
+  let isFetching = true;
   let isJoined = false;
-  /** The library, or a call, had trouble: what is at it is asked before anything else. */
-  let isInDoubt = false;
+  /** librdkafka or a call reported an error, so the next poll first probes the server. */
+  let needsProbe = false;
   let isBroken = false;
-  /** Came along with the word of a commit, while there was no room. */
-  let spare: readonly KafkaMessage[] = [];
+  /** Messages returned by polls for a commit result while the buffer was full. */
+  let overflow: readonly KafkaMessage[] = [];
   let fullSinceMs: number | undefined;
-  let isHolding = false;
+  let shouldPauseAll = false;
   let arrived = 0;
 
   const commits = createOffsetCommits(async (offsets) => {
@@ -70,13 +74,15 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
       try {
         return await session.commit(ours);
       } catch (error) {
-        // While a group is shared out anew nothing is wrong; how long that takes is up to what others have in hand. But it waits for us
-        // if we are the ones to hand something over.
-        const isPatient = hasCode(error, ...CODES.sharingOut) && !signal.aborted && !isLeaving();
-        const limitMs = isPatient ? parts.handoverMs : parts.timeoutMs;
+        // Commits fail during a rebalance, which lasts until other members have settled their in-flight messages, so
+        // retry for longer. Do not if this consumer is giving up a partition, because the rebalance is then waiting for
+        // it.
+        const waitsForRebalance =
+          hasCode(error, ...CODES.sharingOut) && !signal.aborted && !isLeaving();
+        const limitMs = waitsForRebalance ? parts.handoverMs : parts.timeoutMs;
         const isTooLate = performance.now() - startedMs > limitMs;
         if (isTooLate || !isTransient(error as KafkaError)) throw blame(error);
-        await delay(LOOK_MS);
+        await delay(POLL_INTERVAL_MS);
       }
     }
   });
@@ -90,18 +96,20 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     signal.addEventListener("abort", () => resolve()),
   );
 
-  /** The library keeps a pause over the time that a partition is with others: it would be silent for good when it is ours again. */
-  const resumeGiven = (given: readonly number[]): void => {
-    const silent = given.filter((partition) => paused.delete(partition));
-    if (silent.length > 0) session?.resume(silent);
+  /**
+   * librdkafka remembers a pause across reassignments, so a partition that returns would otherwise stay paused forever.
+   */
+  const resumeAssigned = (given: readonly number[]): void => {
+    const stillPaused = given.filter((partition) => paused.delete(partition));
+    if (stillPaused.length > 0) session?.resume(stillPaused);
   };
 
-  /** One that was dropped may still be told of partitions, which are the next one's by then. */
+  /** A dropped consumer may still emit events for partitions that its replacement owns by then. */
   const eventsOf = (own: object): ConsumerEvents => ({
     onAssigned(given) {
       if (own !== current) return;
       partitions.assign(given);
-      resumeGiven(given);
+      resumeAssigned(given);
       isJoined = true;
       inflow.worked();
     },
@@ -109,30 +117,33 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
       if (own !== current) return;
       if (isLost) {
         partitions.lose(given);
-        isBroken = true; // who has forgotten the group may have forgotten the topic as well
+        isBroken = true; // a server that lost the group may have lost the topic too
       } else {
         const over = new AbortController();
         const timeUp = delay(parts.handoverMs, undefined, { signal: over.signal });
         await partitions.handOver(given, Promise.race([timeUp.catch(() => undefined), stopping]));
         over.abort();
       }
-      spare = spare.filter(({ partition }) => partitions.has(partition));
+      overflow = overflow.filter(({ partition }) => partitions.has(partition));
     },
     onEnd(partition, offset) {
       if (own === current) partitions.reached(partition, offset);
     },
     onTrouble(error) {
       if (own !== current) return;
-      isInDoubt = true;
+      needsProbe = true;
       isBroken ||= hasCode(error, CODES.fatal);
     },
   });
 
-  /** Without a server the library may take its time. */
+  /** Closing can block for a long time while the server is unreachable. */
   const leave = (consumer: ConsumerSession): Promise<void> =>
     withinTime({ timeoutMs: parts.timeoutMs }, () => consumer.close()).catch(() => undefined);
 
-  /** Begin anew: what was ours goes to others, or comes to us again. */
+  /**
+   * Discard the consumer so that the next poll rejoins the group. Its partitions are reassigned, possibly to this
+   * source.
+   */
   const drop = (): void => {
     const dropped = session;
     session = undefined;
@@ -140,7 +151,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     isJoined = false;
     isBroken = false;
     paused.clear();
-    spare = [];
+    overflow = [];
     partitions.lose();
     parts.onMissing();
     if (dropped !== undefined) void leave(dropped);
@@ -152,20 +163,20 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     inflow.push(arrivals);
   };
 
-  /** Pausing throws away what the library has fetched, so it is not done for a moment without room. */
+  /** Pausing discards librdkafka's prefetched messages, so do not pause if the buffer is only briefly full. */
   const noteRoom = (room: number): void => {
     if (room > 0) {
       fullSinceMs = undefined;
-      isHolding = false;
+      shouldPauseAll = false;
       return;
     }
     fullSinceMs ??= performance.now();
-    const isLong = performance.now() - fullSinceMs >= FULL_MS;
-    isHolding ||= !isBringing || isLong || spare.length >= SPARE_MAX;
+    const isLong = performance.now() - fullSinceMs >= PAUSE_AFTER_FULL_MS;
+    shouldPauseAll ||= !isFetching || isLong || overflow.length >= OVERFLOW_MAX;
   };
 
-  const regulate = (consumer: ConsumerSession): void => {
-    const limits = { isFull: isHolding, aheadMax: parts.aheadMax };
+  const applyBackpressure = (consumer: ConsumerSession): void => {
+    const limits = { isFull: shouldPauseAll, aheadMax: parts.aheadMax };
     const { pause, resume } = planPauses(partitions.states(), paused, limits);
     if (pause.length > 0) consumer.pause(pause);
     if (resume.length > 0) consumer.resume(resume);
@@ -173,63 +184,66 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     for (const partition of resume) paused.delete(partition);
   };
 
-  /** @returns how long to wait before the next turn */
-  const turn = async (): Promise<number> => {
+  /** @returns the delay before the next poll, in milliseconds */
+  const pollOnce = async (): Promise<number> => {
     if (isBroken) drop();
     if (session === undefined) {
       await parts.ensure();
       current = {};
       session = await parts.open(eventsOf(current));
-      isInDoubt = false;
+      needsProbe = false;
       if (signal.aborted) return 0;
     }
-    if (isInDoubt) {
-      isInDoubt = false; // unless more comes meanwhile
+    if (needsProbe) {
+      needsProbe = false; // cleared first, so that an error during the probe sets it again
       await session.probe();
       inflow.worked();
     }
-    const room = isBringing ? inflow.room() : 0;
-    if (room > 0 && spare.length > 0) {
-      const messages = spare.slice(0, room);
-      spare = spare.slice(room);
+    const room = isFetching ? inflow.room() : 0;
+    if (room > 0 && overflow.length > 0) {
+      const messages = overflow.slice(0, room);
+      overflow = overflow.slice(room);
       push(messages);
       return 0;
     }
     noteRoom(room);
-    if (room === 0 && !isHolding && !commits.isBusy()) return LOOK_MS;
-    regulate(session);
+    if (room === 0 && !shouldPauseAll && !commits.isBusy()) return POLL_INTERVAL_MS;
+    applyBackpressure(session);
     const messages = await session.take(room === 0 ? 1 : Math.min(room, BATCH_MAX));
-    if (parts.commitsEnds && isBringing && messages.length + spare.length === 0)
+    if (parts.commitsEnds && isFetching && messages.length + overflow.length === 0)
       partitions.commitEnds();
-    if (messages.length === 0) return commits.isBusy() ? COMMIT_LOOK_MS : LOOK_MS;
+    if (messages.length === 0) return commits.isBusy() ? COMMIT_POLL_INTERVAL_MS : POLL_INTERVAL_MS;
     inflow.worked();
     if (room > 0) push(messages);
-    else if (isBringing) spare = [...spare, ...messages];
-    return room > 0 ? 0 : COMMIT_LOOK_MS;
+    else if (isFetching) overflow = [...overflow, ...messages];
+    return room > 0 ? 0 : COMMIT_POLL_INTERVAL_MS;
   };
 
   const loop = async (): Promise<void> => {
     let failures = 0;
     while (!signal.aborted) {
       try {
-        const waitMs = await turn();
+        const waitMs = await pollOnce();
         failures = 0;
         if (waitMs > 0) await wait(waitMs);
       } catch (error) {
-        isInDoubt = true;
+        needsProbe = true;
         inflow.failed(blame(error));
         isBroken ||= hasCode(error, CODES.fatal, CODES.unknownTopic);
         failures += 1;
-        await wait(Math.min(AGAIN_MAX_MS, AGAIN_MIN_MS * 2 ** (failures - 1)));
+        await wait(Math.min(BACKOFF_MAX_MS, BACKOFF_MIN_MS * 2 ** (failures - 1)));
       }
     }
   };
   const looping = loop();
 
-  /** Whether everything of our partitions was brought, but for what cannot come now. */
+  /**
+   * Whether all assigned partitions are fetched to their end, ignoring those that are paused, revoked or blocked by a
+   * full buffer.
+   */
   const isAtEnd = async (consumer: ConsumerSession): Promise<boolean> => {
     if (inflow.room() === 0) return true;
-    if (spare.length > 0) return false;
+    if (overflow.length > 0) return false;
     const open = partitions
       .states()
       .filter(({ partition, isLeaving }) => !isLeaving && !paused.has(partition));
@@ -240,28 +254,28 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   return {
     leaseMs: undefined,
     async isEmpty() {
-      for (let looks = 0; looks < LOOKS; looks += 1) {
+      for (let checks = 0; checks < EMPTY_CHECKS; checks += 1) {
         if (signal.aborted) return true;
         const before = arrived;
         const isEnd =
           session !== undefined &&
           isJoined &&
-          !isInDoubt &&
+          !needsProbe &&
           (await isAtEnd(session).catch(() => false));
-        await wait(LOOK_MS);
+        await wait(POLL_INTERVAL_MS);
         if (!isEnd || arrived > before) return false;
       }
       return true;
     },
     async pause() {
-      isBringing = false;
+      isFetching = false;
     },
     async close() {
       stopped.abort();
       await looping;
       while (commits.isBusy()) {
-        await session?.take(1).catch(() => undefined); // what comes with the word of a commit is left to others
-        await delay(COMMIT_LOOK_MS);
+        await session?.take(1).catch(() => undefined); // poll for the commit result; any message returned is left for the next owner
+        await delay(COMMIT_POLL_INTERVAL_MS);
       }
       if (session !== undefined) await leave(session);
       partitions.lose();

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createOffsetCommits } from "./offset-commits.ts";
 
-/** A broker that answers when it is told to. */
+/** A fake broker that responds only when the test calls `answer`. */
 function slowBroker() {
   const sent: (readonly (readonly [number, number])[])[] = [];
   const answers: ((error?: Error) => void)[] = [];
@@ -13,7 +13,7 @@ function slowBroker() {
         answers.push((error) => (error === undefined ? resolve() : reject(error)));
       }),
   );
-  /** Answer the request that is out, and let what follows begin. */
+  /** Respond to the request in flight, and let the next one start. */
   const answer = async (error?: Error) => {
     answers.shift()?.(error);
     await new Promise((resolve) => setImmediate(resolve));
@@ -23,8 +23,8 @@ function slowBroker() {
 
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 
-describe("commits of offsets [BRK-30]", () => {
-  it("go one request at a time; what comes meanwhile goes along with the next, the latest a partition", async () => {
+describe("offset commits [BRK-30]", () => {
+  it("send one request at a time, batching each partition's latest offset into the next", async () => {
     const { commits, sent, answer } = slowBroker();
     const done: string[] = [];
     void commits.commit(0, 5).then(() => done.push("first"));
@@ -49,7 +49,7 @@ describe("commits of offsets [BRK-30]", () => {
     expect(commits.isBusy()).toBe(false);
   });
 
-  it("that fail are told to those who wait for them, and the next goes out all the same", async () => {
+  it("reject their callers on failure, and still send the next request", async () => {
     const { commits, sent, answer } = slowBroker();
     const first = expect(commits.commit(0, 5)).rejects.toThrow("gone");
     await settle();
@@ -61,7 +61,7 @@ describe("commits of offsets [BRK-30]", () => {
     expect(sent).toEqual([[[0, 5]], [[0, 6]]]);
   });
 
-  it("of a partition that is somebody else's now are not sent, and hold nobody up", async () => {
+  it("skip a partition that was given up, without blocking its callers", async () => {
     const { commits, sent, answer } = slowBroker();
     void commits.commit(0, 5);
     await settle();
@@ -74,7 +74,7 @@ describe("commits of offsets [BRK-30]", () => {
     expect(sent).toEqual([[[0, 5]], [[0, 6]]]);
   });
 
-  it("never go back, and end at the highest offset asked for", async () => {
+  it("never move backwards, and end at the highest requested offset", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(fc.tuple(fc.nat(2), fc.nat(9)), { minLength: 1, maxLength: 40 }),

@@ -1,17 +1,17 @@
-/** Commits offsets a few at a time: one request is out, and what comes meanwhile goes along with the next. */
+/** Batches offset commits: one request is in flight, and offsets that arrive meanwhile go into the next. */
 export interface OffsetCommits {
   /**
    * Commit a partition's offset, or a later one.
    *
-   * @returns once the broker has noted it, or the partition was forgotten
+   * @returns once the broker has stored it, or the partition was dropped with `forget`
    * @throws whatever `send` throws
    */
   commit(partition: number, offset: number): Promise<void>;
-  /** It is not ours any more: what was not sent yet must not be, or it would set back whoever has it now. */
+  /** Drop the unsent offset of a partition that is no longer assigned. Sending it could rewind the new owner. */
   forget(partition: number): void;
-  /** Whether somebody waits for a commit. */
+  /** Whether a commit is pending or in flight. */
   isBusy(): boolean;
-  /** Settles once nobody does, well or not. */
+  /** Resolves once all commits have finished, successfully or not. */
   idle(): Promise<void>;
 }
 
@@ -20,7 +20,7 @@ export function createOffsetCommits(
   send: (offsets: ReadonlyMap<number, number>) => Promise<void>,
 ): OffsetCommits {
   let waiting = new Map<number, number>();
-  /** What is committed with the next request. */
+  /** The next request, which has not been sent yet. */
   let next: Promise<void> | undefined;
   let current: Promise<void> = Promise.resolve();
   let busy = 0;
@@ -28,7 +28,7 @@ export function createOffsetCommits(
   const sendWaiting = async (before: Promise<void>): Promise<void> => {
     busy += 1;
     try {
-      await before.catch(() => undefined); // who waits for that one is told
+      await before.catch(() => undefined); // that request's own callers receive its error
       next = undefined;
       const offsets = waiting;
       waiting = new Map();

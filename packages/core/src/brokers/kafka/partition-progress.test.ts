@@ -7,14 +7,14 @@ const offsets = fc
   .uniqueArray(fc.nat(500), { minLength: 1, maxLength: 60 })
   .map((some) => some.sort((one, other) => one - other));
 
-describe("a partition's progress [BRK-30]", () => {
-  it("commits nothing before something was received", () => {
+describe("partition progress [BRK-30]", () => {
+  it("commits nothing before a message is received", () => {
     const progress = createPartitionProgress();
     progress.reached(40);
     expect([progress.committable(), progress.next(), progress.ahead()]).toEqual([undefined, 40, 0]);
   });
 
-  it("commits the contiguous settled prefix, whatever is settled behind it", () => {
+  it("commits only the contiguous settled prefix", () => {
     const progress = createPartitionProgress();
     for (const offset of [10, 11, 12, 13]) progress.received(offset);
     progress.settled(11);
@@ -26,7 +26,7 @@ describe("a partition's progress [BRK-30]", () => {
     expect([progress.committable(), progress.ahead(), progress.next()]).toEqual([14, 0, 14]);
   });
 
-  it("never passes an unsettled offset, never goes back, and ends behind the last, in whatever order is settled", () => {
+  it("never passes an unsettled offset, never moves backwards and ends after the last, in any settlement order", () => {
     fc.assert(
       fc.property(
         offsets.chain((all) =>
@@ -78,7 +78,7 @@ describe("a partition's progress [BRK-30]", () => {
     );
   });
 
-  it("a settled offset that comes again, or was never received, changes nothing", () => {
+  it("ignores a repeated or unknown offset being settled", () => {
     const progress = createPartitionProgress();
     progress.received(3);
     progress.settled(99);
