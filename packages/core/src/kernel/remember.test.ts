@@ -1,14 +1,14 @@
 import { describe, expect, it, vi } from "vitest";
 import { remember } from "./remember.ts";
 
-describe("a remembered test of names", () => {
-  it("is made once a name, whatever the answer", () => {
+describe("memoizeByName", () => {
+  it("calls the function once per name, even for falsy results", () => {
     const test = vi.fn((name: string) => name === "pin");
     expect(["pin", "sku", "pin", "sku"].map(remember(test))).toEqual([true, false, true, false]);
     expect(test).toHaveBeenCalledTimes(2);
   });
 
-  it("keeps neither long names nor any number of them", () => {
+  it("does not cache long names, and bounds the cache size", () => {
     const test = vi.fn(() => true);
     const long = "x".repeat(65);
     const names = [long, long, ...Array.from({ length: 2_001 }, (_name, at) => `n${at}`), "n0"];

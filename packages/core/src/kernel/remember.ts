@@ -1,18 +1,18 @@
-/** Names are short and few. What is longer or more comes from somebody who makes them up, and must not fill the memory. */
+/** Real names are short and few. These limits keep arbitrary input from exhausting memory. */
 const NAME_LENGTH_MAX = 64;
 const NAMES_MAX = 2_000;
 
-/** A pure function of names that keeps its answers, within bounds. */
+/** Memoize a pure function of a name, with a bounded cache. */
 export function remember<Answer>(test: (name: string) => Answer): (name: string) => Answer {
-  const answers = new Map<string, Answer>();
+  const cache = new Map<string, Answer>();
   return (name) => {
     if (name.length > NAME_LENGTH_MAX) return test(name);
-    const known = answers.get(name);
+    const known = cache.get(name);
     if (known !== undefined) return known;
-    if (answers.size >= NAMES_MAX) answers.clear();
+    if (cache.size >= NAMES_MAX) cache.clear();
     const answer = test(name);
-    // A piece cut from a text keeps all of that text alive; a copy does not.
-    answers.set(structuredClone(name), answer);
+    // A substring keeps its whole parent string in memory; a copy does not.
+    cache.set(structuredClone(name), answer);
     return answer;
   };
 }

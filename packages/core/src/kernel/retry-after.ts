@@ -1,11 +1,11 @@
 import { isDate } from "./realm.ts";
 
-/** A longer delay is more likely a wrong unit or clock than a request. */
+/** A longer delay more likely indicates a wrong unit or clock. */
 const RETRY_AFTER_MAX_MS = 7 * 86_400_000;
 const SECONDS = /^\d+(\.\d+)?$/;
 /** HTTP dates begin with the day of the week; `Date.parse` alone would accept almost any text with a number. */
 const DATE = /^((Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]*,? |\d{4}-\d\d-\d\dT)/;
-/** The obsolete asctime format is in GMT without saying so. */
+/** The obsolete asctime format is implicitly in GMT. */
 const ASCTIME = /^\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}$/;
 
 interface RetryAfterOptions extends ErrorOptions {

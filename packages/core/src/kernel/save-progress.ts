@@ -1,4 +1,4 @@
-/** Where the arguments of a call keep the function that stores its progress. */
+/** The key under which a call's arguments hold the function that stores its progress. */
 export const SAVE_PROGRESS = Symbol.for("sagascope.saveProgress");
 
 /** The part of a call's arguments that {@link saveProgress} uses. */
@@ -7,8 +7,9 @@ export interface ProgressSaver {
 }
 
 /**
- * Store how far a long call has come, as JSON. Its next attempt receives that as `progress`, and the console shows it. Does nothing
- * outside the engine, such as under plain XState. Rejects if the value cannot be stored, or if this attempt is no longer current.
+ * Store the progress of a long-running call, as JSON. The next attempt receives it as `progress`, and the console shows
+ * it. Does nothing outside the engine, such as under plain XState. Rejects if the value cannot be stored, or if this
+ * attempt is no longer current.
  *
  * @param call - the service's argument, or `durableCall(self)`
  */

@@ -1,11 +1,14 @@
-/** `JSON.stringify` whose numbers `parseExact` reads as numbers: those beyond ±(2^53 − 1) are written in exponent notation. */
+/**
+ * Like `JSON.stringify`, but writes numbers beyond ±(2^53 − 1) in exponent notation, so that `parseExact` reads them
+ * back as numbers.
+ */
 export function stringifyDoubles(value: unknown): string {
   return rewrite(JSON.stringify(value), (number) =>
     Math.abs(Number(number)) > Number.MAX_SAFE_INTEGER ? Number(number).toExponential() : undefined,
   );
 }
 
-/** Replace the numbers of a valid JSON text for which `replace` returns a text. */
+/** Replace each number in a valid JSON text for which `replace` returns a string. */
 export function rewrite(text: string, replace: (number: string) => string | undefined): string {
   let rewritten = "";
   let from = 0;

@@ -1,6 +1,6 @@
 import { isError, isNativePrototype, isPlainPrototype, isPromise } from "./realm.ts";
 
-/** What JSON does not say about an error, a class instance, or an object with fields that were left out. */
+/** The information that JSON loses about an error, a class instance, or an object with omitted fields. */
 export interface StoredClass {
   /** The names of its class and that class's ancestors, without `Error` and `Object`. Empty for a plain object. */
   readonly names: readonly string[];
@@ -8,7 +8,9 @@ export interface StoredClass {
   readonly inherited?: readonly string[];
   /** Its own fields that could not be stored. */
   readonly omitted?: readonly string[];
-  /** The methods of the class cannot work on the stored data, which came from `toJSON` or lacks private state. */
+  /**
+   * Set if the class's methods cannot work on the stored data, because it came from `toJSON` or lacks private state.
+   */
   readonly isSummary?: true;
 }
 
@@ -21,13 +23,12 @@ export interface StoredClass {
  */
 export type LossReporter = (loss: "class" | "field" | "suspected", message: string) => void;
 
-/** What restoring the class of a value needs. */
+/** The dependencies of {@link restoreClass}. */
 export interface ClassRestoring {
   readonly classes: KnownClasses;
   readonly report: LossReporter;
 }
 
-/** Any class. */
 export type AnyClass = abstract new (...args: never[]) => unknown;
 
 const BUILT_IN = [
@@ -42,12 +43,12 @@ const BUILT_IN = [
 const INSPECT = Symbol.for("nodejs.util.inspect.custom");
 /** Loggers, serializers and `await` probe any object for these. */
 const PROBED = new Set(["constructor", "toJSON", "then", "inspect", "cause", "errors"]);
-/** Such as the 25 codes of `DOMException`. */
+/** Matches constants, such as the 25 codes of `DOMException`. */
 const CONSTANT = /^[A-Z_]+$/;
 /** Bounds what each instance adds to a snapshot. */
 const MEMBERS_MAX = 40;
 
-/** Restored objects, so that they are stored again with the class that they had. */
+/** The original class of each restored object, so that it is kept when the object is stored again. */
 const restored = new WeakMap<object, StoredClass>();
 /** Restored objects whose class this process has not seen. */
 const unresolved = new WeakMap<object, ClassRestoring & { readonly isError: boolean }>();
@@ -70,7 +71,7 @@ export class KnownClasses {
   learn(prototype: object): readonly string[] {
     const names = ancestryOf(prototype).map(nameOf);
     const known = this.#prototypes.get(names.join());
-    // Another realm's TypeError is not a second class of that name.
+    // Another realm's TypeError does not count as a second class with that name.
     if (known && isNativePrototype(prototype, nameOf(known))) return names;
     this.#prototypes.set(
       names.join(),
@@ -89,15 +90,18 @@ export class KnownClasses {
   }
 }
 
-/** The class that an object was restored with, if it was. Ask this before `instanceof`, which such an object may report. */
+/**
+ * The class that an object was restored with, if any. Check this before using `instanceof`, which may report a loss on
+ * such an object.
+ */
 export function restoredClassOf(value: object): StoredClass | undefined {
   return restored.get(value);
 }
 
 /**
- * Describe an object of which only `data` is stored.
+ * Describe the class of an object of which only `data` is stored.
  *
- * @returns undefined if JSON says everything about it
+ * @returns undefined if JSON loses no information about it
  */
 export function describeClass(
   value: object,
@@ -124,7 +128,7 @@ export function describeClass(
   };
 }
 
-/** Give a revived object its class again. What cannot be restored is reported when it is used, and not before. */
+/** Restore the class of a revived object. Parts that cannot be restored are reported lazily, when they are used. */
 export function restoreClass(value: object, stored: StoredClass, restoring: ClassRestoring): void {
   const { names, inherited = [], omitted = [], isSummary } = stored;
   const prototype = restoring.classes.find(names);
@@ -151,7 +155,10 @@ export function restoreClass(value: object, stored: StoredClass, restoring: Clas
   installErrorHook();
 }
 
-/** A class's own serializers may need private state, which the copy lacks; logging it must not throw. */
+/**
+ * Hides the class's serializers, which may need private state that the copy lacks and would then throw when it is
+ * logged.
+ */
 function adopt(value: object, prototype: object): void {
   for (const key of [INSPECT, "toJSON"]) {
     if (key in prototype && !Object.hasOwn(value, key)) defineHidden(value, key, undefined);
@@ -159,7 +166,9 @@ function adopt(value: object, prototype: object): void {
   Reflect.setPrototypeOf(value, prototype);
 }
 
-/** A getter may throw in the object's present state; the machine may never read it, so that must not fail the call. */
+/**
+ * A getter may throw in the object's current state. That must not fail the call, since the machine may never read it.
+ */
 export function readMember(value: object, key: string): unknown {
   try {
     const part: unknown = Reflect.get(value, key);
@@ -193,7 +202,7 @@ function standIn(value: object, stored: StoredClass, { classes, report }: ClassR
   }
   if (isErrorValue) return base;
   defineHidden(base, INSPECT, () => ({ ...value }));
-  // `instanceof` reaches this trap without saying which class it tests for, and so do `for...in` and many libraries.
+  // `instanceof` triggers this trap without identifying the class it tests for. So do `for...in` and many libraries.
   return new Proxy(base, {
     getPrototypeOf() {
       if (known) return known;
@@ -206,8 +215,9 @@ function standIn(value: object, stored: StoredClass, { classes, report }: ClassR
 }
 
 /**
- * Make `instanceof` work on restored errors whose class is unknown. Only the class on its right side can tell `instanceof Error`, which
- * is correct already, from `instanceof CardDeclined`, and every error class inherits this method. Other values get the default answer.
+ * Make `instanceof` work on restored errors whose class is unknown. Only the right-hand class can distinguish
+ * `instanceof Error`, which is already correct, from `instanceof CardDeclined`, and every error class inherits this
+ * method. Other values get the default behaviour.
  */
 function installErrorHook(): void {
   if (isErrorHookInstalled) return;

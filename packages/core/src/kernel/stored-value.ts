@@ -19,14 +19,14 @@ type ValuePath = readonly (string | number)[];
 type PartKind = "undefined" | "date" | "bigint" | "number" | "bytes" | "error";
 
 /**
- * A part that JSON cannot express, and how to get it back: its path, its kind, and for an actor its serial number. An `object` entry
- * has its path among its facts.
+ * A part that JSON cannot express, and how to restore it: its path, its kind, and for an actor its serial number. An
+ * `object` entry keeps its real path in `ObjectFacts`.
  */
 export type Revival =
   | readonly [path: ValuePath, kind: PartKind | "actor", serial?: number]
   | readonly [path: ValuePath, kind: "object", facts: ObjectFacts];
 
-/** The class of an object, or the earlier place that holds the same object. */
+/** The class of an object, or the earlier path that refers to the same object. */
 interface ObjectFacts {
   readonly path: ValuePath;
   /** A number is the index of an earlier entry with the same class. */
@@ -34,40 +34,45 @@ interface ObjectFacts {
   readonly sameAs?: ValuePath;
 }
 
-/** The previous release erases the part at the path of an unknown kind, but skips a path that leads nowhere. */
+/**
+ * The placeholder path of `object` entries. The previous release erases the value at the path of an entry whose kind it
+ * does not know, but skips a path that does not resolve.
+ */
 const NOWHERE: ValuePath = ["", ""];
-/** What is kept of an HTTP response inside an error. Its other fields hold sockets and the request's credentials. */
+/**
+ * The fields kept from an HTTP response inside an error. Its other fields hold sockets and the request's credentials.
+ */
 const RESPONSE_FIELDS = ["ok", "status", "statusCode", "statusText", "data"];
 
 /**
- * A value as plain JSON, which the console can show and redact, beside the list of parts that were something else. The list is
- * separate so that no user data can be mistaken for a marker.
+ * A value as plain JSON, which the console can show and redact, plus a list of the parts that were not JSON. The list
+ * is separate so that user data cannot be mistaken for a marker.
  */
 export interface StoredValue {
   readonly json: JsonValue;
   readonly revive: readonly Revival[];
 }
 
-/** How {@link storeValue} treats what is not plain data. */
+/** How {@link storeValue} treats values that are not plain data. */
 export interface StoreOptions {
-  /** Starts the path in error messages, for example `machine 'cart'`. */
+  /** The prefix of the path in error messages, for example `machine 'cart'`. */
   readonly owner: string;
-  /** Keep only the data of class instances and leave out functions, instead of refusing them. */
+  /** Keep only the data of class instances and omit functions, instead of rejecting them. */
   readonly isLenient?: boolean;
   /** The serial number of an actor reference; undefined for any other object. */
   readonly serialOf?: (value: object) => number | undefined;
-  /** Also record the class of each object, and which objects are the same. */
+  /** Also record each object's class and shared references. */
   readonly classes?: KnownClasses;
 }
 
-/** What {@link reviveValue} needs for more than data. */
+/** The dependencies that {@link reviveValue} needs to restore actors and classes. */
 export interface ReviveOptions {
   readonly actorOf?: (serial: number, id: string) => unknown;
   /** Without it, class instances come back as plain objects and errors as `Error`. */
   readonly restoring?: ClassRestoring;
 }
 
-/** Something cannot be stored, so it would not survive a restart. Retrying does not help. */
+/** A value cannot be stored, so it would not survive a restart. Retrying does not help. */
 export class NotDurableError extends SagascopeError {
   readonly code = "NOT_DURABLE";
   readonly fault = "message";
@@ -110,7 +115,7 @@ function withSharedClasses(revive: readonly Revival[]): readonly Revival[] {
   });
 }
 
-/** A fresh copy of what {@link storeValue} was given. */
+/** Rebuild a fresh copy of the value that was passed to {@link storeValue}. */
 export function reviveValue(
   json: JsonValue,
   revive: readonly Revival[] = [],
@@ -191,7 +196,7 @@ function reviveError({ name, message, ...fields }: JsonObject): Error {
   return Object.defineProperty(error, "name", { value: name, writable: true, configurable: true });
 }
 
-/** `undefined` means that an object leaves the key out and an array holds null. */
+/** For a result of `undefined`, an object omits the key and an array holds null. */
 function storePart(value: unknown, walk: Walk): JsonValue | undefined {
   switch (typeof value) {
     case "string":
@@ -199,7 +204,7 @@ function storePart(value: unknown, walk: Walk): JsonValue | undefined {
       return value;
     case "number":
       if (!Number.isFinite(value)) return noted(walk, "number", String(value));
-      // An envelope's reader turns a longer integer into a string.
+      // `readEnvelope` would turn an unsafe integer into a string.
       return walk.classes && Math.abs(value) > Number.MAX_SAFE_INTEGER
         ? noted(walk, "number", value)
         : value + 0;
@@ -288,7 +293,7 @@ function storeInstance(value: object, walk: Walk): JsonValue | undefined {
   if (isObject(data) && !Array.isArray(data)) {
     return described(walk, value, storeFields(data, walk), isSummary);
   }
-  // A string or number has no prototype that could report `instanceof`.
+  // A string or number has no prototype through which an `instanceof` test could be detected.
   if (walk.classes?.tested.has(name)) {
     return refuse(
       walk,
@@ -320,7 +325,7 @@ function withGetters(value: object): object {
   return fields;
 }
 
-/** Errors of HTTP clients hold sockets and whole requests: only fields that can be stored whole are kept. */
+/** HTTP client errors hold sockets and whole requests, so only fields that can be stored completely are kept. */
 function storeError(error: Error, outer: Walk): JsonObject {
   const walk = { ...outer, isLenient: false, errors: [...outer.errors, error] };
   const data: Record<string, JsonValue> = { name: error.name, message: error.message };
@@ -347,7 +352,7 @@ function storeResponse(key: string, response: object, outer: Walk): JsonObject |
   return Object.keys(data).length === 0 ? undefined : described(walk, response, data, true);
 }
 
-/** Undefined, and nothing recorded, if the part cannot be stored. */
+/** Returns undefined, and records no revivals, if the part cannot be stored. */
 function tryWithin(walk: Walk, key: string, part: unknown): JsonValue | undefined {
   const attempt: Walk = { ...walk, path: [...walk.path], revive: [], places: undefined };
   try {

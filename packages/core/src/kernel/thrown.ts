@@ -1,4 +1,4 @@
-/** What can be read of a thrown value. */
+/** The readable fields of a thrown value. */
 export interface Thrown {
   readonly name: string;
   readonly message: string;

@@ -5,24 +5,24 @@ import { MAX_JSON_DEPTH } from "./json.ts";
 import { isBytes, isError, isMap, isSet } from "./realm.ts";
 
 /**
- * Copy any value into JSON: a deeply frozen value that shares nothing with `value`.
+ * Convert any value to deeply frozen JSON that shares nothing with `value`.
  *
- * As on a real wire, what JSON cannot hold becomes text: `bigint` its digits, `Date` ISO 8601, bytes base64, and
- * whatever has a `toJSON` its result. Properties that are `undefined` or functions are left out and are `null` in an
- * array; an `Error` becomes `{ name, message }`. `-0` becomes `0`.
+ * Non-JSON values are serialized: `bigint` to its digits, `Date` to ISO 8601, bytes to base64, and an object with
+ * `toJSON` to that method's result. `undefined` and functions are omitted from objects and become `null` in arrays. An
+ * `Error` becomes `{ name, message }`, and `-0` becomes `0`.
  *
- * @param maxDepth deepest level a value may lie at; `value` itself lies at 0
- * @throws {InvalidJsonError} if something is too deep or cyclic, `NaN`, infinite, a Map, Set or symbol, or cannot be read
+ * @param maxDepth maximum nesting depth; the root has depth 0
+ * @throws {InvalidJsonError} if a part is too deep or cyclic, `NaN`, infinite, a Map, Set or symbol, or cannot be read
  */
 export function toJsonValue(value: unknown, maxDepth: number = MAX_JSON_DEPTH): JsonValue {
   return copySafely(value, maxDepth) ?? null;
 }
 
 /**
- * As {@link toJsonValue}, of an object that was made from another: properties that are the very same as in `known` are kept
- * and not copied.
+ * {@link toJsonValue} with structural sharing: properties that are identical to those of `known` are reused rather than
+ * copied.
  *
- * @param known deeply frozen JSON, as {@link toJsonValue} made it
+ * @param known deeply frozen JSON, as returned by {@link toJsonValue}
  * @throws {InvalidJsonError} as {@link toJsonValue} does
  */
 export function shareJson(value: object, known: JsonObject): JsonObject {
@@ -46,7 +46,7 @@ function copySafely(value: unknown, maxDepth: number): JsonValue | undefined {
   }
 }
 
-/** A deep copy that may be changed freely, for handing JSON to code that is not ours. */
+/** A mutable deep copy, for passing JSON to user or third-party code. */
 export function cloneJson<T extends JsonValue>(value: T): T {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(cloneJson) as unknown as T;
@@ -57,8 +57,8 @@ export function cloneJson<T extends JsonValue>(value: T): T {
 }
 
 /**
- * Recursion ends with `depthLeft`, on cycles too. `undefined` stands for "JSON has no such value", which each container
- * treats its own way.
+ * `depthLeft` bounds the recursion, also on cycles. Returns `undefined` for a value with no JSON form, which arrays and
+ * objects handle differently.
  */
 function copyPart(value: unknown, depthLeft: number): JsonValue | undefined {
   if (depthLeft < 0) throw new InvalidJsonError("depth", "the value is nested too deeply");
@@ -103,7 +103,7 @@ function copyProperties(value: object, depthLeft: number): JsonObject {
   return Object.freeze(copy);
 }
 
-/** A key `__proto__` stays a key: to assign it would set the prototype. */
+/** Set an own property. Plain assignment to `__proto__` would change the prototype instead. */
 export function setProperty(
   object: Record<string, JsonValue>,
   key: string,

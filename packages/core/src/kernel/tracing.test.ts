@@ -4,7 +4,7 @@ import { isTracing, openSpan } from "./tracing.ts";
 
 afterAll(() => trace.disable());
 
-it("passes on no trace that does not exist, where something is registered that makes no spans", () => {
+it("propagates no traceparent when the registered provider creates only no-op spans", () => {
   const nothing = new ProxyTracerProvider();
   trace.setGlobalTracerProvider({
     getTracer: (name, version, options) => nothing.getTracer(name, version, options),

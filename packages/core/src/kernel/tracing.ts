@@ -11,15 +11,14 @@ import {
 } from "@opentelemetry/api";
 import { isError } from "./realm.ts";
 
-/** W3C Trace Context, version 00: trace id, id of the parent span, flags. */
+/** W3C Trace Context, version 00: trace id, parent span id, flags. */
 const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 
-/** What a span is of. */
 export interface SpanFacts {
-  /** Low in variety: the kind of work and its type, never an id. */
+  /** Keep cardinality low: use the kind of work and its type, never an id. */
   readonly name: string;
   readonly kind: "consumer" | "producer" | "client";
-  /** The trace it is part of; without one a trace begins. */
+  /** The parent trace context. Without one, the span joins the active trace or starts a new one. */
   readonly traceparent: string | undefined;
   readonly attributes: Attributes;
 }
@@ -30,7 +29,7 @@ const KINDS = {
   client: SpanKind.CLIENT,
 } as const;
 
-/** Whether anybody collects spans: what it takes to make one may be left out otherwise. */
+/** Whether a tracer provider is registered. If not, callers can skip the work of building spans. */
 export function isTracing(): boolean {
   const provider = trace.getTracerProvider();
   return (
@@ -40,11 +39,11 @@ export function isTracing(): boolean {
 }
 
 /**
- * Do something within a span, which is the active one meanwhile: what an instrumented client calls becomes part of the trace. What
- * is thrown is noted on the span by its name alone, since messages may hold secrets, and thrown on. While nobody collects spans, none is
- * made: even one that does nothing would cost a tenth of what handing an envelope on does.
+ * Run a function inside an active span, so that calls by instrumented clients join the trace. An error is recorded by
+ * name only, since messages may contain secrets, and is rethrown. With tracing disabled no span is created: even a
+ * no-op span would add about 10% to the cost of forwarding an envelope.
  *
- * @param factsOf - asked only if somebody collects spans
+ * @param factsOf - called only if tracing is enabled
  */
 export function inSpan<Result>(
   factsOf: () => SpanFacts,
@@ -61,29 +60,29 @@ async function runInSpan<Result>(
 ): Promise<Result> {
   try {
     const result = await context.with(trace.setSpan(context.active(), span), run);
-    noteFailure(span, failureOf(result));
+    recordFailure(span, failureOf(result));
     return result;
   } catch (error) {
-    noteFailure(span, error);
+    recordFailure(span, error);
     throw error;
   } finally {
     span.end();
   }
 }
 
-/** A span that has begun, and that what follows from it names as its parent. */
+/** A started span, which later work uses as its parent. */
 export interface OpenSpan {
-  /** Of this span, for what is part of its trace elsewhere or later; undefined if whoever was registered makes no real ones. */
+  /** This span's trace context, for propagation. Undefined if the registered provider creates only no-op spans. */
   readonly traceparent: string | undefined;
-  /** Note it, with what came of it. One that is never ended is never seen. */
+  /** End the span and record its outcome. A span that is never ended is never exported. */
   end(attributes: Attributes, failure?: unknown): void;
 }
 
 /**
- * Begin a span that is ended elsewhere.
+ * Start a span that the caller ends later.
  *
- * @param factsOf - asked only if somebody collects spans
- * @returns undefined while nobody does
+ * @param factsOf - called only if tracing is enabled
+ * @returns undefined if tracing is disabled
  */
 export function openSpan(factsOf: () => SpanFacts): OpenSpan | undefined {
   if (!isTracing()) return undefined;
@@ -92,7 +91,7 @@ export function openSpan(factsOf: () => SpanFacts): OpenSpan | undefined {
     traceparent: traceparentOf(span),
     end(attributes, failure) {
       span.setAttributes(attributes);
-      noteFailure(span, failure);
+      recordFailure(span, failure);
       span.end();
     },
   };
@@ -111,7 +110,7 @@ function startSpan({ name, kind, traceparent, attributes }: SpanFacts): Span {
     .startSpan(name, { kind: KINDS[kind], attributes }, contextOf(traceparent));
 }
 
-function noteFailure(span: Span, failure: unknown): void {
+function recordFailure(span: Span, failure: unknown): void {
   if (failure === undefined) return;
   const name = isError(failure) ? failure.name : "error";
   span.setAttribute("error.type", name);

@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { expect, it } from "vitest";
 import { isOutcomeUnknown } from "./unknown-outcome.ts";
 
-it("distinguishes a request that fetch could not send from one whose answer was lost", async () => {
+it("distinguishes a request that fetch could not send from one whose response was lost", async () => {
   const aborted = new AbortController();
   const server = createServer((request) => {
     if (request.url === "/reset") request.socket.destroy();

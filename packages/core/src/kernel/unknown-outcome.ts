@@ -1,11 +1,14 @@
-/** The request may have been sent. A refused connection or a failed DNS lookup means that it was not. */
-const LOST_ANSWER_CODE =
+/**
+ * Error codes after which the request may have been sent. A refused connection or a failed DNS lookup means that it was
+ * not.
+ */
+const LOST_RESPONSE_CODE =
   /^(ECONN(RESET|ABORTED)|E(SOCKET)?TIMEDOUT|EPIPE|ERR_(CANCELED|BAD_RESPONSE)|UND_ERR_(SOCKET|HEADERS_TIMEOUT|BODY_TIMEOUT)|CALL_TIMEOUT|CALL_KILLS_WORKER|WORKER_STOPPING)$/;
 /** Without a status, an `APIError` is a response that its SDK could not read. */
-const LOST_ANSWER_NAME = /(Timeout|Abort|Connection|API)Error$/;
-/** A bug in the step, or a response that it could not parse, may come after the request. */
+const LOST_RESPONSE_NAME = /(Timeout|Abort|Connection|API)Error$/;
+/** A bug in the step, or a failure to parse the response, may occur after the request was sent. */
 const PROGRAMMING_ERROR_NAME = /^(Type|Reference|Syntax|Range)Error$/;
-/** Server errors that say that the request was not processed; 52x are from a proxy that could not reach the origin. */
+/** 5xx statuses that mean the request was not processed; 52x come from a proxy that could not reach the origin. */
 const UNPROCESSED_STATUSES: readonly number[] = [501, 503, 505, 511, 521, 522, 523, 525, 526];
 /** Bounds the walk through `cause`, which may be cyclic. */
 const CAUSES_MAX = 5;
@@ -24,7 +27,10 @@ interface Failure extends HasStatus {
   readonly cause?: unknown;
 }
 
-/** Whether a call that failed with this error may have taken effect. An error can decide that with a boolean `outcomeUnknown`. */
+/**
+ * Whether a call that failed with this error may have taken effect. An error can override the result with a boolean
+ * `outcomeUnknown`.
+ */
 export function isOutcomeUnknown(error: unknown): boolean {
   let current = error as Failure | null | undefined;
   try {
@@ -46,7 +52,7 @@ export function isProgrammingError(error: unknown): boolean {
   if (typeof error !== "object" || error === null) return false;
   const failure: Failure = error;
   if (!PROGRAMMING_ERROR_NAME.test(String(failure.name))) return false;
-  // fetch reports each network error as a TypeError, whose cause says which.
+  // fetch reports every network error as a TypeError, with the underlying error as its `cause`.
   return failure.cause === undefined || isInvalidUrl(failure.cause);
 }
 
@@ -73,10 +79,10 @@ function isLostAnswer(failure: Failure): boolean {
   const { name, code, cause } = failure;
   if (code === "UND_ERR_CONNECT_TIMEOUT") return false;
   return (
-    LOST_ANSWER_CODE.test(String(code)) ||
+    LOST_RESPONSE_CODE.test(String(code)) ||
     // Many SDKs leave `name` at "Error" in their error classes.
-    [name, failure.constructor?.name].some((text) => LOST_ANSWER_NAME.test(String(text))) ||
-    // fetch reports each network error as a TypeError, whose cause says which.
+    [name, failure.constructor?.name].some((text) => LOST_RESPONSE_NAME.test(String(text))) ||
+    // fetch reports every network error as a TypeError with a `cause`; a bug has no `cause`.
     (cause === undefined && PROGRAMMING_ERROR_NAME.test(String(name)))
   );
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { withSignal } from "./with-signal.ts";
 
-describe("fields with a signal", () => {
-  it("ask for it only when somebody looks, and keep it in a copy", () => {
+describe("withSignal", () => {
+  it("reads the signal lazily, and includes it in a spread copy", () => {
     const { signal } = new AbortController();
     const ask = vi.fn(() => signal);
     const call = withSignal(
@@ -19,7 +19,7 @@ describe("fields with a signal", () => {
     expect({ ...call }.signal).toBe(signal);
   });
 
-  it("tell it through a proxy, and to what inherits from them", () => {
+  it("exposes the signal through a proxy and to inheriting objects", () => {
     const source = new AbortController();
     const call = withSignal(source, {});
 

@@ -1,4 +1,4 @@
-/** Has a signal, which it may make only when it is asked for. */
+/** An object with an abort signal, which it may create lazily. */
 export interface SignalSource {
   readonly signal: AbortSignal;
 }
@@ -6,8 +6,8 @@ export interface SignalSource {
 const SOURCE = Symbol("source of the signal");
 
 /**
- * One getter for all. V8 keeps each getter of an object literal among its old objects, from where it holds the whole call alive
- * until the next full collection.
+ * One shared getter. V8 allocates an object literal's getter in the old generation, where it would keep the whole call
+ * alive until the next full garbage collection.
  */
 const SIGNAL: PropertyDescriptor = {
   enumerable: true,
@@ -17,7 +17,7 @@ const SIGNAL: PropertyDescriptor = {
   },
 };
 
-/** Give a new object a `signal` that is the source's once somebody looks; it is a property like the others, which a spread copies. */
+/** Add a `signal` property that lazily reads the source's signal. It is enumerable, so a spread copies it. */
 export function withSignal<Fields extends object>(
   source: SignalSource,
   fields: Fields,

@@ -6,7 +6,7 @@ import { withinTime } from "./within-time.ts";
 const never = () => new Promise<never>(() => undefined);
 
 describe("withinTime", () => {
-  it("is what the call comes to, and leaves no timer behind", async () => {
+  it("settles with the call's result or error, and leaves no timer behind", async () => {
     const timers = manualClock();
     expect(await withinTime({ timeoutMs: 100, timers }, () => 7)).toBe(7);
     const failing = withinTime({ timeoutMs: 100, timers }, () => {
@@ -16,7 +16,7 @@ describe("withinTime", () => {
     expect(timers.waitingTimers()).toBe(0);
   });
 
-  it("ends a call whose time is over, and tells it so", async () => {
+  it("rejects with TimeoutError and aborts the call's signal at the timeout", async () => {
     const timers = manualClock();
     let heard: unknown;
     const call = withinTime({ timeoutMs: 100, timers }, ({ signal }) => {
@@ -33,7 +33,7 @@ describe("withinTime", () => {
     expect(heard).toMatchObject({ name: "TimeoutError" });
   });
 
-  it("has a signal for a call that looks at it late, too", async () => {
+  it("returns an aborted signal when it is first read after the timeout", async () => {
     const timers = manualClock();
     let known: { readonly signal: AbortSignal } | undefined;
     const call = withinTime({ timeoutMs: 100, timers }, (self) => {
@@ -46,7 +46,7 @@ describe("withinTime", () => {
     expect(known?.signal).toMatchObject({ aborted: true, reason: { name: "TimeoutError" } });
   });
 
-  it("ends a call that is given up from outside, for the reason given there", async () => {
+  it("rejects with the external signal's reason when that signal aborts", async () => {
     const timers = manualClock();
     const outside = new AbortController();
     const reason = new Error("the process stops");
@@ -64,7 +64,7 @@ describe("withinTime", () => {
 });
 
 describe("exponentialDelayMs", () => {
-  it("grows up to the longest wait, also where the power is no number any more", () => {
+  it("grows up to maxMs, even when the power overflows", () => {
     const delay = { baseMs: 200, factor: 2, maxMs: 1_000 };
     expect([0, 1, 2, 3, 4, 5_000].map((n) => exponentialDelayMs(delay, n))).toEqual([
       ...[200, 200, 400, 800, 1_000, 1_000],

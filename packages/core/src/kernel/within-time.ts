@@ -1,25 +1,27 @@
 import { type CancelTimer, systemTimers, type Timers } from "./clock.ts";
 
-/** A call may take so long, and may be given up from outside. */
+/** A timeout and an optional external abort signal. */
 export interface TimeLimit {
-  /** Undefined: the call takes the time it takes. */
+  /** Undefined means no timeout. */
   readonly timeoutMs: number | undefined;
   readonly timers?: Timers;
-  /** Gives the call up before its time is over. */
+  /** Aborts the call before the timeout. */
   readonly signal?: AbortSignal;
 }
 
-/** A call under way, as it sees itself. */
+/** The argument passed to the running call. */
 export interface TimedCall {
-  /** Aborted once its time is over or it is given up. It is made when first asked for: most calls never look, and it costs. */
+  /**
+   * Aborted on timeout or by the external signal. Created lazily, because it is expensive and most calls never read it.
+   */
   readonly signal: AbortSignal;
 }
 
 /**
- * What a call comes to, or a `TimeoutError` once its time is over. Its signal aborts then; a call that does not heed it is left
- * behind, and whatever it comes to is not heard.
+ * Run a call with a timeout. On timeout, the promise rejects and the call's signal aborts. A call that ignores the
+ * signal keeps running, and its result is discarded.
  *
- * @throws {DOMException} named `TimeoutError`, the reason of the signal from outside, or whatever the call throws
+ * @throws {DOMException} named `TimeoutError`, the external signal's reason, or whatever the call throws
  */
 export function withinTime<Result>(
   { timeoutMs, timers = systemTimers, signal: outside }: TimeLimit,
@@ -30,16 +32,16 @@ export function withinTime<Result>(
   return call.settle(run, timeoutMs === undefined ? undefined : { timeoutMs, timers });
 }
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
-/** A class, since thousands a second are made: methods are shared, closures are not. */
+/** A class rather than closures, so that the thousands of instances created per second share their methods. */
 class Call<Result> implements TimedCall {
   readonly #outside: AbortSignal | undefined;
   #controller: AbortController | undefined;
   #over: { readonly reason: unknown } | undefined;
   #cancelTimer: CancelTimer | undefined;
-  #resolve: (result: Result) => void = nothing;
-  #reject: (reason: unknown) => void = nothing;
+  #resolve: (result: Result) => void = noop;
+  #reject: (reason: unknown) => void = noop;
 
   constructor(outside: AbortSignal | undefined) {
     this.#outside = outside;
@@ -53,7 +55,7 @@ class Call<Result> implements TimedCall {
     return this.#controller.signal;
   }
 
-  /** An `EventTarget` listens through this. */
+  /** Implements the event listener interface, for the external signal's `abort` event. */
   handleEvent(): void {
     this.#giveUp(this.#outside?.reason);
   }

@@ -1,6 +1,6 @@
 import { MASK } from "./mask.ts";
 
-/** Length of an IBAN by country, as the SWIFT registry lists them. */
+/** IBAN length by country, from the SWIFT registry. */
 const LENGTHS =
   "AD24AE23AL28AT20AZ28BA20BE16BG22BH22BR29BY28CH21CR22CY28CZ24DE22DK18DO28EE20EG29ES24FI18FO18FR27GB22GE22" +
   "GI23GL18GR27GT28HR21HU28IE22IL23IQ23IS26IT27JO30KW30KZ20LB28LC32LI21LT20LU20LV21LY25MC27MD24ME22MK19MR27" +
@@ -16,7 +16,7 @@ const LENGTH_BY_COUNTRY: ReadonlyMap<string, number> = new Map(
 const START = /(?<![A-Za-z0-9])[A-Za-z]{2}\d{2}/g;
 const ALPHANUMERIC = /^[A-Za-z0-9]$/;
 
-/** Mask the IBANs in a text whose checksum holds (ISO 13616), also where they are written in groups. */
+/** Mask IBANs with a valid checksum (ISO 13616), including those written in groups. */
 export function maskIbans(text: string): string {
   let out = "";
   let copied = 0;
@@ -29,7 +29,7 @@ export function maskIbans(text: string): string {
   return out + text.slice(copied);
 }
 
-/** Where an IBAN that starts at `start` ends, if there is one. */
+/** The end offset of the IBAN that begins at `start`, or undefined if there is none. */
 function ibanEnd(text: string, start: number, country: string): number | undefined {
   const length = LENGTH_BY_COUNTRY.get(country);
   if (length === undefined) return undefined;

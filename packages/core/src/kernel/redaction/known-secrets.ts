@@ -3,7 +3,7 @@ import { MASK } from "./mask.ts";
 import { namesOfProperty } from "./named-values.ts";
 import { wordsOf } from "./secret-keys.ts";
 
-/** Shorter values would also hit ordinary words and numbers. */
+/** Shorter values would also match ordinary words and numbers. */
 const SECRET_LENGTH_MIN = 4;
 const PARTS_MAX = 200_000;
 const ERROR_WORD = /^(err|error|exception|failure|fault|stack|stacktrace|traceback)s?$/;
@@ -14,8 +14,8 @@ export const isErrorKey: (key: string) => boolean = remember((key) =>
 );
 
 /**
- * List the texts and numbers that stand under secret keys anywhere in a context, for finding them in error texts.
- * Never throws: what cannot be read is passed over.
+ * Collect the strings and numbers under secret keys anywhere in a context, so that they can be masked in error
+ * messages. Never throws: unreadable objects are skipped.
  */
 export function collectSecrets(
   context: unknown,
@@ -23,18 +23,18 @@ export function collectSecrets(
 ): ReadonlySet<string> {
   const secrets = new Set<string>();
   const seen = new Set<object>();
-  const open: { readonly part: unknown; readonly secret: boolean }[] = [
+  const queue: { readonly part: unknown; readonly secret: boolean }[] = [
     { part: context, secret: false },
   ];
-  for (let at = 0; at < open.length && at < PARTS_MAX; at += 1) {
-    const { part, secret } = open[at] ?? {};
+  for (let at = 0; at < queue.length && at < PARTS_MAX; at += 1) {
+    const { part, secret } = queue[at] ?? {};
     if (typeof part === "object" && part !== null) {
       if (seen.has(part)) continue;
       seen.add(part);
       const entries = entriesOf(part);
       for (const [key, child] of entries) {
         const names = [key, ...namesOfProperty(key, entries)];
-        open.push({
+        queue.push({
           part: child,
           secret: secret === true || names.some((name) => isSecretKey(name, child)),
         });
@@ -47,7 +47,10 @@ export function collectSecrets(
   return secrets;
 }
 
-/** Mask every occurrence, also as JSON or a URL quotes it; longer secrets first, since one may be part of another. */
+/**
+ * Mask every occurrence, including JSON-escaped and URL-encoded ones. Longer secrets are masked first, since one may
+ * contain another.
+ */
 export function maskKnownSecrets(text: string, secrets: ReadonlySet<string>): string {
   const quoted = [...secrets].flatMap(spellingsOf).filter((secret) => text.includes(secret));
   const longestFirst = quoted.sort((a, b) => b.length - a.length);
@@ -56,7 +59,7 @@ export function maskKnownSecrets(text: string, secrets: ReadonlySet<string>): st
 
 function spellingsOf(secret: string): readonly string[] {
   if (/^[\w.-]+$/.test(secret)) return [secret];
-  // Half a surrogate pair cannot be encoded.
+  // `encodeURIComponent` throws on a lone surrogate.
   const inUrl = encodeURIComponent(secret.replace(/\p{Cs}/gu, "\uFFFD"));
   return [secret, JSON.stringify(secret).slice(1, -1), inUrl];
 }

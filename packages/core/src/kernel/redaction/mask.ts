@@ -1,2 +1,2 @@
-/** What stands where something was redacted. */
+/** The replacement for a redacted value. */
 export const MASK = "***";

@@ -4,7 +4,10 @@ const RAW_HEADERS = /headers$/i;
 const FLAG = /^--[\w-]+$/;
 const NAME = /^[A-Za-z][\w.-]{0,63}$/;
 
-/** In `{ name: "X-Api-Key", value: … }`, the names that the property `key` is the value of. */
+/**
+ * The sibling names that label the property `key`: in `{ name: "X-Api-Key", value: … }`, `value` is labelled
+ * "X-Api-Key".
+ */
 export function namesOfProperty(
   key: string,
   entries: readonly (readonly [string, unknown])[],

@@ -24,7 +24,7 @@ interface ScrubCase {
 describe("redactCompat", () => {
   const golden = readGolden<RedactionGolden>("redaction");
 
-  it("knows the same names and the same mask as xstate-statemachine [RED-02]", () => {
+  it("uses the same keys and mask as xstate-statemachine [RED-02]", () => {
     expect(COMPAT_SECRET_KEYS).toEqual(golden.default_keys);
     expect(MASK).toBe(golden.marker);
   });

@@ -11,8 +11,8 @@ export const COMPAT_SECRET_KEYS: readonly string[] = (
 ).split(" ");
 
 /**
- * Redact as xstate-statemachine does: by key alone, and by substring, so that `shipping` is masked (for `pin`) and `api-key` is
- * not. For reading records that were compared with its own; everything else uses `createRedactor`.
+ * Redact as xstate-statemachine does: by key substring only, so `shipping` is masked (it contains `pin`) and `api-key`
+ * is not. Use it only where records must match that library's; everything else uses `createRedactor`.
  *
  * @param keys replaces the default list; an empty list masks nothing
  * @throws {UnredactableError} if the value is too deep or too large
@@ -24,7 +24,7 @@ export function redactCompat(
   return redactParts(value, rulesOf(keys)).value;
 }
 
-/** The compatible way as a redactor, for a project or machine that asks for it. */
+/** The xstate-statemachine rules as a `Redactor`, for projects and machines that set `mode: "substrings"`. */
 export function substringRedactor(
   keys: readonly string[] = COMPAT_SECRET_KEYS,
   extraKeys: readonly string[] = [],
@@ -48,8 +48,8 @@ function rulesOf(keys: readonly string[]): PartRules {
 }
 
 /**
- * Scrub an error's text as xstate-statemachine does: only texts of at least four characters that stand at the top level of
- * `context` under a secret key are masked.
+ * Scrub an error message as xstate-statemachine does: mask only strings of at least four characters under a top-level
+ * secret key of `context`.
  */
 export function scrubErrorTextCompat(
   message: string,

@@ -1,6 +1,6 @@
 import type { Redactor } from "./redactor.ts";
 
-/** A redactor that masks what any of several masks: each takes what the one before it has left. */
+/** Chain redactors: each receives the previous one's output, so anything that one of them masks is masked. */
 export function redactInTurn(first: Redactor, ...others: readonly Redactor[]): Redactor {
   if (others.length === 0) return first;
   return {
@@ -18,7 +18,7 @@ export function redactInTurn(first: Redactor, ...others: readonly Redactor[]): R
   };
 }
 
-/** Each path once, without those inside of another: what was masked there is gone with the whole. */
+/** Deduplicate paths and drop those nested under another path, whose whole subtree is masked already. */
 function outermost(paths: readonly string[]): string[] {
   const all = new Set(paths);
   const isInside = (path: string) => {

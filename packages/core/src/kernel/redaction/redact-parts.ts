@@ -7,30 +7,36 @@ import { MASK } from "./mask.ts";
 import { nameOfItem, namesOfProperty } from "./named-values.ts";
 import { errorProperties, mapEntries, ownProperties, read, resultOf } from "./read-parts.ts";
 
-/** Deepest level that is walked; a snapshot nests far less. */
+/** Maximum traversal depth; real snapshots are far shallower. */
 const DEPTH_MAX = 200;
-/** Most parts that are walked: a 1 MiB envelope holds half as many at most. Ends values that share parts endlessly. */
+/**
+ * Maximum number of values to visit; a 1 MiB envelope has at most half as many. Stops the exponential blow-up caused by
+ * shared references.
+ */
 const PARTS_MAX = 1_000_000;
 
 const CIRCULAR = "[circular]";
 
-/** A copy that may be shown. */
+/** A redacted copy that is safe to display. */
 export interface Redacted {
-  /** JSON, since what is redacted is going to be stored or shown; values JSON cannot hold are described. */
+  /** Always JSON, because it will be stored or displayed. Non-JSON values are replaced by a description. */
   readonly value: JsonValue;
-  /** Where something was masked: JSON Pointers (RFC 6901) into `value`, in reading order. Empty if nothing was. */
+  /** JSON Pointers (RFC 6901) to the masked parts of `value`, in document order. Empty if nothing was masked. */
   readonly paths: readonly string[];
 }
 
-/** What {@link redactParts} masks. */
+/** The masking rules for {@link redactParts}. */
 export interface PartRules {
   readonly isSecretKey: (key: string, value?: unknown) => boolean;
   /** Whether a name next to a value counts as its key, as in header lists. */
   readonly readsNamedValues?: boolean;
   readonly maskText: (text: string, field?: string) => string;
-  /** Like `maskText`, for the texts of errors. */
+  /** Like `maskText`, for error messages. */
   readonly maskMessage: (text: string) => string;
-  /** Masks the secrets of the whole value where an error quotes them. Called for each text at or below a key that names an error. */
+  /**
+   * Masks secrets from elsewhere in the value that an error message quotes. Called for each string at or below a key
+   * that names an error.
+   */
   readonly maskQuoted?: (text: string) => string;
   readonly isSecretNumber: (number: number, field?: string) => boolean;
 }
@@ -38,16 +44,16 @@ export interface PartRules {
 interface Walk {
   readonly rules: PartRules;
   readonly paths: string[];
-  /** Keys from the root to the present part. */
+  /** Keys from the root to the current part. */
   readonly keys: string[];
-  /** Objects from the root to the present part, for finding cycles. */
+  /** Ancestors of the current part, for cycle detection. */
   readonly above: Set<object>;
   readonly isInError?: true;
   readonly budget: { partsLeft: number };
 }
 
 /**
- * Copy a value into JSON with everything secret masked, and list where.
+ * Copy a value to JSON with its secrets masked, and list the masked paths.
  *
  * @throws {UnredactableError} if the value is too deep or too large, or its keys cannot be listed
  */
@@ -63,7 +69,7 @@ export function redactParts(value: unknown, rules: PartRules): Redacted {
   return { value: copy, paths: walk.paths };
 }
 
-/** `undefined` stands for "JSON has no such value", which each container treats its own way. */
+/** Returns `undefined` for a value with no JSON form, which arrays and objects handle differently. */
 function redactPart(part: unknown, walk: Walk): JsonValue | undefined {
   walk.budget.partsLeft -= 1;
   if (walk.budget.partsLeft < 0) throw new UnredactableError(`it has more than ${PARTS_MAX} parts`);
@@ -87,11 +93,13 @@ function redactString(text: string, walk: Walk): string {
   const { maskQuoted } = walk.rules;
   const plain = redactEmbeddedJson(text, walk) ?? walk.rules.maskText(text, fieldOf(walk));
   const masked = walk.isInError && maskQuoted ? maskQuoted(plain) : plain;
-  if (masked !== text) notePath(walk);
+  if (masked !== text) recordMaskedPath(walk);
   return masked;
 }
 
-/** A text that is a JSON document is redacted as one: its keys say more than its form. */
+/**
+ * A string that contains a JSON document is parsed and redacted by key, which is more reliable than matching patterns.
+ */
 function redactEmbeddedJson(text: string, walk: Walk): string | undefined {
   if (!/^\s{0,8}[[{]/.test(text)) return undefined;
   let inner: unknown;
@@ -105,11 +113,11 @@ function redactEmbeddedJson(text: string, walk: Walk): string | undefined {
   return inside.paths.length === 0 ? text : JSON.stringify(copy);
 }
 
-/** JSON has no NaN or Infinity, so they are named. */
+/** JSON has no NaN or Infinity, so they become strings. */
 function redactNumber(number: number, walk: Walk): JsonValue {
   if (!Number.isFinite(number)) return String(number);
   if (!walk.rules.isSecretNumber(number, fieldOf(walk))) return number;
-  notePath(walk);
+  recordMaskedPath(walk);
   return MASK;
 }
 
@@ -130,7 +138,7 @@ function redactContents(part: object, walk: Walk): JsonValue | undefined {
   if (digits !== undefined) return redactString(digits, walk) === digits ? { ...part } : MASK;
   if (isDate(part)) return Number.isNaN(part.getTime()) ? null : part.toISOString();
   if (isBytes(part)) {
-    notePath(walk);
+    recordMaskedPath(walk);
     return `[${part.byteLength} bytes]`;
   }
   if (isError(part)) {
@@ -162,7 +170,7 @@ function redactProperties(
   walk: Walk,
 ): JsonObject {
   const copy = new Map<string, JsonValue>();
-  const nameFor = freeNames(copy);
+  const nameFor = createKeyDeduplicator(copy);
   for (const [key, part] of entries) {
     const name = nameFor(walk.rules.maskText(key));
     const isNamedSecret =
@@ -184,12 +192,12 @@ function redactProperty(
 ): JsonValue | undefined {
   if (part === undefined || typeof part === "function") return undefined;
   if (walk.rules.isSecretKey(key, part)) return maskPart(part, walk);
-  if (name !== key) notePath(walk);
+  if (name !== key) recordMaskedPath(walk);
   return redactPart(part, isErrorKey(key) ? { ...walk, isInError: true } : walk);
 }
 
-/** Two keys may become the same once they are masked; the later ones are numbered, counting on from the last. */
-function freeNames(taken: ReadonlyMap<string, JsonValue>): (name: string) => string {
+/** Two keys may collide once masked. Later ones get a numeric suffix, continuing from the last one used. */
+function createKeyDeduplicator(taken: ReadonlyMap<string, JsonValue>): (name: string) => string {
   const counts = new Map<string, number>();
   return (name) => {
     let free = name;
@@ -223,13 +231,13 @@ function at<T>(walk: Walk, key: string, step: () => T): T {
   }
 }
 
-function notePath(walk: Walk): void {
+function recordMaskedPath(walk: Walk): void {
   const pointer = walk.keys.map((key) => `/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`);
   walk.paths.push(pointer.join(""));
 }
 
 function maskPart(part: unknown, walk: Walk): string {
-  if (part !== MASK) notePath(walk);
+  if (part !== MASK) recordMaskedPath(walk);
   return MASK;
 }
 

@@ -4,13 +4,13 @@ import { createRedactor, type RedactionRules, type Redactor } from "./redactor.t
 /** How a project's or a machine's data is redacted. */
 export interface RedactionSettings extends RedactionRules {
   /**
-   * `words`, the default, takes keys by their words and looks into values too. `substrings` does as older systems do: any key
-   * that holds a listed part is masked, `shipping` for `pin` among them, and values are not looked at.
+   * `words`, the default, matches keys by whole words and also scans values. `substrings` is for compatibility with
+   * xstate-statemachine: it masks any key that contains a listed string (`shipping` contains `pin`) and does not scan
+   * values.
    */
   readonly mode?: "words" | "substrings";
 }
 
-/** Make the redactor that settings describe. */
 export function redactorOf({ mode = "words", ...rules }: RedactionSettings = {}): Redactor {
   return mode === "substrings"
     ? substringRedactor(rules.keys, rules.extraKeys)
@@ -20,7 +20,7 @@ export function redactorOf({ mode = "words", ...rules }: RedactionSettings = {})
 const TEXT_LISTS = ["keys", "extraKeys", "allowedKeys"] as const;
 const SWITCHES = ["values", "emails"] as const;
 
-/** What is wrong with settings that came from outside, with the field it is in; undefined if nothing is. */
+/** Validate untrusted settings. Returns the invalid field and its problem, or undefined if they are valid. */
 export function problemOfRedaction(
   settings: unknown,
 ): { readonly field: string; readonly problem: string } | undefined {
@@ -29,8 +29,8 @@ export function problemOfRedaction(
   }
   const given = settings as Readonly<Record<string, unknown>>;
   const known: readonly string[] = ["mode", ...TEXT_LISTS, ...SWITCHES];
-  const stranger = Object.keys(given).find((key) => !known.includes(key));
-  if (stranger !== undefined) return { field: `.${stranger}`, problem: "is not known" };
+  const unknownKey = Object.keys(given).find((key) => !known.includes(key));
+  if (unknownKey !== undefined) return { field: `.${unknownKey}`, problem: "is not known" };
   const { mode } = given;
   if (mode !== undefined && mode !== "words" && mode !== "substrings") {
     return { field: ".mode", problem: `must be 'words' or 'substrings', got '${String(mode)}'` };

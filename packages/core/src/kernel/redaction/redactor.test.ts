@@ -61,7 +61,7 @@ describe("redact by key", () => {
     expect(redact({ [key]: "v" })).toEqual({ value: { [key]: "v" }, paths: [] });
   });
 
-  it("masks a whole subtree, says where, and changes nothing it is given [RED-01]", () => {
+  it("masks a whole subtree and reports its path without mutating the input [RED-01]", () => {
     const original = { a: [{ ok: 1 }, { "x/y~z": { credentials: { user: "u" } } }] };
     const before = structuredClone(original);
 
@@ -72,7 +72,7 @@ describe("redact by key", () => {
     expect(original).toEqual(before);
   });
 
-  it("takes names of the user's own, in any spelling, and leaves allowed keys alone", () => {
+  it("matches extraKeys in any spelling, and leaves allowedKeys alone", () => {
     const redactor = createRedactor({ extraKeys: ["vat id"], allowedKeys: ["token_count"] });
 
     expect(redactor.redact({ vatId: 1, VAT_ID: 2, tokenCount: "3", token: 4 }).value).toEqual({
@@ -83,7 +83,7 @@ describe("redact by key", () => {
     });
   });
 
-  it("lets a list of keys replace the known ones, and an empty list turn them off [RED-05]", () => {
+  it("replaces the default keys with a custom list, and disables them with an empty list [RED-05]", () => {
     const value = { password: "p", nickname: "n" };
 
     expect(createRedactor({ keys: ["nickname"] }).redact(value).value).toEqual({
@@ -94,7 +94,7 @@ describe("redact by key", () => {
   });
 });
 
-describe("redact by form", () => {
+describe("redact by pattern", () => {
   it.each([
     ["a card", `paid with ${CARD}.`, "paid with ***."],
     ["a card in groups", "card 4111 1111 1111 1111 ok", "card *** ok"],
@@ -118,7 +118,7 @@ describe("redact by form", () => {
     ],
     ["a private key that is cut off", "x -----BEGIN PRIVATE KEY-----\nMIIE", "x ***"],
     ["a JSON document", '{"password":"x","n":1}', '{"password":"***","n":1}'],
-  ])("masks %s inside a text", (_name, text, masked) => {
+  ])("masks %s inside a string", (_name, text, masked) => {
     expect(redact({ note: text })).toEqual({ value: { note: masked }, paths: ["/note"] });
   });
 
@@ -143,20 +143,20 @@ describe("redact by form", () => {
     expect(redact({ n: long, orderId: long }).value).toEqual({ n: "***", orderId: long });
   });
 
-  it("masks a card held as a number, and one used as a key", () => {
+  it("masks a card number stored as a number or used as a key", () => {
     expect(redact({ n: Number(CARD), [CARD]: 1, "4012888888881881": 2 })).toEqual({
       value: { n: "***", "***": 1, "***#2": 2 },
       paths: ["/n", "/***", "/***#2"],
     });
   });
 
-  it("masks e-mail addresses by option", () => {
+  it("masks e-mail addresses when emails is set", () => {
     const { value } = createRedactor({ emails: true }).redact("to ada.l+x@example.co.uk now");
 
     expect(value).toBe("to *** now");
   });
 
-  it("can be told to look at keys alone", () => {
+  it("checks only keys when values is false", () => {
     expect(createRedactor({ values: false }).redact({ a: CARD, pin: 1 }).value).toEqual({
       a: CARD,
       pin: "***",
@@ -164,8 +164,8 @@ describe("redact by form", () => {
   });
 });
 
-describe("redact on odd input", () => {
-  it("describes cycles, getters that throw, bytes and other values JSON cannot hold", () => {
+describe("redact on unusual input", () => {
+  it("describes cycles, throwing getters, bytes and other non-JSON values", () => {
     const odd: Record<string, unknown> = {
       big: 12n,
       at: new Date(0),
@@ -208,7 +208,7 @@ describe("redact on odd input", () => {
     expect(JSON.stringify(value)).toBe('{"__proto__":{"pin":"***"}}');
   });
 
-  it("says so when it cannot walk a value to its end, and names a marker for it", () => {
+  it("throws UnredactableError when it cannot traverse a value, and provides a placeholder", () => {
     let deep: unknown = 1;
     for (let level = 0; level < 100_000; level += 1) deep = [deep];
     const { proxy, revoke } = Proxy.revocable({}, {});
@@ -224,7 +224,7 @@ describe("redact on odd input", () => {
     });
   });
 
-  it("changes nothing when it redacts a second time", () => {
+  it("is idempotent", () => {
     const secretish = fc.constantFrom(
       "password",
       "note",
@@ -255,7 +255,7 @@ describe("redact on odd input", () => {
     );
   });
 
-  it("lets no secret through, wherever it stands", () => {
+  it("masks a secret however it is nested", () => {
     const secret = "hunter2-hunter2";
     const holder = fc.constantFrom<(inner: unknown) => unknown>(
       (inner) => ({ a: inner }),
@@ -275,7 +275,7 @@ describe("redact on odd input", () => {
 });
 
 describe("redactErrorText", () => {
-  it("masks values known from the context, at any depth, and what is secret by its form", () => {
+  it("masks secrets from any depth of the context, and those that match a pattern", () => {
     const context = { order: { card_token: "tok_live_123", auth: { key: "s3cr3t" } }, pin: "12" };
     const message = `declined tok_live_123, s3cr3t, pin 12, Authorization: Basic dXNlcjpwdw==, ${CARD}`;
 
@@ -290,7 +290,7 @@ describe("redactErrorText", () => {
     );
   });
 
-  it("masks key and value pairs and cookies as logs write them", () => {
+  it("masks key-value pairs and cookies in log formats", () => {
     expect(redactErrorText("login failed: password: 'a b', apiKey=xyz, user: bob")).toBe(
       "login failed: password: '***', apiKey=***, user: bob",
     );
@@ -298,8 +298,8 @@ describe("redactErrorText", () => {
   });
 });
 
-describe("an error that is kept as data", () => {
-  it("is shown without the secrets beside it, while other texts are left alone", () => {
+describe("an error stored as data", () => {
+  it("has secrets from the surrounding value masked, while other strings are left alone", () => {
     const quote = "account 55779911 is closed";
     const context = { accountNumber: "55779911", lastError: { message: quote }, label: quote };
     expect(createRedactor().redact(context)).toEqual({

@@ -10,33 +10,34 @@ import type { SecretTextRules } from "./secret-text-rules.ts";
 
 /** What a redactor masks. */
 export interface RedactionRules extends SecretKeyRules {
-  /** Look for secrets inside texts and numbers too, whatever their key. On by default. */
+  /** Also scan strings and numbers for secrets, regardless of their key. On by default. */
   readonly values?: boolean;
-  /** Mask e-mail addresses inside texts; off by default, since they are often the business key. */
+  /** Mask e-mail addresses inside strings. Off by default, since they are often the business key. */
   readonly emails?: boolean;
 }
 
-/** Removes secrets from what people will see. Never changes what it is given. */
+/** Masks secrets in data that will be displayed. Never mutates its input. */
 export interface Redactor {
   /**
-   * Copy a value without its secrets. The whole subtree under a secret key is masked, and so are its values where an error in the
-   * same value quotes them. Redacting twice changes nothing.
+   * Copy a value with its secrets masked. The whole subtree under a secret key is masked, as are its values wherever an
+   * error in the same value quotes them. Idempotent.
    *
-   * Cycles become `"[circular]"`, what throws when read `"[unreadable]"`, bytes their length.
+   * Cycles become `"[circular]"`, properties that throw become `"[unreadable]"`, and bytes are replaced by their
+   * length.
    *
    * @throws {UnredactableError} if the value is too deep or too large, or its keys cannot be listed
    */
   redact(value: unknown): Redacted;
-  /** Mask what is secret by its form in free text, such as a log message. */
+  /** Mask secrets that match a known pattern in free text, such as a log message. */
   redactText(text: string): string;
   /**
-   * Mask an error's text: what is secret by its form, and every value of at least four characters that stands under a
-   * secret key of `context`.
+   * Mask an error message: secrets that match a known pattern, and every value of at least four characters found under
+   * a secret key of `context`.
    */
   redactErrorText(message: string, context?: unknown): string;
 }
 
-/** Make a redactor. Without rules it masks credentials, payment data and personal identifiers. */
+/** Create a redactor. By default it masks credentials, payment data and personal identifiers. */
 export function createRedactor(rules: RedactionRules = {}): Redactor {
   const { values = true, emails = false } = rules;
   const isSecretName = createKeyTest(rules);
@@ -80,7 +81,7 @@ export function redact(value: unknown): Redacted {
   return defaultRedactor.redact(value);
 }
 
-/** Redact an error's text with the default rules. */
+/** Redact an error message with the default rules. */
 export function redactErrorText(message: string, context?: unknown): string {
   return defaultRedactor.redactErrorText(message, context);
 }

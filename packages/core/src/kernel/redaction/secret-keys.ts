@@ -12,35 +12,37 @@ const PERSONAL =
   "ssn socialsecurity socialsecuritynumber nationalid taxid dob dateofbirth birthdate birthday email emailaddress " +
   "phone phonenumber telephone passport driverlicense driverlicence";
 
-/** Names of secrets that {@link createKeyTest} knows without being told. */
+/** The secret key names that {@link createKeyTest} uses by default. */
 export const DEFAULT_SECRET_KEYS: readonly string[] = `${CREDENTIALS} ${PAYMENT} ${PERSONAL}`.split(
   " ",
 );
 
-/** Secret as the whole key only: `routingKey` and `passCount` are not. */
+/** Secret only when they are the whole key: `routingKey` and `passCount` are not secret. */
 const WHOLE_KEYS = ["pass", "routing"];
 
 /** Abbreviations that are secret at the end of a key: `DB_PASS`, but not `boardingPass`. */
 const SHORT_PASSWORD =
   /(?<!\b(?:boarding|season|day|first|second|render|tests?)) pass$|\b(?:pw|(?:db|pg|ssh|store|key|require)pass)$/;
 
-/** Endings that are secret glued to another word as well: `accesstoken`, `userpassword`. No innocent word ends so. */
+/**
+ * Suffixes that are secret even without a word boundary: `accesstoken`, `userpassword`. No ordinary word ends in one.
+ */
 const GLUED_ENDINGS =
   /(?:password|passwd|passphrase|secret|token|apikey|privatekey|accesskey|secretkey|credential)$/;
 const GLUED_BEGINNING = /^password/;
 
 const WORD_BREAK = /[^\p{L}\p{N}]+|(?<=[\p{Ll}\p{N}])(?=\p{Lu})|(?<=\p{Lu})(?=\p{Lu}\p{Ll})/u;
 const WORDS_IN_A_NAME_MAX = 4;
-/** Past this a key is looked at no further: it is not a name. */
+/** Only this many characters of a key are examined; real field names are shorter. */
 const KEY_LENGTH_MAX = 256;
 
-/** Which names are secret. */
+/** Determines which keys are secret. */
 export interface SecretKeyRules {
-  /** Replaces the known names; an empty list turns redaction by key off, except for `extraKeys`. */
+  /** Replaces the default names. An empty list disables redaction by key, except for `extraKeys`. */
   readonly keys?: readonly string[];
-  /** Names to mask besides the known ones, in any spelling. */
+  /** Additional names to mask, ignoring case and separators. */
   readonly extraKeys?: readonly string[];
-  /** Whole keys to leave alone, in any spelling: `tokenCount`. */
+  /** Whole keys that are never masked, ignoring case and separators: `tokenCount`. */
   readonly allowedKeys?: readonly string[];
 }
 
@@ -54,8 +56,8 @@ export function wordsOf(key: string): string[] {
 }
 
 /**
- * Make the test for secret keys. A key is secret if some of its neighbouring words are a secret name, so `card_number`
- * is and `discard` is not. A plural or a number at the end makes no difference.
+ * Create the predicate for secret keys. A key is secret if a run of its consecutive words forms a secret name, so
+ * `card_number` is and `discard` is not. A trailing plural or number is ignored.
  */
 export function createKeyTest(rules: SecretKeyRules = {}): (key: string) => boolean {
   const { keys, extraKeys = [], allowedKeys = [] } = rules;

@@ -14,10 +14,10 @@ const HEADER_TUPLE =
 const ELEMENT = /<(?:[\w.-]{1,32}:)?(?<key>[\w.-]{1,64})(?:\s[^<>]{0,256})?(?<!\/)(?<sign>>)/g;
 const FORM_PART = /\bname="(?<key>[^"\r\n]{1,64})"\r?\n\r?(?<sign>\n)/g;
 
-/** Headers whose value has spaces and commas of its own. */
+/** Headers whose values contain spaces and commas. */
 const WHOLE_HEADER = /(?:authorization|^cookie|^set-cookie)$/i;
 const HEADER_NAME = /^(?:x-[\w-]+|api-key)$|password$/i;
-/** A value of these always has a digit or an `@`, so a plain word after one is prose. */
+/** Real values of these keys always contain a digit or an `@`, so a plain word after one is prose. */
 const NEVER_A_WORD = /^(?:card|e?mail|phone|iban|cv[vc]|ssn)$/i;
 
 const OPENING_QUOTE = /(?:[bu]|Some\()?(\\{0,15}["'`]|&quot;|%22)/y;
@@ -105,7 +105,7 @@ function isHarmless(head: string, { key, sign, isProse }: Pair, rules: SecretTex
     return !rules.isSecretKey(key, Number(word));
   if (!isProse && sign !== "") return false;
   if (word.startsWith(`${MASK}@`)) return true; // the host of a URL
-  // A name that the project added hides even a boolean, and so hides these words too.
+  // A project-defined key masks even booleans, so the exemptions below do not apply to it.
   if (rules.isSecretKey(key, true)) return false;
   return isCauseWord(word) || (NEVER_A_WORD.test(key) && /^[A-Za-z_]+[.:]?$/.test(word));
 }

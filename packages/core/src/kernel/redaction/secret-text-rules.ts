@@ -1,8 +1,8 @@
-/** What {@link maskSecretText} looks for. */
+/** Options for {@link maskSecretText}. */
 export interface SecretTextRules {
   /** Mask e-mail addresses too. */
   readonly emails: boolean;
-  /** Tells the keys whose value in `key=value` is masked. */
+  /** Decides whether the value in `key=value` is masked. */
   readonly isSecretKey: (key: string, value?: unknown) => boolean;
   /** The field that holds the text, if any. */
   readonly field?: string | undefined;

@@ -5,8 +5,8 @@ import { maskPairs } from "./secret-pairs.ts";
 import type { SecretTextRules } from "./secret-text-rules.ts";
 import { VENDOR_TOKEN } from "./vendor-tokens.ts";
 
-// Every pattern starts at a boundary and is bounded, or stops at the first character it does not know: an attacker
-// chooses the text, so none may take longer than in proportion to its length.
+// The text is untrusted, so every pattern must run in linear time: each starts at a boundary, and is either bounded or
+// stops at the first unexpected character.
 const PRIVATE_KEY =
   /-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY(?: BLOCK)?-----[\s\S]*?(?:-----END [A-Z0-9 ]{0,40}PRIVATE KEY(?: BLOCK)?-----|$)/g;
 const JWT = /(?<![A-Za-z0-9_-])eyJ[A-Za-z0-9_-]{5,}\.[A-Za-z0-9_-]{5,}(?:\.[A-Za-z0-9_-]*){0,3}/g;
@@ -16,7 +16,10 @@ const URL_PASSWORD =
   /(:(?:\\?\/){2}[^\s/:[]{0,256}:)(?:[^\s/]{1,2048}|(?!\d{1,5}[/,])[^\s@"]{1,256})@/g;
 const URL_TOKEN =
   /(nats:\/\/(?=[^\s/:@]{1,256}@[^\s@]{1,256}(?:\s|$))|https?:\/\/(?=\w{20}))[^\s/:@]{1,256}@/g;
-/** Credentials known by their position: Go's MySQL DSN, Oracle's JDBC URL, curl, the mysql and Redis clients, and SQL. */
+/**
+ * Credentials recognized by their position: Go's MySQL DSN, Oracle's JDBC URL, curl, the mysql and Redis clients, and
+ * SQL.
+ */
 const POSITIONAL = [
   /(\w:)[^\s:]{1,128}(?=@(?:tcp|unix)\()/g,
   /(jdbc:oracle:\w{1,8}:\w{1,64}\/)[^\s@]{1,128}(?=@)/g,
@@ -28,13 +31,16 @@ const POSITIONAL = [
 const EMAIL =
   /(?<![A-Za-z0-9._%+-])[A-Za-z0-9._%+-]{1,64}@(?:[A-Za-z0-9-]{1,63}\.){1,8}[A-Za-z]{2,24}(?![A-Za-z0-9-])/g;
 
-/** "bearer authentication" is prose; a credential has a digit, a sign, a capital inside, or is long. */
+/** "bearer authentication" is prose; a credential contains a digit, a symbol or an inner capital, or is long. */
 const LOOKS_RANDOM = /\d|[_+=]|[a-z][A-Z]|^.{24,}$/;
 
-/** Most keys and many values: nothing below is so short and of letters alone. */
+/** Fast path for most keys and many values: no secret pattern matches a short run of letters. */
 const PLAIN_WORD = /^[A-Za-z]{0,16}$/;
 
-/** Mask what can be told to be secret by its form: keys, tokens, passwords in URLs, pairs, IBANs, cards, e-mails. */
+/**
+ * Mask secrets that are recognizable by pattern: private keys, tokens, passwords in URLs, key-value pairs, IBANs, card
+ * numbers and e-mail addresses.
+ */
 export function maskSecretText(text: string, rules: SecretTextRules): string {
   if (PLAIN_WORD.test(text)) return text;
   const shaped = text

@@ -1,6 +1,6 @@
 import { SagascopeError } from "../errors.ts";
 
-/** Something was sealed with a key that the ring does not hold. */
+/** The data was sealed with a key that is not in the key ring. */
 export class SealKeyUnknownError extends SagascopeError {
   readonly code = "SEAL_KEY_UNKNOWN";
   readonly fault = "caller";
@@ -12,7 +12,7 @@ export class SealKeyUnknownError extends SagascopeError {
   }
 }
 
-/** Sealed bytes are not what was sealed: changed, cut off, moved to another record, or not sealed bytes at all. */
+/** Sealed data failed verification: it was modified, truncated, moved to another record, or never sealed. */
 export class SealBrokenError extends SagascopeError {
   readonly code = "SEAL_BROKEN";
   readonly fault = "caller";

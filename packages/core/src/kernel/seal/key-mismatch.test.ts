@@ -27,7 +27,7 @@ describe("findKeyMismatch", () => {
     ["the earlier key alone", A, [A, A, B], [], true],
     ["a rotation that dropped a key of open dead letters", NEXT, [A, A, NEXT], [], true],
     ["a key that no running worker has", B, [], [A], true],
-  ])("judges %s", (_what, keys, [oldest, oldestOpen, newest], workers, isWrongKey) => {
+  ])("classifies %s", (_what, keys, [oldest, oldestOpen, newest], workers, isWrongKey) => {
     const mismatch = findKeyMismatch(parseSealKeys(keys), {
       oldest: sampleOf(oldest),
       oldestOpen: sampleOf(oldestOpen),

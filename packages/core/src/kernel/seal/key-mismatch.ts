@@ -1,14 +1,14 @@
 import { findOpeningKey } from "./seal.ts";
 import { fingerprintsOf, type KeyFingerprint, type SealKeyRing } from "./seal-key-ring.ts";
 
-/** A stored original, sealed for its dead letter's id. */
+/** A stored original, sealed with its dead letter's id as the associated data. */
 export interface SealedSample {
   readonly id: string;
   readonly keyId: string;
   readonly sealed: Uint8Array;
 }
 
-/** The keys that a project already uses. Originals whose loss was accepted are left out. */
+/** Evidence of the keys that a project already uses. Excludes originals whose loss an operator has accepted. */
 export interface KeyEvidence {
   readonly oldest?: SealedSample;
   readonly oldestOpen?: SealedSample;
@@ -21,7 +21,10 @@ export interface KeyEvidence {
 export interface KeyMismatch {
   readonly problem: string;
   readonly fix: string;
-  /** False if the ring only lacks a key, as during or after a rotation. If true, it must not seal the only copy of a message. */
+  /**
+   * False if the ring merely lacks a key, as during or after a rotation. If true, the ring must not be used to seal the
+   * only copy of a message.
+   */
   readonly isWrongKey: boolean;
 }
 
@@ -29,7 +32,7 @@ const RECOVER =
   "Find the earlier key (seal.keys in the earlier data folder, or the earlier SAGASCOPE_SEAL_KEYS) and list both in " +
   "SAGASCOPE_SEAL_KEYS, separated by a comma; they may share an id. If it is lost, run 'sagascope seal-keys accept-loss'";
 
-/** Compare a key ring with what is stored and with the other workers. */
+/** Compare a key ring with the stored originals and with the other workers' rings. */
 export function findKeyMismatch(ring: SealKeyRing, evidence: KeyEvidence): KeyMismatch | undefined {
   const stored = mismatchWithStored(ring, evidence);
   return stored?.isWrongKey ? stored : (mismatchWithWorkers(ring, evidence.workers) ?? stored);
@@ -50,7 +53,8 @@ function mismatchWithStored(
   }
   const [missing] = failing;
   if (missing === undefined) return undefined;
-  // A worker that has not been given the new key yet opens the oldest. A ring without a retired key opens those still needed.
+  // During a rotation, a worker without the new key can still unseal the oldest original. After one, a ring without the
+  // retired key can unseal the originals that are still needed.
   const isRotation = [oldest, oldestOpen ?? newest].some(
     (sample) => sample && !failing.includes(sample),
   );

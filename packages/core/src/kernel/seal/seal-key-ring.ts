@@ -3,14 +3,16 @@ import { createHmac, createSecretKey, randomBytes } from "node:crypto";
 import { InvalidConfigError } from "../errors.ts";
 import { SealKeyUnknownError } from "./errors.ts";
 
-/** Bytes of an AES-256 key. */
 export const SEAL_KEY_BYTES = 32;
 
 const SETTING = "seal keys";
 const KEY_ID = /^[A-Za-z0-9._-]{1,32}$/;
 const BASE64 = /^[A-Za-z0-9+/_-]+={0,2}$/;
 
-/** Keys by id; the first seals, all of them open. Holds no key material that printing or serialising could show. */
+/**
+ * Keys by id. The first is used to seal, and all can unseal. The object holds no key material, so it is safe to print
+ * or serialize.
+ */
 export interface SealKeyRing {
   readonly currentKeyId: string;
   readonly keyIds: readonly string[];
@@ -31,10 +33,10 @@ export interface KeyFingerprint {
 const keysOf = new WeakMap<SealKeyRing, readonly RingKey[]>();
 
 /**
- * Make a ring from keys of 32 bytes, the current one first. To rotate, put a new key in front and keep the old ones for
- * as long as something sealed with them is kept. Different keys may share an id: each is tried in turn.
+ * Create a ring from 32-byte keys, the current one first. To rotate, prepend a new key and keep the old ones for as
+ * long as data sealed with them is retained. Different keys may share an id: each is tried in turn.
  *
- * @throws {InvalidConfigError} if there is no key, an id is malformed, or a key is repeated or has another size
+ * @throws {InvalidConfigError} if there is no key, an id is malformed, or a key is repeated or has the wrong size
  */
 export function createSealKeyRing(
   keys: Iterable<readonly [keyId: string, key: Uint8Array]>,
@@ -56,21 +58,21 @@ export function createSealKeyRing(
 }
 
 /**
- * Read a ring from text, as an environment variable holds it: `k2:base64,k1:base64`, the current key first.
+ * Parse a key ring in its environment variable format: `k2:base64,k1:base64`, the current key first.
  *
- * @throws {InvalidConfigError} naming the entry by its place, never by its content
+ * @throws {InvalidConfigError} naming the entry by its position, never by its content
  */
 export function parseSealKeys(text: string): SealKeyRing {
   const entries = text.split(",").map((entry) => entry.trim());
   return createSealKeyRing(entries.map((entry, index) => parseEntry(entry, index + 1)));
 }
 
-/** Make a key: 32 random bytes as base64, for `k1:<key>`. */
+/** Generate a key: 32 random bytes as base64, for use as `k1:<key>`. */
 export function generateSealKey(): string {
   return randomBytes(SEAL_KEY_BYTES).toString("base64");
 }
 
-/** The ring's keys in order, the current one first. */
+/** The fingerprints of the ring's keys, the current one first. */
 export function fingerprintsOf(ring: SealKeyRing): readonly KeyFingerprint[] {
   return (keysOf.get(ring) ?? []).map(({ keyId, secret }) => ({
     keyId,
@@ -79,9 +81,9 @@ export function fingerprintsOf(ring: SealKeyRing): readonly KeyFingerprint[] {
 }
 
 /**
- * The keys with an id, and their positions in the ring. Not for code outside this folder.
+ * The keys with the given id, and their positions in the ring. Private to this folder.
  *
- * @throws {SealKeyUnknownError} if the ring has none
+ * @throws {SealKeyUnknownError} if the ring has no such key
  */
 export function sealKeysOf(ring: SealKeyRing, keyId: string): readonly [PlacedKey, ...PlacedKey[]] {
   const [first, ...others] = (keysOf.get(ring) ?? []).flatMap((key, position) =>
@@ -105,7 +107,7 @@ function parseEntry(entry: string, place: number): readonly [string, Uint8Array]
   return [entry.slice(0, colon), Buffer.from(base64, "base64")];
 }
 
-/** An id is quoted only once it is known to look like one: it could be a key put in the wrong place. */
+/** Errors quote an id only after it is validated, because an invalid id could be a misplaced key. */
 function checkKey(keyId: string, key: Uint8Array, taken: readonly RingKey[]): void {
   const place = taken.length + 1;
   if (!KEY_ID.test(keyId)) {

@@ -12,7 +12,7 @@ const ring = parseSealKeys(`k2:${newKey}, k1:${oldKey}`);
 const text = Buffer.from("the original envelope");
 
 describe("seal", () => {
-  it("gives back exactly what was sealed", () => {
+  it("round-trips any bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2_000 }), fc.string(), (bytes, aad) => {
         expect(unseal(ring, seal(ring, bytes, aad), aad)).toEqual(Buffer.from(bytes));
@@ -20,18 +20,18 @@ describe("seal", () => {
     );
   });
 
-  it("seals with the first key and names it, readable without a key", () => {
+  it("seals with the first key and stores its id in the clear", () => {
     const sealed = seal(ring, text, "letter-1");
 
     expect(sealedKeyId(sealed)).toBe("k2");
     expect(sealed.includes(text)).toBe(false);
   });
 
-  it("gives different bytes each time", () => {
+  it("produces different ciphertext each time", () => {
     expect(seal(ring, text, "a")).not.toEqual(seal(ring, text, "a"));
   });
 
-  it("opens with an older key what was sealed before a rotation", () => {
+  it("unseals data from before a rotation with the older key", () => {
     const sealed = seal(parseSealKeys(`k1:${oldKey}`), text, "letter-1");
 
     expect(unseal(ring, sealed, "letter-1")).toEqual(text);
@@ -45,7 +45,7 @@ describe("seal", () => {
     );
   });
 
-  it("refuses bytes of which any one was changed", () => {
+  it("rejects data in which any single byte was changed", () => {
     const sealed = seal(ring, text, "letter-1");
     for (let at = 0; at < sealed.byteLength; at += 1) {
       const changed = Buffer.from(sealed);
@@ -55,14 +55,14 @@ describe("seal", () => {
     }
   });
 
-  it("refuses bytes that were cut off at any place", () => {
+  it("rejects data truncated at any length", () => {
     const sealed = seal(ring, text, "letter-1");
     for (let length = 0; length < sealed.byteLength; length += 1) {
       expect(() => unseal(ring, sealed.subarray(0, length), "letter-1")).toThrow(SealBrokenError);
     }
   });
 
-  it("refuses bytes that were sealed for another record, or renamed to another key of the ring", () => {
+  it("rejects data sealed for another record, or relabelled with another key id in the ring", () => {
     const sealed = seal(ring, text, "letter-1");
     const sameKeyTwice = createSealKeyRing([
       ["k2", Buffer.from(newKey, "base64")],
@@ -97,7 +97,7 @@ describe("parseSealKeys", () => {
     ["a key that is not base64", "k1:???"],
     ["a key twice", `k1:${newKey},k1:${newKey}`],
     ["id and key the wrong way round", `${newKey}:k1`],
-  ])("refuses %s without quoting a key", (_name, keys) => {
+  ])("rejects %s without quoting a key", (_name, keys) => {
     expect(() => parseSealKeys(keys)).toThrow(InvalidConfigError);
     try {
       parseSealKeys(keys);
@@ -108,7 +108,7 @@ describe("parseSealKeys", () => {
 });
 
 describe("generateSealKey", () => {
-  it("makes a key a ring accepts", () => {
+  it("generates a key that parseSealKeys accepts", () => {
     expect(parseSealKeys(`k1:${generateSealKey()}`).currentKeyId).toBe("k1");
   });
 });

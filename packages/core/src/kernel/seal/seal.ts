@@ -10,7 +10,10 @@ const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
 const KEY_ID_AT = 2;
 
-/** The parts of sealed bytes. `header` is version, length of the key id, key id: authenticated, not encrypted. */
+/**
+ * The parts of sealed data. `header` holds the version, the key id's length and the key id; it is authenticated but not
+ * encrypted.
+ */
 interface SealedParts {
   readonly header: Buffer;
   readonly keyId: string;
@@ -22,9 +25,9 @@ interface SealedParts {
 /**
  * Encrypt bytes with the ring's current key (AES-256-GCM).
  *
- * Packed as: version (1 byte), length of the key id (1), key id, nonce (12), tag (16), ciphertext.
+ * Layout: version (1 byte), length of the key id (1), key id, nonce (12), tag (16), ciphertext.
  *
- * @param aad what the bytes belong to, such as a record's id; {@link unseal} must be given the same
+ * @param aad associated data, such as a record's id; {@link unseal} must be given the same value
  */
 export function seal(ring: SealKeyRing, plaintext: Uint8Array, aad: string | Uint8Array): Buffer {
   const keyId = Buffer.from(ring.currentKeyId, "utf8");
@@ -33,13 +36,13 @@ export function seal(ring: SealKeyRing, plaintext: Uint8Array, aad: string | Uin
   const cipher = createCipheriv(ALGORITHM, sealKeysOf(ring, ring.currentKeyId)[0].secret, nonce, {
     authTagLength: TAG_BYTES,
   });
-  cipher.setAAD(boundTo(header, aad));
+  cipher.setAAD(associatedData(header, aad));
   const ciphertext = Buffer.concat([cipher.update(plaintext), cipher.final()]);
   return Buffer.concat([header, nonce, cipher.getAuthTag(), ciphertext]);
 }
 
 /**
- * Decrypt what {@link seal} packed.
+ * Decrypt the output of {@link seal}.
  *
  * @throws {SealKeyUnknownError} if the ring lacks the key it was sealed with
  * @throws {SealBrokenError} if the bytes were changed, or belong to another `aad`
@@ -69,7 +72,7 @@ function decrypt(
   const { header, keyId, nonce, tag, ciphertext } = unpack(sealed);
   for (const { secret, position } of sealKeysOf(ring, keyId)) {
     const decipher = createDecipheriv(ALGORITHM, secret, nonce, { authTagLength: TAG_BYTES });
-    decipher.setAAD(boundTo(header, aad));
+    decipher.setAAD(associatedData(header, aad));
     decipher.setAuthTag(tag);
     try {
       return {
@@ -110,7 +113,7 @@ function unpack(sealed: Uint8Array): SealedParts {
   };
 }
 
-/** The header carries its own length, so that no other header and `aad` give the same bytes. */
-function boundTo(header: Buffer, aad: string | Uint8Array): Buffer {
+/** The header encodes its own length, so the concatenation with `aad` is unambiguous. */
+function associatedData(header: Buffer, aad: string | Uint8Array): Buffer {
   return Buffer.concat([header, typeof aad === "string" ? Buffer.from(aad, "utf8") : aad]);
 }
