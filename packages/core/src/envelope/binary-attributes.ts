@@ -1,8 +1,8 @@
 import type { Envelope } from "./envelope.ts";
 
 /**
- * The attributes that binary mode sends as headers, with lower-case names. Of names that differ only in case the first is sent, so
- * an extension cannot replace an attribute.
+ * The attributes that binary mode sends as headers, with lower-case names. If names differ only in case, the first
+ * wins, so an extension cannot override an attribute.
  */
 export function binaryAttributesOf(envelope: Envelope): readonly (readonly [string, string])[] {
   const { data, datacontenttype, extensions, ...attributes } = envelope;

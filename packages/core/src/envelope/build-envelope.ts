@@ -8,18 +8,19 @@ import { DEFAULT_CONTENT_TYPE, MAX_DATA_DEPTH, SPECVERSION, TEXT_ATTRIBUTES } fr
 import { EnvelopeCorruptError } from "./errors.ts";
 import { isRfc3339 } from "./rfc3339.ts";
 
-/** How strictly attributes are read. */
+/** How strictly attributes are validated. */
 export interface EnvelopeChecks {
-  /** `lenient` takes any text as `time`, as older senders need; `strict` wants RFC 3339. Lenient by default. */
+  /** `lenient`, the default, accepts any string as `time`, for older producers; `strict` requires RFC 3339. */
   readonly time?: "lenient" | "strict";
 }
 
-/** The parts of an envelope before they are checked, by attribute; `extensions` apart. */
+/** The unvalidated attributes of an envelope, with `extensions` as a nested object. */
 export type EnvelopeParts = Readonly<Record<string, unknown>>;
 
 /**
- * Under this key, which no copy takes along, an envelope that was made here holds itself; what inherits from it is another. A weak set
- * of them would grow with all that are made between two full collections.
+ * Marks an envelope as validated. The property is non-enumerable, so copies lose it, and it points to the envelope
+ * itself, so inheriting objects do not match. A WeakSet would instead grow with every envelope created between two full
+ * garbage collections.
  */
 const BUILT = Symbol("built");
 const ORIGIN = Symbol("origin");
@@ -36,9 +37,9 @@ export function originOf(envelope: Envelope): Origin | undefined {
 }
 
 /**
- * Check every part and make the frozen envelope.
+ * Validate all parts and build a frozen envelope.
  *
- * @param checkedData - of an envelope that was made here: shared if it is the data, not copied again
+ * @param checkedData - already validated data, which is reused without copying if it is identical to `parts.data`
  * @throws {EnvelopeCorruptError} naming the first attribute that is missing or malformed
  */
 export function buildEnvelope(
@@ -66,7 +67,7 @@ export function buildEnvelope(
   return Object.freeze(attributes) as unknown as Envelope;
 }
 
-/** The same envelope if it was made here and so is known to hold, else a checked copy. */
+/** Return the envelope itself if `buildEnvelope` already validated it, and otherwise a validated copy. */
 export function ensureEnvelope(envelope: Envelope): Envelope {
   const isBuilt = isJsonObject(envelope) && Reflect.get(envelope, BUILT) === envelope;
   return isBuilt ? envelope : buildEnvelope({ ...envelope });
@@ -79,7 +80,7 @@ function checkTime(time: unknown, checks: EnvelopeChecks): void {
   }
 }
 
-/** `null` data is no data. */
+/** `null` counts as absent. */
 function checkData(data: unknown): JsonValue | undefined {
   if (data === undefined || data === null) return undefined;
   return copyData(data) ?? undefined;

@@ -15,25 +15,26 @@ const NONE = Object.freeze({});
 const CREDENTIAL_WORDS = ["authorization", "cookie", "password", "secret", "token", "apikey"];
 
 /**
- * Whether a name looks as if its value were a credential: extensions are logged, traced and shown.
+ * Whether a name suggests that its value is a credential. This matters because extensions are logged, traced and
+ * displayed.
  *
- * Goes by substring, so innocent names such as `tokenizer` and `secretary` are hit too: the rule is shared with other
- * implementations of the wire, and an extension can be renamed, while a leaked credential cannot be taken back.
+ * Matches by substring, so harmless names such as `tokenizer` and `secretary` match too. Other implementations of the
+ * wire format use the same rule, and an extension can be renamed, whereas a leak cannot be undone.
  */
 export function isCredentialBearing(name: string): boolean {
   const plain = name.replaceAll(/[-_]/g, "").toLowerCase();
   return CREDENTIAL_WORDS.some((word) => plain.includes(word));
 }
 
-/** Drop what looks credential-bearing from headers or properties that are about to become extensions. */
+/** Drop headers or properties whose names suggest a credential, before they become extensions. */
 export function safeExtensions<T>(headers: Readonly<Record<string, T>>): Record<string, T> {
   return Object.fromEntries(Object.entries(headers).filter(([name]) => !isCredentialBearing(name)));
 }
 
 /**
- * Check all extensions and make a frozen copy. An `undefined` value counts as absent.
+ * Validate all extensions and return a frozen copy. An `undefined` value counts as absent.
  *
- * @throws {EnvelopeCorruptError} naming the first extension with a name or value that may not travel
+ * @throws {EnvelopeCorruptError} naming the first extension with an invalid name or value
  */
 export function checkExtensions(
   extensions: unknown,
@@ -46,7 +47,7 @@ export function checkExtensions(
   const checked: Record<string, ExtensionValue> = {};
   for (const name of Object.keys(extensions)) {
     const value = (extensions as Record<string, unknown>)[name];
-    // `__proto__` is no name of an extension, and is refused before it is assigned.
+    // `checkName` rejects `__proto__` before it can be assigned.
     if (value === undefined) continue;
     checkName(name, isReceived);
     checked[name] = checkExtension(name, value);
@@ -64,12 +65,12 @@ function checkExtension(name: string, value: unknown): ExtensionValue {
   return value as ExtensionValue;
 }
 
-/** Names that were found to hold: services use a few again and again. */
-const sound = new Set<string>();
-const SOUND_MAX = 1_000;
+/** Cache of validated names, since producers reuse a small set. */
+const validNames = new Set<string>();
+const VALID_NAMES_MAX = 1_000;
 
 function checkName(name: string, isReceived: boolean): void {
-  if (sound.has(name)) return;
+  if (validNames.has(name)) return;
   if (isEnvelopeAttribute(name)) {
     throw new EnvelopeCorruptError(name, "is an envelope attribute, not an extension");
   }
@@ -85,7 +86,7 @@ function checkName(name: string, isReceived: boolean): void {
       "looks credential-bearing, secrets never travel in extensions",
     );
   }
-  if (sound.size < SOUND_MAX && NAME.test(name)) sound.add(name);
+  if (validNames.size < VALID_NAMES_MAX && NAME.test(name)) validNames.add(name);
 }
 
 function checkAttempt(value: unknown): number {

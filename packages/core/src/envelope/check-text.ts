@@ -3,17 +3,18 @@ import { EnvelopeCorruptError } from "./errors.ts";
 
 const REQUIRED: ReadonlySet<string> = new Set(["id", "type", "source"]);
 
-/** CloudEvents 1.0, type system: no control characters, no half surrogate pairs, no noncharacters. */
+/** The CloudEvents 1.0 type system forbids control characters, lone surrogates and noncharacters. */
 const FORBIDDEN = /[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/u;
 
-/** Nearly every attribute: printable ASCII, neither empty nor too long. */
+/** Fast path for nearly all attributes: non-empty printable ASCII within the length limit. */
 const PLAIN = new RegExp(`^[ -~]{1,${MAX_ATTRIBUTE_CHARACTERS}}$`);
 
 /**
- * Check one text attribute; `null` counts as absent.
+ * Validate one string attribute; `null` counts as absent.
  *
  * @returns `undefined` if an optional attribute is absent
- * @throws {EnvelopeCorruptError} if it is missing though required, not text, too long, or holds forbidden characters
+ * @throws {EnvelopeCorruptError} if it is required but missing, not a string, too long, or contains forbidden
+ *   characters
  */
 export function checkText(name: string, value: unknown): string | undefined {
   if (typeof value === "string" && PLAIN.test(value)) return value;
@@ -39,7 +40,7 @@ export function checkCharacters(name: string, text: string): void {
   }
 }
 
-/** Counts Unicode characters, of which a string has at least half its length. */
+/** Counts code points. A string has between `length / 2` and `length` of them. */
 function isLongerThan(text: string, max: number): boolean {
   if (text.length <= max) return false;
   return text.length > 2 * max || [...text].length > max;

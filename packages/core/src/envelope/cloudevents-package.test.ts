@@ -15,7 +15,7 @@ import {
   type HttpEventMessage,
 } from "./http/encode-http-events.ts";
 
-/** The package is real here: what it writes we read, and what we write it reads. */
+/** These tests check interoperability with the real `cloudevents` package, in both directions. */
 const envelope = createEnvelope({
   type: "order.paid",
   source: "/shop",
@@ -31,14 +31,14 @@ const envelope = createEnvelope({
   },
 });
 
-/** What the package makes of an HTTP message of ours. */
+/** Decode one of our HTTP messages with the package. */
 function readByPackage({ headers, body }: HttpEventMessage): CloudEvent<unknown>[] {
   const message = { headers: { ...headers }, body: Buffer.from(body).toString("utf8") };
   const read = HTTP.toEvent(message) as CloudEvent<unknown> | CloudEvent<unknown>[];
   return [read].flat();
 }
 
-/** What we make of an HTTP message of the package. */
+/** Decode one of the package's HTTP messages with our decoder. */
 function readByUs({ headers, body }: { headers: object; body?: unknown }): Envelope[] {
   const text = typeof body === "string" ? body : JSON.stringify(body ?? "");
   return decodeHttpEvents({
@@ -48,7 +48,7 @@ function readByUs({ headers, body }: { headers: object; body?: unknown }): Envel
 }
 
 describe("the cloudevents package", () => {
-  it("makes an event of ours that gives an equal envelope back [ENV-38][PUB-09]", async () => {
+  it("round-trips an envelope through the package's CloudEvent [ENV-38] [PUB-09]", async () => {
     const event = await toSdkCloudEvent(envelope);
 
     expect(event).toBeInstanceOf(CloudEvent);
@@ -56,7 +56,7 @@ describe("the cloudevents package", () => {
     expect(fromSdkEvent(event)).toStrictEqual(envelope);
   });
 
-  it("gives an event of its own that becomes an envelope, and the same event again", () => {
+  it("round-trips the package's CloudEvent through an envelope", () => {
     const event = new CloudEvent({
       type: "parcel.sent",
       source: "/carrier",
@@ -97,11 +97,12 @@ describe("the cloudevents package", () => {
     for (const event of read) expect(fromSdkEvent(event)).toStrictEqual(envelope);
   });
 
-  it("reads HTTP messages that we write in binary mode, but for the percent-encoding of headers [ENV-38]", () => {
+  it("reads HTTP messages that we write in binary mode, without percent-decoding the headers [ENV-38]", () => {
     const [event] = readByPackage(encodeHttpBinary(envelope));
 
     expect(event?.validate()).toBe(true);
-    // The binding asks for percent-encoding (3.1.3.2), which the package leaves to its caller; and headers are text.
+    // The HTTP binding requires percent-encoding (3.1.3.2), which the package leaves to its caller. Header values are
+    // also always strings.
     expect(event).toMatchObject({
       ...toSdkEvent(envelope),
       subject: "order%2042%20%E2%82%AC",
@@ -109,16 +110,16 @@ describe("the cloudevents package", () => {
     });
   });
 
-  it("carries any subject and any JSON object to us in both modes", () => {
+  it("encodes any subject and JSON object so that we can decode it, in both modes", () => {
     const text = fc.stringMatching(/^[!-~]{1,30}$/);
-    // Without "%": the package leaves the percent-encoding of headers to its caller, and we decode what we are sent.
+    // Excludes "%": the package does not percent-encode headers, but we percent-decode them.
     const subjects = text.map((any) => any.replaceAll("%", "x"));
     fc.assert(
       fc.property(subjects, fc.dictionary(text, receivedJson(3)), (subject, data) => {
         const sent = createEnvelope({ type: "t", subject, data });
         const event = new CloudEvent(toSdkEvent(sent));
 
-        // As text: a key named "constructor" is data here, and a type to whoever compares objects strictly.
+        // Compared as text, because strict equality would treat a data key named "constructor" as the object's type.
         const expected = [encodeEnvelope(sent)];
         expect(readByUs(HTTP.structured(event)).map((read) => encodeEnvelope(read))).toEqual(
           expected,
@@ -128,7 +129,7 @@ describe("the cloudevents package", () => {
     );
   });
 
-  it("cannot slip an attribute in that we refuse", () => {
+  it("cannot bypass our attribute validation", () => {
     const lax = new CloudEvent({ type: "t", source: "/s", id: "1", authtoken: "hunter2" }, false);
 
     expect(() => fromSdkEvent(lax)).toThrow(EnvelopeCorruptError);

@@ -5,7 +5,7 @@ import { fromSdkEvent, toSdkCloudEvent, toSdkEvent } from "./cloudevents-sdk.ts"
 import { createEnvelope } from "./create-envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 
-/** Holds its properties as the SDK's class does: absent ones as `undefined`, and a `toJSON` that rewrites `time`. */
+/** Mimics the SDK's class: absent properties are `undefined`, and `toJSON` rewrites `time`. */
 class SdkLikeEvent {
   readonly [name: string]: unknown;
 
@@ -33,11 +33,11 @@ describe("CloudEvents SDK interop", () => {
     extensions: { tenant: "acme", xsmattempt: 1 },
   });
 
-  it("gives an equal envelope back through the SDK's object [ENV-38]", () => {
+  it("round-trips an envelope through the SDK's object [ENV-38]", () => {
     expect(fromSdkEvent(new SdkLikeEvent(toSdkEvent(envelope)))).toStrictEqual(envelope);
   });
 
-  it("takes the base64 text of an event that holds its bytes twice, as the SDK does", () => {
+  it("uses data_base64 when an event also has its bytes in data, as SDK events do", () => {
     const event = new SdkLikeEvent({
       ...toSdkEvent(createEnvelope({ type: "t", datacontenttype: "image/png" })),
       data: new Uint8Array([0, 1, 2]),
@@ -56,11 +56,11 @@ describe("CloudEvents SDK interop", () => {
     expect(fromSdkEvent(event).extensions).toMatchObject({ dataschema: "https://example.org/s" });
   });
 
-  it.each([null, "x", { id: "1" }])("refuses %j", (event) => {
+  it.each([null, "x", { id: "1" }])("rejects %j", (event) => {
     expect(() => fromSdkEvent(event)).toThrow(EnvelopeCorruptError);
   });
 
-  it("makes a real SDK event with the package it is given", async () => {
+  it("creates the event with the injected package", async () => {
     const made = await toSdkCloudEvent(envelope, async () => ({ CloudEvent: SdkLikeEvent }));
 
     expect(made).toBeInstanceOf(SdkLikeEvent);

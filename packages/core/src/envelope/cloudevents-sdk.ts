@@ -8,7 +8,9 @@ import { readEventObject } from "./read-envelope.ts";
 
 const SDK_PACKAGE: string = "cloudevents";
 
-/** The properties of an event of the `cloudevents` package (its `CloudEventV1`): attributes and extensions side by side. */
+/**
+ * The properties of a `cloudevents` package event (`CloudEventV1`), with attributes and extensions at the same level.
+ */
 export interface SdkEvent {
   readonly specversion: string;
   readonly id: string;
@@ -23,11 +25,12 @@ export interface CloudEventsSdk {
 }
 
 /**
- * Read an event of the `cloudevents` package, or anything of its shape. The package itself is not needed.
+ * Convert an event of the `cloudevents` package, or any object of that shape, to an envelope. The package is not
+ * required.
  *
- * The event's properties are taken as they are, not its JSON, in which the package rewrites `time`.
+ * Reads the event's properties rather than its JSON, in which the package rewrites `time`.
  *
- * @throws {EnvelopeCorruptError} naming the first attribute that does not hold
+ * @throws {EnvelopeCorruptError} naming the first invalid attribute
  */
 export function fromSdkEvent(event: unknown, checks: EnvelopeChecks = {}): Envelope {
   if (typeof event !== "object" || event === null) {
@@ -42,18 +45,19 @@ export function fromSdkEvent(event: unknown, checks: EnvelopeChecks = {}): Envel
 }
 
 /**
- * The properties to hand to the `cloudevents` package, as `new CloudEvent(properties)` or to its HTTP and Kafka bindings.
+ * The properties to pass to the `cloudevents` package, in `new CloudEvent(properties)` or to its HTTP and Kafka
+ * bindings.
  *
- * @throws {EnvelopeCorruptError} if the envelope was made by hand and does not hold
+ * @throws {EnvelopeCorruptError} if the envelope was built manually and is invalid
  */
 export function toSdkEvent(envelope: Envelope): SdkEvent {
   return envelopeToJson(envelope) as unknown as SdkEvent;
 }
 
 /**
- * Make a real `CloudEvent` of the `cloudevents` package, for callers that check the class.
+ * Create an instance of the `cloudevents` package's `CloudEvent`, for callers that check the class.
  *
- * @param load imports the package; give it to choose a copy of your own
+ * @param load imports the package; pass it to use your own copy
  * @throws {MissingExtraError} naming the command to run, if the package is not installed
  */
 export async function toSdkCloudEvent(

@@ -12,13 +12,13 @@ import { EnvelopeCorruptError } from "./errors.ts";
 export interface NewEnvelope {
   readonly type: string;
   readonly subject?: string;
-  /** Anything that can be written as JSON, see `toJsonValue`; copied. */
+  /** Any JSON-serializable value (see `toJsonValue`). It is copied. */
   readonly data?: unknown;
   /** `xsm` by default. */
   readonly source?: string;
   /** A new UUIDv7 by default. */
   readonly id?: string;
-  /** Now by default. */
+  /** The current time by default. */
   readonly time?: string | Date;
   readonly datacontenttype?: string;
   readonly correlationid?: string;
@@ -28,7 +28,7 @@ export interface NewEnvelope {
   readonly extensions?: Readonly<Record<string, ExtensionValue | undefined>>;
 }
 
-/** Where ids and the time come from. */
+/** Injectable sources of ids and time. */
 export interface EnvelopeSources {
   readonly clock?: Clock;
   readonly mintId?: MintId;
@@ -61,13 +61,13 @@ export function createEnvelope(fields: NewEnvelope, sources: EnvelopeSources = {
   });
 }
 
-/** What {@link replaceEnvelope} may change; `undefined` takes an optional attribute away. */
+/** The changes accepted by {@link replaceEnvelope}; `undefined` removes an optional attribute. */
 export type EnvelopeChanges = Partial<NewEnvelope>;
 
 /**
- * A copy with some attributes changed; the id is kept unless it is among them.
+ * Copy an envelope with some attributes changed. The id is kept unless `changes` sets it.
  *
- * @throws {EnvelopeCorruptError} naming the attribute that does not hold
+ * @throws {EnvelopeCorruptError} naming the invalid attribute
  */
 export function replaceEnvelope(envelope: Envelope, changes: EnvelopeChanges): Envelope {
   const checked = ensureEnvelope(envelope);
@@ -83,7 +83,7 @@ export function replaceEnvelope(envelope: Envelope, changes: EnvelopeChanges): E
 }
 
 /**
- * A copy that says it was tried `attempt` times.
+ * Copy an envelope with its attempt extension set to `attempt`.
  *
  * @throws {EnvelopeCorruptError} if `attempt` is not a non-negative integer
  */
@@ -92,7 +92,7 @@ export function withAttempt(envelope: Envelope, attempt: number): Envelope {
   return replaceEnvelope(envelope, { extensions });
 }
 
-/** How often an envelope says it was tried; 0 if it does not say. */
+/** The value of an envelope's attempt extension, or 0 if it is absent. */
 export function attemptOf(envelope: Envelope): number {
   const attempt = envelope.extensions[ATTEMPT_EXTENSION];
   return typeof attempt === "number" ? attempt : 0;

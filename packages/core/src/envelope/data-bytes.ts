@@ -7,18 +7,18 @@ import { dataTextOf } from "./data-text.ts";
 import type { Envelope } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 
-/** Name of the JSON format's member for bytes, and of the one key that data which is bytes has here. */
+/** The JSON format's member for binary data. Also the only key of an envelope's `data` when that is binary. */
 export const DATA_BASE64 = "data_base64";
 
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 const UTF8_CHARSETS: ReadonlySet<string> = new Set(["utf-8", "utf8", "us-ascii"]);
 
 /**
- * Data from the bytes of a message: JSON types are parsed, UTF-8 text is a string, and anything else is
- * `{ data_base64 }`, an object, so that bytes too can become the payload of a machine's event.
+ * Decode a message body into event data. JSON types are parsed, and UTF-8 text becomes a string. Anything else becomes
+ * `{ data_base64 }`, an object, so that binary data can also be a machine event's payload.
  *
- * @returns `undefined` if there are no bytes
- * @throws {EnvelopeCorruptError} if the type says JSON and the bytes are not
+ * @returns `undefined` if the body is empty
+ * @throws {EnvelopeCorruptError} if the content type is JSON but the body is not
  */
 export function dataFromBytes(bytes: Uint8Array, contentType: string): JsonValue | undefined {
   if (bytes.byteLength === 0) return undefined;
@@ -50,7 +50,7 @@ export function bytesOfBase64(value: unknown): Uint8Array {
   return Buffer.from(value, "base64");
 }
 
-/** The base64 text of an envelope whose data is bytes, `undefined` for every other envelope. */
+/** The base64 text of an envelope's binary data, or `undefined` if the data is not binary. */
 export function base64Of({ data, datacontenttype }: Envelope): string | undefined {
   if (!isJsonObject(data) || !(DATA_BASE64 in data) || isJsonType(datacontenttype))
     return undefined;
@@ -60,9 +60,9 @@ export function base64Of({ data, datacontenttype }: Envelope): string | undefine
 }
 
 /**
- * The bytes that carry an envelope's data where the message body is the data itself.
+ * Encode an envelope's data as a binary-mode message body.
  *
- * @throws {EnvelopeCorruptError} if data of a type that is not JSON is neither text nor bytes
+ * @throws {EnvelopeCorruptError} if the content type is not JSON and the data is neither text nor bytes
  */
 export function dataToBytes(envelope: Envelope): Uint8Array {
   const { data, datacontenttype } = envelope;

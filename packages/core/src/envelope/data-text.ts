@@ -9,7 +9,8 @@ export function dataTextOf(envelope: Envelope): string | undefined {
   if (envelope.data === undefined) return undefined;
   const text = originOf(envelope)?.dataText?.();
   if (text === undefined || text.length <= MAX_JSON_DEPTH) return text;
-  // A duplicate key can hide nesting from the depth check that PostgreSQL's parser would overflow on.
+  // A duplicate key can hide deep nesting from the check on the parsed value, and PostgreSQL's parser would overflow on
+  // it.
   return textDepth(text) > MAX_JSON_DEPTH ? undefined : text;
 }
 
@@ -23,7 +24,10 @@ export function roundedDataOf(envelope: Envelope): JsonValue | undefined {
   return text === undefined ? envelope.data : JSON.parse(text);
 }
 
-/** An envelope that was built from values, encoded so that a large number in its data is read as a number and not as a string. */
+/**
+ * For an envelope built from values: encode large numbers in its data so that they are read back as numbers rather than
+ * strings.
+ */
 export function keepingNumbers(envelope: Envelope): Envelope {
   const { data } = envelope;
   const isLarge = (part: unknown) =>

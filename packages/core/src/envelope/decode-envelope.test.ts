@@ -23,7 +23,7 @@ const wire = (members: Record<string, unknown>) => JSON.stringify({ ...MINIMAL, 
 
 const nested = (levels: number) => "[".repeat(levels) + "]".repeat(levels);
 
-/** The texts that the golden file gives only as a recipe. */
+/** Inputs that the golden file describes but does not contain. */
 const GENERATED: Record<string, string> = {
   parser_recursion_200k: nested(200_000),
   parser_recursion_in_data: `${wire({}).slice(0, -1)},"data":${nested(200_000)}}`,
@@ -58,13 +58,13 @@ const IDS_BY_MESSAGE: readonly (readonly [RegExp, string])[] = [
   [/must be a JSON object/, "ENV-24"],
 ];
 
-/** The acceptance ids that a row of the golden file is about; upstream takes the rows without a message, we do not. */
+/** The acceptance ids that a golden row covers. Rows without a message are accepted upstream, but we reject them. */
 function idsProvenBy({ message }: InvalidCase): string {
   if (message === null) return "ENV-09";
   return IDS_BY_MESSAGE.find(([pattern]) => pattern.test(message))?.[1] ?? "no id";
 }
 
-/** The attribute that the other system's message is about, if it names one. */
+/** The attribute named in xstate-statemachine's error message, if any. */
 function attributeIn(message: string | null): string | undefined {
   if (message?.startsWith("envelope is not JSON")) return undefined;
   if (message?.startsWith("unsupported specversion")) return "specversion";
@@ -75,7 +75,7 @@ function attributeIn(message: string | null): string | undefined {
 }
 
 describe("decodeEnvelope", () => {
-  it("says once that a text is not JSON", () => {
+  it('does not repeat "is not JSON" in its error message', () => {
     expect(() => decodeEnvelope('{"a" 1}')).toThrow(
       /^envelope is not JSON: unexpected character or end at position 5$/,
     );
@@ -86,7 +86,7 @@ describe("decodeEnvelope", () => {
   );
 
   it.each(fromJson.map((row) => ({ ...row, ids: idsProvenBy(row) })))(
-    "refuses $name [$ids]",
+    "rejects $name [$ids]",
     ({ name, text, max_bytes, error, message }) => {
       const input = text ?? GENERATED[name] ?? "";
       const failure = failureOf(() =>
@@ -100,7 +100,7 @@ describe("decodeEnvelope", () => {
     },
   );
 
-  /** The rows that are about other operations than decoding. */
+  /** Golden rows for operations other than decoding. */
   const OPERATIONS: Readonly<Record<string, () => unknown>> = {
     to_event_array_data: () => toEvent(createEnvelope({ type: "t", data: [1, 2] })),
     to_event_string_data: () => toEvent(createEnvelope({ type: "t", data: "s" })),
@@ -116,23 +116,23 @@ describe("decodeEnvelope", () => {
     to_json_over_cap: () =>
       encodeEnvelope(createEnvelope({ type: "t", data: "x".repeat(5_000) }), { maxBytes: 1_000 }),
   };
-  // A name is always text here: `{5: "x"}` is `{"5": "x"}`, and `5` is a name like any other.
+  // Object keys are always strings in JavaScript, so the row for a non-string extension name does not apply.
   const otherRows = readGolden<InvalidCase[]>("envelopes_invalid").filter(
     ({ op, name }) => op !== "from_json" && name !== "construct_extension_nonstring_name",
   );
 
-  it.each(otherRows)("refuses $op [ENV-12, ENV-18, ENV-22, ENV-23, ENV-34]", ({ name, error }) => {
+  it.each(otherRows)("rejects $op [ENV-12, ENV-18, ENV-22, ENV-23, ENV-34]", ({ name, error }) => {
     expect(failureOf(() => OPERATIONS[name]?.()).name).toBe(error);
   });
 
-  it("says that a credential-bearing extension looks so [TRB-04, ENV-14]", () => {
+  it("reports that an extension looks like a credential, without quoting its value [TRB-04, ENV-14]", () => {
     const failure = failureOf(() => decodeEnvelope(wire({ authorization: "Bearer x" })));
 
     expect(failure.message).toContain("looks credential-bearing");
     expect(failure.message).not.toContain("Bearer x");
   });
 
-  it("checks the size before it parses, and takes a higher cap [ENV-21, SEC-01]", () => {
+  it("checks the size before parsing, and accepts a higher maxBytes [ENV-21, SEC-01]", () => {
     const large = wire({ data: "x".repeat(DEFAULT_MAX_BYTES) });
 
     expect(() => decodeEnvelope("{".repeat(DEFAULT_MAX_BYTES + 1))).toThrow(EnvelopeTooLargeError);
@@ -140,7 +140,7 @@ describe("decodeEnvelope", () => {
     expect(decodeEnvelope(large, { maxBytes: 2 * DEFAULT_MAX_BYTES }).id).toBe("1");
   });
 
-  it("counts UTF-8 bytes, the cap included, in text and in bytes alike [ENV-21]", () => {
+  it("applies an inclusive limit in UTF-8 bytes to both strings and bytes [ENV-21]", () => {
     const { cases } = readGolden<{
       cases: { envelope: object; accept_at: number; reject_at: number }[];
     }>("envelope_size_boundary");
@@ -162,7 +162,7 @@ describe("decodeEnvelope", () => {
     expect(decodeEnvelope(text, { maxBytes: text.length + 1 }).subject).toBe("é");
   });
 
-  it("takes data up to the depth limit and refuses it beyond [ENV-18, TRB-08]", () => {
+  it("accepts data up to the depth limit and rejects deeper data [ENV-18, TRB-08]", () => {
     const { cases } = readGolden<{ cases: Record<string, string> }>("envelope_depth_boundary");
 
     for (const [name, outcome] of Object.entries(cases)) {
@@ -181,7 +181,7 @@ describe("decodeEnvelope", () => {
     ["half a surrogate pair", { id: "\ud83d" }],
     ["a noncharacter", { source: "a\uffff" }],
     ["a line end in an extension", { tenant: "a\nb" }],
-  ])("refuses %s in an attribute (CloudEvents 1.0, type system)", (_name, members) => {
+  ])("rejects %s in an attribute (CloudEvents 1.0 type system)", (_name, members) => {
     expect(failureOf(() => decodeEnvelope(wire(members))).attribute).toBe(Object.keys(members)[0]);
   });
 
@@ -192,7 +192,7 @@ describe("decodeEnvelope", () => {
     );
   });
 
-  it("takes any text as time, unless told to be strict [ENV-08]", () => {
+  it("accepts any string as time, except in strict mode [ENV-08]", () => {
     const strict = (time: string) => decodeEnvelope(wire({ time }), { time: "strict" }).time;
 
     expect(decodeEnvelope(wire({ time: "yesterday" })).time).toBe("yesterday");
@@ -213,11 +213,11 @@ describe("decodeEnvelope", () => {
     }
   });
 
-  it.each([42, null, undefined, {}, []])("refuses %j as input [ENV-23]", (input) => {
+  it.each([42, null, undefined, {}, []])("rejects %j as input [ENV-23]", (input) => {
     expect(() => decodeEnvelope(input as unknown as string)).toThrow(EnvelopeCorruptError);
   });
 
-  it("refuses bytes that are not UTF-8 [ENV-23]", () => {
+  it("rejects bytes that are not UTF-8 [ENV-23]", () => {
     const bytes = Buffer.concat([Buffer.from(wire({}).slice(0, -2)), Buffer.from([0xff])]);
 
     expect(() => decodeEnvelope(bytes)).toThrow(EnvelopeCorruptError);
@@ -235,7 +235,7 @@ describe("decodeEnvelope", () => {
     }
   });
 
-  it("keeps dangerous names away from prototypes", () => {
+  it("prevents prototype pollution through attribute names", () => {
     const text =
       '{"specversion":"1.0","id":"1","type":"t","source":"s","__proto__":{"subject":"x"}}';
 
@@ -244,7 +244,7 @@ describe("decodeEnvelope", () => {
     expect(decodeEnvelope(wire({})).subject).toBeUndefined();
   });
 
-  it("refuses numbers in data that no double can hold, and rounds integers beyond 2^53", () => {
+  it("rejects numbers in data that overflow a double, and rounds integers beyond 2^53", () => {
     const withData = (data: string) => decodeEnvelope(`${wire({}).slice(0, -1)},"data":${data}}`);
 
     expect(() => withData('{"n":1e999}')).toThrow(EnvelopeCorruptError);
@@ -266,17 +266,17 @@ describe("decodeEnvelope", () => {
     ["that stands beside data", { data: 1, data_base64: "AAEC" }],
     ["that is not base64", { data_base64: "a?" }],
     ["that is no text", { data_base64: 7 }],
-  ])("refuses data_base64 %s", (_name, members) => {
+  ])("rejects data_base64 %s", (_name, members) => {
     expect(failureOf(() => decodeEnvelope(wire(members))).attribute).toBe("data_base64");
   });
 
-  it("refuses a cap that is no positive integer", () => {
+  it("rejects a maxBytes that is not a positive integer", () => {
     expect(() => decodeEnvelope(wire({}), { maxBytes: Number.NaN })).toThrow(InvalidConfigError);
   });
 });
 
 describe("encodeEnvelope", () => {
-  it("refuses what is over its cap with a subtype of EnvelopeCorruptError [ENV-21, ENV-22]", () => {
+  it("rejects an oversized envelope with a subtype of EnvelopeCorruptError [ENV-21, ENV-22]", () => {
     const envelope = createEnvelope({ type: "t", data: { blob: "x".repeat(5_000) } });
     const bytes = Buffer.byteLength(encodeEnvelope(envelope));
     const failure = failureOf(() => encodeEnvelope(envelope, { maxBytes: bytes - 1 }));
@@ -287,7 +287,7 @@ describe("encodeEnvelope", () => {
   });
 });
 
-/** JSON as Python writes it: everything beyond ASCII escaped. */
+/** JSON with all non-ASCII characters escaped, as Python writes it. */
 function asciiJson(value: unknown): string {
   return JSON.stringify(value).replaceAll(
     /[^ -~]/g,

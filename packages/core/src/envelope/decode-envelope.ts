@@ -10,12 +10,12 @@ import { parseEnvelope } from "./parse-envelope.ts";
 
 /** Limits for reading an envelope from the wire. */
 export interface DecodeOptions extends EnvelopeChecks {
-  /** Cap on the text in UTF-8 bytes, inclusive; 1 MiB by default. */
+  /** Maximum size in UTF-8 bytes, inclusive; 1 MiB by default. */
   readonly maxBytes?: number;
 }
 
 /**
- * Read an envelope from untrusted text: size first, then JSON, then shape.
+ * Decode an envelope from untrusted text, validating its size, then its JSON, then its shape.
  *
  * A number in `data` beyond 2^53 is read as the nearest double; `readEnvelope` keeps its digits.
  *
@@ -27,7 +27,7 @@ export function decodeEnvelope(input: string | Uint8Array, options: DecodeOption
 }
 
 /**
- * Read untrusted JSON text under the same rules, without looking at its shape.
+ * Parse untrusted JSON with the limits of {@link decodeEnvelope}, without validating its shape.
  *
  * @throws as {@link decodeEnvelope}
  */

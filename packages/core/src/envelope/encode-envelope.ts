@@ -9,7 +9,7 @@ import { EnvelopeTooLargeError } from "./errors.ts";
 
 /** Limits for writing an envelope to the wire. */
 export interface EncodeOptions {
-  /** Cap on the text in UTF-8 bytes, inclusive; 1 MiB by default. */
+  /** Maximum size in UTF-8 bytes, inclusive; 1 MiB by default. */
   readonly maxBytes?: number;
 }
 
@@ -22,16 +22,16 @@ export interface EncodeOptions {
 export function encodeEnvelope(envelope: Envelope, options: EncodeOptions = {}): string {
   const { maxBytes = DEFAULT_MAX_BYTES } = options;
   checkByteLimit("maxBytes", maxBytes);
-  const text = textOf(ensureEnvelope(envelope));
+  const text = serializeEnvelope(ensureEnvelope(envelope));
   const bytes = utf8Bytes(text);
   if (bytes > maxBytes) throw new EnvelopeTooLargeError(bytes, maxBytes);
   return text;
 }
 
 /**
- * The wire object of an envelope: extensions beside the attributes, absent attributes left out.
+ * Convert an envelope to its JSON wire format: extensions are top-level members, and absent attributes are omitted.
  *
- * @throws {EnvelopeCorruptError} if the envelope was made by hand and does not hold
+ * @throws {EnvelopeCorruptError} if the envelope was built manually and is invalid
  */
 export function envelopeToJson(envelope: Envelope): JsonObject {
   const members = Object.entries(membersOf(ensureEnvelope(envelope)));
@@ -40,7 +40,7 @@ export function envelopeToJson(envelope: Envelope): JsonObject {
   );
 }
 
-function textOf(envelope: Envelope): string {
+function serializeEnvelope(envelope: Envelope): string {
   const members = membersOf(envelope);
   const dataText = members.data === undefined ? undefined : dataTextOf(envelope);
   if (dataText === undefined) return JSON.stringify(members);
@@ -48,7 +48,7 @@ function textOf(envelope: Envelope): string {
   return JSON.stringify({ ...members, data: 0 }).replace(',"data":0', () => `,"data":${dataText}`);
 }
 
-/** In the order of the wire; what is absent is undefined, which no JSON text shows. */
+/** The members in wire order. Absent ones are undefined, which `JSON.stringify` omits. */
 function membersOf(envelope: Envelope): Readonly<Record<string, JsonValue | undefined>> {
   const base64 = base64Of(envelope);
   const members = {

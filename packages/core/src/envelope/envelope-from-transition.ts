@@ -3,7 +3,7 @@ import type { EnvelopeSources } from "./create-envelope.ts";
 import { createEnvelope } from "./create-envelope.ts";
 import type { Envelope } from "./envelope.ts";
 
-/** What a machine announces when it takes a transition. */
+/** The event that a machine publishes when it takes a transition. */
 export interface TransitionAnnouncement {
   readonly machine: { readonly id: string; readonly version?: string | null };
   readonly type: string;
@@ -14,7 +14,7 @@ export interface TransitionAnnouncement {
   readonly subject?: string;
   /** Key the instance is stored under. */
   readonly storeKey?: string;
-  /** Last resort for the subject. */
+  /** The final fallback for the subject. */
   readonly interpreterId?: string;
   /** `xsm/<machine id>` by default. */
   readonly source?: string;
@@ -23,10 +23,10 @@ export interface TransitionAnnouncement {
 }
 
 /**
- * Make the envelope a machine publishes: stamped with the machine, and linked to its cause by causation and
- * correlation id. Of the cause's extensions only `traceparent` is carried over. Empty text counts as absent.
+ * Create the envelope that a machine publishes, with the machine's id and version, and linked to its cause by causation
+ * and correlation id. `traceparent` is the only extension copied from the cause. Empty strings count as absent.
  *
- * @throws {EnvelopeCorruptError} naming the attribute that does not hold
+ * @throws {EnvelopeCorruptError} naming the invalid attribute
  */
 export function envelopeFromTransition(
   announcement: TransitionAnnouncement,

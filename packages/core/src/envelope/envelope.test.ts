@@ -34,7 +34,7 @@ interface ValidCase {
 const valid = readGolden<ValidCase[]>("envelopes_valid");
 
 describe("parseEnvelope", () => {
-  it.each(valid)("reads and writes back $name [ENV-10, ENV-26]", ({ input, to_dict, attempt }) => {
+  it.each(valid)("round-trips $name [ENV-10, ENV-26]", ({ input, to_dict, attempt }) => {
     const envelope = parseEnvelope(input);
 
     expect(envelopeToJson(envelope)).toEqual(to_dict);
@@ -43,7 +43,7 @@ describe("parseEnvelope", () => {
   });
 
   it.each(valid)(
-    "writes $name the same however often it was read and written [ENV-10, ENV-26]",
+    "encodes $name identically after repeated round trips [ENV-10, ENV-26]",
     ({ input, idempotent_round_trip }) => {
       const text = encodeEnvelope(parseEnvelope(input));
       const again = encodeEnvelope(decodeEnvelope(text));
@@ -54,7 +54,7 @@ describe("parseEnvelope", () => {
   );
 
   it.each(valid.filter(({ name }) => name !== "float_payload"))(
-    "writes $name as compactly as the other implementation, but for escapes [ENV-25]",
+    "encodes $name as compactly as xstate-statemachine, apart from escapes [ENV-25]",
     ({ input, wire_bytes }) => {
       const beyondAscii = /[^ -~]/g;
       const text = encodeEnvelope(parseEnvelope(input)).replaceAll(beyondAscii, "\\u0000");
@@ -64,7 +64,7 @@ describe("parseEnvelope", () => {
   );
 
   it.each(valid)(
-    "gives the event of $name, or refuses it [ENV-34]",
+    "converts $name to an event, or rejects it [ENV-34]",
     ({ input, event, event_error }) => {
       const act = () => toEvent(parseEnvelope(input));
 
@@ -98,7 +98,7 @@ describe("createEnvelope", () => {
     });
   });
 
-  it("refuses an extension that is an attribute, or named badly [ENV-11, ENV-12]", () => {
+  it("rejects an extension name that is an attribute or is malformed [ENV-11, ENV-12]", () => {
     for (const name of ["correlationid", "id", "data", "specversion", "bad-name", "A"]) {
       expect(() => createEnvelope({ type: "t", extensions: { [name]: "x" } }), name).toThrow(
         expect.objectContaining({ attribute: name }),
@@ -106,7 +106,7 @@ describe("createEnvelope", () => {
     }
   });
 
-  it("refuses cyclic data and data that is no JSON [ENV-18, ENV-25]", () => {
+  it("rejects cyclic and non-JSON data [ENV-18, ENV-25]", () => {
     const cycle: Record<string, unknown> = {};
     cycle.self = cycle;
 
@@ -115,7 +115,7 @@ describe("createEnvelope", () => {
     }
   });
 
-  it("shares nothing with what it was made from, and cannot be changed [ENV-27, ENV-01]", () => {
+  it("returns a deeply frozen envelope that shares nothing with its input [ENV-27, ENV-01]", () => {
     const data = { list: [1] };
     const extensions = { tenant: "a" };
     const envelope = createEnvelope({ type: "t", data, extensions });
@@ -129,7 +129,7 @@ describe("createEnvelope", () => {
     expect(Object.isFrozen(envelope.extensions)).toBe(true);
   });
 
-  it("exports the wire's constants [ENV-37]", () => {
+  it("exports the wire format's constants [ENV-37]", () => {
     expect([SPECVERSION, ATTEMPT_EXTENSION, MAX_DATA_DEPTH]).toEqual(["1.0", "xsmattempt", 64]);
   });
 });
@@ -137,7 +137,7 @@ describe("createEnvelope", () => {
 describe("replaceEnvelope", () => {
   const envelope = createEnvelope({ type: "t", subject: "s", data: { a: 1 } });
 
-  it("gives a changed copy with the same id and leaves the original [ENV-36]", () => {
+  it("returns a changed copy with the same id, without mutating the original [ENV-36]", () => {
     const before = structuredClone(envelope);
     const replaced = replaceEnvelope(envelope, { subject: "other", time: new Date(0) });
     const tried = withAttempt(envelope, 3);
@@ -152,18 +152,18 @@ describe("replaceEnvelope", () => {
     expect(envelope).toEqual(before);
   });
 
-  it("takes an optional attribute away, and refuses to take a required one", () => {
+  it("removes an optional attribute, but not a required one", () => {
     expect("subject" in replaceEnvelope(envelope, { subject: undefined })).toBe(false);
     expect(() => replaceEnvelope(envelope, { id: undefined })).toThrow(EnvelopeCorruptError);
   });
 
-  it.each([-1, 1.5, Number.NaN])("refuses %s as an attempt [ENV-17]", (attempt) => {
+  it.each([-1, 1.5, Number.NaN])("rejects %s as an attempt [ENV-17]", (attempt) => {
     expect(() => withAttempt(envelope, attempt)).toThrow(EnvelopeCorruptError);
   });
 });
 
 describe("encodeEnvelope", () => {
-  it("gives back an equal envelope for any envelope [ENV-26]", () => {
+  it("round-trips any envelope [ENV-26]", () => {
     fc.assert(
       fc.property(newEnvelopes(), (fields) => {
         const envelope = createEnvelope(fields);
@@ -174,7 +174,7 @@ describe("encodeEnvelope", () => {
     );
   });
 
-  it("gives bytes back as bytes, under the JSON format's own name", () => {
+  it("round-trips binary data as data_base64", () => {
     const bytes = createEnvelope({
       type: "t",
       datacontenttype: "image/png",
@@ -186,7 +186,7 @@ describe("encodeEnvelope", () => {
     expect(decodeEnvelope(encodeEnvelope(bytes))).toStrictEqual(bytes);
   });
 
-  it("checks an envelope that was made by hand", () => {
+  it("validates a manually built envelope", () => {
     const forged = { ...createEnvelope({ type: "t" }), id: "" };
 
     expect(() => encodeEnvelope(forged)).toThrow(EnvelopeCorruptError);
@@ -206,7 +206,7 @@ describe("envelopeFromTransition", () => {
   }
 
   it.each(readGolden<TransitionCase[]>("envelope_from_transition"))(
-    "links and stamps the envelope: $name [ENV-31, ENV-32, ENV-33]",
+    "sets the machine, causation and correlation attributes: $name [ENV-31, ENV-32, ENV-33]",
     ({ machine, store_key, interpreter_id, cause, args, out_without_id_time: expected }) => {
       const envelope = envelopeFromTransition({
         machine,
@@ -237,12 +237,12 @@ describe("event names", () => {
   it.each([
     ...["", " ", "\n", "*", "order.*", "xstate.init", "xstate.done.actor.x"],
     ...["done.invoke.charge", "error.platform.charge", "after.5000.steps"],
-  ])("keeps %j for the engine", (name) => {
+  ])("reserves %j for the engine", (name) => {
     expect(isReservedEventName(name)).toBe(true);
   });
 
   it.each(["PAY", "PAY NOW", "order.done", "afterwards", "done", "xstates.x", "error", "a*b"])(
-    "lets %j in",
+    "allows %j",
     (name) => {
       expect(isReservedEventName(name)).toBe(false);
     },
@@ -252,18 +252,18 @@ describe("event names", () => {
 describe("toEvent", () => {
   const envelope = createEnvelope({ type: "xsm.order.PAY", data: { total: 1 } });
 
-  it("gives a payload that may be changed without changing a redelivery [ENV-27]", () => {
+  it("returns a payload that can be mutated without affecting a redelivery [ENV-27]", () => {
     const { payload } = toEvent(envelope);
     (payload as { total: number }).total = 2;
 
     expect(toEvent(envelope)).toEqual({ type: "PAY", payload: { total: 1 } });
   });
 
-  it("takes another event name [ENV-34]", () => {
+  it("accepts a custom event name [ENV-34]", () => {
     expect(toEvent(envelope, "CHARGE").type).toBe("CHARGE");
   });
 
-  it("refuses the engine's names, also where a mapping gave them", () => {
+  it("rejects reserved event names, including those from a mapping", () => {
     const forged = createEnvelope({ type: "xsm.order.done.invoke.charge" });
 
     expect(() => toEvent(forged)).toThrow(expect.objectContaining({ attribute: "type" }));
@@ -277,12 +277,12 @@ describe("safeExtensions", () => {
     readGolden<{ in: Record<string, JsonValue>; out: Record<string, JsonValue> }[]>(
       "safe_extensions",
     ),
-  )("keeps $out of $in [ENV-15, ENV-39]", ({ in: headers, out }) => {
+  )("keeps $out from $in [ENV-15, ENV-39]", ({ in: headers, out }) => {
     expect(safeExtensions(headers)).toEqual(out);
   });
 });
 
-/** Anything `createEnvelope` takes: odd text, odd keys, deep data, every kind of extension. */
+/** Arbitrary valid input for `createEnvelope`: unusual text and keys, deep data, and every kind of extension. */
 function newEnvelopes(): fc.Arbitrary<NewEnvelope> {
   const text = fc
     .string({ unit: "grapheme", minLength: 1, maxLength: 40 })

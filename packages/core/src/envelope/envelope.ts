@@ -1,33 +1,31 @@
 import type { JsonValue } from "../kernel/json.ts";
 
-/** The one CloudEvents version that is spoken. */
+/** The only supported CloudEvents version. */
 export const SPECVERSION = "1.0";
 
-/** Extension that counts how often an envelope was tried. Never trusted for deciding anything. */
+/** The extension that counts an envelope's attempts. Informational only: the engine never bases a decision on it. */
 export const ATTEMPT_EXTENSION = "xsmattempt";
 
-/** Deepest level a value inside `data` may lie at; `data` itself lies at 0. */
+/** Maximum nesting depth within `data`; `data` itself has depth 0. */
 export const MAX_DATA_DEPTH = 64;
 
-/** Default cap on the size of an encoded envelope, in UTF-8 bytes, inclusive: 1 MiB. */
+/** Default maximum size of an encoded envelope, in UTF-8 bytes, inclusive: 1 MiB. */
 export const DEFAULT_MAX_BYTES = 1_048_576;
 
-/** Longest attribute value, in Unicode characters. Extension values have no cap of their own. */
+/** Maximum length of an attribute value, in Unicode characters. Extension values have no separate limit. */
 export const MAX_ATTRIBUTE_CHARACTERS = 1_024;
 
-/** `datacontenttype` where the sender named none. */
 export const DEFAULT_CONTENT_TYPE = "application/json";
 
-/** `source` where the caller named none. */
 export const DEFAULT_SOURCE = "xsm";
 
-/** What CloudEvents lets an extension hold. Numbers are integers. */
+/** The value types that CloudEvents allows for an extension. Numbers must be integers. */
 export type ExtensionValue = string | number | boolean;
 
 /**
  * A CloudEvents 1.0 event. Deeply frozen, and shares no references with its input.
  *
- * `id` is the idempotency key; `subject` is the key of the instance and the unit of order. Extensions are nested here and
+ * `id` is the idempotency key; `subject` is the instance's key and the unit of ordering. Extensions are nested here and
  * flat on the wire. Binary data is held as `{ data_base64: "…" }`, so that it stays JSON.
  */
 export interface Envelope {
@@ -43,14 +41,14 @@ export interface Envelope {
   readonly data?: JsonValue;
   /** The conversation this event belongs to. */
   readonly correlationid?: string;
-  /** The id of the envelope that led to this one. */
+  /** The id of the envelope that caused this one. */
   readonly causationid?: string;
   readonly machineid?: string;
   readonly machineversion?: string;
   readonly extensions: Readonly<Record<string, ExtensionValue>>;
 }
 
-/** The attributes of an envelope that are text, in wire order; `data` stands between the last two groups. */
+/** The string attributes of an envelope, in wire order. On the wire, `data` follows `datacontenttype`. */
 export const TEXT_ATTRIBUTES = [
   "id",
   "type",
@@ -66,7 +64,7 @@ export const TEXT_ATTRIBUTES = [
 
 const ATTRIBUTES: ReadonlySet<string> = new Set(["specversion", "data", ...TEXT_ATTRIBUTES]);
 
-/** Whether a name is an attribute of ours, which no extension may reuse. */
+/** Whether a name is a built-in attribute, and so cannot be used for an extension. */
 export function isEnvelopeAttribute(name: string): boolean {
   return ATTRIBUTES.has(name);
 }

@@ -3,11 +3,11 @@ import { SagascopeError } from "../kernel/errors.ts";
 
 const QUOTED_NAME_MAX = 64;
 
-/** An envelope broke the CloudEvents 1.0 shape or a limit of ours. The message never quotes a value. */
+/** An envelope violates CloudEvents 1.0 or one of the engine's limits. The message never quotes a value. */
 export class EnvelopeCorruptError extends SagascopeError {
   readonly code: string = "ENVELOPE_CORRUPT";
   readonly fault: Fault = "message";
-  /** The attribute that failed, for example `subject`; absent when the envelope as a whole did. */
+  /** The invalid attribute, for example `subject`; undefined if the error concerns the whole envelope. */
   readonly attribute: string | undefined;
 
   constructor(attribute: string | undefined, problem: string, options?: ErrorOptions) {
@@ -21,7 +21,7 @@ export class EnvelopeCorruptError extends SagascopeError {
   }
 }
 
-/** An envelope is larger than allowed. On decode this is known before anything is parsed. */
+/** An envelope exceeds the size limit. Decoding checks this before parsing. */
 export class EnvelopeTooLargeError extends EnvelopeCorruptError {
   override readonly code = "ENVELOPE_TOO_LARGE";
   readonly bytes: number;
@@ -34,7 +34,7 @@ export class EnvelopeTooLargeError extends EnvelopeCorruptError {
   }
 }
 
-/** Names come from the wire too: shortened, and with control characters made visible. */
+/** Attribute names are untrusted too, so they are truncated and their control characters are escaped. */
 function quoteName(name: string): string {
   const short = name.length > QUOTED_NAME_MAX ? `${name.slice(0, QUOTED_NAME_MAX)}…` : name;
   return `'${JSON.stringify(short).slice(1, -1)}'`;

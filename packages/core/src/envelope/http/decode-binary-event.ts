@@ -6,18 +6,22 @@ import { EnvelopeCorruptError } from "../errors.ts";
 import { readData, receivedEnvelope } from "../read-envelope.ts";
 import { decodeHeaderText } from "./header-text.ts";
 
-/** Attributes that binary mode carries elsewhere: in `content-type` and as the body. */
-const ELSEWHERE: ReadonlySet<string> = new Set(["datacontenttype", "data", "data_base64"]);
+/** Attributes that binary mode carries in `content-type` and the body, rather than in their own headers. */
+const NON_HEADER_ATTRIBUTES: ReadonlySet<string> = new Set([
+  "datacontenttype",
+  "data",
+  "data_base64",
+]);
 const DIGITS = /^\d{1,15}$/;
 
 /**
- * Make an envelope of one event in binary mode.
+ * Decode a binary-mode event.
  *
- * Headers have no types, so extensions are text; the attempt counter, which must be a number, is read as one.
+ * Headers are untyped, so extensions are strings, except for the attempt counter, which is parsed as a number.
  *
- * @param headers attribute names with their values, as the headers hold them
- * @param decodeText reads a value, undefined if it cannot; HTTP's percent-encoding by default
- * @throws {EnvelopeCorruptError} naming the first attribute that does not hold
+ * @param headers attribute names with their undecoded header values
+ * @param decodeText decodes a value, or returns undefined if it is malformed; HTTP percent-decoding by default
+ * @throws {EnvelopeCorruptError} naming the first invalid attribute
  */
 export function decodeBinaryEvent(
   headers: readonly (readonly [string, string])[],
@@ -40,7 +44,7 @@ function readValue(
   value: string,
   decodeText: (value: string) => string | undefined,
 ): string {
-  if (ELSEWHERE.has(name)) {
+  if (NON_HEADER_ATTRIBUTES.has(name)) {
     throw new EnvelopeCorruptError(name, "has no header of its own: use content-type and the body");
   }
   const text = decodeText(value);

@@ -18,27 +18,27 @@ export const STRUCTURED_TYPE = "application/cloudevents+json";
 /** Content type of several events in batched mode. */
 export const BATCH_TYPE = "application/cloudevents-batch+json";
 
-/** Most events taken in one request by default. */
+/** Default maximum number of events per request. */
 export const DEFAULT_MAX_BATCH = 100;
 
-/** An HTTP request that carries events, and how much of it is taken. */
+/** An HTTP request that carries events, with the limits to apply. */
 export interface HttpEventRequest extends EnvelopeChecks {
   readonly headers: HttpHeaders;
   readonly body: Uint8Array;
-  /** Cap on the whole body in bytes, inclusive; 1 MiB by default. */
+  /** Maximum size of the whole body in bytes, inclusive; 1 MiB by default. */
   readonly maxBytes?: number;
-  /** Cap on the events of a batch; 100 by default. */
+  /** Maximum number of events in a batch; 100 by default. */
   readonly maxBatch?: number;
 }
 
 /**
- * Read the CloudEvents of an HTTP request (HTTP binding 1.0): structured and batched by content type, binary by its `ce-`
- * headers. All events are taken or none; an empty batch gives none.
+ * Decode the CloudEvents in an HTTP request (HTTP binding 1.0). Structured and batched modes are detected by content
+ * type, and binary mode by `ce-` headers. Either all events are accepted or none; an empty batch returns an empty list.
  *
- * Only `ce-` headers become attributes, and those that look credential-bearing are dropped, so that a request's
+ * Only `ce-` headers become attributes, and those that look like credentials are dropped, so a request's
  * `Authorization` can never end up in an envelope.
  *
- * @throws {HttpEventRefusedError} with the status to answer and the field at fault
+ * @throws {HttpEventRefusedError} with the response status and the invalid field
  */
 export function decodeHttpEvents(request: HttpEventRequest): Envelope[] {
   const { body, maxBytes = DEFAULT_MAX_BYTES } = request;
@@ -95,7 +95,7 @@ function decodeBinary(request: HttpEventRequest, headers: ReadonlyMap<string, st
   return decodeBinaryEvent(attributes, headers.get("content-type"), request.body, request);
 }
 
-/** The name that a sender in binary mode knows an attribute by. */
+/** The header or request part that carries an attribute in binary mode. */
 function binaryField(attribute: string): string {
   if (attribute === "datacontenttype") return "content-type";
   return attribute === "data" ? "body" : `ce-${attribute}`;

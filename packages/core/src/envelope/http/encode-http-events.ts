@@ -14,9 +14,9 @@ export interface HttpEventMessage {
 }
 
 /**
- * Write an event in binary mode: attributes as `ce-` headers, the data as the body.
+ * Encode an event in binary mode: attributes as `ce-` headers, and the data as the body.
  *
- * @throws {EnvelopeCorruptError} if the data can be neither JSON, text nor bytes of its content type
+ * @throws {EnvelopeCorruptError} if the content type is not JSON and the data is neither text nor bytes
  */
 export function encodeHttpBinary(envelope: Envelope): HttpEventMessage {
   const checked = ensureEnvelope(envelope);
@@ -42,9 +42,9 @@ export function encodeHttpStructured(
 }
 
 /**
- * Write events as a batch; no events give an empty one.
+ * Encode events in batched mode. The list may be empty.
  *
- * @throws {EnvelopeTooLargeError} if one of them is larger than `maxBytes`
+ * @throws {EnvelopeTooLargeError} if any event is larger than `maxBytes`
  */
 export function encodeHttpBatch(
   envelopes: readonly Envelope[],

@@ -1,21 +1,20 @@
 import { SagascopeError } from "../../kernel/errors.ts";
 
-/** What to answer: malformed, too large, or a content type that is not spoken. */
+/** The response status: malformed, too large, or unsupported content type. */
 export type RefusalStatus = 400 | 413 | 415;
 
-/** Where a refusal points to. */
 export interface RefusalDetails extends ErrorOptions {
   /** The header, attribute or part of the request that is at fault: `ce-id`, `subject`, `content-type`, `body`. */
   readonly field: string;
-  /** Place of the event in its batch, from 0. */
+  /** The event's zero-based index in its batch. */
   readonly index?: number;
 }
 
-/** An HTTP request does not carry CloudEvents that can be taken. Nothing of the request was taken. */
+/** An HTTP request does not contain valid CloudEvents. None of its events were accepted. */
 export class HttpEventRefusedError extends SagascopeError {
   readonly code = "HTTP_EVENT_REFUSED";
   readonly fault = "caller";
-  /** The HTTP status to answer with. */
+  /** The HTTP status to respond with. */
   readonly status: RefusalStatus;
   readonly field: string;
   readonly index: number | undefined;

@@ -10,8 +10,8 @@ export function encodeHeaderText(text: string): string {
 }
 
 /**
- * Read a header value: quotes are undone first, as older senders need, then one round of percent-encoding. A percent
- * sign that starts no escape stands for itself.
+ * Decode a header value: unquote it, for older producers, then percent-decode it once. A percent sign that does not
+ * start an escape is kept.
  *
  * @returns `undefined` if the escapes are not UTF-8
  */

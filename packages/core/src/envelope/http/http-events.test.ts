@@ -60,7 +60,7 @@ describe("decodeHttpEvents, binary mode", () => {
     });
   });
 
-  it("lets no header but ce- ones in, and drops those that look credential-bearing [ENV-39]", () => {
+  it("ignores headers without the ce- prefix, and drops those that look like credentials [ENV-39]", () => {
     const headers = {
       ...CE,
       Authorization: "Bearer x",
@@ -99,14 +99,14 @@ describe("decodeHttpEvents, binary mode", () => {
     expect(decodeOne(headers, body).data).toEqual(data);
   });
 
-  it("takes headers that are no text yet, as the cloudevents package writes them [ENV-38]", () => {
+  it("accepts non-string header values, as the cloudevents package writes them [ENV-38]", () => {
     expect(decodeOne({ ...CE, "ce-xsmattempt": 2, "ce-flag": true }).extensions).toEqual({
       xsmattempt: 2,
       flag: "true",
     });
   });
 
-  it("reads the attempt counter as a number and leaves other extensions text", () => {
+  it("reads the attempt counter as a number and other extensions as strings", () => {
     expect(decodeOne({ ...CE, "ce-xsmattempt": "3", "ce-count": "3" }).extensions).toEqual({
       xsmattempt: 3,
       count: "3",
@@ -131,7 +131,7 @@ describe("decodeHttpEvents, binary mode", () => {
     ],
     ["a body that is not the JSON it claims", CE, "{", 400, "body"],
     ["no CloudEvent at all", { "content-type": "application/json" }, "{}", 415, "content-type"],
-  ])("refuses %s", (_name, headers, body, status, field) => {
+  ])("rejects %s", (_name, headers, body, status, field) => {
     expect(refusalOf(() => decode(headers, body))).toEqual({ status, field, index: undefined });
   });
 });
@@ -149,12 +149,12 @@ describe("decodeHttpEvents, structured and batched mode", () => {
     expect(decodeOne({ ...STRUCTURED, ...CE, "ce-id": "other" }, EVENT).id).toBe("1");
   });
 
-  it("reads a batch, also an empty one", () => {
+  it("reads a batch, including an empty one", () => {
     expect(decode(BATCH, [EVENT, { ...EVENT, id: "2" }]).map(({ id }) => id)).toEqual(["1", "2"]);
     expect(decode(BATCH, [])).toEqual([]);
   });
 
-  it("takes all events of a batch or none, and says which one it refused", () => {
+  it("rejects a whole batch for one invalid event, and reports its index", () => {
     expect(refusalOf(() => decode(BATCH, [EVENT, { ...EVENT, source: 7 }]))).toEqual({
       status: 400,
       field: "source",
@@ -182,7 +182,7 @@ describe("decodeHttpEvents, structured and batched mode", () => {
       415,
       "content-type",
     ],
-  ])("refuses %s", (_name, headers, body, status, field) => {
+  ])("rejects %s", (_name, headers, body, status, field) => {
     expect(refusalOf(() => decode(headers, body))).toEqual({ status, field, index: undefined });
   });
 
@@ -190,14 +190,14 @@ describe("decodeHttpEvents, structured and batched mode", () => {
     ["structured", STRUCTURED],
     ["batched", BATCH],
     ["binary", CE],
-  ])("refuses a body over the cap before reading it, in %s mode [SEC-01]", (_mode, headers) => {
+  ])("rejects an oversized body before parsing it, in %s mode [SEC-01]", (_mode, headers) => {
     expect(refusalOf(() => decode(headers, "{".repeat(11), { maxBytes: 10 }))).toMatchObject({
       status: 413,
       field: "body",
     });
   });
 
-  it("holds senders to RFC 3339 when told to", () => {
+  it("requires an RFC 3339 time in strict mode", () => {
     for (const [headers, body] of [
       [STRUCTURED, { ...EVENT, time: "soon" }],
       [BATCH, [{ ...EVENT, time: "soon" }]],
@@ -216,7 +216,7 @@ describe("encoding for HTTP", () => {
     extensions: { tenant: "a b", xsmattempt: 2 },
   });
 
-  it("writes headers as the binding asks, in visible ASCII only [ENV-38]", () => {
+  it("percent-encodes headers as the HTTP binding requires [ENV-38]", () => {
     const { headers, body } = encodeHttpBinary(envelope);
 
     expect(headers).toMatchObject({
@@ -228,7 +228,7 @@ describe("encoding for HTTP", () => {
     expect(Buffer.from(body).toString()).toBe('{"a":1}');
   });
 
-  it("gives an equal envelope back in every mode [ENV-38]", () => {
+  it("round-trips an envelope in every mode [ENV-38]", () => {
     expect(decodeHttpEvents(encodeHttpBinary(envelope))).toStrictEqual([envelope]);
     expect(decodeHttpEvents(encodeHttpStructured(envelope))).toStrictEqual([envelope]);
     expect(decodeHttpEvents(encodeHttpBatch([envelope, envelope]))).toStrictEqual([
@@ -238,7 +238,7 @@ describe("encoding for HTTP", () => {
     expect(decodeHttpEvents(encodeHttpBatch([]))).toEqual([]);
   });
 
-  it("carries any text and any JSON through binary mode", () => {
+  it("round-trips any text and any JSON in binary mode", () => {
     const text = fc
       .string({ unit: "grapheme", minLength: 1, maxLength: 30 })
       .filter((value) => !/[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/u.test(value));
@@ -252,7 +252,7 @@ describe("encoding for HTTP", () => {
     );
   });
 
-  it("carries text and bytes under their own content types", () => {
+  it("round-trips text and bytes with their own content types", () => {
     for (const [datacontenttype, data] of [
       ["text/plain", "Žluť"],
       ["image/png", { data_base64: "AAEC" }],
@@ -264,7 +264,7 @@ describe("encoding for HTTP", () => {
     }
   });
 
-  it("refuses to send an object as text", () => {
+  it("rejects object data with a text content type", () => {
     const odd = createEnvelope({ type: "t", datacontenttype: "text/plain", data: { a: 1 } });
 
     expect(() => encodeHttpBinary(odd)).toThrow(EnvelopeCorruptError);

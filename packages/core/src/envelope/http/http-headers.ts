@@ -1,8 +1,8 @@
 import { HttpEventRefusedError } from "./errors.ts";
 
 /**
- * Headers as the platforms give them: a web `Headers`, pairs, Node's `req.headers`, or what the `cloudevents` package
- * writes, which leaves integers and booleans as they are. Names in any case.
+ * Headers in any common form: a web `Headers`, pairs, Node's `req.headers`, or the output of the `cloudevents` package,
+ * which does not stringify integers and booleans. Names are case-insensitive.
  */
 export type HttpHeaders =
   | Iterable<readonly [string, string]>
@@ -31,7 +31,7 @@ export function eventHeadersOf(headers: HttpHeaders): ReadonlyMap<string, string
   return kept;
 }
 
-/** The names after `ce-`, with their header's value, still encoded. */
+/** The `ce-` headers without their prefix. Values are still encoded. */
 export function attributeHeadersOf(headers: ReadonlyMap<string, string>): [string, string][] {
   return [...headers]
     .filter(([name]) => name !== CONTENT_TYPE)

@@ -2,18 +2,18 @@ import { isBytes } from "../../kernel/realm.ts";
 import { toJsonValue } from "../../kernel/to-json-value.ts";
 import { MAX_DATA_DEPTH } from "../envelope.ts";
 
-/** A body as bytes, and what they are. */
 export interface EncodedBody {
   readonly payload: Uint8Array;
-  /** Undefined where the body came as bytes, which say nothing about themselves, or there is none. */
+  /** Undefined if the body is raw bytes or absent. */
   readonly contentType: string | undefined;
 }
 
 /**
- * Write down what an application publishes: bytes as they are, text as UTF-8, anything else as compact JSON with characters
- * beyond ASCII kept. An object of a class is written by its `toJSON`, or by its own properties; `undefined` is no body.
+ * Encode a published body: bytes unchanged, strings as UTF-8, and anything else as compact JSON without escaping
+ * non-ASCII characters. A class instance is serialized by its `toJSON` or its own properties; `undefined` gives an
+ * empty body.
  *
- * @throws {InvalidJsonError} if the body is none of these, cyclic, or nested deeper than an envelope's data may be
+ * @throws {InvalidJsonError} if the body is not serializable, is cyclic, or exceeds the depth limit for envelope data
  */
 export function encodeBody(body: unknown): EncodedBody {
   if (body === undefined) return { payload: new Uint8Array(), contentType: undefined };

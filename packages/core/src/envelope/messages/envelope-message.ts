@@ -7,13 +7,13 @@ import { isRfc3339 } from "../rfc3339.ts";
 import { CONTENT_TYPE_HEADER, createMessage, type Message } from "./message.ts";
 import { readMessage } from "./read-message.ts";
 
-/** The CloudEvents Kafka binding: attributes travel under this prefix, as plain UTF-8. */
+/** The attribute header prefix of the CloudEvents Kafka binding. Values are plain UTF-8. */
 const ATTRIBUTE_PREFIX = "ce_";
 
-/** What a relay is handed for one envelope. */
-interface HandedOut {
+/** One envelope, as dispatched to a relay. */
+interface DispatchedEnvelope {
   readonly topic: string;
-  /** As it was sent. */
+  /** The envelope's text as it was received. */
   readonly envelope: string;
   /** The ordering key, which differs from the `subject` attribute on a topic with `keyFrom`. */
   readonly subject?: string;
@@ -27,7 +27,12 @@ interface HandedOut {
  * @throws {EnvelopeCorruptError} if the text is not an envelope, or its data is neither JSON, text nor bytes of its content
  *   type
  */
-export function messageOf({ topic, envelope: text, subject, attempt }: HandedOut): Message {
+export function messageOf({
+  topic,
+  envelope: text,
+  subject,
+  attempt,
+}: DispatchedEnvelope): Message {
   const envelope = readEnvelope(text);
   const { id, time, datacontenttype, correlationid } = envelope;
   const key = subject || envelope.subject;
@@ -57,7 +62,7 @@ export function envelopeOfMessage(
   return readMessage({ headers, payload }, options).envelope;
 }
 
-/** Other senders write any text as time; a leap second is a time that `Date` does not have. */
+/** Other producers may send any string as `time`, and `Date` cannot represent a leap second. */
 function createdAtOf(time: string | undefined): Pick<Message, "createdAt"> {
   if (time === undefined || !isRfc3339(time)) return {};
   const createdAt = new Date(time);

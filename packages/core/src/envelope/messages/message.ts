@@ -6,17 +6,16 @@ import { decodeUtf8, parseJson } from "../../kernel/parse-json.ts";
 import { EnvelopeCorruptError } from "../errors.ts";
 import { encodeBody } from "./encode-body.ts";
 
-/** Header that says what the payload is. */
 export const CONTENT_TYPE_HEADER = "content-type";
-/** Header by which a handler tells which conversation a message belongs to; always there. */
+/** The header that identifies a message's conversation. Always present. */
 const CORRELATION_HEADER = "correlation_id";
 
-/** One message as a queue or broker carries it: bytes, headers of text, and the key that orders it. */
+/** A queue or broker message: a byte payload, string headers and an ordering key. */
 export interface Message {
   /** Opaque; use it as the deduplication key. */
   readonly id: string;
   readonly topic: string;
-  /** Messages of one key stay in order; the subject of an envelope. */
+  /** Messages with the same key stay in order. For an envelope, this is its subject. */
   readonly key?: string;
   readonly payload: Uint8Array;
   readonly headers: Readonly<Record<string, string>>;

@@ -10,8 +10,8 @@ import { envelopeOfMessage, messageOf } from "./envelope-message.ts";
 import { createMessage, createMessages } from "./message.ts";
 
 const golden = readGolden<{ cases: Record<string, unknown>[] }>("faststream_vectors").cases;
-/** What the other system's tests say happens in a case. */
-const toldOf = (name: string) => golden.find((row) => name in row)?.[name];
+/** The expected behaviour that faststream-outbox's test vectors record for a case. */
+const goldenOutcome = (name: string) => golden.find((row) => name in row)?.[name];
 
 class Order {
   readonly id = 7;
@@ -26,7 +26,7 @@ describe("createMessage", () => {
     const message = createMessage({ topic: "t", body: bytes });
     bytes[0] = 1;
 
-    expect(toldOf("bytes body")).toBe("stored as is");
+    expect(goldenOutcome("bytes body")).toBe("stored as is");
     expect([...message.payload]).toEqual([0, 0x72, 0xff]);
     expect(message.headers).not.toHaveProperty("content-type");
     const { payload_encoding } = readGolden<{
@@ -38,7 +38,7 @@ describe("createMessage", () => {
     }
   });
 
-  it("writes objects of classes, dates and big integers as JSON, and refuses what is none [ENV-49]", () => {
+  it("serializes class instances, dates and bigints as JSON, and rejects unserializable values [ENV-49]", () => {
     const body = { order: new Order(), at: new Date(0), n: 2n ** 60n };
 
     expect(createMessage({ topic: "t", body }).text()).toBe(
@@ -49,11 +49,11 @@ describe("createMessage", () => {
     }
   });
 
-  it("says what the body is unless the caller has said so [ENV-49]", () => {
+  it("sets the content type unless the caller has set it [ENV-49]", () => {
     const headersFor = (body: unknown, headers = {}) =>
       createMessage({ topic: "t", body, headers }).headers;
 
-    expect(toldOf("dict body")).toContain("content-type application/json");
+    expect(goldenOutcome("dict body")).toContain("content-type application/json");
     expect(headersFor({ a: 1 })).toMatchObject({ "content-type": "application/json" });
     expect(headersFor("x")).toMatchObject({ "content-type": "text/plain; charset=utf-8" });
     const own = { "Content-Type": "application/vnd.shop+json" };
@@ -61,16 +61,16 @@ describe("createMessage", () => {
     expect(headersFor({ a: 1 }, own)).not.toHaveProperty("content-type");
   });
 
-  it("always has a correlation id: the caller's, else a new one, one for each of a batch [ENV-50]", () => {
+  it("uses the caller's correlation id, or generates one per message [ENV-50]", () => {
     const shared = { topic: "t" };
     const correlationOf = (fields: { correlationId?: string; headers?: Record<string, string> }) =>
       createMessage({ ...shared, body: 1, ...fields }).headers.correlation_id;
 
-    expect(toldOf("user correlation_id")).toBe("kept");
+    expect(goldenOutcome("user correlation_id")).toBe("kept");
     expect(correlationOf({ correlationId: "c-1" })).toBe("c-1");
     expect(correlationOf({ headers: { correlation_id: "c-2" } })).toBe("c-2");
     expect(correlationOf({})).toMatch(/^[0-9a-f-]{36}$/);
-    expect(toldOf("publish_batch(a,b,c)")).toContain("own correlation_id each");
+    expect(goldenOutcome("publish_batch(a,b,c)")).toContain("own correlation_id each");
     const batch = createMessages(["a", "b", "c"], shared);
     expect(batch.map((message) => message.text())).toEqual(["a", "b", "c"]);
     expect(new Set(batch.map(({ headers }) => headers.correlation_id)).size).toBe(3);
@@ -80,10 +80,10 @@ describe("createMessage", () => {
     expect(createMessages([], shared)).toEqual([]);
   });
 
-  it("merges the caller's headers, which are text [ENV-51][ENV-52]", () => {
+  it("merges the caller's headers, which must be strings [ENV-51] [ENV-52]", () => {
     const { headers } = createMessage({ topic: "t", body: {}, headers: { tenant: "acme" } });
 
-    expect(toldOf("user headers")).toBe("merged");
+    expect(goldenOutcome("user headers")).toBe("merged");
     expect(headers).toEqual({
       tenant: "acme",
       "content-type": "application/json",
@@ -94,7 +94,7 @@ describe("createMessage", () => {
     );
   });
 
-  it("gives its payload back as text and as JSON [ENV-52]", () => {
+  it("returns its payload as text and as JSON [ENV-52]", () => {
     const message = createMessage({ topic: "t", body: { city: "Köln" } });
 
     expect(message.text()).toBe('{"city":"Köln"}');
@@ -115,14 +115,14 @@ describe("messageOf", () => {
     data: { total: 1 },
     extensions: { tenant: "a b" },
   });
-  const handedOut = (of = envelope) => ({
+  const dispatched = (of = envelope) => ({
     topic: "events",
     envelope: encodeEnvelope(of),
     attempt: 3,
   });
 
-  it("makes a record of an envelope: id, topic, key, payload, headers, tries and time [ENV-53]", () => {
-    const { text: _text, json, ...record } = messageOf(handedOut());
+  it("maps an envelope to a message with id, topic, key, payload, headers, attempts and time [ENV-53]", () => {
+    const { text: _text, json, ...record } = messageOf(dispatched());
 
     expect(record).toEqual({
       id: envelope.id,
@@ -146,22 +146,23 @@ describe("messageOf", () => {
     expect(json()).toEqual({ total: 1 });
   });
 
-  it("has no key without a subject, and no time where the sender's is none [ENV-53]", () => {
+  it("omits key without a subject, and createdAt if the time cannot be parsed [ENV-53]", () => {
     const bare = createEnvelope({ type: "t", time: "yesterday" });
     const leap = createEnvelope({ type: "t", time: "2016-12-31T23:59:60Z" });
 
-    expect(messageOf(handedOut(bare))).not.toHaveProperty("key");
-    for (const of of [bare, leap]) expect(messageOf(handedOut(of))).not.toHaveProperty("createdAt");
+    expect(messageOf(dispatched(bare))).not.toHaveProperty("key");
+    for (const of of [bare, leap])
+      expect(messageOf(dispatched(of))).not.toHaveProperty("createdAt");
   });
 
-  it("is read back as an equal envelope, whatever is in it", () => {
+  it("round-trips any envelope through envelopeOfMessage", () => {
     const word = fc.string({ unit: "grapheme", minLength: 1, maxLength: 30 });
     const clean = word.filter((value) => !/[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/u.test(value));
     fc.assert(
       fc.property(clean, receivedJson(4), (subject, data) => {
         const sent = createEnvelope({ type: "t", subject, data, extensions: { x: subject } });
 
-        expect(envelopeOfMessage(messageOf(handedOut(sent)))).toStrictEqual(sent);
+        expect(envelopeOfMessage(messageOf(dispatched(sent)))).toStrictEqual(sent);
       }),
     );
   });
@@ -172,20 +173,20 @@ describe("envelopeOfMessage", () => {
   const read = (headers: Record<string, string>, body = "", options = {}) =>
     envelopeOfMessage({ headers, payload: Buffer.from(body) }, options);
 
-  it("reads an envelope that comes as JSON", () => {
+  it("reads a structured-mode envelope", () => {
     const sent = createEnvelope({ type: "t", subject: "o-1" });
     const headers = { "Content-Type": "application/cloudevents+json; charset=utf-8" };
 
     expect(read(headers, encodeEnvelope(sent))).toStrictEqual(sent);
   });
 
-  it("lets no header but ce_ ones in, and drops those that look credential-bearing", () => {
+  it("ignores headers without the ce_ prefix, and drops those that look like credentials", () => {
     const headers = { ...HEADERS, authorization: "Bearer x", ce_authtoken: "x", CE_Tenant: "acme" };
 
     expect(read(headers).extensions).toEqual({ tenant: "acme" });
   });
 
-  it("refuses what is no event, and what is over the cap before it reads it", () => {
+  it("rejects a message that is not an event, and an oversized one before parsing it", () => {
     expect(() => read({ "content-type": "application/json" }, "{}")).toThrow(EnvelopeCorruptError);
     expect(() => read({ ...HEADERS, ce_id: "" })).toThrow(EnvelopeCorruptError);
     expect(() => read(HEADERS, "{".repeat(11), { maxBytes: 10 })).toThrow(EnvelopeTooLargeError);

@@ -21,8 +21,9 @@ export interface ReadMessage {
 }
 
 /**
- * Read a broker's message as a CloudEvent. Unless its content type says structured, headers that identify an event make it
- * binary, whatever the data looks like. Otherwise the body must be an event that agrees with the headers.
+ * Read a broker's message as a CloudEvent. Unless the content type indicates structured mode, headers that identify an
+ * event select binary mode, regardless of the body. Without such headers, the body must be an event that is consistent
+ * with any attribute headers.
  *
  * @throws {EnvelopeTooLargeError} if the payload is larger than `maxBytes`, before anything is read
  * @throws {EnvelopeCorruptError} naming the first invalid attribute
@@ -80,6 +81,6 @@ function findAgreeingEvent(
       ? envelope
       : undefined;
   } catch {
-    return undefined; // binary mode then names the missing header
+    return undefined; // fall back to binary mode, whose error names the missing header
   }
 }
