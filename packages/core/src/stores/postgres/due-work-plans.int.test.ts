@@ -12,7 +12,7 @@ import { postgresUpkeepStore } from "./workers/postgres-upkeep-store.ts";
 
 const OWNER = { project: "shop", workerId: "w", effectLeaseMs: 15_000 };
 const SHARDS = Array.from({ length: 64 }, (_shard, at) => at);
-/** What waits, none of it due. */
+/** The size of each backlog, none of which is due. */
 const WAITING = 5_000;
 
 const LATER = `clock_timestamp() + interval '1 day' + n * interval '1 second'`;
@@ -48,7 +48,7 @@ const WRITE = [
    FROM (SELECT n, clock_timestamp() - interval '1 day' - n * interval '1 second' AS at ${EACH}) letters`,
 ];
 
-describe("what is due", () => {
+describe("queries for due work", () => {
   let database: TestDatabase;
   let pools: EnginePools;
   let sql: SqlPool;
@@ -65,8 +65,8 @@ describe("what is due", () => {
     await database.drop();
   });
 
-  /** Rows and entries of indexes that were read of a table. */
-  async function readOf(table: string): Promise<number> {
+  /** The number of rows and index entries read from a table so far. */
+  async function rowsRead(table: string): Promise<number> {
     await sql.query("let the session tell", "SELECT pg_stat_force_next_flush()::text");
     const { rows } = await database.pool.query<{ read: string }>(
       `SELECT t.seq_tup_read + sum(i.idx_tup_read) AS read
@@ -85,7 +85,7 @@ describe("what is due", () => {
     ["scheduled events", "scheduled_event", () => postgresScheduleStore(sql).promoteDue(100)],
     ["old counts", "work_count", () => forgetOldCounts(sql)],
     [
-      "deliveries of other envelopes", // as the console asks
+      "deliveries of other envelopes", // the console's query
       "delivery",
       () =>
         sql.query(
@@ -100,13 +100,13 @@ describe("what is due", () => {
     ["service calls that are late", "effect", () => createSignalReader(sql)()],
   ];
 
-  it.each(READS)("is found among %s without a look at what is not", async (_what, table, read) => {
-    const before = await readOf(table);
+  it.each(READS)("search %s without scanning rows that are not due", async (_what, table, read) => {
+    const before = await rowsRead(table);
     await read();
-    expect((await readOf(table)) - before).toBeLessThan(WAITING / 10);
+    expect((await rowsRead(table)) - before).toBeLessThan(WAITING / 10);
   });
 
-  it("claims, renews and releases calls of a backlog without reading all of it, whatever the statistics say", async () => {
+  it("claim, renew and release calls without scanning the backlog, regardless of statistics", async () => {
     await database.pool.query("ALTER TABLE sagascope.effect SET (autovacuum_enabled = off)");
     for (const text of [
       "TRUNCATE sagascope.effect",
@@ -120,17 +120,17 @@ describe("what is due", () => {
       "UPDATE sagascope.effect SET due_at = due_at - interval '2 days'",
     );
     const store = postgresEffectStore(sql, OWNER);
-    const before = await readOf("effect");
+    const before = await rowsRead("effect");
     const claimed = await store.claimEffects(SHARDS, 100);
     expect(claimed).toHaveLength(100);
     const ids = claimed.map(({ id }) => id);
     expect(await store.renewEffects(ids)).toHaveLength(100);
     await store.releaseEffects(ids);
-    expect((await readOf("effect")) - before).toBeLessThan(WAITING / 2);
+    expect((await rowsRead("effect")) - before).toBeLessThan(WAITING / 2);
   });
 
   it.each(["stale", "fresh"])(
-    "claims past a tenant's backlog without reading it, with %s statistics",
+    "skip a tenant's backlog without scanning it, with %s statistics",
     async (statistics) => {
       const perKey = { key: ({ subject }: { subject: string }) => subject, concurrency: 2 };
       const limit = { machineId: "order", src: statistics, concurrency: Infinity, perKey };
@@ -144,7 +144,7 @@ describe("what is due", () => {
       );
       if (statistics === "fresh") await database.pool.query("ANALYZE sagascope.effect");
       const store = postgresEffectStore(sql, { ...OWNER, project: statistics });
-      const before = await readOf("effect");
+      const before = await rowsRead("effect");
       const claimed: string[] = [];
       // A prepared statement gets its generic plan after five runs.
       for (let round = 0; round < 7; round += 1) {
@@ -158,11 +158,11 @@ describe("what is due", () => {
         );
       }
       expect([claimed.length, claimed.indexOf(`order-${WAITING}`)]).toEqual([15, 2]);
-      expect((await readOf("effect")) - before).toBeLessThan(WAITING / 10);
+      expect((await rowsRead("effect")) - before).toBeLessThan(WAITING / 10);
     },
   );
 
-  it("renews leases without waiting for a commit that ends one of the calls", async () => {
+  it("renew leases without blocking on a commit that ends one of the calls", async () => {
     const store = postgresEffectStore(sql, OWNER);
     const ids = (await store.claimEffects(SHARDS, 2)).map(({ id }) => id).sort();
     const client = await database.pool.connect();
@@ -175,21 +175,21 @@ describe("what is due", () => {
     }
   });
 
-  it("reads on among many due timers without a look at those before", async () => {
+  it("page through many due timers without rescanning earlier ones", async () => {
     await sql.query(
       "make all timers due",
       "UPDATE sagascope.timer SET due_at = due_at - interval '2 days', taken_by = $1",
       [OWNER.workerId],
     );
     await database.pool.query("VACUUM ANALYZE sagascope.timer");
-    const deliveriesBefore = await readOf("delivery");
+    const deliveriesBefore = await rowsRead("delivery");
     await dueTimers(sql, OWNER, SHARDS, 100);
-    expect((await readOf("delivery")) - deliveriesBefore).toBeLessThan(WAITING / 10);
+    expect((await rowsRead("delivery")) - deliveriesBefore).toBeLessThan(WAITING / 10);
     const { cutAt } = await dueTimers(sql, OWNER, SHARDS, WAITING - 200);
-    const before = await readOf("timer");
+    const before = await rowsRead("timer");
     const page = await dueTimers(sql, OWNER, SHARDS, 100, cutAt);
     expect(page.timers).toHaveLength(100);
     expect(page.cutAt).toBeDefined();
-    expect((await readOf("timer")) - before).toBeLessThan(WAITING / 10);
+    expect((await rowsRead("timer")) - before).toBeLessThan(WAITING / 10);
   });
 });

@@ -9,15 +9,15 @@ export const WORKER_APPLICATION = "sagascope-worker";
 const CLOSE_MS = 1_000;
 
 const WORK_CONNECTIONS_MAX = 8;
-/** One, so that claims are written in the order in which they were made. */
+/** A single connection, so that claims are written in order. */
 const RELAXED_CONNECTIONS_MAX = 1;
-/** Feeds of one topic wait for each other to number it: not on connections that steps need. */
+/** Feeds of one topic wait on a lock to sequence it, so they must not occupy the connections that steps need. */
 const FEED_CONNECTIONS_MAX = 3;
 
 /**
- * Every statement of the engine finds its rows by key, whatever the tables' statistics say: just after a burst they are far
- * off, and one plan that reads a whole table stalls every lane. Plans are made once a connection. Compiling them would pay off
- * for reports, not for these.
+ * Forces key lookups regardless of table statistics. Statistics are far off just after a burst, and one sequential scan
+ * stalls every lane. Plans are cached per connection. JIT compilation would pay off for reports, but not for these
+ * statements.
  */
 export const PLANS_BY_KEY: SessionSettings = {
   plan_cache_mode: "force_generic_plan",
@@ -28,7 +28,7 @@ export const PLANS_BY_KEY: SessionSettings = {
   enable_nestloop: "on",
   jit: "off",
 };
-/** A worker that freezes inside a transaction keeps its locks no longer than its leases. */
+/** A worker that freezes inside a transaction holds its locks no longer than its leases last. */
 const DURABLE = {
   ...PLANS_BY_KEY,
   idle_in_transaction_session_timeout: "10s",
@@ -44,7 +44,7 @@ export interface EnginePools {
   readonly relaxed: pg.Pool;
   /** For feeds; opened when the first one needs it. */
   readonly feeds: pg.Pool;
-  /** Statements that are still unanswered after a second fail. */
+  /** Statements still running after one second fail. */
   close(): Promise<void>;
 }
 
@@ -52,7 +52,7 @@ export interface EnginePools {
  * Open the connection pools of an engine. A network that drops packets is reported as an outage within seconds: see
  * `watchAnswers`.
  *
- * @param onError - told when an idle connection breaks; the pool makes another
+ * @param onError - called when an idle connection breaks; the pool replaces it
  */
 export function openEnginePools(
   connectionString: string,

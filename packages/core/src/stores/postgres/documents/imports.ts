@@ -6,10 +6,10 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { writeDocument } from "./write-document.ts";
 
-const FORGET = `
+const DELETE_IMPORT = `
   DELETE FROM sagascope.asyncapi_document WHERE kind = 'import' AND name = $1 RETURNING id`;
 
-/** What a service may be called: it stands in links, lists and on the map. */
+/** Valid service names. They appear in links, lists and on the map. */
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N} _.-]{0,99}$/u;
 
 /** A request to import a document. */
@@ -63,7 +63,7 @@ export async function importDocument(
  */
 export async function forgetImport(pool: SqlPool, name: string, actor: string): Promise<number> {
   return pool.transaction("forget document", async (sql) => {
-    const rows = await sql.query("forget document", FORGET, [name]);
+    const rows = await sql.query("forget document", DELETE_IMPORT, [name]);
     if (rows.length === 0) return 0;
     await appendAudit(sql, [
       {

@@ -9,17 +9,17 @@ const COLUMNS = `
 const FROM = `
   FROM sagascope.asyncapi_document d LEFT JOIN sagascope.machine_version v ON v.id = d.chart_id`;
 
-/** Newest first by what held last; older chart versions that never did follow by their number. */
+/** Most recently current first. Older chart versions that were never current follow, by id. */
 const ORDER = "d.current_at DESC, d.chart_id DESC, d.id DESC";
 
-/** $1 kind or null, $2 how many */
+/** $1 kind or null, $2 limit */
 const LIST_CURRENT = `
   SELECT * FROM (
     SELECT DISTINCT ON (d.kind, d.name) ${COLUMNS}, d.document, d.passages ${FROM}
     WHERE ($1::text IS NULL OR d.kind = $1) ORDER BY d.kind, d.name, ${ORDER}
   ) current ORDER BY kind, name LIMIT $2`;
 
-/** $1 kind, $2 name, $3 how many */
+/** $1 kind, $2 name, $3 limit */
 const LIST_VERSIONS = `
   SELECT ${COLUMNS} ${FROM} WHERE d.kind = $1 AND d.name = $2 ORDER BY ${ORDER} LIMIT $3`;
 

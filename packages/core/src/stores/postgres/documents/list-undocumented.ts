@@ -1,9 +1,9 @@
 import type { Sql } from "../sql.ts";
 
-/** A start must not take long because there were many versions; the newest are those that anybody looks at. */
+/** Bounds startup time when there are many versions. Only the newest are likely to be viewed. */
 const VERSIONS_MAX = 50;
 
-/** $1 machine, $2 the chart that is registered now, $3 how many */
+/** $1 machine, $2 the current chart, $3 limit */
 const LIST = `
   SELECT v.id, v.chart FROM sagascope.machine_version v
   WHERE v.machine_id = $1 AND v.id <> $2

@@ -36,8 +36,8 @@ const versions = async () => {
   return found.map(({ version, chartId }) => [version, chartId]);
 };
 
-describe("documents of a project", () => {
-  it("are kept for each chart version, the one that holds now first", async () => {
+describe("a project's documents", () => {
+  it("are stored per chart version, with the current one first", async () => {
     const [first] = await register(chartOf("1", ["PAY", "SHUT"]));
     const [second] = await register(chartOf("2", ["PAY"]));
     expect(await versions()).toEqual([
@@ -52,7 +52,7 @@ describe("documents of a project", () => {
     ]);
   });
 
-  it("are kept apart where only the schema of the data changed, and can be compared", async () => {
+  it("get a new version when only a data schema changes, and can be compared", async () => {
     const schemas = { pay: { type: "object", required: ["total"] } };
     await register(chartOf("2", ["PAY"]), { schemas });
     const sql = fromPgPool(database.pool);
@@ -68,7 +68,7 @@ describe("documents of a project", () => {
     ]);
   });
 
-  it("are there for the whole system, and current for each name once", async () => {
+  it("include one for the whole system, with one current version per name", async () => {
     const current = await listCurrentDocuments(fromPgPool(database.pool), { limit: 10 });
     expect(current.map(({ kind, name, passages }) => [kind, name, passages])).toEqual([
       ["machine", "till", [{ topic: "commands", type: "pay", direction: "receives" }]],
@@ -76,13 +76,13 @@ describe("documents of a project", () => {
     ]);
   });
 
-  it("are made for versions that were registered before documents were kept", async () => {
+  it("are backfilled for chart versions that have none", async () => {
     await database.pool.query("DELETE FROM sagascope.asyncapi_document");
     await register(chartOf("2", ["PAY"]));
     expect((await versions()).map(([version]) => version)).toEqual(["2", "1"]);
   });
 
-  it("leave a chart without one that is no chart any more", async () => {
+  it("are skipped for a stored chart that no longer parses", async () => {
     await database.pool.query(
       `INSERT INTO sagascope.machine_version (project, machine_id, version, structure_hash, content_hash, chart)
        VALUES ('shop', 'till', '0', 'h', 'broken', '{"id": 5}')`,

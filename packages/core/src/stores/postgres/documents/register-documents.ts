@@ -10,8 +10,8 @@ import { upgradeDocument } from "./upgrade-document.ts";
 import { writeDocument } from "./write-document.ts";
 
 /**
- * Keep the documents of a project as it stands: one of each machine's present chart, one of the whole, and one of every older
- * chart version that has none yet, as it would be routed today.
+ * Store a project's documents: one for each machine's current chart, one for the whole system, and one for each older
+ * chart version that has none yet, using the current routes.
  */
 export async function registerDocuments(
   sql: Sql,
@@ -39,7 +39,7 @@ export async function registerDocuments(
   await writeDocument(sql, system, { project: project.name, isCurrent: true });
 }
 
-/** A chart that an older Sagascope took may be refused by this one; it goes without a document. */
+/** A chart that an older release accepted may no longer parse. It gets no document. */
 function readOlder(source: unknown): Chart | undefined {
   try {
     return parseChart(source);

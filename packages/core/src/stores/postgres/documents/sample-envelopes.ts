@@ -2,12 +2,12 @@ import type { Passage } from "../../../asyncapi/document-record.ts";
 import type { TrafficSample } from "../../../asyncapi/with-traffic.ts";
 import type { Sql } from "../sql.ts";
 
-/** The table has no index on types, so only the newest envelopes are looked at: about 50 ms of reading. */
+/** The table has no index on type, so only the newest envelopes are scanned, which takes about 50 ms. */
 const SCANNED_MAX = 20_000;
 const EACH_MAX = 20;
 const BYTES_MAX = 65_536;
 
-/** $1 topics, $2 types, $3 scanned, $4 of each, $5 longest text */
+/** $1 topics, $2 types, $3 scan limit, $4 samples per type, $5 maximum length */
 const SAMPLE = `
   SELECT topic, type, envelope FROM (
     SELECT topic, type, envelope, row_number() OVER (PARTITION BY topic, type ORDER BY seq DESC) AS place

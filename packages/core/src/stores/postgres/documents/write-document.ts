@@ -1,7 +1,10 @@
 import type { DocumentRecord } from "../../../asyncapi/document-record.ts";
 import type { Sql } from "../sql.ts";
 
-/** $1 kind, $2 name, $3 project, $4 chart, $5 version, $6 hash, $7 document, $8 passages, $9 hidden, $10 actor, $11 whether it holds now */
+/**
+ * $1 kind, $2 name, $3 project, $4 chart, $5 version, $6 hash, $7 document, $8 passages, $9 hidden, $10 actor, $11 is
+ * current
+ */
 const WRITE = `
   INSERT INTO sagascope.asyncapi_document AS d
     (kind, name, project, chart_id, version, content_hash, document, passages, hidden, actor, current_at)
@@ -12,16 +15,20 @@ const WRITE = `
     document = excluded.document, actor = coalesce(excluded.actor, d.actor)
   RETURNING id`;
 
-/** What is noted of a document besides itself. */
+/** Metadata stored with a document. */
 export interface DocumentFacts {
   readonly project?: string;
   readonly isHidden?: boolean;
   readonly actor?: string;
-  /** Whether it is the one that holds now; an older chart version's is not. */
+  /** False for the document of an older chart version. */
   readonly isCurrent: boolean;
 }
 
-/** Keep a document; one that is known already becomes the one that holds, if it is to. @returns its id */
+/**
+ * Store a document. If it is already stored and `isCurrent` is set, it becomes the current version.
+ *
+ * @returns its id
+ */
 export async function writeDocument(
   sql: Sql,
   record: DocumentRecord,

@@ -2,7 +2,7 @@ import type { ErrorRecord } from "../../../dead-letters/letter.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, ReplayOrigin } from "../../../ports/step-commit.ts";
 
-/** Of `sagascope.effect e`. */
+/** Columns of `sagascope.effect e`. */
 export const EFFECT_COLUMNS = `
   e.id, e.token, e.machine_id, e.subject, e.revision, e.ref, e.kind, e.src, e.call, e.idempotency_key, e.cause_event_id,
   e.cause_depth, e.attempts, e.deaths, e.errors, e.command_id, e.replay, e.status, e.queue, e.progress::text,
@@ -30,7 +30,7 @@ export interface EffectRow {
   readonly queue: string;
   readonly progress: string | null;
   readonly chart_id: number | null;
-  /** Only where a call is leased under its limits. */
+  /** Set only when a call is leased under its service's limits. */
   readonly permit_id?: string | null;
 }
 

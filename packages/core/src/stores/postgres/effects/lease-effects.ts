@@ -9,8 +9,8 @@ export interface EffectOwner {
 }
 
 /**
- * The try is counted when it begins. A lease that ran out stands for a worker that died: the try that it had begun is not
- * counted unless the call was alone, so that nobody pays for what another one does.
+ * An attempt is counted when it starts. An expired lease means that its worker died. The interrupted attempt is counted
+ * only if the call was running alone, so that no call loses an attempt to a crash caused by another.
  */
 export const LEASE = `
   UPDATE sagascope.effect e

@@ -19,7 +19,7 @@ const WAIT_MIN_MS = 10;
 const LEASE_END = "clock_timestamp() + $2::double precision * interval '1 millisecond'";
 const OF_SERVICE = "p.machine_id = $1 AND p.src = $2";
 
-/** A statement of its own, so that those behind it see what the previous holder of the lock committed. */
+/** A separate statement, so that the following statements see what the lock's previous holder committed. */
 const LOCK_LIMIT = `
   INSERT INTO sagascope.service_limit (machine_id, src, declared) VALUES ($1, $2, $3::json)
   ON CONFLICT (machine_id, src) DO UPDATE SET declared = excluded.declared
@@ -29,7 +29,10 @@ const untilExpiry = (perMs: string): string => `(
   SELECT extract(epoch FROM min(p.sent_at) - ${windowStart(perMs)}) * 1000
   FROM sagascope.call_permit p WHERE ${OF_SERVICE} AND p.sent_at > ${windowStart(perMs)})`;
 
-/** `effect_ids` are counted too: running callbacks have no permit any more, and workers of earlier releases take none. */
+/**
+ * `effect_ids` are counted too, because running callbacks no longer hold a permit and workers of earlier releases take
+ * none.
+ */
 const EXPIRE_AND_COUNT = `
   WITH expired AS (
     DELETE FROM sagascope.call_permit p
@@ -48,7 +51,7 @@ const firstQueue = (from: string): string => `(
   SELECT e.queue FROM sagascope.effect e
   WHERE e.project = $3 AND e.status = 'pending' AND e.queue ${from} AND e.queue < $2 ORDER BY e.queue LIMIT 1)`;
 
-/** Skips from queue to queue in the index, so a backlog costs one probe however long it is. Stops once it has $4 queues. */
+/** A skip scan over the index: each queue costs one probe regardless of its backlog. Stops after $4 queues. */
 const LIST_READY = `
   WITH RECURSIVE queues (queue) AS (
     SELECT ${firstQueue(">= $1")}

@@ -9,7 +9,10 @@ import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
 import { postgresLimitedCalls } from "./limited-calls.ts";
 import { postgresItemStore } from "./postgres-item-store.ts";
 
-/** Calls without a limit, and then those in the queues from $6 to $7, which are withdrawn or whose limit was removed or changed. */
+/**
+ * Claims calls without a limit, then those in the queue ranges $6 to $7: withdrawn calls, and calls whose limit was
+ * removed or changed.
+ */
 const CLAIM_EFFECTS = `
   WITH unlimited AS MATERIALIZED (
     SELECT id FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '' AND shard = ANY ($4::smallint[])
@@ -42,11 +45,17 @@ const MARK_ALONE = `
   WHERE id = $2 AND leased_by = $3 AND status = 'pending'
   RETURNING id`;
 
-/** `finished_at` stands for the status here and in a release: the planner would scan the index of all pending calls. */
+/**
+ * Tests `finished_at` instead of `status`, as `RELEASE_EFFECTS` does. Otherwise the planner would scan the index of all
+ * pending calls.
+ */
 const HELD = `
   SELECT id FROM sagascope.effect WHERE id = ANY ($2::bigint[]) AND leased_by = $3 AND finished_at IS NULL`;
 
-/** A locked call is being ended, and waiting for it could deadlock with that commit. It counts as held until the next renewal. */
+/**
+ * Skips locked rows: such a call is being ended, and waiting could deadlock with that commit. It counts as held until
+ * the next renewal.
+ */
 const RENEW_EFFECTS = `
   WITH renewed AS (
     UPDATE sagascope.effect
@@ -54,7 +63,7 @@ const RENEW_EFFECTS = `
     WHERE id = ANY (ARRAY (${HELD} FOR NO KEY UPDATE SKIP LOCKED))
   ) ${HELD}`;
 
-/** The failed try is counted with it. */
+/** Also counts the retry in `work_entry`. */
 const RESCHEDULE_EFFECT = `
   WITH again AS (
   UPDATE sagascope.effect
@@ -83,7 +92,7 @@ const RELEASE_EFFECTS = `
       due_at = clock_timestamp() + $3::double precision * interval '1 millisecond'
   WHERE id = ANY ($1::bigint[]) AND leased_by = $2 AND finished_at IS NULL`;
 
-/** {@link EffectStore} of one worker over Postgres. */
+/** {@link EffectStore} for one worker, on PostgreSQL. */
 export function postgresEffectStore(sql: SqlPool, owner: EffectOwner): EffectStore {
   return {
     ...postgresItemStore(sql),

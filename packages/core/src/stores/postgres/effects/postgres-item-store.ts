@@ -23,7 +23,6 @@ interface ItemRow {
   readonly late: JsonObject | null;
 }
 
-/** {@link ItemStore} over Postgres. */
 export function postgresItemStore(sql: Sql): ItemStore {
   return {
     async findGroupProgress(effectId) {

@@ -19,7 +19,10 @@ const EVENT_DIGESTS = `
   (sagascope.event_identity(g.topic, g.source, g.subject, g.id, g.type, g.envelope), :until),
   (ARRAY['copy', g.subject, g.id], :until)`;
 
-/** What each deleted row `g` leaves in `erased_message`, and until when. The triggers of that table's migration look these up. */
+/**
+ * The digests that each deleted row `g` leaves in `erased_message`, with their expiry. Triggers defined in that table's
+ * migration look them up.
+ */
 const DIGESTS: Readonly<Record<string, string>> = {
   event: EVENT_DIGESTS,
   scheduled_event: EVENT_DIGESTS,
@@ -32,12 +35,11 @@ const DIGESTS: Readonly<Record<string, string>> = {
     "(ARRAY['instance', g.machine_id, g.subject, g.revision::text], clock_timestamp() + interval '1 hour')",
 };
 
-/** So that started and ended instances still add up. */
+/** Counts erased running instances as ended, so that the started and ended counters still balance. */
 const COUNT_ENDED = `, ended AS (
   INSERT INTO sagascope.work_entry (project, machine_id, cancelled)
   SELECT project, machine_id, count(*) FROM changed WHERE status = 'active' GROUP BY 1, 2)`;
 
-/** What {@link eraseRows} did. */
 export interface ErasedTotals {
   readonly counts: Record<ErasedKind, number>;
   /** Instances that were running when they were deleted. */
@@ -45,10 +47,11 @@ export interface ErasedTotals {
 }
 
 /**
- * Delete a scope's rows in the caller's transaction, except those of the audit log.
+ * Delete a scope's rows, except audit log rows, in the caller's transaction.
  *
- * A statement waits for a worker that is committing, and does not see what that commit adds. So work is deleted until none is left.
- * A worker that commits later finds its delivery, call, timer or command gone, and writes nothing.
+ * A statement waits for a committing worker but does not see the rows that the commit adds, so work is deleted
+ * repeatedly until none is left. A worker that commits later finds its delivery, call, timer or command gone, and
+ * writes nothing.
  */
 export async function eraseRows(sql: Sql, scope: ErasureScope): Promise<ErasedTotals> {
   await sql.query("ensure erasure salt", ENSURE_SALT);
@@ -100,7 +103,7 @@ function statementOf({ table, where, set }: ErasedRows): string {
     SELECT sagascope.erased_digest(VARIADIC d.parts), max(d.until)
     FROM changed g, LATERAL (VALUES ${digests}) d (parts, until) WHERE d.parts IS NOT NULL GROUP BY 1
     ON CONFLICT (digest) DO UPDATE SET expires_at = greatest(m.expires_at, excluded.expires_at))`;
-  // Another consumer's delivery of an event that arrived just now is found only through the event.
+  // If an event has just arrived, its deliveries for other consumers can be found only through the event.
   const undelivered =
     ", undelivered AS (DELETE FROM sagascope.delivery WHERE event_seq = ANY (ARRAY(SELECT seq FROM changed)))";
   return `

@@ -31,7 +31,7 @@ export const IS_RECEIPT = "split_part(x.scope, '/', 3) = ANY (:scopeSubjects)";
 export const IS_SCHEDULED = `(${OF_SUBJECT} OR ${isKeyedBySubject("x")}
   OR (x.subject = '' AND ${mentions(TEXT_OF.scheduled_event, ":ownPatterns")}))`;
 export const IS_OUTBOX_MESSAGE = `(x.key = ANY (:subjects) OR (x.key IS NULL AND ${mentions(TEXT_OF.outbox_message, ":ownPatterns")}))`;
-/** Another consumer's delivery of an erased event goes too: without its event it would stay forever. */
+/** Includes other consumers' deliveries of an erased event, which would otherwise stay forever. */
 export const IS_DELIVERY = `x.id IN (
   SELECT d.id FROM sagascope.delivery d
   WHERE hashtext(d.subject) = ANY (ARRAY(SELECT hashtext(unnest(:subjects)))) AND d.subject = ANY (:subjects)
@@ -42,21 +42,21 @@ export const IS_DELIVERY = `x.id IN (
 export function isKeyedBySubject(event: string): string {
   const keys = `SELECT topic, key_from FROM sagascope.subscription WHERE key_from IS NOT NULL
     UNION ALL SELECT name, '/subject' FROM sagascope.topic WHERE key_from IS NOT NULL`;
-  // The CASE spares the events of all other topics the subquery.
+  // The CASE skips the subquery for events of all other topics.
   return `CASE WHEN ${event}.topic = ANY (ARRAY(SELECT topic FROM (${keys}) k)) THEN EXISTS (
     SELECT FROM (${keys}) k
     WHERE k.topic = ${event}.topic AND sagascope.event_key(${event}.envelope, k.key_from) = ANY (:subjects)) ELSE false END`;
 }
 
 const LETTERS = `SELECT x.id FROM sagascope.dead_letter x WHERE ${IS_LETTER}`;
-/** Causes that are named after the customer and have nobody else's dead letters. */
+/** Causes whose title names the customer and that contain no other customer's dead letters. */
 const OWN_CAUSES = `
   SELECT fingerprint FROM sagascope.dead_letter x WHERE ${IS_LETTER} AND ${mentions("cause_title")}
     AND NOT EXISTS (SELECT FROM sagascope.dead_letter o
                     WHERE o.fingerprint = x.fingerprint AND o.subject <> ALL (:subjects) AND o.id <> ALL (:letterIds))`;
 const IS_OWN_COMMAND = `(x.target ->> 'subject' = ANY (:subjects) OR x.target ->> 'letterId' IN (${LETTERS}))`;
 const HAS_SUBJECT_HASH = `x.subject_hash = ANY (ARRAY(SELECT hashtextextended(unnest(:subjects), 0)))`;
-/** A job skips an item whose revision no instance has. Its counts stay as they are. */
+/** No instance has revision 0, so the job skips the item. The job's counts are unchanged. */
 const ANONYMOUS_ITEM = `subject = '${ERASED}', revision = 0`;
 
 /** Read as text, because JSON operators fail on some escapes. */
@@ -67,7 +67,10 @@ export const IS_AUDIT_ENTRY = `(
   OR substring(x.detail::text FROM '"selectionId":"([^"]*)"') IN (SELECT id FROM sagascope.letter_selection WHERE no = ANY (:selections))
   OR ${mentions("x.target, x.reason, x.detail")})`;
 
-/** What operators left behind. These need scans, so they come before any row that a worker waits for is locked. */
+/**
+ * Records created by operators. These need table scans, so they are erased before locking any row that a worker could
+ * wait for.
+ */
 export const ANNOTATIONS: readonly ErasedRows[] = [
   {
     table: "letter_selection",
@@ -100,7 +103,7 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     where: `substring(place FROM '^[^/]*/(.*)$') = ANY (:subjects) OR place = ANY (:subjects) OR place = ANY (:letterIds)
             OR ${mentions("place")}`,
   },
-  // A feed needs only the shard of the hash, and passes over a position whose event is gone.
+  // A feed needs only the hash's shard bits, and skips a position whose event is gone.
   { table: "feed_pending", where: HAS_SUBJECT_HASH, set: "subject_hash = subject_hash & 63" },
   { table: "feed_position", where: HAS_SUBJECT_HASH, set: "subject_hash = subject_hash & 63" },
   // A permit still counts for its service, but no longer holds the digest of a key.
@@ -121,7 +124,10 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
   { table: "scheduled_event", kind: "scheduledEvents", where: IS_SCHEDULED },
 ];
 
-/** Every commit of a worker ends one of these and fails without it. So deleting them first stops all work on the subjects. */
+/**
+ * Every worker commit settles one of these rows and fails if it is gone, so deleting them first stops all work on the
+ * subjects.
+ */
 export const WORK: readonly ErasedRows[] = [
   { table: "delivery", kind: "deliveries", where: IS_DELIVERY },
   { table: "effect", kind: "calls", where: OF_INSTANCE },
@@ -129,7 +135,10 @@ export const WORK: readonly ErasedRows[] = [
   { table: "operator_command", kind: "commands", where: IS_OWN_COMMAND },
 ];
 
-/** What work leaves behind. Triggers keep the tallies of dead letters right, and their occurrences go with them. */
+/**
+ * Records that work produces. Triggers keep the dead-letter tallies correct, and occurrences are deleted with their
+ * dead letters.
+ */
 export const RECORDS: readonly ErasedRows[] = [
   { table: "instance_field", kind: "searchFields", where: OF_INSTANCE },
   { table: "instance", kind: "instances", where: OF_SUBJECT },
@@ -144,7 +153,7 @@ const STAFF = "console users and their access";
 const DECLARED = "what projects declare";
 const NUMBERS = "counts and times by machine, queue or cause";
 
-/** Why each other table needs no statement above. A test fails for a table that is in neither place. */
+/** Why each remaining table needs no statement above. A test fails for any table listed in neither place. */
 export const OTHER_TABLES: Readonly<Record<string, string>> = {
   audit: "the chain is permanent; customer data is in audit_value",
   audit_value: "cleared last, together with the erasure's own entry",

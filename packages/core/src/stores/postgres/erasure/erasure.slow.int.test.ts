@@ -127,7 +127,7 @@ async function start(subject: string, customer: string): Promise<void> {
   await indexFields(sql, "post");
 }
 
-/** An open transaction that holds what a statement locks. */
+/** Run a statement in a transaction that stays open and holds its locks. Returns a function that commits. */
 async function holding(statement: string): Promise<() => Promise<void>> {
   const connection = await database.pool.connect();
   onTestFinished(() => connection.release(true));
@@ -135,7 +135,10 @@ async function holding(statement: string): Promise<() => Promise<void>> {
   return async () => void (await connection.query("COMMIT"));
 }
 
-/** A failed event, an operator's payload, a bulk job that filters by the name, a note, a view, a schedule and an outbox message. */
+/**
+ * Create a failed event, an operator's payload, a bulk job that filters by the name, a note, a view, a schedule and an
+ * outbox message.
+ */
 async function leaveTraces(subject: string, name: string): Promise<void> {
   await start(subject, name);
   await client.send(ship, subject, { type: "BREAK", name });
@@ -178,7 +181,7 @@ async function leaveTraces(subject: string, name: string): Promise<void> {
 }
 
 describe("erasing a customer", () => {
-  it("removes the name and the subject from every table, and nothing of anybody else", async () => {
+  it("removes the name and subject from every table, and keeps other customers' data", async () => {
     await leaveTraces("zelda@example.org", "Zelda Quorn");
     await leaveTraces("a.zelda@example.org.uk", "Zelda Quarry");
     const before = await tablesWith("Quorn");
@@ -258,7 +261,7 @@ describe("erasing a customer", () => {
     expect(await client.get(ship, "m-3")).toBeDefined();
   });
 
-  it("finds events that are stored under another subject, and lets a feed pass them", async () => {
+  it("finds events stored under another subject, and feeds skip the erased events", async () => {
     await start("k-1", "Keyed Customer");
     await publish(database.pool, "in", "scan", "depot-1", { parcel: "k-1", note: "at Elm Street" });
     await idle();
@@ -314,7 +317,7 @@ describe("an erasure is refused", () => {
     await release();
   });
 
-  it("with another hash, without a reason, or after a day, when the plan loses the name", async () => {
+  it("with the wrong hash, without a reason, or after a day, when the plan drops the name", async () => {
     const plan = await dryRun({ subjects: ["nobody-at-all"] });
     await expect(apply({ ...plan, hash: "0".repeat(64) })).rejects.toThrow("the hash is not");
     await expect(apply(plan, " ")).rejects.toThrow("a reason is required");
@@ -337,14 +340,14 @@ describe("an erasure is refused", () => {
     await expect(dryRun(target)).rejects.toThrow(problem);
   });
 
-  it("but not for the largest number of subjects", async () => {
+  it("but not for the maximum number of subjects", async () => {
     const subjects = Array.from({ length: 1_000 }, () => `${crypto.randomUUID()}@example.org`);
     expect((await erase({ subjects })).status).toBe("done");
   });
 });
 
 describe("after an erasure", () => {
-  it("a redelivery stores nothing by any way in, and a new event works", async () => {
+  it("a redelivery is not stored by any ingestion path, and a new event is processed", async () => {
     await start("d-1", "Dara Wick");
     await client.send(ship, "d-1", { type: "BREAK", name: "Dara Wick" }, { id: "break" });
     const envelope = await publish(database.pool, "in", "note", "d-1", {

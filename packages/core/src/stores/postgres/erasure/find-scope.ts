@@ -18,7 +18,7 @@ import {
 } from "./erased-tables.ts";
 import { type ErasureValues, mentions, namedList } from "./named-query.ts";
 
-/** One more than may be erased, to notice that there are too many. */
+/** One more than the maximum, to detect that there are too many. */
 const LIMIT = `LIMIT ${ERASED_SUBJECTS_MAX + 1}`;
 
 const LIST_FIELD_NAMES =
@@ -36,7 +36,10 @@ const LIST_CANDIDATES = `
   WHERE machine_id = ANY ($3::text[]) AND (snapshot::text ~* $4 OR (machine_id, subject) IN (
     SELECT machine_id, subject FROM sagascope.instance_field_change ORDER BY no DESC LIMIT 5000))`;
 
-/** A start that failed or is pending, an instance that retention deleted, another service's message. */
+/**
+ * Subjects without an instance: a failed or pending start, an instance deleted by retention, or another service's
+ * message.
+ */
 const LIST_WITHOUT_INSTANCE = `
   SELECT DISTINCT subject AS found FROM (
     SELECT subject FROM sagascope.event WHERE ${mentions("envelope")}
@@ -47,7 +50,7 @@ const LIST_WITHOUT_INSTANCE = `
 
 const LIST_MACHINES = "SELECT DISTINCT machine_id AS found FROM sagascope.machine_version";
 
-/** Values that nobody else has, such as a name; not a country. */
+/** Values unique to this customer, such as a name but not a country. */
 const LIST_OWN_VALUES = `
   SELECT DISTINCT value AS found FROM sagascope.instance_field x
   WHERE ${OF_INSTANCE} AND whole AND NOT EXISTS (
@@ -93,7 +96,7 @@ const LIST_MENTIONS = `
     UNION ALL ${mentioningOutbox("outbox_dead_letter")}) m
   ORDER BY 1 ${LIMIT}`;
 
-/** What a target stands for at this moment. */
+/** The data that an erasure target currently matches. */
 export interface ErasureScope extends Omit<ErasureValues, "id" | "afterSeq" | "until"> {
   /** The instances that have the field's value, as `machine/subject`. */
   readonly matched: ReadonlySet<string>;
@@ -165,7 +168,7 @@ async function findByField(
     [field],
   );
   if (fields.length === 0) {
-    // The given name is not repeated, in case it is the customer's, typed into the wrong place.
+    // The error does not echo the given field name, in case it is the customer's name typed into the wrong field.
     const known = await sql.query<{ field: string }>("list searchable fields", LIST_FIELD_NAMES);
     const names = known.map((row) => row.field).join(", ") || "none";
     throw erasureRefused(`no machine declares this field searchable; searchable fields: ${names}`);

@@ -3,11 +3,11 @@ import type { Sql } from "../sql.ts";
 /** The values that an erasure's statements refer to by name, as in `:subjects`. */
 export interface ErasureValues {
   readonly subjects: readonly string[];
-  /** Every machine that ever had an instance, so that indexes which begin with the machine are used. */
+  /** Every machine that ever had an instance, so that indexes with the machine as leading column can be used. */
   readonly machines: readonly string[];
   /** Regular expressions that find a mention of the customer. */
   readonly patterns: readonly string[];
-  /** Those that decide about messages without a subject. */
+  /** The patterns that select messages without a subject. */
   readonly ownPatterns: readonly string[];
   /** The subjects' events that are stored under another subject, or none. */
   readonly eventSeqs: readonly string[];
@@ -16,7 +16,7 @@ export interface ErasureValues {
   readonly selections: readonly string[];
   /** The subjects as JSON strings. */
   readonly jsonSubjects: readonly string[];
-  /** The subjects as a receipt's scope spells them. */
+  /** The subjects as encoded in a receipt's scope. */
   readonly scopeSubjects: readonly string[];
   readonly id: string;
   readonly afterSeq: string;
@@ -52,7 +52,7 @@ export function namedQuery<Row extends object>(
   );
 }
 
-/** The column `found` of such a statement, without duplicates. */
+/** Like {@link namedQuery}, but returns the distinct values of the `found` column. */
 export async function namedList(
   sql: Sql,
   operation: string,
@@ -63,7 +63,7 @@ export async function namedList(
   return [...new Set(rows.map(({ found }) => found))];
 }
 
-/** A condition: these columns mention the customer. */
+/** An SQL condition that is true if these columns mention the customer. */
 export function mentions(columns: string, patterns = ":patterns"): string {
   return `concat_ws(' ', ${columns}) ~* ANY (${patterns})`;
 }
