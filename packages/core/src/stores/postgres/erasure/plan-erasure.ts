@@ -64,7 +64,7 @@ const INSERT = `
   VALUES ($1, $2, $3::json, $4::json, $5, clock_timestamp() + interval '${ERASURE_PLAN_TTL_MS} milliseconds')`;
 
 /**
- * The dry run of an erasure: find what a target stands for, and freeze it under an id and a hash. Nothing else changes.
+ * Dry-run an erasure: find the data that a target matches, and freeze it under an id and a hash. Nothing else changes.
  *
  * @throws {OperationRefusedError} if the target is malformed or matches too much
  */
@@ -98,7 +98,6 @@ export async function planErasure(
   });
 }
 
-/** A count of 0 for each kind. */
 export function noCounts(): Record<ErasedKind, number> {
   return Object.fromEntries(Object.keys(ERASED_KINDS).map((kind) => [kind, 0])) as Record<
     ErasedKind,
@@ -106,7 +105,7 @@ export function noCounts(): Record<ErasedKind, number> {
   >;
 }
 
-/** The work in a scope that has not ended. */
+/** Count the unfinished work in a scope. */
 export async function countUnfinished(sql: Sql, scope: ErasureScope): Promise<UnfinishedWork> {
   const [row] = await namedQuery<UnfinishedWork>(
     sql,

@@ -28,7 +28,7 @@ const LOCK = "SELECT pg_advisory_xact_lock(727090, 1)::text";
 const READ_SALT = "SELECT plan ->> 'salt' AS salt FROM sagascope.erasure WHERE id = $1";
 const LAST_ENTRY = "SELECT coalesce(max(seq), 0)::text AS found FROM sagascope.audit";
 
-/** Such a job would go on sending the customer's data to other instances. */
+/** Such a job would keep sending the customer's data to other instances. */
 const FIND_ACTIVE_JOB = `
   SELECT j.id AS found FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
   WHERE s.no = ANY (:selections) AND s.machine_id IS NOT NULL AND (j.state IN ('running', 'paused') OR j.open > 0)
@@ -71,7 +71,7 @@ export async function runErasure(pool: SqlPool, request: ErasureRequest): Promis
       if (result instanceof ApprovalRequestedError) throw result;
       return result;
     } catch (error) {
-      // A worker commits many subjects at once, so no order of locks avoids this.
+      // A worker commits many subjects at once, so no lock order can prevent this deadlock.
       if (sqlStateOf(error) !== DEADLOCK || attempt === ATTEMPTS_MAX) throw error;
     }
   }
@@ -101,7 +101,8 @@ async function erase(sql: Sql, request: ErasureRequest): Promise<Erasure | Appro
   });
   if (approval instanceof ApprovalRequestedError) return approval;
 
-  // The scan of the audit log comes before any lock that a worker waits for; only newer entries are read under the chain's lock.
+  // Scan the audit log before taking any lock that a worker could wait for. Only newer entries are read under the
+  // chain's lock.
   const [scannedTo = "0"] = await namedList(sql, "read audit chain", LAST_ENTRY, {});
   const eraseAudit = (afterSeq: string) =>
     namedList(sql, "erase audit values", ERASE_AUDIT_VALUES, { ...scope, id, afterSeq });

@@ -46,8 +46,8 @@ const publish = (topic: string, ...envelopes: ReturnType<typeof numbered>[]) =>
 const operation = (feed: string) => ({ project: "contract", feed, reason: "why", actor: "ada" });
 const all = partitionOf("all");
 
-describe("the list of feeds", () => {
-  it("tells of each partition how far it is, who leads it, and what stands in its way", async () => {
+describe("listFeeds", () => {
+  it("reports each partition's position, leader and last failure", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1), numbered("a", 2), numbered("a", 3));
     const { source, cursors, leases } = parts();
@@ -84,7 +84,7 @@ describe("the list of feeds", () => {
     expect(feed?.now.getTime()).toBeGreaterThanOrEqual(feed?.oldestAt?.getTime() ?? 0);
   });
 
-  it("shows where a sink leads, and one row a partition", async () => {
+  it("shows the sink's target, with one row per partition", async () => {
     const sink = {
       kind: "webhook",
       target: "https://crm.example/hook",
@@ -107,7 +107,7 @@ describe("the list of feeds", () => {
     );
   });
 
-  it("says of a feed that its project dropped that nobody runs it, and forgets nothing of it", async () => {
+  it("marks a feed that its project removed as undeclared, and keeps its cursor", async () => {
     await register({ name: "all" }, { name: "old" });
     await parts().cursors.advance(partitionOf("old"), { position: 5n, fence: undefined });
     await register({ name: "all" });
@@ -124,7 +124,7 @@ describe("the list of feeds", () => {
 });
 
 describe("the lowest cursor", () => {
-  it("is that of the feed that is furthest behind, and says which events must stay", async () => {
+  it("belongs to the feed that is furthest behind, and determines which events must be kept", async () => {
     await register({ name: "all" }, { name: "slow" });
     const { source, cursors } = parts();
     await publish("events", numbered("a", 1));
@@ -143,7 +143,7 @@ describe("the lowest cursor", () => {
     expect(await lowestFeedCursor(sql())).toBeUndefined();
   });
 
-  it("holds what is not numbered yet, and what nobody runs any more", async () => {
+  it("holds events not yet numbered, even for an undeclared feed", async () => {
     await register({ name: "all" });
     await parts().source.advance("events");
     expect(await lowestFeedCursor(sql())).toBeUndefined();
@@ -153,12 +153,12 @@ describe("the lowest cursor", () => {
     expect(lowest).toMatchObject({ feed: "all", position: null, heldSince: expect.any(Date) });
   });
 
-  it("holds everything while a topic is being numbered", async () => {
+  it("holds all events while a topic is being numbered", async () => {
     await register({ name: "all" });
     expect((await lowestFeedCursor(sql()))?.heldSince).toEqual(new Date(0));
   });
 
-  it("is passed at the price of a report: a feed goes on behind events that were dropped [LIM-15]", async () => {
+  it("can be overtaken: the feed skips dropped events and reports how many [LIM-15]", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1), numbered("a", 2));
     const { source } = parts();
@@ -168,7 +168,7 @@ describe("the lowest cursor", () => {
     expect(page).toMatchObject({ gone: 1, scannedTo: 2n, records: [{ id: "a-2" }] });
   });
 
-  it("lets positions of dropped events be forgotten, and no others", async () => {
+  it("allows deleting only the positions of dropped events", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1));
     await publish("events", numbered("a", 2));
@@ -181,8 +181,8 @@ describe("the lowest cursor", () => {
   });
 });
 
-describe("forgetting a feed", () => {
-  it("takes the numbers of its events in bites, after it is gone, and those of no other feed", async () => {
+describe("deleting a feed", () => {
+  it("deletes its positions in batches afterwards, and keeps those of other feeds", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1));
     await parts().source.advance("events");
@@ -196,9 +196,9 @@ describe("forgetting a feed", () => {
     const { sql: counted, take } = countingSql(sql());
     await forgetFeed(counted, operation("all"));
 
-    const [first, ...bites] = take();
+    const [first, ...batches] = take();
     expect(first).toEqual(["forget feed: a transaction"]);
-    expect(bites).toEqual(Array.from({ length: 8 }, () => ["forget gone streams"])); // 3 bites, and one that finds nothing
+    expect(batches).toEqual(Array.from({ length: 8 }, () => ["forget gone streams"])); // 3 batches, and one that finds nothing
     const { rows } = await database.pool.query(
       `SELECT s.topic, count(p.*)::int AS n FROM sagascope.feed_position p
        LEFT JOIN sagascope.feed_stream s ON s.id = p.stream_id GROUP BY s.topic`,
@@ -206,7 +206,7 @@ describe("forgetting a feed", () => {
     expect(rows).toEqual([{ topic: "others", n: 3 }]);
   });
 
-  it("is done to its end by the next purge if whoever forgot it died over the numbers", async () => {
+  it("is completed by the next purge if the process crashes while deleting positions", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1));
     await parts().source.advance("events");
@@ -219,7 +219,7 @@ describe("forgetting a feed", () => {
     }
   });
 
-  it("ends the work of publishing for it once none is left on the topic, and is audited", async () => {
+  it("stops recording pending events once the topic has no feed left, and is audited", async () => {
     await register({ name: "all" }, { name: "twin" });
     await parts().source.advance("events");
     await forgetFeed(sql(), operation("twin"));
@@ -241,7 +241,7 @@ describe("forgetting a feed", () => {
     expect(findBrokenRow(audit)).toBeUndefined();
   });
 
-  it("makes a later feed on the topic one of another lineage, from the oldest event on", async () => {
+  it("gives a later feed on the topic a new lineage, starting at the oldest event", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1));
     const first = await parts().source.advance("events");
@@ -252,7 +252,7 @@ describe("forgetting a feed", () => {
     expect((await parts().readAll()).map(({ id }) => id)).toEqual(["a-1"]);
   });
 
-  it("is refused without a reason, while a worker leads it, and of what nobody knows", async () => {
+  it("is refused without a reason, while a worker leads it, or for an unknown feed", async () => {
     await register({ name: "all" });
     await expect(forgetFeed(sql(), { ...operation("all"), reason: "" })).rejects.toThrow("reason");
     await expect(forgetFeed(sql(), operation("nobody"))).rejects.toThrow("not registered");
@@ -261,8 +261,8 @@ describe("forgetting a feed", () => {
   });
 });
 
-describe("a feed that is registered otherwise", () => {
-  it("is refused on another topic, and nothing is changed", async () => {
+describe("a registered feed", () => {
+  it("is refused when registered again on another topic, and stays unchanged", async () => {
     await register({ name: "all" });
     await expect(register({ name: "all", topic: "other" })).rejects.toThrow(
       /feeds\[0\].topic differs from what feed 'all' was registered with/,
@@ -270,7 +270,7 @@ describe("a feed that is registered otherwise", () => {
     expect(await listFeeds(sql())).toMatchObject([{ topic: "events" }]);
   });
 
-  it("is refused where its cursor is of another lineage: a database put together from two", async () => {
+  it("is refused if its cursor has a different lineage, as in a merged database", async () => {
     await register({ name: "all" });
     await database.pool.query("UPDATE sagascope.feed_stream SET lineage = 'another'");
     await expect(parts().cursors.read(all)).rejects.toThrow("a different history of topic");
@@ -282,7 +282,7 @@ describe("a feed that is registered otherwise", () => {
     await expect(moveFeedCursor(sql(), move)).rejects.toThrow("still being sequenced");
   });
 
-  it("says where its partitions stood when it is moved", async () => {
+  it("reports its partitions' previous positions when it is moved", async () => {
     await register({ name: "all", partitions: 2 });
     await publish("events", numbered("a", 1), numbered("a", 2));
     const { source, cursors } = parts();

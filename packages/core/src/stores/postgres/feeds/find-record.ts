@@ -2,7 +2,7 @@ import type { FoundRecord } from "../../../feeds/feed-stores.ts";
 import type { Sql } from "../sql.ts";
 import { type EventOfFeed, toRecord } from "./read-page.ts";
 
-/** Reads through the positions of one topic: for an operator, not for a loop. */
+/** Scans the positions of one topic. Fine for an operator command, too slow for a loop. */
 const FIND = `
   SELECT p.position, e.seq, e.id, e.source, e.type, e.subject, e.recorded_at, e.revision, e.envelope::text AS envelope,
          (p.subject_hash & 63)::int AS shard, s.lineage
@@ -12,7 +12,10 @@ const FIND = `
   WHERE e.id = $2 AND e.topic = $1 AND ($3::text IS NULL OR e.source = $3)
   ORDER BY e.seq LIMIT 1`;
 
-/** One event of a topic by its envelope's id and source, as a feed hands it on; undefined if it, or its position, is gone. */
+/**
+ * Find a topic's event by envelope id and source, as a feed record. Undefined if the event or its position has been
+ * deleted.
+ */
 export async function findRecord(
   sql: Sql,
   topic: string,

@@ -9,13 +9,13 @@ export interface StreamRow {
   readonly id: number;
   readonly topic: string;
   readonly lineage: string;
-  /** From `new` to `open`: see `openStream`. */
+  /** Progresses from `new` to `open`; see `openStream`. */
   readonly state: "new" | "waiting" | "sweeping" | "open";
   readonly lastPosition: string;
   readonly sweptSeq: string;
 }
 
-/** Undefined: no feed reads the topic. */
+/** Undefined if no feed reads the topic. */
 export async function findStream(sql: Sql, topic: string): Promise<StreamRow | undefined> {
   const [row] = await sql.query<StreamRow>("find feed stream", FIND_STREAM, [topic]);
   return row;

@@ -20,7 +20,7 @@ const DELETE_STREAM = `
   DELETE FROM sagascope.feed_stream s
   WHERE s.id = $1 AND NOT EXISTS (SELECT 1 FROM sagascope.feed f WHERE f.stream_id = s.id)`;
 
-const HINT = `SELECT pg_notify('${CHANGE_CHANNEL}', '{"a":1}')`;
+const NOTIFY_CHANGE = `SELECT pg_notify('${CHANGE_CHANNEL}', '{"a":1}')`;
 
 /**
  * Delete a feed and its cursors. If it was the topic's last feed, the topic is no longer sequenced, and a later feed sequences it again.
@@ -52,8 +52,8 @@ export async function forgetFeed(pool: SqlPool, operation: FeedOperation): Promi
     await sql.query("delete feed stream", DELETE_STREAM, [known.streamId]);
     const detail = { topic: known.topic };
     await appendAudit(sql, [feedAudit(operation, reason, "forget", "forgotten", detail)]);
-    await sql.query("hint at changes", HINT);
+    await sql.query("hint at changes", NOTIFY_CHANGE);
   });
-  // In bites, each a transaction of its own: millions in one would hold back every vacuum.
+  // One transaction per batch, because deleting millions of rows in one would hold back vacuum.
   while ((await forgetGoneStreams(pool)) > 0);
 }

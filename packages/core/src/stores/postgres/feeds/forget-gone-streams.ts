@@ -1,10 +1,10 @@
 import type { Sql } from "../sql.ts";
 
-/** A small bite, so that no lock is held for long. */
-const FORGET_MAX = 10_000;
+/** Small, so that no lock is held for long. */
+const BATCH_SIZE = 10_000;
 
-/** Streams by hops over the index, however many rows each has. */
-const goneOf = (table: string) => `
+/** Finds orphaned stream ids with a skip scan over the index, so the number of rows per stream does not matter. */
+const orphanedStreamsOf = (table: string) => `
   WITH RECURSIVE ids AS (
     SELECT (SELECT min(stream_id) FROM sagascope.${table}) AS id
     UNION ALL
@@ -13,7 +13,10 @@ const goneOf = (table: string) => `
     SELECT id FROM ids WHERE id IS NOT NULL AND NOT EXISTS (SELECT 1 FROM sagascope.feed_stream s WHERE s.id = ids.id)
   )`;
 
-const bite = (table: string, place: string) => `${goneOf(table)}, old AS MATERIALIZED (
+const deleteBatch = (
+  table: string,
+  place: string,
+) => `${orphanedStreamsOf(table)}, old AS MATERIALIZED (
     SELECT o.stream_id, o.${place}
     FROM gone g CROSS JOIN LATERAL (
       SELECT * FROM sagascope.${table} p WHERE p.stream_id = g.id ORDER BY p.${place} LIMIT $1::int) o
@@ -23,16 +26,16 @@ const bite = (table: string, place: string) => `${goneOf(table)}, old AS MATERIA
   )
   SELECT count(*)::int AS count FROM forgotten`;
 
-const POSITIONS = bite("feed_position", "position");
-const PENDING = bite("feed_pending", "event_seq");
+const POSITIONS = deleteBatch("feed_position", "position");
+const PENDING = deleteBatch("feed_pending", "event_seq");
 
 /**
- * Forget a bite of what belongs to streams that are no more: of feeds that were forgotten, and of what was being published as they were.
- * Nobody reads it, and a new stream has a number of its own.
+ * Delete one batch of rows that belong to deleted streams: positions of deleted feeds, and events that were being
+ * published during the deletion. Nothing reads them, and a new stream gets a new id.
  *
- * @returns how many rows; at most twice ten thousand, 0 once nothing is left
+ * @returns the number of deleted rows; at most 20,000, and 0 once none is left
  */
-export async function forgetGoneStreams(sql: Sql, limit = FORGET_MAX): Promise<number> {
+export async function forgetGoneStreams(sql: Sql, limit = BATCH_SIZE): Promise<number> {
   let count = 0;
   for (const statement of [POSITIONS, PENDING]) {
     const [row] = await sql.query<{ count: number }>("forget gone streams", statement, [limit]);

@@ -1,9 +1,9 @@
 import type { Sql } from "../sql.ts";
 
 /**
- * An open stream waits for the transactions that are older than the newest pending event's; one that opens waits for those that
- * may not have seen it. Who holds a transaction is in pg_locks, which everybody may read; what it is about only its own user
- * and a superuser may see. Prepared transactions have no process.
+ * An open stream waits for transactions older than that of its newest pending event. An opening stream waits for
+ * transactions that may not have seen it. Any role can read the holders from `pg_locks`, but only the same user or a
+ * superuser can see their activity. Prepared transactions have no process.
  */
 const LIST_HOLDERS = `
   WITH stream AS (

@@ -2,8 +2,8 @@ import type { ErrorRecord } from "../../../dead-letters/letter.ts";
 import type { Sql } from "../sql.ts";
 
 /**
- * The lag in time is the age of the oldest event that is still to be handed on; the lag in events an upper bound, since those of
- * other partitions and types count too.
+ * The time lag is the age of the oldest undelivered event. The event lag is an upper bound, because it includes events
+ * of other partitions and types.
  */
 const LIST_FEEDS = `
   SELECT f.project, f.name, f.topic, f.sink, f.target, f.declared, f.partitions, c.partition, f.registered_at AS "registeredAt",

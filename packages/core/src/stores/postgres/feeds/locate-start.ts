@@ -6,7 +6,7 @@ const BEFORE_TIME = `
   SELECT position - 1 AS position FROM sagascope.feed_position
   WHERE stream_id = $1 AND event_at >= $2 ORDER BY position LIMIT 1`;
 
-/** The last position before a start; null: there is none before it. */
+/** The last position before `start`; null if there is none. */
 export async function locateStart(
   sql: Sql,
   stream: Pick<StreamRow, "id" | "lastPosition">,
@@ -26,7 +26,7 @@ function orNull(position: bigint): string | null {
   return position > 0n ? position.toString() : null;
 }
 
-/** A start as it is kept until its stream is open. */
+/** The stored form of a feed's start, kept until its stream is open. */
 export type StoredStart =
   | { readonly kind: "earliest" | "latest" }
   | { readonly kind: "position"; readonly position: string }

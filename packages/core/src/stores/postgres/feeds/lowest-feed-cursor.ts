@@ -1,8 +1,8 @@
 import type { Sql } from "../sql.ts";
 
 /**
- * Positions go by commit, times by the clock: the oldest event ahead of a cursor need not be the next one. What a stream that
- * opens will need is not known yet: everything.
+ * Positions follow commit order but times follow the clock, so the oldest event ahead of a cursor need not be the next
+ * one. An opening stream holds all events, because what it will need is not known yet.
  */
 const LOWEST = `
   SELECT f.project, f.name AS feed, f.topic, c.position,
@@ -16,8 +16,11 @@ const LOWEST = `
     SELECT * FROM sagascope.feed_cursor c WHERE c.feed_id = f.id ORDER BY c.position NULLS FIRST LIMIT 1) c ON true
   ORDER BY held_since NULLS LAST, f.id LIMIT 1`;
 
-/** Positions go by time, near enough: what is old is among the lowest. An open letter's event is handed on again with its position. */
-const FORGET_POSITIONS = `
+/**
+ * Positions are roughly in time order, so old events are among the lowest positions. The position of an open dead
+ * letter's event is kept, because a replay delivers it again.
+ */
+const DELETE_POSITIONS = `
   WITH old AS (
     SELECT l.stream_id, l.position
     FROM sagascope.feed_stream s CROSS JOIN LATERAL (
@@ -32,8 +35,8 @@ const FORGET_POSITIONS = `
   )
   SELECT count(*)::int AS count FROM forgotten`;
 
-/** A small bite, so that no lock is held for long. */
-const FORGET_MAX = 10_000;
+/** Small, so that no lock is held for long. */
+const BATCH_SIZE = 10_000;
 
 /** The feed that needs the oldest events. */
 export interface LowestFeedCursor {
@@ -65,9 +68,9 @@ export async function lowestFeedCursor(sql: Sql): Promise<LowestFeedCursor | und
  * @returns the number deleted; at most 10,000 per topic and call
  */
 export async function forgetFeedPositions(sql: Sql, before: Date): Promise<number> {
-  const [row] = await sql.query<{ count: number }>("forget positions", FORGET_POSITIONS, [
+  const [row] = await sql.query<{ count: number }>("forget positions", DELETE_POSITIONS, [
     before,
-    FORGET_MAX,
+    BATCH_SIZE,
   ]);
   return row?.count ?? 0;
 }

@@ -10,7 +10,7 @@ import { lockTopic } from "./lock-topic.ts";
 
 const FIND_FEED = "SELECT id, topic FROM sagascope.feed WHERE project = $1 AND name = $2";
 
-/** The token moves on: what the present leader has under way moves nothing. */
+/** Incrementing the fencing token stops the current leader's in-flight batch from moving the cursor. */
 const MOVE = `
   UPDATE sagascope.feed_cursor c
   SET position = $2, token = c.token + 1, owner = NULL, leased_until = NULL,
@@ -20,9 +20,9 @@ const MOVE = `
   WHERE c.feed_id = $1 AND c.partition = old.partition
   RETURNING c.partition, old.position AS "from"`;
 
-const STAND = `SELECT position AS "from" FROM sagascope.feed_cursor WHERE feed_id = $1 ORDER BY partition`;
+const READ_POSITIONS = `SELECT position AS "from" FROM sagascope.feed_cursor WHERE feed_id = $1 ORDER BY partition`;
 
-const HINT = `SELECT pg_notify('${FEED_CHANNEL}', $1), pg_notify('${CHANGE_CHANNEL}', '{"a":1}')`;
+const NOTIFY_CHANGE = `SELECT pg_notify('${FEED_CHANNEL}', $1), pg_notify('${CHANGE_CHANNEL}', '{"a":1}')`;
 
 /** A request to move a feed's cursors. A dry run reports the old and new positions, needs no reason and changes nothing. */
 export interface FeedMove extends FeedOperation {
@@ -56,8 +56,12 @@ export async function moveFeedCursor(pool: SqlPool, operation: FeedMove): Promis
     if (known === undefined) throw new UnknownFeedError(project, feed);
     const to = await locate(sql, known.topic, operation);
     if (operation.dryRun) {
-      const stand = await sql.query<{ from: string | null }>("read feed cursor", STAND, [known.id]);
-      return { from: stand.map((row) => row.from), to };
+      const positions = await sql.query<{ from: string | null }>(
+        "read feed cursor",
+        READ_POSITIONS,
+        [known.id],
+      );
+      return { from: positions.map((row) => row.from), to };
     }
     const rows = await sql.query<{ partition: number; from: string | null }>(
       "move feed cursor",
@@ -68,7 +72,7 @@ export async function moveFeedCursor(pool: SqlPool, operation: FeedMove): Promis
     const moved = { from: rows.map((row) => row.from), to };
     const detail = { ...moved, asked: { ...toStoredStart(operation.to) } };
     await appendAudit(sql, [feedAudit(operation, reason, "move", "moved", detail)]);
-    await sql.query("hint at feed", HINT, [known.topic]);
+    await sql.query("hint at feed", NOTIFY_CHANGE, [known.topic]);
     return moved;
   });
 }

@@ -1,18 +1,22 @@
 import type { Sql } from "../sql.ts";
 
-/** Looked at in one go, oldest first: an event is held up only by those before it. */
-const LOOK_MAX = 10_000;
-/** Longest wait for a transaction that may still publish an earlier event: longer than most that serve a request. */
-const PATIENCE_MS = 1_000;
+/** Events scanned per call, oldest first. Only earlier events can hold an event back, so a limited scan is safe. */
+const SCAN_MAX = 10_000;
+/**
+ * Maximum wait for a transaction that may still publish an earlier event. Longer than most request-serving
+ * transactions.
+ */
+const WAIT_MAX_MS = 1_000;
 
 /**
- * Number events in the order they were written, but only those whose transaction is older than every one still open, and none
- * behind an event of its subject that has to wait. So a subject keeps the order of `seq` even where its writers did not wait
- * for each other.
+ * Numbers events in the order they were written, but only those whose transaction is older than every open one, and
+ * never after a waiting event of the same subject. A subject therefore keeps its `seq` order even if its writers were
+ * not serialized.
  *
- * A number is given after the commit and goes up, so no event can come in below one that was read. Writers that do wait for each
- * other (a machine's steps, a locked row) are in order whenever what is visible is numbered by `seq`; hence the wait has an
- * end, and a transaction that somebody left open, in any database of the server, delays a topic instead of stopping it.
+ * Positions are assigned after commit and only increase, so no event can appear below one that was already read.
+ * Serialized writers (a machine's steps, or writers that lock a row) are in order whenever the visible events are
+ * numbered by `seq`. The wait can therefore time out, so a transaction left open in any database of the server delays a
+ * topic instead of stopping it.
  */
 const NUMBER = `
   WITH horizon AS MATERIALIZED (
@@ -41,18 +45,18 @@ const NUMBER = `
   SELECT count(*) = $2 OR count(*) > (SELECT count(*) FROM ready) AS "isHeldBack" FROM looked_at`;
 
 /**
- * Number what can be numbered of an open stream. Needs the topic's lock, taken in a statement before.
+ * Assign positions to an open stream's ready events. Needs the topic's lock, taken in an earlier statement.
  *
- * @returns whether something has to wait, or was not even looked at
+ * @returns whether any event is still waiting or lies beyond the scan limit
  */
 export async function numberEvents(
   sql: Sql,
   streamId: number,
-  patienceMs = PATIENCE_MS,
+  patienceMs = WAIT_MAX_MS,
 ): Promise<boolean> {
   const [row] = await sql.query<{ isHeldBack: boolean }>("number events", NUMBER, [
     streamId,
-    LOOK_MAX,
+    SCAN_MAX,
     patienceMs,
   ]);
   return row?.isHeldBack ?? false;

@@ -6,10 +6,10 @@ import { fromStoredStart, locateStart, type StoredStart } from "./locate-start.t
 const SWEEP_MAX = 10_000;
 
 /**
- * Who was at work when the stream became visible may publish without seeing it. Such a transaction holds its virtual id until it
- * ends or is prepared. Sessions without a user are the server's own.
+ * A transaction that was running when the stream became visible may publish without seeing it. It holds its virtual
+ * transaction id until it ends or is prepared. Sessions without a user are the server's background processes.
  */
-const NOTE_OTHERS = `
+const RECORD_OPEN_TRANSACTIONS = `
   UPDATE sagascope.feed_stream SET state = 'waiting', waits_for = ARRAY (
       SELECT l.virtualxid FROM pg_locks l JOIN pg_stat_activity a ON a.pid = l.pid
       WHERE l.locktype = 'virtualxid' AND l.granted AND l.mode = 'ExclusiveLock' AND l.pid <> pg_backend_pid()
@@ -23,7 +23,7 @@ const BEGIN_SWEEP = `
     AND NOT EXISTS (SELECT 1 FROM pg_prepared_xacts x WHERE x.database = current_database())
   RETURNING 1`;
 
-/** Whatever the publisher did not note as pending was published before the stream was there to be seen. */
+/** Any event not recorded as pending was published before the stream was visible. */
 const SWEEP = `
   WITH old AS (
     SELECT o.seq, o.recorded_at, o.subject, row_number() OVER (ORDER BY o.seq) AS n
@@ -55,8 +55,8 @@ const PLACE = `
   UPDATE sagascope.feed_cursor SET placed = true, position = $2 WHERE feed_id = $1 AND NOT placed`;
 
 /**
- * Take a stream one step nearer to being open: note the transactions that may not have seen it begin, wait for their end, then
- * number what was published before it, from the oldest event kept, and place the cursors of the feeds that wait for that.
+ * Advance a stream one step towards `open`: record the transactions that may not have seen it, wait for them to end,
+ * number the events published earlier (from the oldest retained one), and place the cursors of waiting feeds.
  *
  * @returns `blocked` while such a transaction is open
  */
@@ -64,7 +64,8 @@ export async function openStream(
   sql: Sql,
   stream: StreamRow,
 ): Promise<"blocked" | "opening" | "open"> {
-  if (stream.state === "new") await sql.query("note open transactions", NOTE_OTHERS, [stream.id]);
+  if (stream.state === "new")
+    await sql.query("note open transactions", RECORD_OPEN_TRANSACTIONS, [stream.id]);
   if (stream.state !== "sweeping") {
     const [free] = await sql.query("wait for open transactions", BEGIN_SWEEP, [stream.id]);
     if (free === undefined) return "blocked";

@@ -20,7 +20,7 @@ const ADVANCE = `
   WHERE ${THIS_CURSOR} AND ($5::bigint IS NULL OR c.token = $5)
   RETURNING 1`;
 
-/** $4 position, $5 token, $6 how many to count, $7 the error. */
+/** $4 position, $5 token, $6 failures to add, $7 error. */
 const NOTE_FAILURE = `
   UPDATE sagascope.feed_cursor c
   SET failures = CASE WHEN c.failed_at = $4 THEN c.failures ELSE 0 END + $6,
@@ -30,7 +30,7 @@ const NOTE_FAILURE = `
   WHERE ${THIS_CURSOR} AND ($5::bigint IS NULL OR c.token = $5)
   RETURNING c.failures`;
 
-/** $4 position, $5 token, $6 tries. */
+/** $4 position, $5 token, $6 attempts. */
 const NOTE_TRY = `
   UPDATE sagascope.feed_cursor c SET suspected_at = $4, tries = $6
   FROM sagascope.feed f
@@ -41,7 +41,7 @@ const CLOSE_LETTERS = `
   UPDATE sagascope.dead_letter SET resolved_at = clock_timestamp(), resolution = 'skipped'
   WHERE work_key = ANY ($1::text[]) AND project = $2 AND consumer = $3`;
 
-/** {@link FeedCursorStore} of one project over Postgres. */
+/** {@link FeedCursorStore} for one project, on PostgreSQL. */
 export function postgresFeedCursors(pool: SqlPool, project: string): FeedCursorStore {
   const keyOf = (partition: FeedPartition) => cursorKey(project, partition);
   return {

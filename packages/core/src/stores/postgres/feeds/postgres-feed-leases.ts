@@ -3,7 +3,10 @@ import type { FeedLeaseStore, FeedPartition } from "../../../feeds/feed-stores.t
 import type { Sql } from "../sql.ts";
 import { cursorKey, THIS_CURSOR } from "./this-cursor.ts";
 
-/** Who let go of a lease has no owner any more: an owner whose lease ran out was not asked. */
+/**
+ * Releasing a lease clears its owner. If an owner is still set, its lease expired, so the event at the cursor is
+ * suspected of crashing it.
+ */
 const ACQUIRE = `
   WITH taken AS (
     UPDATE sagascope.feed_cursor c
@@ -19,7 +22,7 @@ const ACQUIRE = `
   SELECT (SELECT token FROM taken) AS token, (SELECT suspect_tries FROM taken) AS "suspectTries",
          EXISTS (SELECT 1 FROM sagascope.feed WHERE project = $1 AND name = $2) AS known`;
 
-/** A lease that ran out and was not taken by anybody is still ours: the token did not move. */
+/** An expired lease that no other worker has acquired is still ours, because the token is unchanged. */
 const RENEW = `
   UPDATE sagascope.feed_cursor c
   SET leased_until = clock_timestamp() + $5::double precision * interval '1 millisecond'
@@ -44,11 +47,11 @@ export interface FeedLeaseSettings {
   readonly project: string;
   /** Unique to this run of the process. */
   readonly workerId: string;
-  /** How long a worker is thought alive without a beat. */
+  /** How long a worker counts as alive without a heartbeat. */
   readonly workerLeaseMs: number;
 }
 
-/** {@link FeedLeaseStore} of one worker over Postgres. */
+/** {@link FeedLeaseStore} for one worker, on PostgreSQL. */
 export function postgresFeedLeases(sql: Sql, settings: FeedLeaseSettings): FeedLeaseStore {
   const { project, workerId, workerLeaseMs } = settings;
   const keyOf = (partition: FeedPartition) => cursorKey(project, partition);

@@ -9,11 +9,10 @@ import { openStream } from "./open-stream.ts";
 import { readPage } from "./read-page.ts";
 
 export interface PostgresFeedSourceOptions {
-  /** Longest wait for a transaction that may still publish an earlier event; default 1,000. */
+  /** Maximum wait for a transaction that may still publish an earlier event; default 1,000. */
   readonly patienceMs?: number;
 }
 
-/** {@link FeedSource} over Postgres. */
 export function postgresFeedSource(
   pool: SqlPool,
   { patienceMs }: PostgresFeedSourceOptions = {},

@@ -2,10 +2,10 @@ import type { FeedPage, FeedPageRequest } from "../../../feeds/feed-stores.ts";
 import type { FeedRecord } from "../../../projects/feed.ts";
 import type { Sql } from "../sql.ts";
 
-/** Where only some of what is read is wanted, this many times as much is looked at in one go. */
+/** With a partition or type filter, scan this multiple of the page size. */
 const LOOK_AHEAD = 10;
 
-/** `hash & 63` is `sagascope.shard_of`: a partition is some of the shards. */
+/** `hash & 63` equals `sagascope.shard_of`. A partition is a subset of the shards. */
 const READ_PAGE = `
   WITH ahead AS MATERIALIZED (
     SELECT p.position, p.event_seq, p.event_at, p.subject_hash
@@ -26,7 +26,7 @@ interface Row extends EventOfFeed {
   readonly looked_to: string | null;
 }
 
-/** An event with its position, as the columns come. */
+/** A result row with an event and its position. */
 export interface EventOfFeed {
   readonly position: string | null;
   readonly seq: string | null;
@@ -62,7 +62,6 @@ export async function readPage(sql: Sql, request: FeedPageRequest): Promise<Feed
   };
 }
 
-/** A row as a feed hands it on. */
 export function toRecord(topic: string, row: EventOfFeed): FeedRecord {
   return {
     position: row.position ?? "",

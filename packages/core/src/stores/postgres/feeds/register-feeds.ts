@@ -17,7 +17,7 @@ const INSERT_STREAM = `
 const UNDECLARE = `
   UPDATE sagascope.feed SET declared = false WHERE project = $1 AND declared AND name <> ALL ($2::text[])`;
 
-/** Where a feed began stays what it was when it was new. */
+/** An existing feed keeps its original `start_at`. */
 const UPSERT_FEED = `
   INSERT INTO sagascope.feed AS f (project, name, topic, stream_id, sink, target, partitions, start_at, type_filter)
   VALUES ($1, $2, $3, $4, $5, $6, $7, $8::json, $9)
@@ -44,10 +44,10 @@ const INSERT_CURSORS = `
   SELECT $1, p, $3, $4, $5, $6 FROM generate_series(0, $2::int - 1) p`;
 
 /**
- * Make a project's feeds known. May be repeated: what was known goes on where it stopped. A feed that is no longer declared stays,
- * and nobody runs it, until somebody forgets it.
+ * Register a project's feeds. Idempotent: an existing feed resumes from its cursor. A feed that is no longer declared
+ * is kept, but not run, until an operator deletes it.
  *
- * @throws {InvalidProjectError} if a feed that is known has another topic by now
+ * @throws {InvalidProjectError} if an existing feed's topic has changed
  */
 export async function registerFeeds(sql: Sql, project: Project): Promise<void> {
   const feeds = project.feeds ?? [];
@@ -55,7 +55,7 @@ export async function registerFeeds(sql: Sql, project: Project): Promise<void> {
   await sql.query("forget undeclared feeds", UNDECLARE, [project.name, names]);
   const byTopic = [...feeds.entries()].sort(([, one], [, other]) =>
     one.topic < other.topic ? -1 : 1,
-  ); // whoever takes several locks takes them in one order
+  ); // a consistent lock order prevents deadlocks
   for (const [index, feed] of byTopic) {
     await registerFeed(sql, project.name, feed, `feeds[${index}]`);
   }
@@ -93,7 +93,10 @@ async function registerFeed(
   await registerCursors(sql, row.id, stream, settings);
 }
 
-/** Other partitions than before begin where the hindmost of those stood: what the others had handed on comes again. */
+/**
+ * If the partition count changes, all new partitions start at the lowest old cursor, so events beyond it are delivered
+ * again.
+ */
 async function registerCursors(
   sql: Sql,
   feedId: number,
@@ -111,7 +114,7 @@ async function registerCursors(
   const placed = isNew ? stream.state === "open" : known.placed === true;
   const start = isNew && placed ? await locateStart(sql, stream, startAt) : null;
   const position = isNew ? start : known.lowest;
-  const token = isNew ? 0n : BigInt(known.token) + 1n; // whoever led then leads no more
+  const token = isNew ? 0n : BigInt(known.token) + 1n; // fences out the previous leaders
   await sql.query("drop feed cursors", DELETE_CURSORS, [feedId]);
   const values = [feedId, partitions, stream.lineage, position, placed, token.toString()];
   await sql.query("register feed cursors", INSERT_CURSORS, values);
