@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createLanes } from "./lanes.ts";
 
 describe("lanes", () => {
-  it("let one item of each lane out at a time, in order, and take turns", () => {
+  it("dispatch one item per lane at a time, in order, round-robin", () => {
     const lanes = createLanes<string>();
     for (const item of ["a1", "a2", "b1", "a3", "b2"]) lanes.add(item.slice(0, 1), item);
     expect([lanes.take(0), lanes.take(0), lanes.take(0)]).toEqual(["a1", "b1", undefined]);
@@ -12,7 +12,7 @@ describe("lanes", () => {
     expect([lanes.take(0), lanes.take(0), lanes.size()]).toEqual(["b2", "a2", 1]);
   });
 
-  it("keep what was put back before all else of its lane, until its time", () => {
+  it("keep a requeued item at the head of its lane until it is due", () => {
     const lanes = createLanes<string>();
     for (const item of ["a1", "a2", "b1"]) lanes.add(item.slice(0, 1), item);
     lanes.take(0);
@@ -22,7 +22,7 @@ describe("lanes", () => {
     expect([lanes.take(100), lanes.nextDueMs()]).toEqual(["a1", undefined]);
   });
 
-  it("lose nothing, double nothing and keep each lane's order, whatever is done with them", () => {
+  it("never lose, duplicate or reorder a lane's items under any sequence of operations", () => {
     const step = fc.oneof(
       fc.record({ kind: fc.constant("add" as const), lane: fc.integer({ min: 0, max: 4 }) }),
       fc.record({ kind: fc.constant("take" as const) }),

@@ -1,19 +1,19 @@
-/** Items in lanes: of each lane one is out at a time, in order; lanes take turns. */
+/** A set of FIFO queues, served round-robin. Each lane has at most one item in flight. */
 export interface Lanes<Item> {
   add(lane: string, item: Item): void;
-  /** The next item whose lane has none out; its lane is busy until {@link free} or {@link putBack}. */
+  /** The next item of an idle lane. The lane is then busy until {@link free} or {@link putBack}. */
   take(nowMs: number): Item | undefined;
-  /** What was taken from the lane is done with. */
+  /** Finish the lane's in-flight item. */
   free(lane: string): void;
-  /** What was taken goes back to the front of its lane, and not before its time. */
+  /** Return the in-flight item to the head of its lane, and block the lane until `dueAtMs`. */
   putBack(lane: string, item: Item, dueAtMs: number): void;
-  /** How many wait. */
+  /** Number of queued items. */
   size(): number;
-  /** When the earliest of those that wait for their time may be taken; undefined if none does. */
+  /** The earliest due time of a delayed lane; undefined if there is none. */
   nextDueMs(): number | undefined;
-  /** Take out all that wait, or those that are asked for. */
-  removeWaiting(isMeant?: (item: Item) => boolean): readonly Item[];
-  /** All that wait, lane by lane. */
+  /** Remove all queued items, or those that match the predicate. */
+  removeWaiting(matches?: (item: Item) => boolean): readonly Item[];
+  /** All queued items, grouped by lane. */
   waiting(): readonly Item[];
 }
 
@@ -23,10 +23,10 @@ interface Lane<Item> {
   dueAtMs: number;
 }
 
-/** Each operation costs the same however many lanes there are, but for those that look at all. */
+/** Operations take constant time in the number of lanes, except those that scan all queued or delayed lanes. */
 export function createLanes<Item>(): Lanes<Item> {
   const lanes = new Map<string, Lane<Item>>();
-  /** Lanes that can be taken from, next first. */
+  /** Ready lanes, as a two-stack queue. */
   let front: string[] = [];
   let ready: string[] = [];
   const delayed = new Set<string>();
@@ -39,7 +39,7 @@ export function createLanes<Item>(): Lanes<Item> {
     lanes.set(name, made);
     return made;
   };
-  /** Both lists are read from their ends: taking from the front of an array would move the rest. */
+  /** Pop from the end, since `shift` would move all other elements. */
   const nextReady = (): string | undefined => {
     if (front.length === 0) {
       front = ready.reverse();
@@ -48,7 +48,7 @@ export function createLanes<Item>(): Lanes<Item> {
     return front.pop();
   };
   const dueOf = (name: string) => lanes.get(name)?.dueAtMs ?? 0;
-  /** What was put back goes before what came later. */
+  /** Requeued items that are due go ahead of the other ready lanes. */
   const wakeDelayed = (nowMs: number): void => {
     const due = [...delayed].filter((name) => dueOf(name) <= nowMs);
     for (const name of due) delayed.delete(name);
@@ -99,11 +99,11 @@ export function createLanes<Item>(): Lanes<Item> {
       }
       return least;
     },
-    removeWaiting(isMeant = () => true) {
+    removeWaiting(matches = () => true) {
       const removed: Item[] = [];
       for (const [name, lane] of lanes) {
-        removed.push(...lane.items.filter(isMeant));
-        lane.items = lane.items.filter((item) => !isMeant(item));
+        removed.push(...lane.items.filter(matches));
+        lane.items = lane.items.filter((item) => !matches(item));
         if (lane.items.length > 0) continue;
         delayed.delete(name);
         if (!lane.busy) lanes.delete(name);

@@ -1,10 +1,13 @@
-/** Makes each topic once, at its first use, and again after it turned out to be gone. */
+/** Creates each topic once, on first use, and again after it is found missing. */
 export interface MadeTopics {
   ensure(topic: string): Promise<void>;
   forget(topic: string): void;
 }
 
-/** @param make - `isRepair` says that the topic was complete before, so missing shards are no sign of another shard count */
+/**
+ * @param make - `isRepair` is true if the topic was complete before, so missing shards do not indicate a different
+ *   shard count
+ */
 export function createMadeTopics(
   make: (topic: string, isRepair: boolean) => Promise<void>,
 ): MadeTopics {

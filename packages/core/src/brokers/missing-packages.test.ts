@@ -12,7 +12,7 @@ const BROKERS = [
 
 const PACKAGES = [...BROKERS.map(([, name]) => name), "ioredis"];
 
-/** Finds none of the packages, as where they were never installed. */
+/** Module hooks that make the packages unresolvable, as if they were not installed. */
 const HOOKS = `export async function resolve(name, context, next) {
   if (!${JSON.stringify(PACKAGES)}.includes(name)) return next(name, context);
   throw Object.assign(new Error("Cannot find package '" + name + "'"), { code: "ERR_MODULE_NOT_FOUND" });
@@ -21,7 +21,7 @@ const HOOKS = `export async function resolve(name, context, next) {
 const brokers = new URL("./broker-of-url.ts", import.meta.url).href;
 const loggers = new URL("../kernel/logger.ts", import.meta.url).href;
 
-/** Consumes from each, and writes what is logged until all were told. */
+/** Subscribes on each broker and prints the log, until there is one line per broker. */
 const SCRIPT = `import { register } from "node:module";
   register("data:text/javascript," + encodeURIComponent(${JSON.stringify(HOOKS)}));
   const { brokerOfUrl } = await import(${JSON.stringify(brokers)});
@@ -35,17 +35,17 @@ const SCRIPT = `import { register } from "node:module";
   });
   for (const url of urls) brokerOfUrl(url).subscribe("t", { logger });`;
 
-it("each kind of broker says at its start which package is missing, and how to install it", async () => {
+it("each broker logs its missing package on startup, with the install command", async () => {
   const args = ["--import", "tsx", "--input-type=module", "-e", SCRIPT];
   const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 50_000 });
-  const told = stdout
+  const logged = stdout
     .trim()
     .split("\n")
     .map((line) => JSON.parse(line) as { level: string; problem: string });
-  expect(told.map(({ problem }) => problem).sort()).toEqual(
+  expect(logged.map(({ problem }) => problem).sort()).toEqual(
     BROKERS.map(
       ([, name]) => `package '${name}' is not installed, run: npm install ${name}`,
     ).sort(),
   );
-  for (const { level } of told) expect(level).toBe("error");
+  for (const { level } of logged) expect(level).toBe("error");
 });

@@ -7,13 +7,13 @@ import { createPullSource } from "./pull-source.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("a source that waits for room has one timer, however often it is told that something changed", async () => {
+it("a source with a full buffer keeps one timer, however many change notifications arrive", async () => {
   const changes = createBroadcast();
   const source = createPullSource(
     { ...IDLE_INFLOW, room: () => 0, changed: () => changes.next() },
     { leaseMs: undefined, pull: async () => [], close: async () => undefined, idleMs: 25 },
   );
-  for (let told = 0; told < 50; told += 1) {
+  for (let errors = 0; errors < 50; errors += 1) {
     await vi.advanceTimersByTimeAsync(1);
     changes.notify();
   }
@@ -23,11 +23,11 @@ it("a source that waits for room has one timer, however often it is told that so
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it("tells of whatever it failed with, and tries on", async () => {
-  const told: unknown[] = [];
+it("reports every pull error, and keeps retrying", async () => {
+  const errors: unknown[] = [];
   const refusal = new BrokerRefusedError("test", "NOPERM");
   const source = createPullSource(
-    { ...IDLE_INFLOW, failed: (error) => void told.push(error) },
+    { ...IDLE_INFLOW, failed: (error) => void errors.push(error) },
     {
       leaseMs: undefined,
       pull: () => Promise.reject(refusal),
@@ -36,7 +36,7 @@ it("tells of whatever it failed with, and tries on", async () => {
     },
   );
   await vi.advanceTimersByTimeAsync(60_000);
-  expect(told.length).toBeGreaterThan(20);
-  expect(new Set(told)).toEqual(new Set([refusal]));
+  expect(errors.length).toBeGreaterThan(20);
+  expect(new Set(errors)).toEqual(new Set([refusal]));
   await source.close();
 });

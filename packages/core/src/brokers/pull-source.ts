@@ -1,37 +1,37 @@
 import type { Arrival, BrokerSource, Inflow } from "./broker-driver.ts";
 
-/** What a driver whose broker is asked for messages says of a topic. */
+/** What a pull-based driver implements for a topic. */
 export interface PullSource {
   readonly leaseMs: number | undefined;
   /**
-   * Up to so many messages that wait. It may wait a moment for the first one, or longer until `hurry` is aborted.
+   * Fetch up to `max` messages. May wait briefly for the first one, or longer until `hurry` is aborted.
    *
-   * @param hurry - aborted when a caller waits for this pull to end; if that is so from the start, the result must be accurate
+   * @param hurry - aborted when a caller is waiting for this pull to end; if it is already aborted at the start, the
+   *   result must be accurate
    */
   pull(max: number, signal: AbortSignal, hurry?: AbortSignal): Promise<readonly Arrival[]>;
   renew?(arrivals: readonly Arrival[]): Promise<void>;
-  /** Let go of the connection. */
   close(): Promise<void>;
-  /** Wait after a pull that brought nothing; 0 where the pull itself waits. */
+  /** Delay after an empty pull; 0 if the pull itself long-polls. */
   readonly idleMs: number;
 }
 
-/** Waits after failures in a row: soon again, and no storm. */
-const AGAIN_MIN_MS = 50;
-const AGAIN_MAX_MS = 2_000;
-/** Between looks for room that nobody told of. */
-const FULL_MS = 60_000;
+/** Backoff after consecutive failures. */
+const BACKOFF_MIN_MS = 50;
+const BACKOFF_MAX_MS = 2_000;
+/** Fallback polling interval for buffer space that became free without a notification. */
+const FULL_POLL_INTERVAL_MS = 60_000;
 
 /** Create a source that fetches messages while the consumer has capacity. */
 export function createPullSource(inflow: Inflow, source: PullSource): BrokerSource {
   const stopped = new AbortController();
   const { signal } = stopped;
-  const lookers: ((isEmpty: boolean) => void)[] = [];
+  const emptinessWaiters: ((isEmpty: boolean) => void)[] = [];
   let endWait: (() => void) | undefined;
   let failures = 0;
   let hurry = new AbortController();
   signal.addEventListener("abort", () => hurry.abort());
-  let turning: Promise<number | undefined> | undefined;
+  let currentPull: Promise<number | undefined> | undefined;
 
   const wait = (ms: number): Promise<void> =>
     new Promise((resolve) => {
@@ -43,17 +43,17 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
       };
     });
 
-  /** @returns how long to wait before the next pull; undefined: until there is room */
-  const turn = async (): Promise<number | undefined> => {
-    const asked = lookers.splice(0);
+  /** @returns the delay before the next pull; undefined to wait for buffer space */
+  const pullOnce = async (): Promise<number | undefined> => {
+    const waiters = emptinessWaiters.splice(0);
     hurry = new AbortController();
-    if (asked.length > 0) hurry.abort();
+    if (waiters.length > 0) hurry.abort();
     const answer = (isEmpty: boolean) => {
-      for (const tell of asked) tell(isEmpty);
+      for (const resolveWaiter of waiters) resolveWaiter(isEmpty);
     };
     const room = inflow.room();
     if (room === 0) {
-      answer(true); // nothing that could be brought
+      answer(true); // a full buffer counts as empty, since nothing can be fetched
       return undefined;
     }
     try {
@@ -68,21 +68,21 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
       if (signal.aborted) return 0;
       inflow.failed(error);
       failures += 1;
-      return Math.min(AGAIN_MAX_MS, AGAIN_MIN_MS * 2 ** (failures - 1));
+      return Math.min(BACKOFF_MAX_MS, BACKOFF_MIN_MS * 2 ** (failures - 1));
     }
   };
 
   const loop = async (): Promise<void> => {
     while (!signal.aborted) {
       const changed = inflow.changed();
-      turning = turn();
-      const waitMs = await turning;
-      if (lookers.length > 0) continue;
+      currentPull = pullOnce();
+      const waitMs = await currentPull;
+      if (emptinessWaiters.length > 0) continue;
       if (waitMs !== undefined) await wait(waitMs);
-      else await Promise.race([changed, wait(FULL_MS)]);
-      endWait?.(); // of each time that room was waited for a timer would be left
+      else await Promise.race([changed, wait(FULL_POLL_INTERVAL_MS)]);
+      endWait?.(); // otherwise each wait for buffer space would leak a timer
     }
-    for (const tell of lookers.splice(0)) tell(true);
+    for (const resolveWaiter of emptinessWaiters.splice(0)) resolveWaiter(true);
   };
   const looping = loop();
 
@@ -91,12 +91,12 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
     ...(source.renew === undefined ? {} : { renew: source.renew }),
     async fetched() {
       hurry.abort();
-      await turning;
+      await currentPull;
     },
     isEmpty: () =>
       new Promise((resolve) => {
         if (signal.aborted) return resolve(true);
-        lookers.push(resolve);
+        emptinessWaiters.push(resolve);
         hurry.abort();
         endWait?.();
       }),

@@ -1,25 +1,25 @@
 /**
- * How far a partition is settled. Offsets come in ascending order, with gaps where Kafka keeps marks of its own or has thrown away;
- * they may be settled in any order. What is remembered is what is unsettled, so never more than a consumer's window.
+ * Tracks the settled offsets of a partition. Offsets arrive in ascending order, with gaps from transaction markers or
+ * deleted records, and may be settled in any order. Only unsettled offsets are stored, so memory is bounded by the
+ * consumer's window.
  */
 export interface PartitionProgress {
   received(offset: number): void;
   settled(offset: number): void;
-  /** There is nothing to come before this offset. */
+  /** Record that no more messages precede this offset. */
   reached(offset: number): void;
   /**
-   * What may be committed: the first offset that is not settled, behind which a consumer that takes over begins. Undefined while
-   * nothing was received.
+   * The offset to commit: the first unsettled one, where the next owner resumes. Undefined until a message is received.
    */
   committable(): number | undefined;
-  /** The offset behind the last one received; undefined while nothing was. */
+  /** The next offset to fetch; undefined until a message is received or an end is reached. */
   next(): number | undefined;
-  /** Offsets between the first unsettled one and what comes next. */
+  /** The distance from the first unsettled offset to the end of those received. */
   ahead(): number;
 }
 
 export function createPartitionProgress(): PartitionProgress {
-  /** In the order of offsets, since a set keeps the order of insertion. */
+  /** Sorted by offset, since a set keeps insertion order. */
   const unsettled = new Set<number>();
   let received: number | undefined;
   let next: number | undefined;

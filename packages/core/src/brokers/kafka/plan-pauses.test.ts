@@ -9,19 +9,19 @@ const state = (partition: number, ahead: number, isLeaving = false) => ({
 const limits = { isFull: false, aheadMax: 100 };
 
 describe("pausing partitions", () => {
-  it("holds one whose first unsettled message is too far behind, and lets the others go on", () => {
+  it("pauses only a partition that is `aheadMax` past its first unsettled message", () => {
     expect(planPauses([state(0, 99), state(1, 100)], new Set(), limits)).toEqual({
       pause: [1],
       resume: [],
     });
   });
 
-  it("lets it go on once it has caught up by half, so that it does not stop and go with every message", () => {
+  it("resumes below half of `aheadMax`, so that it does not toggle with every message", () => {
     expect(planPauses([state(1, 60)], new Set([1]), limits)).toEqual({ pause: [], resume: [] });
     expect(planPauses([state(1, 49)], new Set([1]), limits)).toEqual({ pause: [], resume: [1] });
   });
 
-  it("holds all while there is no room, and one that goes to another for good", () => {
+  it("pauses all partitions while the buffer is full, and never resumes a revoked one", () => {
     const full = { ...limits, isFull: true };
     expect(planPauses([state(0, 0), state(1, 0)], new Set([1]), full)).toEqual({
       pause: [0],

@@ -1,7 +1,7 @@
 import type { KafkaSettings } from "./kafka-client.ts";
 
 const CALLBACK = "oauthbearer_token_refresh_cb";
-/** Of a call's timeout, so that the call can still report a callback that hangs. */
+/** The fraction of a call's timeout allowed for a refresh, so that the call can still report a callback that hangs. */
 const TIMEOUT_SHARE = 0.8;
 
 type Done = (error: unknown, token?: unknown) => void;
@@ -9,7 +9,7 @@ type Done = (error: unknown, token?: unknown) => void;
 interface RefreshHooks {
   /** Called with the error message of a failed refresh, and with undefined after a successful one. */
   onResult(problem: string | undefined): void;
-  /** Decides when a result is passed to the client; default at once. */
+  /** Controls when a result is passed to the client; default immediately. */
   readonly schedule?: (act: () => void) => unknown;
 }
 
@@ -20,8 +20,8 @@ export function hasTokenCallback(settings: KafkaSettings): boolean {
 }
 
 /**
- * The settings with an OAuth token callback that cannot end the process. The client's own handler throws when a refresh fails, and
- * when any result arrives after the client was closed. After a failure, librdkafka asks again in 10 seconds.
+ * Wraps the OAuth token callback so that it cannot crash the process. The client's own handler throws when a refresh
+ * fails, and when any result arrives after the client was closed. After a failure, librdkafka retries in 10 seconds.
  */
 export function withSafeTokenRefresh(
   settings: KafkaSettings,

@@ -3,7 +3,7 @@ import { brokerContract } from "../broker.contract.ts";
 import { endedConsumerCase } from "../contract/run-through.contract.ts";
 import { createMemoryBrokerServer, memoryBroker } from "./memory-broker.ts";
 
-describe("a broker in memory [BRK-15]", () => {
+describe("the in-memory broker [BRK-15]", () => {
   brokerContract({
     concurrent: true,
     async open() {

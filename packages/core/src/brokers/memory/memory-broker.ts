@@ -5,10 +5,10 @@ import { createBroker } from "../create-broker.ts";
 import { createLanes, type Lanes } from "../lanes.ts";
 import { createPullSource } from "../pull-source.ts";
 
-/** Between looks for messages: a look costs nothing. */
-const LOOK_MS = 5;
+/** Polling is cheap in memory, so the interval is short. */
+const POLL_INTERVAL_MS = 5;
 
-/** A message that waits in memory. */
+/** A message queued in memory. */
 export interface MemoryMessage {
   readonly subject: string;
   readonly body: Uint8Array;
@@ -16,13 +16,13 @@ export interface MemoryMessage {
   deliveries: number;
 }
 
-/** What the brokers of one process meet at. */
+/** The shared state that the memory brokers of one process connect to. */
 export interface MemoryBrokerServer {
-  /** Append anything, as a foreign sender might. */
+  /** Append arbitrary bytes, as a third-party producer might. */
   put(topic: string, subject: string, body: Uint8Array, headers?: MemoryMessage["headers"]): void;
   topic(name: string): Lanes<MemoryMessage>;
   topics(): readonly string[];
-  /** Take out all that waits. */
+  /** Delete all topics and their messages. */
   clear(): void;
 }
 
@@ -56,7 +56,6 @@ export function memoryBroker(
   return createBroker(() => memoryDriver(server), options);
 }
 
-/** The driver of {@link memoryBroker}. */
 export function memoryDriver(server: MemoryBrokerServer): BrokerDriver {
   return {
     name: "memory",
@@ -71,7 +70,7 @@ export function memoryDriver(server: MemoryBrokerServer): BrokerDriver {
     open: (name, inflow) =>
       createPullSource(inflow, {
         leaseMs: undefined,
-        idleMs: LOOK_MS,
+        idleMs: POLL_INTERVAL_MS,
         pull: async (max) => takeUpTo(server, name, max),
         close: async () => undefined,
       }),

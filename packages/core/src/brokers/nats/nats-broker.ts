@@ -42,11 +42,11 @@ const LEASE_MS = 30_000;
 const TIMEOUT_MS = 5_000;
 
 /**
- * A broker on NATS JetStream: one work-queue stream per topic, and one subject and durable consumer per shard. Each shard
- * has one envelope in flight across all consumers, which preserves its order. Messages carry no `Nats-Msg-Id`: the server
- * would drop an envelope that is published again on purpose.
+ * A broker on NATS JetStream: one work-queue stream per topic, and one subject and durable consumer per shard. Each
+ * shard has one envelope in flight across all consumers, which preserves its order. Messages carry no `Nats-Msg-Id`,
+ * because the server would drop a deliberate republish as a duplicate.
  *
- * @throws {InvalidConfigError} if a setting cannot be used
+ * @throws {InvalidConfigError} if a setting is invalid
  */
 export function natsBroker(options: NatsOptions): Broker {
   const { shards = SHARDS, leaseMs = LEASE_MS, timeoutMs = TIMEOUT_MS } = options;

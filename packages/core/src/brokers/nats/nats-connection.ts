@@ -34,14 +34,13 @@ interface Settings {
   readonly connection?: Partial<NodeConnectionOptions>;
 }
 
-/** See {@link JetStreamConnection}. */
 export function jetStreamConnection(options: Settings): JetStreamConnection {
   const timeout = options.timeoutMs;
   const connections = createReconnecting<NatsParts>({
     broker: NAME,
     open: () => connect(options),
     close: ({ connection }) => connection.close(),
-    isAnswer: (error) => !isClosed(error), // it reconnects by itself, and keeps what was subscribed
+    isAnswer: (error) => !isClosed(error), // the client reconnects automatically and keeps its subscriptions
     isDenied,
   });
   const use: JetStreamConnection["use"] = (act) =>

@@ -25,7 +25,7 @@ export interface NatsDeadLetterOptions
 const BATCH_MAX = 50;
 /** The shortest wait that the client allows. */
 const WAIT_MS = 1_000;
-/** With these the server would drop or reject the replay, or purge the stream. */
+/** These headers would make the server drop or reject the replay, or purge the stream. */
 const PUBLISH_DIRECTIVES = /^Nats-(Msg-Id$|Expected-|Rollup$)/i;
 
 /**
@@ -114,7 +114,7 @@ async function planReplay(
   const message = { ...withMarker(stored, marker, PUBLISH_DIRECTIVES), properties: { subject } };
   return {
     destination: `subject '${subject}' of stream '${stream}'`,
-    // A healthy pull consumer has no request waiting while it is busy, so every one counts.
+    // A healthy pull consumer has no pending request while it is busy, so all consumers are counted.
     consumers: receivers.length,
     warnings: [
       `NATS cannot address one consumer: every subscriber of the subject gets it again${also}`,

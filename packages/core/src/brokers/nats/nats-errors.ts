@@ -25,7 +25,7 @@ export function isDenied(error: unknown): boolean {
 /** JetStream API codes: no such consumer, message or stream. */
 const NOT_FOUND: ReadonlySet<unknown> = new Set([10_014, 10_037, 10_059]);
 
-/** Whether the server says that a stream, consumer or message does not exist. */
+/** Whether the server reported that a stream, consumer or message does not exist. */
 export function isNotFound(error: unknown): boolean {
   return isError(error) && "code" in error && NOT_FOUND.has(error.code);
 }
@@ -35,7 +35,7 @@ export function isStreamMissing(error: unknown): boolean {
   return isError(error) && (error.name === "JetStreamNotEnabled" || isStreamMissing(error.cause));
 }
 
-/** Classify a client error. Only its size is the message's fault. */
+/** Convert a client error to the common broker errors. Only a size error is attributed to the message. */
 export function blame(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
   const { code } = error as { readonly code?: unknown };

@@ -83,7 +83,7 @@ export function natsExisting(
     output(address) {
       checkAddress(NAME, address, [[["subject"], ["stream"]]]);
       const { subject: template = "", stream } = address;
-      // A type may have several tokens, so everything from there on is left open.
+      // A type may span several tokens, so everything from `{type}` onwards becomes a wildcard.
       const pattern = template
         .replace(/[^.]*\{type\}.*$/, ">")
         .replace(/[^.]*\{subject\}[^.]*/g, "*");

@@ -5,7 +5,6 @@ import { type OwnServer, startOwnServer } from "../../testing/fixtures/own-serve
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import { natsBroker } from "./nats-broker.ts";
 
-/** The fault cases on NATS. */
 export function natsFaults(): void {
   let server: OwnServer;
   let proxy: FaultProxy;
@@ -28,7 +27,7 @@ export function natsFaults(): void {
     shards: 2,
     leaseMs: 3_000,
     timeoutMs: 2_000,
-    connection: { ignoreClusterUpdates: true }, // or it would learn of the server behind the proxy
+    connection: { ignoreClusterUpdates: true }, // otherwise the client would discover the server behind the proxy
   });
   brokerFaultsContract({ restarts: true }, () => ({
     connect: (options) => natsBroker({ ...settings(), ...options }),

@@ -16,8 +16,8 @@ interface NatsAccess {
 }
 
 /**
- * One sentence for each permission that is missing or cannot be checked. Read-only requests are tried. Publishing is never tried,
- * because a core subscriber would receive even a message that the stream rejects.
+ * Returns one message for each permission that is missing or cannot be checked. Read-only requests are tried.
+ * Publishing is never tried, because a core subscriber would receive even a message that the stream rejects.
  */
 export async function checkNatsPermissions(
   nats: JetStreamConnection,
@@ -34,7 +34,7 @@ export async function checkNatsPermissions(
         else if (!(error instanceof BrokerAddressMissingError)) throw error;
       },
     );
-  await nats.use(async () => undefined); // a refused login is not a missing permission
+  await nats.use(async () => undefined); // a rejected login is not a missing permission
   await attempt(
     "import",
     nats.manage("the consumer", ({ consumers }) => consumers.info(stream, consumer)),

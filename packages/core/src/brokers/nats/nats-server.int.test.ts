@@ -64,7 +64,7 @@ describe.skipIf(isMissing)(
       await expect(check("MISSING")).rejects.toThrow("stream 'MISSING'");
     });
 
-    it("blames a message over the size limit of the server or the stream", async () => {
+    it("attributes a server or stream size limit error to the message", async () => {
       const broker = open();
       const refused = { fault: "message" };
       await expect(broker.publish("big", largeEnvelope("a", 65_536))).rejects.toMatchObject(
@@ -75,7 +75,7 @@ describe.skipIf(isMissing)(
       expect(broker.health().healthy).toBe(true);
     });
 
-    it("does not blame a message for a full stream", async () => {
+    it("does not attribute a full stream to the message", async () => {
       const broker = open();
       await broker.publish("full", envelopeOf("a", 1));
       await manager.streams.update("sagascope_full", { max_msgs: 1 });
@@ -95,7 +95,7 @@ describe.skipIf(isMissing)(
     });
 
     it.each([{ shards: 1 }, { shards: 3 }, { shards: 1, createsTopics: false }])(
-      "refuses a topic of two shards with %o",
+      "rejects an existing two-shard topic when configured with %o",
       async (options) => {
         await open().createTopics(["two"]);
         const other = open(options);

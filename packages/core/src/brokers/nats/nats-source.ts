@@ -11,26 +11,28 @@ export interface NatsSourceParts {
   readonly leaseMs: number;
   readonly timeoutMs: number;
   readonly ensure: () => Promise<void>;
-  /** Stream or consumer turned out to be gone. */
+  /** Called after a failed pull, since the stream or consumer may have been deleted. */
   readonly onMissing: () => void;
 }
 
-/** A request for the next message waits so long at the server; the client allows no less. */
+/** How long a pull request waits at the server; the client's minimum. */
 const WAIT_MS = 1_000;
-/** How often a shard that seems empty is looked at, for messages that were on their way. */
-const LOOKS = 2;
-const LOOK_MS = 50;
-/** A message on its way is here by then; one that is not is in other hands. */
-const ON_ITS_WAY_MS = 1_000;
+/** How many times the shards must appear empty, to allow for messages in transit. */
+const EMPTY_CHECKS = 2;
+const EMPTY_CHECK_INTERVAL_MS = 50;
+/**
+ * A message in transit arrives within this time. After that, an ack-pending message must be held by another consumer.
+ */
+const IN_TRANSIT_MAX_MS = 1_000;
 
-/** Asks for one message a shard, of all shards at once. */
+/** Pulls one message per shard, from all shards concurrently. */
 export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): BrokerSource {
   const { use, stream, leaseMs, timeoutMs, ensure } = parts;
-  const inHand = new Map<Arrival, JsMsg>();
+  const unsettled = new Map<Arrival, JsMsg>();
 
   const toArrival = (message: JsMsg): Arrival => {
     const { deliveryCount } = message.info;
-    const done = () => inHand.delete(arrival);
+    const done = () => unsettled.delete(arrival);
     const arrival: Arrival = {
       body: message.data,
       headers: headersOf(message),
@@ -46,7 +48,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
       redeliveries: deliveryCount - 1,
       async ack() {
         done();
-        // Waits for the server's word: until it has taken note, it brings nothing more of the shard.
+        // Wait for the server's confirmation: it delivers no more of the shard until it has processed the ack.
         await use(async () => void (await message.ackAck({ timeout: timeoutMs })));
       },
       async requeue(delayMs) {
@@ -59,7 +61,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
         message.nak();
       },
     };
-    inHand.set(arrival, message);
+    unsettled.set(arrival, message);
     return arrival;
   };
 
@@ -86,7 +88,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     });
     if (message === null) return [];
     if (!signal.aborted) return [toArrival(message)];
-    message.nak(); // came when nobody wanted it any more
+    message.nak(); // arrived after the source was stopped
     return [];
   };
 
@@ -102,7 +104,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     ),
   );
 
-  /** What waits, and how much is out, in anybody's hands. */
+  /** Whether any shard has a deliverable message, and the number of unacknowledged messages across all consumers. */
   const counts = async () => {
     await ensure();
     return use(async ({ connection, jetstream }) => {
@@ -120,17 +122,17 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
   return {
     leaseMs,
     async renew(arrivals) {
-      for (const arrival of arrivals) inHand.get(arrival)?.working();
+      for (const arrival of arrivals) unsettled.get(arrival)?.working();
     },
     async isEmpty() {
       const startedMs = performance.now();
-      let looks = 0;
-      while (looks < LOOKS) {
-        const before = inHand.size;
+      let checks = 0;
+      while (checks < EMPTY_CHECKS) {
+        const before = unsettled.size;
         const { isWaiting, out } = await counts();
-        if (isWaiting || inHand.size > before) return false;
-        if (out <= inHand.size || performance.now() - startedMs > ON_ITS_WAY_MS) looks += 1;
-        await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
+        if (isWaiting || unsettled.size > before) return false;
+        if (out <= unsettled.size || performance.now() - startedMs > IN_TRANSIT_MAX_MS) checks += 1;
+        await new Promise((resolve) => setTimeout(resolve, EMPTY_CHECK_INTERVAL_MS));
       }
       return true;
     },

@@ -3,7 +3,9 @@ import { BrokerAddressMissingError } from "../errors.ts";
 import type { JetStreamConnection } from "./nats-connection.ts";
 import { NAME } from "./nats-errors.ts";
 
-/** One subject, and none of the server's own: `$JS.API.…` and `$KV.…` would change its state. */
+/**
+ * A literal subject that is not a system subject: publishing to `$JS.API.…` or `$KV.…` would change the server's state.
+ */
 const PLAIN_SUBJECT = /^[^\s$*>][^\s*>]*$/;
 
 /**

@@ -14,7 +14,8 @@ export interface NatsTopic {
 }
 
 /**
- * Create whatever is missing of a topic. The highest shard is created first, so it records the count from the start.
+ * Create a topic's missing stream and consumers. The highest shard is created first, so it records the count from the
+ * start.
  *
  * @throws {InvalidConfigError} if the topic has another shard count
  */

@@ -36,7 +36,10 @@ export function keepHeaderBytes(model: ChannelModel): void {
   };
 }
 
-/** A message's headers, with numbers in amqplib's `{ "!": type, value }` notation so that they are sent as they came. */
+/**
+ * A message's headers, with numbers in amqplib's `{ "!": type, value }` notation so that they are resent with their
+ * original types.
+ */
 export function exactHeaders({ properties: { headers = {} } }: Message): RawHeaders {
   const bytes = tables.get(headers);
   return bytes === undefined ? Object.entries(headers) : readTable(bytes);

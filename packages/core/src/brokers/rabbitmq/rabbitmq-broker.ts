@@ -52,7 +52,7 @@ type Settings = RabbitMqOptions & Required<Pick<RabbitMqOptions, "shards" | "tim
 
 function rabbitMqDriver(options: Settings): BrokerDriver {
   const { shards, timeoutMs, prefix = "sagascope" } = options;
-  // A resource alarm blocks a connection that publishes; consumers must go on acknowledging.
+  // A resource alarm blocks any connection that publishes, so consumers use a separate one and can still ack.
   const [publishing, consuming] = [rabbitConnection(options), rabbitConnection(options)];
   const vhost = vhostOf(options.url);
   const queueOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;

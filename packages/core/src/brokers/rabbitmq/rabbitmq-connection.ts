@@ -20,7 +20,6 @@ export interface RabbitConnection {
   close(): Promise<void>;
 }
 
-/** See {@link RabbitConnection}. */
 export function rabbitConnection(options: Parameters<typeof openSession>[0]): RabbitConnection {
   const sessions = createReconnecting<RabbitSession>({
     broker: NAME,

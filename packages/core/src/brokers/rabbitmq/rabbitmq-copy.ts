@@ -9,7 +9,7 @@ import type { RabbitClient } from "./rabbitmq-routes.ts";
 /** Exchange types for which a binding with the key `#` and no arguments matches every message. */
 const MATCHES_ALL: readonly string[] = ["topic", "fanout", "headers"];
 
-/** A queue of Sagascope's own, bound to the service's dead-letter exchange. */
+/** A queue that Sagascope owns, bound to the service's dead-letter exchange. */
 export interface RabbitCopy {
   readonly queue: string;
   readonly exchange: string;
@@ -96,7 +96,10 @@ export async function declareCopy(client: RabbitClient, copy: RabbitCopy): Promi
   });
 }
 
-/** AMQP reports an existing exchange's type only by refusing to declare it as another. Undefined if the account may not declare it. */
+/**
+ * AMQP reveals an existing exchange's type only by rejecting a declaration with another type. Undefined if the account
+ * may not declare it.
+ */
 function exchangeType({ consuming }: RabbitClient, exchange: string): Promise<string | undefined> {
   return consuming
     .ask(`exchange '${exchange}'`, (channel) => channel.assertExchange(exchange, "direct"))
@@ -105,7 +108,7 @@ function exchangeType({ consuming }: RabbitClient, exchange: string): Promise<st
       (error: unknown) => {
         if (error instanceof BrokerDeniedError) return undefined;
         if (!(error instanceof BrokerNotReadyError)) throw error;
-        // The type is compared first, so any other difference means that it is the same.
+        // The type is compared first, so an error about any other argument means that the type matched.
         if (!error.message.includes("inequivalent arg 'type'")) return "direct";
         return /current is '+([\w-]+)'/.exec(error.message)?.[1];
       },

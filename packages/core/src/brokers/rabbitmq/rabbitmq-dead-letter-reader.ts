@@ -14,7 +14,7 @@ import { waitUnlessAborted } from "../wait-unless-aborted.ts";
 import { exactHeaders } from "./exact-headers.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 
-/** Unacknowledged messages at once, which bounds memory. */
+/** Maximum unacknowledged messages, which bounds memory. */
 const PREFETCH = 50;
 const IDLE_MS = 1_000;
 
@@ -96,7 +96,7 @@ async function failedMessageOf(
     properties: { ...properties, exchange, routingKey },
   };
   const failure = await settings.failureOf(message);
-  // Without an id, two equal messages cannot be told from one that is redelivered, so both are kept.
+  // Without an id, two equal messages cannot be distinguished from a redelivery, so both are kept.
   const hasId = (failure.messageId ?? message.headers[MARKER_HEADER]) !== undefined;
   return {
     ...failure,
