@@ -12,7 +12,10 @@ export interface AddedField extends StoredValue {
   readonly path: readonly string[];
 }
 
-/** The fields, at any depth, that a chart's initial context has and none of the earlier ones. A computed context has none. */
+/**
+ * The fields, at any depth, that are in a chart's initial context but in no earlier chart's. Empty for a computed
+ * context.
+ */
 export function addedFieldsOf(
   earlier: readonly Chart[],
   chart: Chart,
@@ -39,7 +42,7 @@ export function addedFieldsOf(
   });
 }
 
-/** The paths that `now` has and none of the known objects. */
+/** The paths that exist in `now` but in none of the `known` objects. */
 export function addedPaths(known: readonly (JsonValue | undefined)[], now: JsonValue): string[][] {
   const objects = known.filter(isJsonObject);
   if (!isJsonObject(now) || objects.length === 0) return [];

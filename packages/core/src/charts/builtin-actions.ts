@@ -18,17 +18,20 @@ interface BuiltinAction {
   readonly id?: unknown;
 }
 
-/** Whether an action was made by XState (`assign(…)` and so on) rather than written as a plain function. */
+/** Whether an action was created by XState (`assign(…)` and so on) rather than written as a plain function. */
 export function isBuiltinAction(action: unknown): action is BuiltinAction {
   return typeof action === "function" && "resolve" in action;
 }
 
-/** The type of a built-in action as XState names it today; 5.18 and earlier have `xsnapshot.sendTo` and `snapshot.spawnChild`. */
+/**
+ * The current name of a built-in action's type. XState 5.18 and earlier use `xsnapshot.sendTo` and
+ * `snapshot.spawnChild`.
+ */
 export function builtinTypeOf({ type }: { readonly type: string }): string {
   return OLDER_TYPES.get(type) ?? type;
 }
 
-/** Why an entry of `logic.actions` cannot be used; undefined when it can. */
+/** The reason why an entry of `logic.actions` is unusable, or undefined if it is valid. */
 export function problemOfAction(action: unknown): string | undefined {
   if (typeof action !== "function") return `must be a function, got ${typeof action}`;
   if (!isBuiltinAction(action)) return undefined;
@@ -44,7 +47,7 @@ export function problemOfAction(action: unknown): string | undefined {
   return undefined;
 }
 
-/** An async guard or assigner would be taken for `true`, or for an empty change. */
+/** The promise from an async guard would be treated as `true`, and one from an async assigner as an empty update. */
 export function isAsyncFunction(value: unknown): boolean {
   return typeof value === "function" && value.constructor.name === "AsyncFunction";
 }

@@ -2,14 +2,14 @@ import { type ChartProblem, InvalidChartError } from "./errors.ts";
 
 const PROBLEMS_MAX = 100;
 
-/** Collects what is wrong with one chart, so that its author sees everything at once. */
+/** Collects a chart's validation problems, so that its author sees them all at once. */
 export interface ChartProblems {
   add(path: string, problem: string): void;
   /** @throws {InvalidChartError} if anything was added */
   throwIfAny(chartId: string | undefined): void;
 }
 
-/** An empty list. It keeps the first 100 problems, so that a hostile chart cannot fill the memory with them. */
+/** Keeps only the first 100 problems, so that a malicious chart cannot exhaust memory. */
 export function collectProblems(): ChartProblems {
   const problems: ChartProblem[] = [];
   return {
@@ -22,13 +22,13 @@ export function collectProblems(): ChartProblems {
   };
 }
 
-/** `a.b` where the key reads well, `a["odd key"]` where it does not. */
+/** Append a key to a path: `a.b` for a simple key, otherwise `a["odd key"]`. */
 export function joinPath(path: string, key: string): string {
   if (!/^[\w$-]+$/.test(key)) return `${path}[${JSON.stringify(key)}]`;
   return path === "" ? key : `${path}.${key}`;
 }
 
-/** A value as an error message shows it: short, on one line. */
+/** Format a value briefly for an error message. */
 export function shown(value: unknown): string {
   if (typeof value === "string") return `'${value.length > 60 ? `${value.slice(0, 60)}…` : value}'`;
   if (Array.isArray(value)) return "an array";

@@ -5,8 +5,8 @@ import { type IndexedState, indexStates } from "./state-index.ts";
 import { transitionGroupsOf } from "./state-transitions.ts";
 
 /**
- * What is valid in a chart and probably not meant. `JSON.stringify` of a machine drops inline guards without a word, and leaves
- * exactly these traces.
+ * Find constructs that are valid but probably unintended. `JSON.stringify` of a machine silently drops inline guards,
+ * which produces exactly these patterns.
  */
 export function chartWarningsOf(chart: Chart): readonly ChartProblem[] {
   const index = indexStates(chart);

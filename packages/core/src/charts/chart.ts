@@ -1,6 +1,6 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 
-/** A named action with its static parameters, as XState v5 spells it. */
+/** A named action with static parameters, in XState v5 form. */
 export interface ChartAction {
   readonly type: string;
   readonly params?: JsonValue;
@@ -12,21 +12,21 @@ export interface ChartGuard {
   readonly params?: JsonValue;
 }
 
-/** One candidate transition; candidates of one event are tried in order. */
+/** One candidate transition; the candidates for an event are tried in order. */
 export interface ChartTransition {
-  /** As written: `sibling`, `.child`, `#id` or `#id.child`; absent when the transition stays where it is. */
+  /** As written: `sibling`, `.child`, `#id` or `#id.child`. Absent for a targetless transition. */
   readonly target?: readonly string[];
   readonly guard?: ChartGuard;
   readonly actions?: readonly ChartAction[];
   readonly reenter?: true;
   readonly description?: string;
-  /** `meta.publish` declares the envelope that taking this transition announces. */
+  /** `meta.publish` declares the event that this transition publishes. */
   readonly meta?: JsonObject;
 }
 
 /** A service that runs while its state is active. */
 export interface ChartInvoke {
-  /** Written out even where the source leaves it to XState, so that an effect always has a name. */
+  /** Always set, to XState's default if the source omits it, so that every effect has a name. */
   readonly id: string;
   readonly src: string;
   readonly input?: JsonValue;
@@ -35,19 +35,22 @@ export interface ChartInvoke {
   readonly description?: string;
 }
 
-/** Where a compound state starts when it is entered by itself; actions run on that entry only. */
+/**
+ * The initial transition of a compound state. Its actions run only when the state is entered without targeting a
+ * descendant.
+ */
 export interface ChartInitial {
   readonly target: string;
   readonly actions: readonly ChartAction[];
 }
 
-/** One state of a chart, in the one normal form that `parseChart` gives. */
+/** A state node, in the normal form that `parseChart` returns. */
 export interface ChartState {
   readonly id?: string;
   readonly type?: "parallel" | "final" | "history";
   readonly initial?: string | ChartInitial;
   readonly history?: "shallow" | "deep";
-  /** Default target of a history state that was never left. */
+  /** A history state's default target, used while it has no recorded history. */
   readonly target?: readonly string[];
   readonly on?: Readonly<Record<string, readonly ChartTransition[]>>;
   readonly always?: readonly ChartTransition[];
@@ -65,8 +68,8 @@ export interface ChartState {
 }
 
 /**
- * A statechart as data: plain JSON, normalised to XState v5. The only way to get one is `parseChart`, which is
- * idempotent, so a stored chart may be parsed again.
+ * A statechart as plain JSON, normalised to XState v5. Created only by `parseChart`, which is idempotent, so a stored
+ * chart may be parsed again.
  */
 export interface Chart extends ChartState {
   readonly id: string;

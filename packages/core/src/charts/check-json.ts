@@ -1,9 +1,9 @@
 import { isPlainPrototype } from "../kernel/realm.ts";
 import { type ChartProblems, joinPath } from "./chart-problems.ts";
 
-/** Far above any real chart; the parser and XState both recurse, so depth has to end somewhere. */
+/** Far above any real chart. The parser and XState both recurse, so depth must be bounded. */
 export const CHART_DEPTH_MAX = 200;
-/** Values in one chart, counting every object, array and scalar. */
+/** Maximum number of values in a chart, counting every object, array and scalar. */
 export const CHART_VALUES_MAX = 200_000;
 
 interface Pending {
@@ -13,8 +13,8 @@ interface Pending {
 }
 
 /**
- * Check that a chart is plain JSON of a bearable size before anything recurses into it. Walks with a stack of its own,
- * so depth cannot overflow ours; a cyclic value ends at the depth limit. Stops at the first problem.
+ * Check that a chart is plain JSON within the size limits, before any recursive code reads it. Uses an explicit stack
+ * to avoid overflowing the call stack; a cyclic value hits the depth limit. Stops at the first problem.
  */
 export function checkJson(json: unknown, problems: ChartProblems): boolean {
   const stack: Pending[] = [{ value: json, path: "", depth: 1 }];

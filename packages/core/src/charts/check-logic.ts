@@ -6,8 +6,8 @@ import type { IndexedState, StateIndex } from "./state-index.ts";
 import { transitionGroupsOf } from "./state-transitions.ts";
 
 /**
- * Check that each name in the chart has its logic, and that the logic is usable. XState would skip a missing action,
- * throw at a missing guard in the middle of a step, and fire a missing delay at once.
+ * Check that every name in the chart has a usable implementation. Otherwise XState would skip a missing action, throw
+ * mid-step on a missing guard, and fire a missing delay immediately.
  */
 export function checkLogic(index: StateIndex, logic: MachineLogic, problems: ChartProblems): void {
   checkValues(logic, problems);

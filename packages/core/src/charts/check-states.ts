@@ -13,7 +13,7 @@ import { transitionGroupsOf } from "./state-transitions.ts";
 /** Real charts have tens of states; the checks below compare states pairwise, so the number has to be bounded. */
 export const CHART_STATES_MAX = 2_000;
 
-/** What can be checked only once all states are known: ids, targets, and services that would share one name. */
+/** Checks that need the whole state tree: duplicate ids, transition targets and conflicting invoke ids. */
 export function checkStates(chart: Chart, problems: ChartProblems): void {
   const index = indexStates(chart);
   if (index.all.length > CHART_STATES_MAX) {
@@ -44,14 +44,14 @@ function checkTargets(index: StateIndex, state: IndexedState, problems: ChartPro
 }
 
 /**
- * What a history state leads to at first has to lie inside its parent, as SCXML says. XState takes other targets, too, and
- * may then lose track of which states are active.
+ * A history state's default target must be a descendant of its parent, as SCXML requires. XState accepts other targets
+ * too, and may then compute an invalid configuration.
  */
 function checkHistory(index: StateIndex, state: IndexedState, problems: ChartProblems): void {
   if (state.kind !== "history") return;
   for (const target of state.state.target ?? []) {
     const found = findTarget(index, state, target);
-    if (found === undefined) continue; // reported as a target that leads nowhere
+    if (found === undefined) continue; // already reported by checkTarget
     const parent = state.parent;
     if (found.kind === "history" || parent === undefined || !ancestorsOf(found).includes(parent)) {
       const place = joinPath(state.place, "target");
@@ -63,7 +63,7 @@ function checkHistory(index: StateIndex, state: IndexedState, problems: ChartPro
   }
 }
 
-/** A history state that has neither a memory nor a default would lead to the initial state, which is itself. */
+/** An initial history state without a default target would fall back to the initial state, which is itself. */
 function checkInitial({ state, children, place }: IndexedState, problems: ChartProblems): void {
   const { initial } = state;
   const key = typeof initial === "string" ? initial : initial?.target;
@@ -98,8 +98,8 @@ function hint(source: IndexedState): string {
 }
 
 /**
- * An effect is named by its invoke id, so two services that may run at once must not share one. XState would let the
- * second replace the first.
+ * An effect is identified by its invoke id, so services that may run concurrently must not share one. XState would let
+ * the second replace the first.
  */
 function checkInvokeIds(index: StateIndex, problems: ChartProblems): void {
   const users = new Map<string, IndexedState[]>();
@@ -116,7 +116,7 @@ function checkInvokeIds(index: StateIndex, problems: ChartProblems): void {
   }
 }
 
-/** True when one holds the other, or when their nearest common ancestor is parallel. */
+/** True if one state is an ancestor of the other, or if their least common ancestor is parallel. */
 function canBeActiveTogether(one: IndexedState, other: IndexedState): boolean {
   const line = [one, ...ancestorsOf(one)];
   const meeting = [other, ...ancestorsOf(other)].find((state) => line.includes(state));

@@ -1,7 +1,10 @@
-/** The name the saga builder gives the state that undoes finished steps; by it a chart is known to compensate. */
+/**
+ * The saga builder's name for the state that compensates completed steps. A chart is recognized as compensating by this
+ * name.
+ */
 const COMPENSATING = "compensating";
 
-/** Whether a state undoes what was done. */
+/** Whether a path is the compensating state or one of its descendants. */
 export function isCompensating(path: string): boolean {
   return path === COMPENSATING || path.startsWith(`${COMPENSATING}.`);
 }

@@ -26,7 +26,7 @@ const LOGIC: MachineLogic = {
   services: { work: async () => null },
 };
 
-function placesOf(logic: MachineLogic): string[] {
+function problemPaths(logic: MachineLogic): string[] {
   try {
     compileChart(CHART, logic);
   } catch (error) {
@@ -37,12 +37,12 @@ function placesOf(logic: MachineLogic): string[] {
 }
 
 describe("compileChart", () => {
-  it("compiles a chart whose names all have their logic", () => {
+  it("compiles a chart when every name has an implementation", () => {
     expect(compileChart(CHART, LOGIC)).toMatchObject({ id: "m", consumedEvents: ["GO"] });
   });
 
-  it("lists each missing action, guard, delay and service with its place", () => {
-    expect(placesOf({})).toEqual([
+  it("lists each missing action, guard, delay and service with its path", () => {
+    expect(problemPaths({})).toEqual([
       "states.a.entry[0]",
       "states.a.after.later",
       "states.a.invoke[0].src",
@@ -52,7 +52,7 @@ describe("compileChart", () => {
     expect(() => compileChart(CHART, {})).toThrow("'later' is not in logic.delays");
   });
 
-  it("does not take what every object inherits for logic", () => {
+  it("does not treat Object.prototype members as implementations", () => {
     const chart = parseChart({ id: "m", initial: "a", states: { a: { entry: "toString" } } });
 
     expect(() => compileChart(chart, {})).toThrow("'toString' is not in logic.actions");
@@ -75,7 +75,7 @@ describe("compileChart", () => {
     ["a negative delay", { delays: { later: -1 } }, "logic.delays.later"],
     ["an async guard", { guards: { may: (async () => true) as never } }, "logic.guards.may"],
     ["a service that is no function", { services: { work: 5 as never } }, "logic.services.work"],
-  ])("refuses %s", (_what, part, expected) => {
+  ])("rejects %s", (_what, part, expected) => {
     expect(() => compileChart(CHART, { ...LOGIC, ...part })).toThrow(expected);
   });
 });

@@ -20,27 +20,27 @@ import { derivedFactsOf } from "./xstate/derived-facts.ts";
 import type { LoadedMachine } from "./xstate/loaded-machine.ts";
 import { initialContext, xstateConfig } from "./xstate-config.ts";
 
-/** What only `instances/` needs of a compiled machine. */
+/** The parts of a compiled machine that only `instances/` uses. */
 export interface MachineInternals {
   readonly interpreter: AnyStateMachine;
-  /** For a chart that `fromXState` derived: the machine object that makes its steps. */
+  /** For a chart derived by `fromXState`: the machine object that computes its steps. */
   readonly tree: LoadedMachine | undefined;
   /** The events that each state defers; empty for most charts. */
   readonly deferrals: Deferrals;
-  /** Stands for the instance towards XState. Never started, shared by all steps, holds no state. */
+  /** The `self` actor that XState sees. Never started, stateless, and shared by all steps. */
   readonly self: AnyActorRef;
   /** By XState event type. */
   readonly timers: ReadonlyMap<string, TimerDeclaration>;
-  /** What a new instance starts with: a fresh copy. */
+  /** Returns a fresh initial context for a new instance. */
   readonly initialContext: (input: JsonValue | undefined) => Record<string, unknown>;
   /** See {@link VersionOptions}. */
   readonly addedFields?: readonly AddedField[] | undefined;
-  /** Told of the logic that a step comes past. */
+  /** Holds the witness that records which user logic the current step runs. */
   readonly witness: WitnessStand;
   readonly redact: (value: JsonValue) => JsonValue;
 }
 
-/** A chart with its logic, ready to step. Holds no instance; one may be shared by any number of them. */
+/** A chart bound to its logic. It holds no instance state, so any number of instances may share it. */
 export interface CompiledMachine {
   readonly id: string;
   readonly chart: Chart;
@@ -51,25 +51,26 @@ export interface CompiledMachine {
   readonly internals: MachineInternals;
 }
 
-/** For a stored chart that runs on the code of another. */
+/** Options for running a stored chart on the code of a different version. */
 export interface VersionOptions {
-  /** The code is declared to run this chart's version. */
+  /** Whether the code is declared compatible with this chart's version. */
   readonly isCompatible?: boolean;
   /** Context fields that the code expects. An instance that lacks one gets its initial value with its next step. */
   readonly addedFields?: readonly AddedField[];
 }
 
-/** What a compiled machine may be told. */
+/** Options for `compileChart`. */
 export interface CompileOptions extends VersionOptions {
-  /** Masks the context that a state tagged `publish` announces. Default: nothing is masked. */
+  /** Masks the context that is published on entering a state tagged `publish`. By default nothing is masked. */
   readonly redact?: (value: JsonValue) => JsonValue;
 }
 
 /**
- * Compile a chart with the logic for its names. The chart is parsed again, so that no unchecked JSON gets past here.
+ * Compile a chart with the implementations of its names. The chart is parsed again, so that unvalidated JSON cannot get
+ * through.
  *
- * @throws {InvalidChartError} if the chart is invalid, or naming each action, guard, delay and service that is missing
- *   from `logic` or unusable, with the places in the chart that need it
+ * @throws {InvalidChartError} if the chart is invalid, or listing each action, guard, delay and service that is missing
+ *   from `logic` or unusable, with the chart paths that use it
  */
 export function compileChart(
   chart: Chart,
@@ -112,8 +113,8 @@ export function compileChart(
 const INERT_SNAPSHOT = { status: "active" as const, output: undefined, error: undefined };
 
 /**
- * Stands in for every service: XState keeps track of which ones are active, and this package runs them. Real
- * actor logic would start work inside what has to be a pure function.
+ * A stub for every service: XState tracks which ones are active, and the engine runs them. Real actor logic would start
+ * work inside the step, which must be pure.
  */
 const INERT_ACTOR = {
   transition: <T>(snapshot: T) => snapshot,
@@ -147,7 +148,7 @@ function pick<T, R>(record: Readonly<Record<string, T>> = {}, map: (value: T) =>
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
-/** XState's own guards (`and`, `not`) are asked by their `check`. */
+/** XState evaluates its built-in guards (`and`, `not`) through their `check` method. */
 function witnessedGuard(guard: Guard, witness: WitnessStand): Guard {
   if (!("check" in guard)) return witnessed(synchronous(guard), witness);
   const check = witnessed(guard.check as (...args: unknown[]) => unknown, witness);

@@ -2,8 +2,8 @@ import type { Chart } from "./chart.ts";
 import { indexStates } from "./state-index.ts";
 
 /**
- * Names of the events that a caller may send to a chart, sorted. Wildcards are left out: they accept anything, and so
- * say nothing about what the chart is for. So are XState's own events.
+ * The sorted names of the events that a caller may send to a chart. Excludes XState's internal events, and wildcards,
+ * which do not identify an event.
  */
 export function consumedEventsOf(chart: Chart): string[] {
   const names = indexStates(chart).all.flatMap(({ state }) => Object.keys(state.on ?? {}));

@@ -1,2 +1,5 @@
-/** Tag of a state whose entry leaves a dead letter: the story has come to an end that a person has to look at. */
+/**
+ * Entering a state with this tag writes a dead letter: the instance has reached an outcome that needs an operator's
+ * attention.
+ */
 export const DEAD_LETTER_TAG = "dead-letter";

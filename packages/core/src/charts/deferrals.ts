@@ -5,7 +5,6 @@ import type { IndexedState, StateIndex } from "./state-index.ts";
 /** The event keys in `meta.defer`, by the path of the state that declares them. */
 export type Deferrals = ReadonlyMap<string, readonly string[]>;
 
-/** The deferrals of a parsed chart. */
 export function deferralsOf({ all }: StateIndex): Deferrals {
   return new Map(
     all.flatMap(({ path, state }) => {
@@ -15,7 +14,7 @@ export function deferralsOf({ all }: StateIndex): Deferrals {
   );
 }
 
-/** Whether one of the active states, or a state above one, defers an event. */
+/** Whether an active state or one of its ancestors defers an event. */
 export function isDeferred(
   deferrals: Deferrals,
   states: readonly string[],
@@ -28,7 +27,7 @@ export function isDeferred(
   );
 }
 
-/** Other values of `meta.defer` than a list are the user's own metadata. */
+/** A `meta.defer` that is not a list is treated as the user's own metadata. */
 export function checkDeferral({ state, place }: IndexedState, problems: ChartProblems): void {
   const keys = state.meta?.defer;
   if (!Array.isArray(keys) || keys.every((key) => typeof key === "string" && key !== "")) return;

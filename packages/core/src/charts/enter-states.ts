@@ -8,16 +8,16 @@ interface Move {
 
 interface Entry {
   readonly entered: Set<IndexedState>;
-  /** States whose default way down was followed. */
+  /** States whose default descendants have been entered already. */
   readonly expanded: Set<IndexedState>;
 }
 
 /**
- * The states that taking a transition enters, those left and entered again included, as XState v5 and SCXML find them: the
- * targets, their default way down, their ancestors below the transition's domain, and the default way into the other regions
- * of every parallel state on the way, the domain itself included.
+ * The entry set of a transition, as XState v5 and SCXML compute it, including states that are exited and re-entered. It
+ * contains the targets, their default descendants, their ancestors below the transition domain, and the default
+ * descendants of the other regions of every parallel state involved, including the domain.
  *
- * Where a history state is on the way it holds more than one run enters: every place that could be remembered.
+ * For a history state the result is an over-approximation: it contains every state that the history could restore.
  */
 export function statesEnteredBy(
   index: StateIndex,
@@ -26,18 +26,21 @@ export function statesEnteredBy(
 ): ReadonlySet<IndexedState> {
   const entry: Entry = { entered: new Set(), expanded: new Set() };
   const declared = to.flatMap((path) => index.byPath.get(path) ?? []);
-  const targets = realTargets(index, declared);
+  const targets = effectiveTargets(index, declared);
   if (targets.length === 0) return entry.entered;
   const domain = domainOf(index, source, targets, reenter);
   enterBelow(index, targets, domain, entry);
-  // Without reenter a transition to its own source stays in it and enters its children only; by way of a history state
-  // XState enters it again all the same.
+  // Without `reenter`, a self-transition enters only the source's children. If it targets a history state, XState
+  // re-enters the source anyway.
   const isByHistory = declared.some(({ kind }) => kind === "history");
   if (domain === source && !isByHistory) entry.entered.delete(source);
   return entry.entered;
 }
 
-/** The state that stays active while its descendants change; undefined when the root itself is left. */
+/**
+ * The transition domain: the state that stays active while its descendants change. Undefined if the root itself is
+ * exited.
+ */
 function domainOf(
   { root }: StateIndex,
   source: IndexedState,
@@ -54,14 +57,14 @@ function domainOf(
   return shared ?? (reenter ? undefined : root);
 }
 
-/** Enter targets by their default way down, and what lies between them and `top`. */
+/** Enter the targets, their default descendants, and their ancestors below `top`. */
 function enterBelow(
   index: StateIndex,
   targets: readonly IndexedState[],
   top: IndexedState | undefined,
   entry: Entry,
 ): void {
-  for (const target of targets) enterDown(index, target, entry);
+  for (const target of targets) enterWithDescendants(index, target, entry);
   for (const target of targets) {
     for (const ancestor of ancestorsOf(target)) {
       if (ancestor === top) break;
@@ -72,7 +75,7 @@ function enterBelow(
   if (top !== undefined) enterOtherRegions(index, top, targets, entry);
 }
 
-/** Regions of a parallel state that no target lies in start where they start by default. */
+/** Regions of a parallel state that contain no target are entered at their initial states. */
 function enterOtherRegions(
   index: StateIndex,
   state: IndexedState,
@@ -80,18 +83,18 @@ function enterOtherRegions(
   entry: Entry,
 ): void {
   if (state.kind !== "parallel") return;
-  for (const region of realChildren(state)) {
-    const isAimedAt = targets.some((target) => target === region || isWithin(target, region));
-    if (!isAimedAt) enterDown(index, region, entry);
+  for (const region of nonHistoryChildren(state)) {
+    const containsTarget = targets.some((target) => target === region || isWithin(target, region));
+    if (!containsTarget) enterWithDescendants(index, region, entry);
   }
 }
 
-function enterDown(index: StateIndex, start: IndexedState, entry: Entry): void {
+function enterWithDescendants(index: StateIndex, start: IndexedState, entry: Entry): void {
   const stack = [start];
   for (let at = stack.pop(); at !== undefined; at = stack.pop()) {
     if (entry.expanded.has(at)) continue;
     entry.expanded.add(at);
-    if (at.kind === "history") enterBelow(index, realTargets(index, [at]), at.parent, entry);
+    if (at.kind === "history") enterBelow(index, effectiveTargets(index, [at]), at.parent, entry);
     else {
       entry.entered.add(at);
       stack.push(...defaultChildren(at));
@@ -99,20 +102,24 @@ function enterDown(index: StateIndex, start: IndexedState, entry: Entry): void {
   }
 }
 
-/** Targets with each history state replaced by every place it may lead to. */
-function realTargets(index: StateIndex, targets: readonly IndexedState[]): IndexedState[] {
+/** Replace each history state in `targets` with every state that it may restore. */
+function effectiveTargets(index: StateIndex, targets: readonly IndexedState[]): IndexedState[] {
   const found = new Set<IndexedState>(targets);
   for (const state of found) {
-    if (state.kind === "history") for (const place of rememberedBy(index, state)) found.add(place);
+    if (state.kind === "history")
+      for (const place of historyCandidates(index, state)) found.add(place);
   }
   return [...found].filter(({ kind }) => kind !== "history");
 }
 
-/** A history state leads wherever its parent has been, which the chart alone does not tell, or to its own default. */
-function rememberedBy(index: StateIndex, history: IndexedState): IndexedState[] {
-  const places = realChildren(history.parent);
+/**
+ * The chart alone does not determine the recorded history, so this returns every restorable state plus the default
+ * targets.
+ */
+function historyCandidates(index: StateIndex, history: IndexedState): IndexedState[] {
+  const places = nonHistoryChildren(history.parent);
   if (history.state.history === "deep") {
-    for (const place of places) places.push(...realChildren(place));
+    for (const place of places) places.push(...nonHistoryChildren(place));
   }
   const defaults = (history.state.target ?? []).flatMap(
     (target) => findTarget(index, history, target) ?? [],
@@ -124,12 +131,12 @@ function isWithin(state: IndexedState, ancestor: IndexedState): boolean {
   return ancestorsOf(state).includes(ancestor);
 }
 
-function realChildren(state: IndexedState | undefined): IndexedState[] {
+function nonHistoryChildren(state: IndexedState | undefined): IndexedState[] {
   return (state?.children ?? []).filter(({ kind }) => kind !== "history");
 }
 
 function defaultChildren(state: IndexedState): IndexedState[] {
-  if (state.kind === "parallel") return realChildren(state);
+  if (state.kind === "parallel") return nonHistoryChildren(state);
   const { initial } = state.state;
   const key = typeof initial === "string" ? initial : initial?.target;
   return state.children.filter((child) => child.keys.at(-1) === key);

@@ -1,21 +1,21 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** One thing wrong with a chart, and where. */
+/** A validation problem in a chart, with its location. */
 export interface ChartProblem {
-  /** Place in the chart in its normal form, for example `states.pay.on.PAID[0].target`; empty for the chart itself. */
+  /** The path in the normalised chart, for example `states.pay.on.PAID[0].target`; empty for the chart itself. */
   readonly path: string;
   readonly problem: string;
 }
 
 const PROBLEMS_SHOWN_MAX = 10;
 
-/** A chart, or the logic given for it, was refused. Nothing of it was loaded. */
+/** A chart or its logic is invalid, and was not loaded. */
 export class InvalidChartError extends SagascopeError {
   readonly code = "INVALID_CHART";
   readonly fault = "caller";
   /** Path of the first problem. */
   readonly path: string;
-  /** Everything that is wrong, in document order. */
+  /** All problems, in document order. */
   readonly problems: readonly ChartProblem[];
 
   constructor(chartId: string | undefined, problems: readonly ChartProblem[]) {
@@ -29,7 +29,7 @@ function describe(chartId: string | undefined, problems: readonly ChartProblem[]
   return `chart${chartId === undefined ? "" : ` '${chartId}'`} is invalid: ${problemsText(problems)}`;
 }
 
-/** The first problems on one line, each with its place in the chart. */
+/** Format the first few problems on one line, each with its path. */
 export function problemsText(problems: readonly ChartProblem[]): string {
   const shown = problems
     .slice(0, PROBLEMS_SHOWN_MAX)

@@ -49,7 +49,7 @@ describe("chartGraph", () => {
     ]);
   });
 
-  it("says what a state does while it is active", () => {
+  it("lists a state's services, timers, description and initial child", () => {
     expect(graph.states.find(({ path }) => path === "work.main.run")).toMatchObject({
       name: "run",
       invokes: [{ id: "w", src: "worker" }],
@@ -59,7 +59,7 @@ describe("chartGraph", () => {
     expect(graph.states.find(({ path }) => path === "work.main")?.initial).toBe("work.main.run");
   });
 
-  it("labels each transition with the chart's own name and its kind", () => {
+  it("labels each transition with its event name and kind", () => {
     expect(graph.transitions.map(({ from, event, kind, to }) => [from, event, kind, to])).toEqual([
       ["work", "done.state.job.work", "stateDone", ["end"]],
       ["work.main.run", "after.5000", "after", ["bad"]],
@@ -70,14 +70,14 @@ describe("chartGraph", () => {
     ]);
   });
 
-  it("gives every transition an id of its own, the same each time", () => {
+  it("gives every transition a unique, stable id", () => {
     const ids = graph.transitions.map(({ id }) => id);
 
     expect(new Set(ids).size).toBe(ids.length);
     expect(chartGraph(CHART).transitions.map(({ id }) => id)).toEqual(ids);
   });
 
-  it("says what a transition announces", () => {
+  it("includes the event that a transition publishes", () => {
     expect(graph.transitions.find(({ kind }) => kind === "after")?.publishes).toEqual({
       type: "xsm.job.transition.bad",
       fields: null,

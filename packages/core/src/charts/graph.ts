@@ -13,13 +13,13 @@ import {
   transitionGroupsOf,
 } from "./state-transitions.ts";
 
-/** A service of a state, as a drawing shows it. */
+/** An invoked service in a `ChartGraph`. */
 export interface GraphInvoke {
   readonly id: string;
   readonly src: string;
 }
 
-/** A state as a drawing shows it. */
+/** A state in a `ChartGraph`. */
 export interface GraphState {
   /** Dotted, without the machine id; empty for the root. */
   readonly path: string;
@@ -40,22 +40,25 @@ export interface GraphState {
   readonly description: string | undefined;
 }
 
-/** What a transition announces; `fields` are copied from the context, null sends the type alone. */
+/** The event that a transition publishes. `fields` are copied from the context; null publishes no data. */
 export interface GraphPublication {
   readonly type: string;
   readonly fields: readonly string[] | null;
-  /** The context field that is the whole data. */
+  /** The context field to use as the event's entire data. */
   readonly dataFrom?: string;
 }
 
-/** A transition as a drawing shows it. */
+/** A transition in a `ChartGraph`. */
 export interface GraphTransition {
   /** Stable within one chart: `<from>|<event>|<index>`. */
   readonly id: string;
   readonly from: string;
-  /** Paths of the targets as declared; empty when the transition stays where it is. */
+  /** Paths of the declared targets; empty for a targetless transition. */
   readonly to: readonly string[];
-  /** The chart's own name: `START`, `after.5000`, `done.invoke.x`, `error.platform.x`, `done.state.m.x`, `` for always. */
+  /**
+   * The event label: `START`, `after.5000`, `done.invoke.x`, `error.platform.x`, `done.state.m.x`, or empty for
+   * `always`.
+   */
   readonly event: string;
   readonly kind: TransitionKind;
   readonly guard: string | undefined;
@@ -65,7 +68,7 @@ export interface GraphTransition {
   readonly description: string | undefined;
 }
 
-/** A chart flattened: what a drawing, a diff or a prediction needs, in document order. */
+/** A chart as flat lists of states and transitions in document order, for diagrams, diffs and reachability analysis. */
 export interface ChartGraph {
   readonly id: string;
   /** The root first, then each state before its children. */
@@ -83,7 +86,7 @@ export function chartGraph(chart: Chart): ChartGraph {
   };
 }
 
-/** The transitions that start in one state. */
+/** A state's outgoing transitions. */
 export function graphTransitionsOf(
   chart: Chart,
   index: StateIndex,
@@ -116,7 +119,9 @@ function graphState(indexed: IndexedState, machineId: string): GraphState {
   };
 }
 
-/** Build the one description of a transition that drawing, prediction, publication and the step all share. */
+/**
+ * Build the description of a transition that is shared by diagrams, reachability analysis, publications and the step.
+ */
 export function graphTransition(
   chart: Chart,
   index: StateIndex,
@@ -156,7 +161,7 @@ function publicationOf(
   return { type, fields, ...(dataFrom === undefined ? {} : { dataFrom }) };
 }
 
-/** Type of the envelope that says a machine has entered a state: `xsm.<machine>.transition.<state>`. */
+/** The type of the event published when a machine enters a state: `xsm.<machine>.transition.<state>`. */
 export function transitionEventType(machineId: string, statePath: string): string {
   return `xsm.${machineId}.transition.${statePath === "" ? machineId : statePath}`;
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 
 const IMPORT = /^(?:import|export)\s[^;]*?from "([^"]+)";/gms;
 
-/** Everything that loading a module loads, types left out; names of packages as they are. */
+/** A module's transitive imports, excluding type-only ones. Packages appear by name. */
 function loadedBy(entry: string): Set<string> {
   const seen = new Set<string>([new URL(entry, import.meta.url).href]);
   for (const url of seen) {
@@ -20,13 +20,13 @@ function packagesLoadedBy(entry: string): string[] {
   return [...loadedBy(entry)].filter((name) => !name.startsWith("file:"));
 }
 
-describe("the door for browsers", () => {
-  it("loads no package and nothing of Node", () => {
+describe("the browser entry point", () => {
+  it("imports no packages or Node built-ins", () => {
     expect(packagesLoadedBy("./index.ts")).toEqual([]);
     expect(packagesLoadedBy("../asyncapi/asyncapi-document.ts")).toEqual([]);
   });
 
-  it("is watched by a check that would notice", () => {
+  it("is checked by a scan that detects such imports in other modules", () => {
     expect(packagesLoadedBy("./compile-chart.ts")).toContain("xstate");
     expect(packagesLoadedBy("./structure-hash.ts")).toContain("node:crypto");
   });

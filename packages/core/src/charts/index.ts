@@ -1,4 +1,4 @@
-/** The browser-safe part of charts: reading, drawing and predicting. Compiling and stepping are not in here. */
+/** The browser-safe chart API: parsing, graphs and reachability. It excludes compiling and stepping. */
 export type {
   Chart,
   ChartAction,

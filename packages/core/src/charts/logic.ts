@@ -9,7 +9,7 @@ export interface ServiceCall {
   readonly subject: string;
   /** `input` of the invoke in the chart; null when it has none, and for actions. */
   readonly input: JsonValue;
-  /** Context of the instance as committed by the step that asked for this call. */
+  /** The instance's context as committed by the step that scheduled this call. */
   readonly context: JsonObject;
   /** The triggering event, under its name in the chart. */
   readonly event: { readonly type: string; readonly payload?: JsonValue };
@@ -21,9 +21,9 @@ export interface ServiceCall {
   readonly stepIdempotencyKey?: string;
   /** 1 on the first attempt. */
   readonly attempt: number;
-  /** What an earlier attempt passed to `saveProgress` last. */
+  /** The last value that an earlier attempt passed to `saveProgress`. */
   readonly progress?: JsonValue;
-  /** Aborted when the state was left, the lease was lost or the worker stops. */
+  /** Aborted when the state is exited, the lease is lost or the worker stops. */
   readonly signal: AbortSignal;
 }
 
@@ -31,7 +31,7 @@ export interface ServiceCall {
 // biome-ignore lint/suspicious/noConfusingVoidType: a service that returns nothing is written without a return.
 export type Service = (call: ServiceCall) => Promise<JsonValue | void>;
 
-/** What a call of an XState machine stores besides its arguments. */
+/** The data stored for an XState machine's call, in addition to its arguments. */
 export interface ActorCall {
   /** A `message` is an event for the `receive` listeners of a callback. */
   readonly kind: "promise" | "callback" | "action" | "message";
@@ -46,9 +46,9 @@ export interface ActorCall {
   /** Paths start at `input`, `params`, `context` or `event`. */
   readonly revive?: readonly Revival[];
   readonly hasNoInput?: true;
-  /** A machine above it has a transition for its failure. */
+  /** Set if an ancestor machine has a transition for this actor's failure. */
   readonly isErrorHandled?: true;
-  /** XState's own type of the event that led to an action. */
+  /** The XState type of the event that triggered an action. */
   readonly eventType?: string;
   /** Hash of an inline action's source. */
   readonly hash?: string;
@@ -65,7 +65,7 @@ export interface LogicArgs {
   readonly event: any;
 }
 
-/** A synchronous, pure function. Spelled as a method, so that its author may declare narrower parameters. */
+/** A synchronous, pure function. Declared as a method, so that implementations may use narrower parameter types. */
 interface PureLogic<Result> {
   call(args: LogicArgs, params: JsonValue | undefined): Result;
 }
@@ -94,16 +94,16 @@ export interface RepeatedWait {
   readonly totalMs: number;
 }
 
-/** How the items of a `forEach` step, or of its compensation, are called. */
+/** How a `forEach` step, or its compensation, calls a service for its items. */
 export interface ItemGroup {
   /** The service that is called for each item. */
   readonly src: string;
   readonly concurrency: number;
-  /** Of a step: its pure `items` function, for a deploy preview, which calls no service. */
+  /** For a step: its pure `items` function, used by the deploy preview, which calls no services. */
   readonly select?: (args: { readonly context: never }) => unknown;
-  /** Of a step: the service that compensates an item, and whether it also does so for a failed one. */
+  /** For a step: the service that compensates an item, and whether failed items are compensated too. */
   readonly compensation?: { readonly src: string; readonly isOnFailure: boolean };
-  /** Of a compensation: its step. */
+  /** For a compensation: the step that it compensates. */
   readonly undoes?: { readonly step: string; readonly isOnFailure: boolean };
 }
 
@@ -128,9 +128,9 @@ export interface MachineLogic {
   readonly keyPerAttempt?: readonly string[];
   /** Set by `sagaBuilder`: whether a step's last error pauses the saga instead of failing it. */
   readonly pauseOn?: (error: unknown) => boolean;
-  /** Set by `sagaBuilder`: the calls that stand for the items of a `forEach`, by `invoke.src`. */
+  /** Set by `sagaBuilder`: the calls that expand into one call per `forEach` item, by `invoke.src`. */
   readonly itemGroups?: Readonly<Record<string, ItemGroup>>;
-  /** Set by `sagaBuilder`: problems of the declaration, which a worker logs when it starts. */
+  /** Set by `sagaBuilder`: warnings about the saga's definition, which a worker logs at startup. */
   readonly warnings?: readonly string[];
   /** Bounds of retry delays, by delay name. Needed to detect overdue instances. */
   readonly waits?: Readonly<Record<string, RepeatedWait>>;

@@ -1,10 +1,10 @@
 import type { GraphPublication, GraphTransition } from "./graph.ts";
 
-/** A transition that a step took, in the chart's own words. */
+/** A transition that a step took, described with the chart's names. */
 export interface TakenTransition {
   /** Id of the transition in `chartGraph`. */
   readonly id: string;
-  /** `START`, `after.5000`, `done.invoke.x`, `error.platform.x`, `done.state.m.x`, `` for always. */
+  /** `START`, `after.5000`, `done.invoke.x`, `error.platform.x`, `done.state.m.x`, or empty for `always`. */
   readonly event: string;
   readonly from: string;
   readonly to: readonly string[];
@@ -12,7 +12,7 @@ export interface TakenTransition {
   readonly actions: readonly string[];
 }
 
-/** What a marker reports when XState comes past it. */
+/** The entry, exit or transition that a marker action records. */
 export type Mark =
   | { readonly kind: "entered"; readonly state: MarkedState }
   | { readonly kind: "exited"; readonly state: MarkedState }
@@ -22,11 +22,10 @@ export type Mark =
       readonly publishes: GraphPublication | undefined;
     };
 
-/** The part of a state that a step reports about it. */
 export interface MarkedState {
   readonly path: string;
   readonly id: string;
-  /** Type of the envelope announced on entry; undefined when the state is not tagged for it. */
+  /** The type of the event published on entry; undefined if the state is not tagged `publish`. */
   readonly publishes: string | undefined;
 }
 
@@ -35,20 +34,20 @@ const MARK = Symbol("sagascope.mark");
 type Marker = (() => void) & { readonly [MARK]?: Mark };
 
 /**
- * An inline action that does nothing but show that XState came past: written first into each entry, exit and
- * transition. Inspection events list the transitions that were enabled, pre-empted ones included; the markers run
- * only for those taken, and in the exact order.
+ * A no-op inline action that is prepended to every entry, exit and transition, to trace what XState executes.
+ * Inspection events would not do: they list all enabled transitions, including pre-empted ones, whereas markers run
+ * only for those taken, in execution order.
  */
 export function createMarker(mark: Mark): () => void {
   return Object.assign(() => undefined, { [MARK]: Object.freeze(mark) });
 }
 
-/** The mark of an action that XState is about to execute, if it is one of ours. */
+/** The mark of an action that XState is about to execute, or undefined if it is not a marker. */
 export function markOf(exec: unknown): Mark | undefined {
   return typeof exec === "function" ? (exec as Marker)[MARK] : undefined;
 }
 
-/** The report about one transition, built once at compile time and shared by every step that takes it. */
+/** Built once at compile time, and shared by every step that takes the transition. */
 export function takenTransition(graph: GraphTransition): TakenTransition {
   const { id, event, from, to, guard, actions } = graph;
   return Object.freeze({ id, event, from, to, ...(guard === undefined ? {} : { guard }), actions });

@@ -7,7 +7,7 @@ const EVENTS = ["order", "order.placed", "order.placed.twice", "order.line", "or
 
 describe("matchesEvent", () => {
   it.each(KEYS.flatMap((key) => EVENTS.map((event) => ({ key, event }))))(
-    "says of $event under $key what XState does",
+    "agrees with XState on whether $event matches $key",
     ({ key, event }) => {
       const machine = createMachine({
         initial: "before",

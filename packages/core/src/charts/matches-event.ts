@@ -1,6 +1,6 @@
 /**
- * Whether an event falls under the key of a transition, as XState v5 has it: `*` takes everything, `order.*` takes `order` and
- * whatever is below it.
+ * Whether an event matches a transition's event descriptor, as in XState v5: `*` matches everything, and `order.*`
+ * matches `order` and any name under it.
  */
 export function matchesEvent(event: string, key: string): boolean {
   if (key === "*" || key === event) return true;

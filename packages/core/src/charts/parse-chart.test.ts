@@ -20,7 +20,7 @@ function problemsOf(chart: unknown): string[] {
 const withA = (a: object, rest: object = {}) => ({ ...BASE, ...rest, states: { a, b: {} } });
 
 describe("parseChart", () => {
-  it("accepts every golden chart, and its own output again unchanged", () => {
+  it("accepts every golden chart and is idempotent", () => {
     for (const { chart } of readGolden<{ chart: unknown }[]>("charts")) {
       const parsed = parseChart(chart);
 
@@ -28,7 +28,7 @@ describe("parseChart", () => {
     }
   });
 
-  it("names the place of a target that leads nowhere", () => {
+  it("reports the path of an unknown target", () => {
     const pay = { on: { PAID: { target: "nowhere" } } };
 
     const problems = problemsOf({ id: "m", initial: "pay", states: { pay } });
@@ -82,11 +82,11 @@ describe("parseChart", () => {
       "states.a.initial: 'h' is a history state without a target",
     ],
     ["a wildcard in the middle", withA({ on: { "a.*.b": "b" } }), 'states.a.on["a.*.b"]'],
-  ])("refuses %s with its place", (_what, chart, expected) => {
+  ])("rejects %s and reports its path", (_what, chart, expected) => {
     expect(problemsOf(chart).join("\n")).toContain(expected);
   });
 
-  it("refuses transition meta that is not an object [OBX-05]", () => {
+  it("rejects transition meta that is not an object [OBX-05]", () => {
     for (const meta of ["x", 1, true, ["publish"]]) {
       const problems = problemsOf(withA({ on: { E: { target: "b", meta } } }));
 
@@ -97,7 +97,7 @@ describe("parseChart", () => {
   });
 
   it.each(readGolden<{ publish: unknown }[]>("publish_meta_errors"))(
-    "refuses meta.publish = $publish when the chart is loaded [OBX-04]",
+    "rejects meta.publish = $publish when the chart is loaded [OBX-04]",
     ({ publish }) => {
       const problems = problemsOf(withA({ on: { E: { target: "b", meta: { publish } } } }));
 
@@ -107,19 +107,19 @@ describe("parseChart", () => {
   );
 
   it.each(["xstate.init", "done.x", "error.x", "after.5", "done.*", "error.platform.other", " "])(
-    "refuses '%s' as an event of a chart, since only the engine may send it",
+    "rejects the reserved event name '%s'",
     (name) => {
       expect(problemsOf(withA({ on: { [name]: "b" } }))).toHaveLength(1);
     },
   );
 
-  it("lists everything that is wrong at once", () => {
+  it("reports all problems at once", () => {
     const problems = problemsOf(withA({ on: { E: "x" }, entry: 5, invoke: {}, extra: 1 }));
 
     expect(problems.length).toBeGreaterThan(2);
   });
 
-  it("refuses two services of one id that could run at once", () => {
+  it("rejects two services with the same id that could run concurrently", () => {
     const region = { initial: "x", states: { x: { invoke: { id: "svc", src: "s" } } } };
     const inParallel = { id: "m", type: "parallel", states: { one: region, two: region } };
     const inTurn = { id: "m", initial: "one", states: { one: region, two: region } };
@@ -129,8 +129,8 @@ describe("parseChart", () => {
   });
 });
 
-describe("older spellings", () => {
-  it("reads cond, internal: false and string actions as XState v5 has them", () => {
+describe("XState v4 syntax", () => {
+  it("normalises cond, internal: false and string actions to XState v5", () => {
     const chart = parseChart(
       withA({ on: { E: { target: "b", cond: "ok", internal: false, actions: "x" } } }),
     );
@@ -140,7 +140,7 @@ describe("older spellings", () => {
     ]);
   });
 
-  it("moves done.invoke.x and error.platform.x to the invoke they mean", () => {
+  it("moves done.invoke.x and error.platform.x to the matching invoke", () => {
     const chart = parseChart(
       withA({
         invoke: { id: "x", src: { type: "work" } },
@@ -177,29 +177,29 @@ describe("older spellings", () => {
     expect(chart.states?.a?.always).toEqual([{ target: ["b"] }]);
   });
 
-  it("gives an invoke without id the one XState would give it", () => {
+  it("gives an invoke without an id XState's default id", () => {
     const chart = parseChart(withA({ invoke: [{ src: "one" }, { src: "two" }] }));
 
     expect(chart.states?.a?.invoke?.map(({ id }) => id)).toEqual(["0.m.a", "1.m.a"]);
   });
 });
 
-describe("hostile charts", () => {
-  it("refuses depth that would overflow a recursive reader", () => {
+describe("malicious charts", () => {
+  it("rejects nesting that would overflow the call stack", () => {
     let chart: object = {};
     for (let depth = 0; depth < 100_000; depth += 1) chart = { initial: "a", states: { a: chart } };
 
     expect(problemsOf(chart)).toEqual([expect.stringContaining("nested deeper than")]);
   });
 
-  it("refuses a chart that contains itself", () => {
+  it("rejects a cyclic chart", () => {
     const chart: Record<string, unknown> = { id: "m" };
     chart.states = { a: chart };
 
     expect(problemsOf(chart)).toEqual([expect.stringContaining("nested deeper than")]);
   });
 
-  it("refuses more states than anyone draws", () => {
+  it("rejects more than 2,000 states", () => {
     const names = Array.from({ length: 3_000 }, (_, at) => [`s${at}`, {}]);
 
     expect(problemsOf({ id: "m", initial: "s0", states: Object.fromEntries(names) })).toEqual([
@@ -213,11 +213,11 @@ describe("hostile charts", () => {
     ["not a number", { ...BASE, context: { n: Number.NaN } }],
     ["a list", [BASE]],
     ["nothing", null],
-  ])("refuses %s", (_what, chart) => {
+  ])("rejects %s", (_what, chart) => {
     expect(() => parseChart(chart)).toThrow(InvalidChartError);
   });
 
-  it("keeps no part of the object it was given", () => {
+  it("shares no references with its input", () => {
     const context = { items: [1] };
     const chart = parseChart({ ...BASE, context });
 

@@ -14,7 +14,7 @@ import {
 } from "./parse-values.ts";
 import { derivedFactsOf } from "./xstate/derived-facts.ts";
 
-/** Switches of XState v4 and of editors that change nothing here; read past, not kept. */
+/** XState v4 and editor options that have no effect here. They are accepted and dropped. */
 const IGNORED_KEYS =
   "$schema predictableActionArguments preserveActionOrder strict types tsTypes schema schemas".split(
     " ",
@@ -24,11 +24,11 @@ const EDITOR_CODE = /^\s*\{\{.*\}\}\s*$/s;
 const ROOT_KEYS = new Set([...STATE_KEYS, "version", "context", ...IGNORED_KEYS]);
 
 /**
- * Parse a chart from untrusted JSON, strictly: what XState would ignore in silence (unknown keys, `cond`, targets that
- * lead nowhere, a malformed `meta.publish`) is an error with its place, or is normalised when it is an older spelling.
+ * Strictly parse a chart from untrusted JSON. Anything that XState would silently ignore (unknown keys, `cond`, unknown
+ * targets, a malformed `meta.publish`) is either reported with its path or, if it is older syntax, normalised.
  * Idempotent: `parseChart(parseChart(x))` equals `parseChart(x)`.
  *
- * @throws {InvalidChartError} if anything is wrong; it lists every problem found
+ * @throws {InvalidChartError} listing every problem found
  */
 export function parseChart(json: unknown): Chart {
   const problems = collectProblems();
@@ -57,7 +57,7 @@ function parseRoot(json: Record<string, unknown>, problems: ChartProblems): Char
   return compact({ id, version, context, ...body, ...meta });
 }
 
-/** A chart cannot run code, so it is kept in `meta.contextCode` and the logic has to supply the context. */
+/** A chart cannot run code, so editor code is kept in `meta.contextCode` and the logic must supply the context. */
 function contextCodeOf({ context }: Record<string, unknown>): string | undefined {
   return typeof context === "string" && EDITOR_CODE.test(context) ? context : undefined;
 }

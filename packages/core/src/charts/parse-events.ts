@@ -4,7 +4,7 @@ import { shown } from "./chart-problems.ts";
 import { parseTransitions } from "./parse-transition.ts";
 import { isRecord, type Place, placeAt, placeOf } from "./parse-values.ts";
 
-/** What the `on` of a state says, once older spellings are sorted to where XState v5 has them. */
+/** A state's parsed `on`, with v4-style keys moved to their XState v5 locations. */
 export interface ParsedEvents {
   readonly on: Record<string, ChartTransition[]>;
   readonly always: readonly ChartTransition[];
@@ -19,7 +19,7 @@ const INVOKE_KEY =
 const SPAWNED_KEY = /^xstate\.(done|error)\.actor\../s;
 const STATE_DONE_KEY = /^(?:xstate\.)?done\.state\.(.+)$/s;
 
-/** Parse `on` of the state with the XState id `stateId`, whose own services are `invokes`. */
+/** Parse the `on` of the state with XState id `stateId`. `invokes` are that state's services. */
 export function parseEvents(
   value: unknown,
   stateId: string,
@@ -38,7 +38,7 @@ export function parseEvents(
     return parsed;
   }
   for (const [key, transitions] of Object.entries(value)) {
-    // `undefined` is XState's forbidden transition: it takes the event, so that no parent state does.
+    // `undefined` is XState's forbidden transition: it consumes the event, so that no ancestor handles it.
     const candidates = parseTransitions(
       transitions === undefined ? {} : transitions,
       placeOf(place, key),
@@ -85,8 +85,8 @@ function checkEventKey(key: string, place: Place): void {
 }
 
 /**
- * Parse `after`: an object by delay, or the list XState v4 allowed, whose items carry their `delay`.
- * Numeric delays get one spelling, since the spelling becomes part of an event name.
+ * Parse `after`: an object keyed by delay, or XState v4's list of transitions with a `delay` each. Numeric delays are
+ * normalised, because they become part of an event name.
  */
 export function parseAfter(value: unknown, place: Place): Record<string, ChartTransition[]> {
   const after: Record<string, ChartTransition[]> = {};

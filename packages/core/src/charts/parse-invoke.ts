@@ -16,7 +16,7 @@ import {
 
 const INVOKE_KEYS = new Set("id src input onDone onError description meta".split(" "));
 
-/** Services of one state. An invoke without id gets the one XState would give it: `<index>.<state id>`. */
+/** Parse a state's services. An invoke without an id gets XState's default: `<index>.<state id>`. */
 export function parseInvokes(value: unknown, stateId: string, place: Place): ChartInvoke[] {
   const invokes = toList(value).flatMap(
     (one, index) => parseInvoke(one, `${index}.${stateId}`, placeAt(place, index)) ?? [],

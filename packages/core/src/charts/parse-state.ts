@@ -16,7 +16,6 @@ import {
   toList,
 } from "./parse-values.ts";
 
-/** Keys a state may have. */
 export const STATE_KEYS = (
   "id type initial history target states on always after onDone invoke entry exit tags output " +
   "description meta"
@@ -27,7 +26,7 @@ const TYPES = ["atomic", "compound", "parallel", "final", "history"];
 const FINAL_REFUSES = ["states", "initial", "invoke", "after", "always", "onDone"];
 const HISTORY_REFUSES = [...FINAL_REFUSES, "on", "entry", "exit"];
 
-/** Parse one state below the root; `defaultId` is the id XState gives it when it names none. */
+/** Parse a non-root state. `defaultId` is the id that XState uses if the state has none. */
 export function parseState(value: unknown, defaultId: string, place: Place): ChartState {
   if (!isRecord(value)) {
     place.problems.add(place.path, `must be a state object, got ${shown(value)}`);
@@ -69,7 +68,7 @@ export function parseStateBody(
   });
 }
 
-/** XState builds default ids from the keys on the way down, whatever ids the ancestors have. */
+/** XState builds default ids from the path of state keys, ignoring any custom ids of ancestors. */
 function parseStates(value: unknown, idBase: string, place: Place): Record<string, ChartState> {
   const states: Record<string, ChartState> = {};
   if (value === undefined || value === null) return states;

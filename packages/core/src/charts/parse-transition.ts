@@ -19,7 +19,7 @@ const TRANSITION_KEYS = new Set(
   "target guard cond actions reenter internal description meta".split(" "),
 );
 const REFERENCE_KEYS = new Set(["type", "params"]);
-/** Names XState keeps for its own built-ins; a chart is data and cannot hold those. */
+/** Reserved for XState's built-ins, which a JSON chart cannot contain. */
 const ENGINE_NAME = /^xstate\./;
 
 /** Transitions of one event: a target, an object, or a list of either. */
@@ -52,7 +52,7 @@ function parseTransition(value: unknown, place: Place): ChartTransition | undefi
   });
 }
 
-/** Target texts; whether they lead anywhere is known only once all states are. */
+/** Parse targets as strings. They are resolved later, once all states are known. */
 export function parseTargets(value: unknown, place: Place): string[] {
   return toList(value).flatMap((one) => parseName(one, place) ?? []);
 }

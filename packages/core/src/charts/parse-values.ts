@@ -1,11 +1,11 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { type ChartProblems, joinPath, shown } from "./chart-problems.ts";
 
-/** A value of the chart and where it stands; problems go to the list that the whole parse shares. */
+/** The current path in the chart, and the problem list shared by the whole parse. */
 export interface Place {
   readonly path: string;
   readonly problems: ChartProblems;
-  /** In a chart that `fromXState` derived, event keys mean what they mean to XState 5, and nothing else. */
+  /** In a chart derived by `fromXState`, event keys are taken literally, as XState 5 does, without v4 normalisation. */
   readonly isDerived?: boolean;
 }
 
@@ -17,12 +17,11 @@ export function placeAt(place: Place, index: number): Place {
   return { ...place, path: `${place.path}[${index}]` };
 }
 
-/** A JSON object that is not an array. */
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return value !== null && typeof value === "object" && !Array.isArray(value);
 }
 
-/** One or many, as XState spells most lists; `null` and absence are none. */
+/** XState accepts a single item for most lists. `null` and `undefined` give an empty list. */
 export function toList(value: unknown): readonly unknown[] {
   if (value === undefined || value === null) return [];
   return Array.isArray(value) ? value : [value];
@@ -41,21 +40,21 @@ export function refuseUnknownKeys(
   }
 }
 
-/** A non-empty string, or undefined with the problem reported. */
+/** Parse a non-empty string. Otherwise report a problem and return undefined. */
 export function parseName(value: unknown, place: Place): string | undefined {
   if (typeof value === "string" && value !== "") return value;
   place.problems.add(place.path, `must be a non-empty string, got ${shown(value)}`);
   return undefined;
 }
 
-/** A string that may be absent. */
+/** Parse an optional string. */
 export function parseText(value: unknown, place: Place): string | undefined {
   if (value === undefined || value === null || typeof value === "string") return value ?? undefined;
   place.problems.add(place.path, `must be a string, got ${shown(value)}`);
   return undefined;
 }
 
-/** An object that may be absent, `meta` above all. */
+/** Parse an optional object, such as `meta`. */
 export function parseObject(value: unknown, place: Place): JsonObject | undefined {
   if (value === undefined || value === null) return undefined;
   if (isRecord(value)) return copyJson(value) as JsonObject;
@@ -68,10 +67,10 @@ export function copyJson(value: unknown): JsonValue {
   return JSON.parse(JSON.stringify(value)) as JsonValue;
 }
 
-/** Keys whose value is the user's data, in which an empty list is a value like any other. */
+/** Keys that hold user data, where an empty list is meaningful and must be kept. */
 const DATA_KEYS = new Set(["input", "output"]);
 
-/** Leave absent and empty parts out, so that equal charts have equal JSON. */
+/** Omit undefined values and empty lists, so that equivalent charts have identical JSON. */
 export function compact<T extends object>(value: T): T {
   const entries = Object.entries(value).filter(([key, part]) => {
     if (part === undefined) return false;

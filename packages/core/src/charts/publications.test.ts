@@ -19,7 +19,7 @@ describe("publicationsOf", () => {
     expect(publicationsOf(parseChart(golden.chart))).toEqual(golden.publish_specs);
   });
 
-  it("calls the tag of announced states 'publish' [OBX-08]", () => {
+  it("publishes states tagged 'publish' [OBX-08]", () => {
     const tagged = { id: "m", initial: "a", states: { a: { tags: PUBLISH_TAG } } };
 
     expect(PUBLISH_TAG).toBe("publish");

@@ -4,19 +4,21 @@ import { PUBLISH_TAG } from "./publish-declaration.ts";
 import { type IndexedState, indexStates } from "./state-index.ts";
 import { derivedFactsOf } from "./xstate/derived-facts.ts";
 
-/** One envelope that a chart declares it may publish. */
+/** An event that a chart declares it may publish. */
 export interface PublicationSpec {
   readonly type: string;
   readonly source: "transition" | "state";
   /** Machine id and state path: `order.open`. */
   readonly from: string;
-  /** The chart's own event name; null for a state's entry. */
+  /** The triggering event's label; null for a publication on state entry. */
   readonly event: string | null;
-  /** Context fields copied into the data; null when there is none, or when all of it goes. */
+  /** Context fields copied into the data; null if there is no data, or if the whole context is published. */
   readonly fields: readonly string[] | null;
 }
 
-/** Everything a chart declares it publishes, in document order; one declaration a line, repeats of a type included. */
+/**
+ * All publications that a chart declares, in document order. There is one entry per declaration, so types may repeat.
+ */
 export function publicationsOf(chart: Chart): PublicationSpec[] {
   const index = indexStates(chart);
   const declared = index.all.flatMap((state) => [

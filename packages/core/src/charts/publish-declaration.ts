@@ -2,15 +2,15 @@ import type { JsonValue } from "../kernel/json.ts";
 import { type ChartProblems, joinPath } from "./chart-problems.ts";
 import { isRecord } from "./parse-values.ts";
 
-/** Tag of a state whose entry is announced with the whole context. */
+/** Entering a state with this tag publishes an event with the whole context. */
 export const PUBLISH_TAG = "publish";
 
-/** What `meta.publish` of a transition says, with `true` not yet turned into a type. */
+/** A transition's parsed `meta.publish`, before `true` is resolved to an event type. */
 export type PublishDeclaration =
   | { readonly kind: "none" }
-  /** `true`: the type follows from the target of the transition. */
+  /** `true`: the type is derived from the transition's target. */
   | { readonly kind: "derived" }
-  /** `fields` undefined announces the type alone, without data. */
+  /** Without `fields` or `dataFrom`, the event has no data. */
   | {
       readonly kind: "typed";
       readonly type: string;
@@ -32,7 +32,7 @@ export function readPublish(publish: JsonValue | undefined): PublishDeclaration 
   return { kind: "typed", type, fields: publish.data as readonly string[] };
 }
 
-/** Refuse a malformed `meta.publish` when the chart is read: at run time it would only stay silent. */
+/** Reject a malformed `meta.publish` at parse time; at run time it would silently publish nothing. */
 export function checkPublish(publish: unknown, path: string, problems: ChartProblems): void {
   if (publish === undefined || publish === null || typeof publish === "boolean") return;
   if (typeof publish === "string") {

@@ -1,8 +1,8 @@
 const pure = new WeakSet<object>();
 
 /**
- * Vouch for a function of ours: it changes nothing of what it is given, so that it may be given what others hold too. Logic of
- * users is given copies.
+ * Mark one of the engine's own functions as never mutating its arguments, so that it can be passed shared values. User
+ * logic receives copies.
  */
 export function vouchPure<T extends (...args: never[]) => unknown>(logic: T): T {
   pure.add(logic);

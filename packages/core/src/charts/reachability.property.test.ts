@@ -23,13 +23,13 @@ const WALKS = sized(50, 150);
 const TIMEOUT_MS = 120_000;
 const FAILED = "error.platform.";
 
-/** What an instance waits for. */
+/** An instance's pending services and timers. */
 interface Waiting {
   readonly services: ReadonlySet<string>;
   readonly timers: ReadonlyMap<string, string>;
 }
 
-/** A chart whose guard tosses a coin: whatever reachability takes to be open, open it is. */
+/** Compile a chart with a pseudo-random guard, so that it can go either way, as reachability analysis assumes. */
 function machineOf(chart: object, seed: number): CompiledMachine {
   let state = seed;
   const toss = () => {
@@ -66,7 +66,7 @@ function waitingAfter(before: Waiting, event: EngineEvent, step: StepResult): Wa
   return { services, timers };
 }
 
-/** Walk a chart; what a step that fails would have done is never seen, as in the engine. */
+/** Take a random walk through a chart. As in the engine, a failed step has no effect. */
 function walk(machine: CompiledMachine, choices: readonly number[]): readonly StepResult[] {
   const none: Waiting = { services: new Set(), timers: new Map() };
   const first = orFailed(() => startInstance(machine));
@@ -102,49 +102,55 @@ const walks = fc.record({
   choices: fc.array(fc.nat(), { minLength: 1, maxLength: STEPS_MAX }),
 });
 
-/** What a step did that was not foretold, in words; nothing if all of it was. */
-type Surprises = (foretold: Reachability, step: StepResult, isNext: boolean) => readonly string[];
+/** Describes each way in which a step contradicts a prediction; empty if there are none. */
+type FindMispredictions = (
+  predicted: Reachability,
+  step: StepResult,
+  isNext: boolean,
+) => readonly string[];
 
-/** Walk many charts, and hold each step against what was foretold at every moment before it. */
-function expectNoSurprise(surprisesOf: Surprises): void {
+/** Walk many charts, and check each step against the predictions made at every earlier step. */
+function expectPredicted(findMispredictions: FindMispredictions): void {
   fc.assert(
     fc.property(walks, ({ chart, seed, choices }) => {
       const machine = machineOf(chart, seed);
       const steps = walk(machine, choices);
-      const foretold = steps.map(({ states }) => reachabilityOf(machine.chart, states));
-      const surprises = steps.flatMap((step, at) =>
-        foretold
+      const predicted = steps.map(({ states }) => reachabilityOf(machine.chart, states));
+      const mispredictions = steps.flatMap((step, at) =>
+        predicted
           .slice(0, at)
           .flatMap((reach, before) =>
-            surprisesOf(reach, step, before === at - 1).map((what) => `${before} > ${at}: ${what}`),
+            findMispredictions(reach, step, before === at - 1).map(
+              (what) => `${before} > ${at}: ${what}`,
+            ),
           ),
       );
-      expect(surprises).toEqual([]);
+      expect(mispredictions).toEqual([]);
     }),
     { numRuns: WALKS },
   );
 }
 
-describe("what reachabilityOf foretells of random charts", () => {
-  it("holds every state that a walk enters afterwards", { timeout: TIMEOUT_MS }, () => {
-    expectNoSurprise(({ reachable, unreachable }, { entered, states }) => [
+describe("reachabilityOf on random charts", () => {
+  it("predicts every state that a walk later enters", { timeout: TIMEOUT_MS }, () => {
+    expectPredicted(({ reachable, unreachable }, { entered, states }) => [
       ...entered.filter((path) => path !== "" && !reachable.includes(path)),
       ...states.filter((path) => unreachable.includes(path)),
     ]);
   });
 
-  it("holds the transition that the next step takes first", { timeout: TIMEOUT_MS }, () => {
-    expectNoSurprise(({ possibleNext }, { transitions: [first] }, isNext) =>
+  it("predicts the first transition of the next step", { timeout: TIMEOUT_MS }, () => {
+    expectPredicted(({ possibleNext }, { transitions: [first] }, isNext) =>
       isNext && first !== undefined && !possibleNext.some(({ id }) => id === first.id)
         ? [first.id]
         : [],
     );
   });
 
-  it("holds every service that is called afterwards, and whether its failure is handled", {
+  it("predicts every service that is later called, and whether its failure is handled", {
     timeout: TIMEOUT_MS,
   }, () => {
-    expectNoSurprise(({ mayStillFail }, { effects, transitions }) => [
+    expectPredicted(({ mayStillFail }, { effects, transitions }) => [
       ...effects
         .filter(
           ({ kind, ref }) =>
@@ -161,7 +167,7 @@ describe("what reachabilityOf foretells of random charts", () => {
     ]);
   });
 
-  it("tells each state as active, reachable or unreachable, and nothing of an instance that has ended", {
+  it("classifies each state as active, reachable or unreachable, and predicts nothing for a finished instance", {
     timeout: TIMEOUT_MS,
   }, () => {
     fc.assert(
@@ -175,20 +181,20 @@ describe("what reachabilityOf foretells of random charts", () => {
             expect([possibleNext, reachable, mayStillFail]).toEqual([[], [], []]);
           }
           expect(reachable.filter((path) => unreachable.includes(path))).toEqual([]);
-          const untold = all
+          const unclassified = all
             .filter(({ path, kind }) => path !== "" && kind !== "history")
             .map(({ path }) => path)
             .filter((path) => !reachable.includes(path) && !unreachable.includes(path));
           const isActive = (path: string) =>
             states.some((leaf) => `${leaf}.`.startsWith(`${path}.`));
-          expect(untold.filter((path) => !isActive(path))).toEqual([]);
+          expect(unclassified.filter((path) => !isActive(path))).toEqual([]);
         }
       }),
       { numRuns: WALKS },
     );
   });
 
-  it("are charts that are worth it: much is taken, much cannot be reached any more", () => {
+  it("is tested on non-trivial charts, with many transitions taken and many unreachable states", () => {
     let taken = 0;
     let unreachable = 0;
     fc.assert(

@@ -3,7 +3,7 @@ import { readGolden } from "../testing/fixtures/golden.ts";
 import { parseChart } from "./parse-chart.ts";
 import { reachabilityOf } from "./reachability.ts";
 
-/** START, then reserve (undone by releaseStock), then charge. */
+/** START, then reserve (compensated by releaseStock), then charge. */
 const saga = parseChart(
   readGolden<{ name: string; chart: unknown }[]>("sagas").find(
     ({ name }) => name === "doc_fulfil_start_event",
@@ -11,7 +11,7 @@ const saga = parseChart(
 );
 
 describe("reachabilityOf", () => {
-  it("lists what can come next, of a service by its result and its failure", () => {
+  it("lists a service's done and error transitions as possible next transitions", () => {
     const { possibleNext } = reachabilityOf(saga, ["steps.reserve"]);
 
     expect(possibleNext.map(({ event, to }) => [event, to])).toEqual([
@@ -20,14 +20,14 @@ describe("reachabilityOf", () => {
     ]);
   });
 
-  it("tells what can still be reached from what cannot", () => {
+  it("separates reachable from unreachable states", () => {
     const { reachable, unreachable } = reachabilityOf(saga, ["compensating.reserve"]);
 
     expect(reachable).toEqual(["failed", "compensationFailed"]);
     expect(unreachable).toEqual(["idle", "steps", "steps.reserve", "steps.charge", "completed"]);
   });
 
-  it("expects nothing more of an instance that has ended", () => {
+  it("predicts nothing for a finished instance", () => {
     const ended = reachabilityOf(saga, ["completed"]);
 
     expect(ended.possibleNext).toEqual([]);
@@ -56,7 +56,7 @@ describe("reachabilityOf", () => {
     ]);
   });
 
-  it("hides a handler of a parent behind one of the child, unless that has a guard", () => {
+  it("lets a child's transition shadow its parent's, unless it is guarded", () => {
     const chart = (guard: string | undefined) =>
       parseChart({
         id: "m",
@@ -77,7 +77,7 @@ describe("reachabilityOf", () => {
     expect(targets("maybe")).toEqual([["p.d"], ["q"]]);
   });
 
-  it("waits with the end of a parallel state for all its regions", () => {
+  it("offers a parallel state's onDone only after all its regions are final", () => {
     const region = {
       initial: "busy",
       states: { busy: { on: { OK: "done" } }, done: { type: "final" } },
@@ -97,7 +97,7 @@ describe("reachabilityOf", () => {
     expect(half.reachable).toContain("end");
   });
 
-  it("keeps the timers of parent and child apart, although both wait as long", () => {
+  it("distinguishes parent and child timers with the same delay", () => {
     const chart = parseChart({
       id: "m",
       initial: "p",
@@ -112,7 +112,7 @@ describe("reachabilityOf", () => {
     expect(possibleNext.map(({ to }) => to)).toEqual([["p.d"], ["q"]]);
   });
 
-  it("knows that a transition within a parallel state starts its other regions anew", () => {
+  it("accounts for a transition within a parallel state re-entering the other regions", () => {
     const region = (on: object) => ({ initial: "x", states: { x: { on }, y: {} } });
     const chart = parseChart({
       id: "m",
@@ -131,7 +131,7 @@ describe("reachabilityOf", () => {
     expect(unreachable).toEqual(["both.a.y"]);
   });
 
-  it("passes over states that this version of the chart does not have", () => {
+  it("ignores states that this version of the chart does not have", () => {
     expect(reachabilityOf(saga, ["steps.gone"]).possibleNext).toEqual([]);
   });
 });

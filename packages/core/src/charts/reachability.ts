@@ -4,11 +4,11 @@ import { type GraphTransition, graphTransitionsOf } from "./graph.ts";
 import { ancestorsOf, type IndexedState, indexStates, type StateIndex } from "./state-index.ts";
 import type { TransitionKind } from "./state-transitions.ts";
 
-/** A transition that can be taken next without any other before it. */
+/** A transition that can be taken directly from the current configuration. */
 export interface NextTransition {
   /** Id of the transition in `chartGraph`. */
   readonly id: string;
-  /** The chart's own name: `START`, `after.5000`, `done.invoke.x` … */
+  /** The event label: `START`, `after.5000`, `done.invoke.x` … */
   readonly event: string;
   readonly kind: TransitionKind;
   readonly from: string;
@@ -16,22 +16,22 @@ export interface NextTransition {
   readonly guard: string | undefined;
 }
 
-/** A service that runs now or may still run, and what its failure would do. */
+/** A service that is running or may still run, and the effect of its failure. */
 export interface FailureRisk {
   readonly state: string;
   readonly invoke: string;
   readonly src: string;
   /** Whether its state is active now. */
   readonly isActive: boolean;
-  /** Whether the chart handles a failure at all; if not, the envelope that led there is retried, then dead-lettered. */
+  /** Whether the chart handles a failure. If not, the triggering envelope is retried, then dead-lettered. */
   readonly isHandled: boolean;
   readonly to: readonly string[];
 }
 
-/** What may become of an instance, judged from its chart alone: guards are taken to be able to go either way. */
+/** An instance's possible futures, computed from its chart alone. Every guard is assumed to be able to pass or fail. */
 export interface Reachability {
   readonly possibleNext: readonly NextTransition[];
-  /** States that may still be entered, active ones that may be entered again included; document order. */
+  /** States that may still be entered, in document order. Includes active states that may be re-entered. */
   readonly reachable: readonly string[];
   /** States that are neither active nor reachable. */
   readonly unreachable: readonly string[];
@@ -39,10 +39,11 @@ export interface Reachability {
 }
 
 /**
- * What may happen next, and what no longer can. Never calls a state unreachable that can be reached; the other way
- * round it may be too hopeful, since it does not evaluate guards and forgets which regions are active together.
+ * Compute the possible next transitions and the reachable states. This over-approximates: a reachable state is never
+ * reported as unreachable, but the reverse can happen, because guards are not evaluated and combinations of regions are
+ * not tracked.
  *
- * @param activeStates paths as in `StepResult.states`; unknown ones, of another version of the chart, are passed over
+ * @param activeStates paths as in `StepResult.states`; unknown paths, from another version of the chart, are ignored
  */
 export function reachabilityOf(chart: Chart, activeStates: readonly string[]): Reachability {
   const index = indexStates(chart);
@@ -68,7 +69,9 @@ function activeConfiguration(index: StateIndex, paths: readonly string[]): Set<I
   return new Set([index.root, ...states.flatMap((state) => [state, ...ancestorsOf(state)])]);
 }
 
-/** Transitions of all active states; one without guard hides those of its ancestors for the same event. */
+/**
+ * The transitions of all active states. An unguarded transition shadows its ancestors' transitions for the same event.
+ */
 function nextTransitions(
   chart: Chart,
   index: StateIndex,
@@ -103,12 +106,12 @@ function untilUnguarded(
   });
 }
 
-/** Timers, services and the end of a state are the state's own; parent and child may both have an `after.200`. */
+/** Timers, services and done events are scoped to their state: parent and child may both have an `after.200`. */
 function triggerOf({ kind, event, from }: GraphTransition): string {
   return kind === "event" || kind === "always" ? event : `${from}|${event}`;
 }
 
-/** `onDone` of a state waits for its children to end; everything else needs the state alone. */
+/** A state's `onDone` requires the state to be complete. Other transitions only require it to be active. */
 function canTrigger(
   kind: TransitionKind,
   state: IndexedState,
@@ -125,7 +128,7 @@ function isComplete(state: IndexedState, within: ReadonlySet<IndexedState>): boo
   return state.children.some((child) => child.kind === "final" && within.has(child));
 }
 
-/** Grow the set of states that can be entered until nothing is added. */
+/** Compute the set of enterable states as a fixed point. */
 function enterable(
   chart: Chart,
   index: StateIndex,
@@ -159,7 +162,7 @@ function risksOf(
   isActive: boolean,
 ): FailureRisk[] {
   const invokes = state.state.invoke ?? [];
-  if (invokes.length === 0) return []; // most states: what they lead to need not be listed then
+  if (invokes.length === 0) return []; // fast path: most states invoke nothing
   const transitions = graphTransitionsOf(chart, index, state);
   return invokes.map(({ id, src }) => {
     const handlers = transitions.filter(({ event }) => event === `error.platform.${id}`);

@@ -2,7 +2,7 @@ import { isJsonObject } from "../kernel/json.ts";
 import type { Chart } from "./chart.ts";
 import { indexStates } from "./state-index.ts";
 
-/** A command that a saga sends to another service, and the event types that answer it. */
+/** A command that a saga sends to another service, and the event types of its replies. */
 export interface RequestTypes {
   readonly service: string;
   readonly command: string;
@@ -21,16 +21,19 @@ export interface ChartRequest extends RequestTypes {
   readonly dataField: string;
 }
 
-const known = new WeakMap<Chart, readonly ChartRequest[]>();
+const requestsByChart = new WeakMap<Chart, readonly ChartRequest[]>();
 
-/** The requests that `sagaBuilder` declared in `meta.sagaRequest`. They are read from the chart, so that the console knows them too. */
+/**
+ * The requests that `sagaBuilder` declared in `meta.sagaRequest`. They are read from the chart, so that the console can
+ * see them too.
+ */
 export function requestsOf(chart: Chart): readonly ChartRequest[] {
-  const requests = known.get(chart) ?? readRequests(chart);
-  known.set(chart, requests);
+  const requests = requestsByChart.get(chart) ?? readRequests(chart);
+  requestsByChart.set(chart, requests);
   return requests;
 }
 
-/** The event types that answer these requests, each once. */
+/** The distinct reply event types of these requests. */
 export function replyTypesOf(requests: readonly RequestTypes[]): string[] {
   const types = requests.flatMap(({ success, failure }) => [success ?? [], failure ?? []].flat());
   return [...new Set(types)];

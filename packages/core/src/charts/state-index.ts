@@ -1,25 +1,25 @@
 import type { Chart, ChartState } from "./chart.ts";
 import { joinPath } from "./chart-problems.ts";
 
-/** What a state does with its children. */
+/** The type of a state node. */
 export type StateKind = "atomic" | "compound" | "parallel" | "final" | "history";
 
-/** One state of a chart with its place in the tree. */
+/** A chart's state with its position in the tree. */
 export interface IndexedState {
   /** Keys from the root down, dotted, without the machine id; empty for the root. */
   readonly path: string;
   readonly keys: readonly string[];
-  /** XState's id: the one given, else the machine id and the path. */
+  /** The XState id: the explicit one, or else the machine id plus the path. */
   readonly id: string;
   readonly kind: StateKind;
   readonly state: ChartState;
-  /** Place in the chart's JSON, for messages: `states.pay`. */
+  /** The path in the chart's JSON, for error messages: `states.pay`. */
   readonly place: string;
   readonly parent: IndexedState | undefined;
   readonly children: readonly IndexedState[];
 }
 
-/** All states of a chart, findable by path and by id. */
+/** All states of a chart, indexed by path and by id. */
 export interface StateIndex {
   readonly root: IndexedState;
   /** Document order: a parent, then its children. */
@@ -28,41 +28,41 @@ export interface StateIndex {
   readonly byId: ReadonlyMap<string, IndexedState>;
 }
 
-type Growing = IndexedState & { readonly children: IndexedState[] };
+type MutableState = IndexedState & { readonly children: IndexedState[] };
 
-/** Index the states of a parsed chart. Where an id is used twice the first state keeps it. */
+/** Index the states of a parsed chart. For a duplicate id, the first state wins. */
 export function indexStates(chart: Chart): StateIndex {
-  const root = growState(chart, [], chart.id, "", undefined);
+  const root = buildState(chart, [], chart.id, "", undefined);
   const all: IndexedState[] = [];
   const byPath = new Map<string, IndexedState>();
   const byId = new Map<string, IndexedState>();
-  const stack: Growing[] = [root];
+  const stack: MutableState[] = [root];
   for (let at = stack.pop(); at !== undefined; at = stack.pop()) {
     all.push(at);
     byPath.set(at.path, at);
     if (!byId.has(at.id)) byId.set(at.id, at);
-    const children = growChildren(at, chart.id);
+    const children = buildChildren(at, chart.id);
     at.children.push(...children);
     stack.push(...children.reverse());
   }
   return { root, all, byPath, byId };
 }
 
-function growChildren(parent: Growing, machineId: string): Growing[] {
+function buildChildren(parent: MutableState, machineId: string): MutableState[] {
   return Object.entries(parent.state.states ?? {}).map(([key, state]) => {
     const keys = [...parent.keys, key];
     const id = state.id ?? [machineId, ...keys].join(".");
-    return growState(state, keys, id, joinPath(joinPath(parent.place, "states"), key), parent);
+    return buildState(state, keys, id, joinPath(joinPath(parent.place, "states"), key), parent);
   });
 }
 
-function growState(
+function buildState(
   state: ChartState,
   keys: readonly string[],
   id: string,
   place: string,
   parent: IndexedState | undefined,
-): Growing {
+): MutableState {
   return {
     path: keys.join("."),
     keys,
@@ -88,8 +88,8 @@ export function ancestorsOf(state: IndexedState): IndexedState[] {
 }
 
 /**
- * Follow a target as XState v5 does: `#id`, `#id.child`, `.child` from the source itself, else from its parent.
- * Goes further in one point: an id that holds dots is found as written.
+ * Resolve a target as XState v5 does: `#id`, `#id.child`, `.child` relative to the source, and otherwise relative to
+ * its parent. Unlike XState, this also finds ids that contain dots.
  */
 export function findTarget(
   index: StateIndex,

@@ -2,7 +2,7 @@ import type { ChartTransition } from "./chart.ts";
 import { joinPath } from "./chart-problems.ts";
 import type { IndexedState } from "./state-index.ts";
 
-/** What makes a transition be considered. */
+/** The kind of trigger of a transition. */
 export type TransitionKind = "event" | "always" | "stateDone" | "after" | "done" | "error";
 
 /** The timer behind one `after` of a chart. */
@@ -15,18 +15,20 @@ export interface TimerDeclaration {
 /** The candidate transitions of one trigger in one state. */
 export interface TransitionGroup {
   readonly kind: TransitionKind;
-  /** The chart's own name: `START`, `after.5000`, `done.invoke.x`, `error.platform.x`, `done.state.x`, `` for always. */
+  /**
+   * The event label: `START`, `after.5000`, `done.invoke.x`, `error.platform.x`, `done.state.x`, or empty for `always`.
+   */
   readonly event: string;
-  /** The event type XState selects them by; empty for always. */
+  /** The event type that XState matches these transitions on; empty for `always`. */
   readonly xstateType: string;
-  /** Place in the chart's JSON, for messages. */
+  /** The path in the chart's JSON, for error messages. */
   readonly place: string;
   readonly transitions: readonly ChartTransition[];
 }
 
 /**
- * Every transition that starts in one state, grouped by trigger, in the order in which publications are listed:
- * events, always, done of the state, delays, services.
+ * A state's outgoing transitions, grouped by trigger. The order is the one in which publications are listed: `on`,
+ * `always`, `onDone`, `after`, `invoke`.
  */
 export function transitionGroupsOf(indexed: IndexedState): TransitionGroup[] {
   const { state, id, place } = indexed;

@@ -17,13 +17,13 @@ const hashOf = (chart: unknown) => structureHashOf(parseChart(chart));
 
 describe("structureHashOf", () => {
   it.each(golden.cases)(
-    "after '$mutation' is equal to before: $equal_to_base [RPL-06]",
+    "stays the same after '$mutation': $equal_to_base [RPL-06]",
     ({ chart, equal_to_base }) => {
       expect(hashOf(chart) === hashOf(golden.base)).toBe(equal_to_base);
     },
   );
 
-  it("does not depend on the order of keys, nor on the spelling of lists [RPL-06]", () => {
+  it("does not depend on key order or list shorthand [RPL-06]", () => {
     const one = { id: "m", initial: "a", states: { a: { on: { E: "b", F: "b" } }, b: {} } };
     const other = {
       states: { b: {}, a: { on: { F: [{ target: ["b"] }], E: { target: "b" } } } },
@@ -34,7 +34,7 @@ describe("structureHashOf", () => {
     expect(hashOf(other)).toBe(hashOf(one));
   });
 
-  it("reacts to a delay [RPL-06]", () => {
+  it("changes when a delay changes [RPL-06]", () => {
     const after = (delay: string) => ({
       id: "m",
       initial: "a",

@@ -5,13 +5,13 @@ import type { Chart, ChartTransition } from "./chart.ts";
 import { type IndexedState, indexStates } from "./state-index.ts";
 import { transitionGroupsOf } from "./state-transitions.ts";
 
-/** Raised when the selection of what is hashed changes, so that old and new hashes never compare equal by chance. */
+/** Increment this when the set of hashed fields changes, so that old and new hashes never match by accident. */
 const STRUCTURE_VERSION = 1;
 
 /**
- * Hash of what decides where a snapshot can go: states, targets as written, guards, names and order of transition
- * actions, services, delays, re-entry. Blind to meta, tags, descriptions, action parameters, context, version, key
- * order, and to the order of entry and exit actions.
+ * Hash the parts of a chart that determine its transitions: states, targets as written, guards, the names and order of
+ * transition actions, services, delays and re-entry. Ignores meta, tags, descriptions, action parameters, context,
+ * version, key order, and the order of entry and exit actions.
  */
 export function structureHashOf(chart: Chart): string {
   const structure = {

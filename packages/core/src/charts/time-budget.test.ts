@@ -9,7 +9,7 @@ const NONE: TimeLimits = { waits: {}, callMs: () => undefined };
 const END = { end: { type: "final" } };
 
 describe("timeBudgetMs", () => {
-  it("adds the longest timer of each state that is rested in", () => {
+  it("sums the longest timer of each non-transient state", () => {
     const graph = graphOf({
       a: { after: { 1000: "b", 3000: "c" } },
       b: { after: { 500: "c" } },
@@ -18,7 +18,7 @@ describe("timeBudgetMs", () => {
     expect(timeBudgetMs(graph, NONE)).toBe(3_500);
   });
 
-  it("counts the timer of a container for the states inside", () => {
+  it("counts a compound state's timer for each of its children", () => {
     const graph = graphOf({
       work: {
         initial: "x",
@@ -30,7 +30,7 @@ describe("timeBudgetMs", () => {
     expect(timeBudgetMs(graph, NONE)).toBe(18_000);
   });
 
-  it("leaves out where it waits to be started, what undoes, and what is left at once", () => {
+  it("excludes the initial idle state, compensation and transient states", () => {
     const graph = graphOf({
       idle: { on: { START: "pay" } },
       pay: { after: { 1000: "check" }, on: { FAIL: "compensating" } },
@@ -44,7 +44,7 @@ describe("timeBudgetMs", () => {
     expect(timeBudgetMs(graph, NONE)).toBe(1_000);
   });
 
-  it("takes a call's own limit where the chart has no timer for it", () => {
+  it("uses a call's own time limit when its state has no timer", () => {
     const graph = graphOf({
       a: { invoke: { id: "a", src: "A", onDone: "b" } },
       b: { invoke: { id: "b", src: "B", onDone: "end" }, after: { 700: "end" } },
@@ -54,7 +54,7 @@ describe("timeBudgetMs", () => {
     expect(timeBudgetMs(graph, { waits: {}, callMs })).toBe(30_700);
   });
 
-  it("allows for each try of what a bounded retry comes back to, and for the waits between", () => {
+  it("counts every attempt of a bounded retry loop, and the backoff between attempts", () => {
     const graph = graphOf({
       work: {
         initial: "call",
@@ -95,7 +95,7 @@ describe("timeBudgetMs", () => {
       graphOf({ a: { invoke: { id: "a", src: "A", onDone: "end" } }, ...END }),
     ],
     ["it would be decades", graphOf({ a: { after: { 10000000000000: "end" } }, ...END })],
-  ])("knows no bound where %s", (_name, graph) => {
+  ])("returns no bound when %s", (_name, graph) => {
     expect(timeBudgetMs(graph, NONE)).toBeUndefined();
   });
 });

@@ -2,38 +2,40 @@ import { isCompensating } from "./compensating.ts";
 import type { ChartGraph, GraphInvoke, GraphState } from "./graph.ts";
 import type { RepeatedWait } from "./logic.ts";
 
-/** What bounds the states of a chart besides the numbers in it. */
+/** Time limits that are defined outside the chart. */
 export interface TimeLimits {
-  /** Named delays of the logic that are waited for so often and so long at most. */
+  /** The maximum repetitions and total duration of named delays. */
   readonly waits: Readonly<Record<string, RepeatedWait>>;
-  /** The longest a call takes, with its tries and the waits between them; nothing if that is not known. */
+  /** The maximum duration of a call, including retries and backoff; undefined if unknown. */
   callMs(invoke: GraphInvoke): number | undefined;
 }
 
-/** More says nothing: nobody waits for decades, and a store has no such time. */
+/** About 30 years. A larger budget is meaningless, and could exceed the store's timestamp range. */
 const BUDGET_MAX_MS = 1e12;
 const DELAY_PREFIX = "after.";
 
 /**
- * The longest an instance takes until it has ended or begins to undo: the sum of what its timers, its calls and the retries of its steps
- * allow for each state that is rested in. A saga that waits to be started does not wait for a timeout, and undoing has none, so neither
- * counts. Nothing is given where there is no such sum: where another state waits for an event without a timer, a delay is computed, or
- * a state can be come back to other than by a retry that is bounded.
+ * The maximum time until an instance finishes or starts compensating: the sum, over all non-transient states, of the
+ * time that timers, calls and step retries allow. The initial idle state and compensation have no timeout, so they are
+ * excluded. Returns undefined if there is no bound: another state waits for an event without a timer, a delay is
+ * computed, or the chart has a cycle other than a bounded retry.
  */
 export function timeBudgetMs(graph: ChartGraph, limits: TimeLimits): number | undefined {
   const chart = walkable(graph);
   const retries = retriesOf(chart, limits);
   if (hasCycle(chart, new Set(retries.keys()))) return undefined;
-  const resting = chart.states.filter((state) => !isIdle(chart, state) && isRested(chart, state));
-  if (resting.length === 0) return undefined;
-  const sum = resting.reduce((all, state) => {
+  const stableStates = chart.states.filter(
+    (state) => !isIdle(chart, state) && isStable(chart, state),
+  );
+  if (stableStates.length === 0) return undefined;
+  const sum = stableStates.reduce((all, state) => {
     const longest = longestMs(chart, state, limits);
     return all + (longest ?? Number.NaN) * visitsMax(chart, state, retries);
   }, 0);
   return sum <= BUDGET_MAX_MS ? sum : undefined;
 }
 
-/** A chart without what undoes, and where one can get to from each state. */
+/** A chart without its compensating states, plus each state's successors. */
 interface WalkableChart extends ChartGraph {
   readonly byPath: ReadonlyMap<string, GraphState>;
   next(path: string): readonly string[];
@@ -51,7 +53,7 @@ function walkable(graph: ChartGraph): WalkableChart {
   return { ...chart, next: (path) => known.get(path) ?? [] };
 }
 
-/** Where an instance may be after a state, or deeper in it: a transition of a container starts in every state inside. */
+/** A state's successors: its initial children, and the targets of its own and its ancestors' transitions. */
 function nextPaths(
   { states, transitions, byPath }: Omit<WalkableChart, "next">,
   path: string,
@@ -68,7 +70,7 @@ function isSelfOrInside(path: string, around: string): boolean {
   return around === "" || path === around || path.startsWith(`${around}.`);
 }
 
-/** The states that wait between two tries, and how often each is come to at most. */
+/** The backoff states between attempts, each with its maximum number of visits. */
 function retriesOf(
   { states }: WalkableChart,
   { waits }: TimeLimits,
@@ -82,7 +84,7 @@ function retriesOf(
   );
 }
 
-/** Whether some state can be left and entered again, and not by way of a state that waits for another try. */
+/** Whether the chart has a cycle that does not pass through a backoff state. */
 function hasCycle(chart: WalkableChart, retries: ReadonlySet<string>): boolean {
   const visiting = new Set<string>();
   const left = new Set<string>(retries);
@@ -98,7 +100,7 @@ function hasCycle(chart: WalkableChart, retries: ReadonlySet<string>): boolean {
   return chart.states.some(({ path }) => visit(path));
 }
 
-/** How often a state is rested in at most: once, and once more for each other try of what it is part of. */
+/** The maximum number of visits to a state: 1, multiplied by `timesMax` for each retry loop that contains it. */
 function visitsMax(
   chart: WalkableChart,
   { path }: GraphState,
@@ -122,32 +124,35 @@ function reaches({ next }: WalkableChart, from: string, to: string): boolean {
   return false;
 }
 
-/** Where an instance is before anything was asked of it: in a first state that only an event ends. */
+/** Whether this is the initial state and only an event can exit it, as in a saga that has not started. */
 function isIdle(chart: WalkableChart, state: GraphState): boolean {
   let first = chart.byPath.get("");
   while (first?.initial !== undefined) first = chart.byPath.get(first.initial);
-  return state.path === first?.path && withAround(chart, state).every(isUntimed);
+  return state.path === first?.path && selfAndAncestors(chart, state).every(isUntimed);
 }
 
 function isUntimed({ afters, invokes }: GraphState): boolean {
   return afters.length === 0 && invokes.length === 0;
 }
 
-/** Whether an instance stays in a state until something happens: it is left at once by a transition without condition. */
-function isRested({ transitions }: WalkableChart, { path, kind }: GraphState): boolean {
-  const atOnce = transitions.some(
+/** Whether a state is atomic and not transient, that is, has no unguarded `always` transition. */
+function isStable({ transitions }: WalkableChart, { path, kind }: GraphState): boolean {
+  const isTransient = transitions.some(
     (each) => each.kind === "always" && each.from === path && each.guard === undefined,
   );
-  return kind === "atomic" && !atOnce;
+  return kind === "atomic" && !isTransient;
 }
 
-/** By the timers of a state and those around it, or else by the calls it waits for; nothing if one of them has no bound. */
+/**
+ * The maximum time in a state, from its own and its ancestors' timers, or else from their calls. Undefined if any is
+ * unbounded.
+ */
 function longestMs(
   chart: WalkableChart,
   state: GraphState,
   { waits, callMs }: TimeLimits,
 ): number | undefined {
-  const around = withAround(chart, state);
+  const around = selfAndAncestors(chart, state);
   const delays = around.flatMap(({ afters }) =>
     afters.map((label) => {
       const delay = label.slice(DELAY_PREFIX.length);
@@ -159,8 +164,8 @@ function longestMs(
   return known.length === 0 || known.length < bounds.length ? undefined : Math.max(...known);
 }
 
-/** A state and the states around it, the root included. */
-function withAround({ byPath }: WalkableChart, state: GraphState): readonly GraphState[] {
+/** A state and its ancestors, including the root. */
+function selfAndAncestors({ byPath }: WalkableChart, state: GraphState): readonly GraphState[] {
   const found: GraphState[] = [];
   for (
     let at: GraphState | undefined = state;

@@ -1,26 +1,27 @@
 /**
- * Hears, while XState makes a step, what of the step is the logic's own: everything else follows from the chart. One that
- * hears only `assigned` has seen all that another context or payload could change. See `instances/step-plan.ts`.
+ * Observes the user logic that runs during an XState step; everything else follows from the chart. If a step calls only
+ * `assigned`, then those assignments are all that a different context or payload could change. See
+ * `instances/step-plan.ts`.
  */
 export interface Witness {
-  /** An `assign` is about to run: on this event, with these parameters of the chart. */
+  /** An `assign` is about to run, with this event and these static parameters. */
   assigned(action: Assign, params: unknown, event: { readonly type: string }): void;
-  /** Something was asked that may answer otherwise the next time: a guard, a delay, `enqueueActions` … */
+  /** Logic ran whose result may differ next time: a guard, a delay, `enqueueActions` and so on. */
   decided(): void;
 }
 
-/** Where the witness of the step under way stands; steps are synchronous, so that there is one at most. */
+/** Holds the current step's witness. Steps are synchronous, so there is at most one. */
 export interface WitnessStand {
   current?: Witness | undefined;
 }
 
-/** An `assign` of XState. */
+/** XState's `assign` action. */
 export interface Assign {
   readonly type: "xstate.assign";
   readonly assignment: Assignment;
 }
 
-/** A function that returns what changes, or one a field. */
+/** A function that returns the context update, or an object with one assigner or value per field. */
 export type Assignment = Assigner | Readonly<Record<string, unknown>>;
 export type Assigner = (args: object, params: unknown) => unknown;
 
@@ -38,23 +39,23 @@ type ResolveArgs = [
   extra: unknown,
 ];
 
-/** A built-in action of XState that tells the witness before it does what it does. */
-export function witnessedAction(action: Resolvable, stand: WitnessStand): Resolvable {
+/** Wrap a built-in XState action so that it notifies the witness before it resolves. */
+export function witnessedAction(action: Resolvable, slot: WitnessStand): Resolvable {
   const resolve = (...[scope, snapshot, args, params, , extra]: ResolveArgs): unknown => {
-    if (isAssign(action)) stand.current?.assigned(action, params, args.event);
-    else stand.current?.decided();
+    if (isAssign(action)) slot.current?.assigned(action, params, args.event);
+    else slot.current?.decided();
     return action.resolve(scope, snapshot, args, params, action, extra);
   };
   return Object.assign(() => undefined, action, { resolve }) as unknown as Resolvable;
 }
 
-/** A function whose answer the step depends on. */
+/** Wrap a function that affects the step's outcome, so that it calls `decided()` on the witness. */
 export function witnessed<Args extends unknown[], Result>(
   ask: (...args: Args) => Result,
-  stand: WitnessStand,
+  slot: WitnessStand,
 ): (...args: Args) => Result {
   return (...args) => {
-    stand.current?.decided();
+    slot.current?.decided();
     return ask(...args);
   };
 }

@@ -7,10 +7,10 @@ import { DEFAULT_CONTENT_TYPE, isEnvelopeAttribute } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 
 /**
- * Check the shape of a parsed CloudEvents JSON object: attributes and extensions side by side, as on the wire.
+ * Validate a parsed object in the CloudEvents JSON format, where attributes and extensions are both top-level members.
  *
- * Every name that is not an attribute is an extension, `dataschema` among them. `data_base64` is decoded by content
- * type, see `dataFromBytes`.
+ * Every name that is not a built-in attribute is an extension, including `dataschema`. `data_base64` is decoded by
+ * content type; see `dataFromBytes`.
  *
  * @throws {EnvelopeCorruptError} naming the first attribute that is missing or malformed
  */

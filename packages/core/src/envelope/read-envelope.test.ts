@@ -50,12 +50,12 @@ describe("received data", () => {
     ["1.234567890123456789E+18", "1.234567890123456789E+18"],
     ["6.02e+23", 6.02e23],
     ["0.10000000000000001", 0.1],
-  ])("gives %s to code as %j and displays it unchanged", (text, value) => {
+  ])("passes %s to code as %j and displays it unchanged", (text, value) => {
     expect(parseExact(text)).toBe(value);
     expect(stringifyTagged(parseTagged(`[${text}]`))).toBe(`[${text}]`);
   });
 
-  it("is not written once it has been replaced", () => {
+  it("is not reused for encoding after replaceEnvelope changes it", () => {
     expect(
       encodeEnvelope(replaceEnvelope(readEnvelope(eventWithData("1.0")), { data: 2 })),
     ).toContain('"data":2}');
@@ -81,7 +81,7 @@ describe("received attributes", () => {
   });
 
   it.each(["iodebeziumtxtotalorder", "methodName"])(
-    "keep %s, which the strict codec refuses",
+    "keep %s, which the strict codec rejects",
     (name) => {
       const text = encodeEnvelope(withAttempt(read({ [name]: "x" }), 1));
       expect(JSON.parse(text)[name]).toBe("x");

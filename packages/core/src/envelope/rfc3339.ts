@@ -1,18 +1,18 @@
 const RFC3339 =
   /^(\d{4})-(\d{2})-(\d{2})[Tt](\d{2}):(\d{2}):(\d{2})(\.\d+)?([Zz]|[+-](\d{2}):(\d{2}))$/;
 
-/** Whether a text is an RFC 3339 timestamp of a day that exists. A leap second (`:60`) is allowed. */
+/** Whether a string is an RFC 3339 timestamp with a valid calendar date. A leap second (`:60`) is allowed. */
 export function isRfc3339(text: string): boolean {
   const match = RFC3339.exec(text);
   if (match === null) return false;
   const numbers = match.map((part) => Number(part ?? 0));
   const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = numbers;
   const [offsetHour = 0, offsetMinute = 0] = numbers.slice(9);
-  const clockHolds = hour <= 23 && minute <= 59 && second <= 60;
-  return clockHolds && offsetHour <= 23 && offsetMinute <= 59 && isDay(year, month, day);
+  const isValidTime = hour <= 23 && minute <= 59 && second <= 60;
+  return isValidTime && offsetHour <= 23 && offsetMinute <= 59 && isDay(year, month, day);
 }
 
-/** Whether a text has the form of an RFC 3339 timestamp but names no real time, such as 30 February. */
+/** Whether a string has the RFC 3339 format but an invalid date or time, such as 30 February. */
 export function isImpossibleTime(text: string): boolean {
   return RFC3339.test(text) && !isRfc3339(text);
 }

@@ -6,17 +6,18 @@ import type { Envelope } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 import { defaultEventName, isReservedEventName } from "./event-names.ts";
 
-/** The event a machine is given for an envelope. */
+/** The event that a machine receives for an envelope. */
 export interface EnvelopeEvent {
   readonly type: string;
   readonly payload: JsonObject;
 }
 
 /**
- * Turn an envelope into a machine's event. The payload is a copy of `data`, which the machine may change.
+ * Convert an envelope to a machine event. The payload is a copy of `data`, which the machine may mutate.
  *
- * @param eventName the event's name; by default what the envelope's type says, see `defaultEventName`
- * @throws {EnvelopeCorruptError} if the envelope does not hold, its data is no JSON object, or the name is the engine's own
+ * @param eventName derived from the envelope's type by default; see `defaultEventName`
+ * @throws {EnvelopeCorruptError} if the envelope is invalid, its data is not a JSON object, or the name is reserved for
+ *   the engine
  */
 export function toEvent(envelope: Envelope, eventName?: string): EnvelopeEvent {
   const { type, data = {} } = ensureEnvelope(envelope);
