@@ -21,13 +21,13 @@ export function textOf(value: unknown): string | undefined {
   return isScalar ? String(value) || undefined : undefined;
 }
 
-/** A count from a header, or undefined if it is none. */
+/** Parse a count from a header; undefined if it is invalid. */
 export function countOf(value: unknown): number | undefined {
   const text = textOf(value);
   return text !== undefined && /^\d{1,9}$/.test(text) ? Number(text) : undefined;
 }
 
-/** A time from a header, or undefined if it is none. */
+/** Parse a time from a header; undefined if it is invalid. */
 export function timeOf(value: string | number | undefined): Date | undefined {
   const time = new Date(value ?? Number.NaN);
   const year = time.getUTCFullYear();

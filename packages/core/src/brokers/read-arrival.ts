@@ -8,17 +8,15 @@ import { readEnvelope } from "../envelope/read-envelope.ts";
 import type { DecodeMessage } from "./broker.ts";
 import type { Arrival } from "./broker-driver.ts";
 
-/** CloudEvents JSON: what our own publishers send, and how a message without a word about itself is read. */
+/** CloudEvents JSON: the content type that Sagascope publishes, and the default for a message without one. */
 export const STRUCTURED_CONTENT_TYPE = "application/cloudevents+json; charset=utf-8";
 
-/** What a message turned out to be. */
 export type ReadArrival =
   | ({ readonly kind: "envelope" } & ReadMessage)
   | { readonly kind: "undecodable"; readonly error: unknown };
 
 type Content = Pick<Arrival, "body" | "headers" | "details">;
 
-/** How messages are read. */
 export interface ReadSettings {
   readonly maxBytes?: number;
   readonly decode?: DecodeMessage;
@@ -39,7 +37,7 @@ export function readArrival(content: Content, { maxBytes, decode }: ReadSettings
   }
 }
 
-/** A Redis entry need not have the field that holds the body, and is not empty without it. */
+/** A Redis entry may lack the body field but have others, so report that instead of an empty body. */
 function missingBody(content: Content): EnvelopeCorruptError | undefined {
   if (content.body.byteLength > 0) return undefined;
   const { rawHeaders, properties } = rawMessageOf(content);
@@ -70,13 +68,12 @@ function mapMessage(content: Content, decode: DecodeMessage): ReadArrival | unde
   }
 }
 
-/** Everything that a driver knows of a message. */
 export function rawMessageOf({ body, headers, details }: Content): RawMessage {
   const { rawHeaders = Object.entries(headers), properties = {} } = details?.() ?? {};
   return { body, headers, rawHeaders, properties };
 }
 
-/** The envelope as it is handed out: a sender's own count is taken away, ours stands there from the second time on. */
+/** The envelope to dispatch: the sender's attempt count is removed, and a redelivery carries the broker's count. */
 export function stampAttempt(envelope: Envelope, attempt: number): Envelope {
   if (attempt > 0) return withAttempt(envelope, attempt);
   if (attemptOf(envelope) === 0 && !(ATTEMPT_EXTENSION in envelope.extensions)) return envelope;

@@ -1,11 +1,11 @@
 import { isError } from "../kernel/realm.ts";
 import { BrokerDeniedError, BrokerUnavailableError } from "./errors.ts";
 
-/** A connection that is opened when it is needed, and anew after it was lost. */
+/** A connection that opens on first use and reopens after it is lost. */
 export interface Reconnecting<Connection> {
-  /** Do something with the connection. One that does not work any more is dropped; the next call opens another. */
+  /** Run `act` with the connection. A broken connection is dropped, and the next call opens a new one. */
   use<Result>(act: (connection: Connection) => Promise<Result>): Promise<Result>;
-  /** Let go of this one, if it is still in use. */
+  /** Close this connection if it is still the current one. */
   drop(connection: Connection): void;
   close(): Promise<void>;
 }
@@ -14,13 +14,13 @@ export interface ReconnectingOptions<Connection> {
   readonly broker: string;
   open(): Promise<Connection>;
   close(connection: Connection): Promise<unknown>;
-  /** Whether an error says that the broker took part and answered: then the connection is good. */
+  /** Whether an error is a response from the broker, which means that the connection still works. */
   isAnswer(error: unknown): boolean;
-  /** Whether it says that user or password are not accepted. */
+  /** Whether an error means that the credentials were rejected. */
   isDenied(error: unknown): boolean;
 }
 
-/** Errors of the connection come out as `BrokerUnavailableError`; answers as they are. */
+/** Connection errors are thrown as `BrokerUnavailableError`; the broker's error responses are rethrown unchanged. */
 export function createReconnecting<Connection>(
   options: ReconnectingOptions<Connection>,
 ): Reconnecting<Connection> {
@@ -29,7 +29,7 @@ export function createReconnecting<Connection>(
 
   const unavailable = (error: unknown): BrokerUnavailableError => {
     if (error instanceof BrokerUnavailableError) return error;
-    return new BrokerUnavailableError(options.broker, textOf(error), { cause: error });
+    return new BrokerUnavailableError(options.broker, errorMessage(error), { cause: error });
   };
   const connect = async (): Promise<Connection> => {
     if (isClosed) throw new BrokerUnavailableError(options.broker, "is closed");
@@ -39,10 +39,10 @@ export function createReconnecting<Connection>(
       return await opening;
     } catch (error) {
       if (current === opening) current = undefined;
-      // A package that is missing, or settings that cannot be used, are no outage.
+      // A missing package or invalid settings are not an outage.
       if (isError(error) && "fault" in error) throw error;
       throw options.isDenied(error)
-        ? new BrokerDeniedError(options.broker, textOf(error), { cause: error })
+        ? new BrokerDeniedError(options.broker, errorMessage(error), { cause: error })
         : unavailable(error);
     }
   };
@@ -83,6 +83,6 @@ export function createReconnecting<Connection>(
   };
 }
 
-function textOf(error: unknown): string {
+function errorMessage(error: unknown): string {
   return isError(error) ? error.message : String(error);
 }

@@ -56,7 +56,7 @@ function stored(headers: object): RawMessage {
 }
 
 describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ source", () => {
-  it("puts a message back with its routing key, into the dead-letter queue alone", async (context) => {
+  it("puts a message back into only the dead-letter queue, with its routing key", async (context) => {
     const { rabbit, key, dlx, dlq, source, fail, take } = await service(context);
     const archive = await rabbit.queue("archive", {}, [dlx, "#"]);
     const namesake = await rabbit.queue("placed");
@@ -84,7 +84,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     context.expect((await take(queue)).origin).toBe(work);
   });
 
-  it("lets any consumer retry through the exchange that it sees, until its queue is deleted", async (context) => {
+  it("lets any consumer retry through the delivery's exchange, until its queue is deleted", async (context) => {
     const { rabbit, key, work, source, fail, take } = await service(context);
     const queue = source();
     await fail();
@@ -119,7 +119,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     context.expect(await rabbit.exists("exchange", replayExchange(work))).toBe(false);
   });
 
-  it("refuses a delay queue that release 0.2.0 stored as the origin", async (context) => {
+  it("rejects a delay queue that release 0.2.0 stored as the origin", async (context) => {
     const { rabbit, source } = await service(context);
     const delay = await rabbit.queue("delay");
     const records = [
@@ -148,7 +148,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     await expect(refused.send()).rejects.toThrow("no queue is bound");
   });
 
-  it("resets a Celery task's retries, lets it retry through the exchange it sees, and refuses it once expired", async (context) => {
+  it("resets a Celery task's retries, lets it retry through the delivery's exchange, and rejects it once expired", async (context) => {
     const { expect } = context;
     const { rabbit, key, work, source, fail, take } = await service(context);
     const queue = source();
@@ -209,7 +209,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
 });
 
 describe.skipIf(await isRabbitMissing())("a RabbitMQ source's account", () => {
-  /** Configure, write and read. */
+  /** The configure, write and read permission patterns of each account. */
   const ACCOUNTS = {
     reader: ["^$", "^$", "dlq$"],
     writer: ["^$", "^amq.default$", "^$"],
@@ -228,7 +228,7 @@ describe.skipIf(await isRabbitMissing())("a RabbitMQ source's account", () => {
   });
   afterAll(() => server?.stop());
 
-  it("is checked without a message being delivered", async (context) => {
+  it("has its permissions checked without any message being delivered", async (context) => {
     const { expect } = context;
     const { rabbit, dlx, work, dlq, source, fail } = await service(
       context,

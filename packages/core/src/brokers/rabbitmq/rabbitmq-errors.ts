@@ -7,22 +7,22 @@ import {
   isOutage,
 } from "../errors.ts";
 
-/** The kind, for people and logs. */
+/** The broker's name in errors and logs. */
 export const NAME = "rabbitmq";
 
-/** Replies of AMQP 0-9-1 to who may not: access refused, and not allowed (a virtual host). */
+/** AMQP 0-9-1 reply codes for denied access: access-refused, and not-allowed (for a virtual host). */
 const DENIALS: ReadonlySet<unknown> = new Set([403, 530]);
-/** Those that asking again does not change either: no such queue, somebody's own, made otherwise. */
+/** Other permanent errors: not-found, resource-locked and precondition-failed. */
 const REFUSALS: ReadonlySet<unknown> = new Set([404, 405, 406]);
 
-/** Whether the server answered, and said no: the connection is good. */
+/** Whether the server rejected the operation, which means that the connection still works. */
 export function isRefusal(error: unknown): boolean {
   if (error instanceof SagascopeError) return !isOutage(error);
   const code = codeOf(error);
   return REFUSALS.has(code) || DENIALS.has(code);
 }
 
-/** What the client says, in words that all brokers have. */
+/** Convert an amqplib error to the common broker errors. */
 export function blame(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
   const options = { cause: error };
@@ -37,6 +37,6 @@ export function blame(error: unknown): unknown {
 export function codeOf(error: unknown): unknown {
   const { code, message } = (error ?? {}) as { readonly code?: unknown; readonly message?: string };
   if (typeof code === "number") return code;
-  const inWords = /^Handshake terminated by server: (\d{3})/.exec(message ?? "")?.[1];
-  return inWords === undefined ? undefined : Number(inWords);
+  const fromMessage = /^Handshake terminated by server: (\d{3})/.exec(message ?? "")?.[1];
+  return fromMessage === undefined ? undefined : Number(fromMessage);
 }

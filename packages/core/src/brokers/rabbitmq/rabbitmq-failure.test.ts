@@ -95,7 +95,7 @@ it.each([
   [{ exchange: "" }, "copy.exchange cannot be the default exchange"],
   [{ exchange: "dlx", routingKeys: [] }, "copy.routingKeys must be a list"],
   [{ exchange: "dlx", routingKeys: "orders" }, "copy.routingKeys must be a list"],
-])("refuses copy: %j without connecting", (copy, problem) => {
+])("rejects copy: %j without connecting", (copy, problem) => {
   const adapter = rabbitMqDeadLetters({ url: "amqp://127.0.0.1:1", queue: "dlq" });
   expect(() => adapter("sagascope.ops.billing", { copy: copy as CopySetting })).toThrow(problem);
 });

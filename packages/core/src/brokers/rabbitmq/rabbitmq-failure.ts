@@ -23,7 +23,7 @@ export interface PossibleOrigin {
   readonly needsConsumer: boolean;
 }
 
-/** A failure with the origin that the headers prove, and a better one that they only suggest. */
+/** A failure with the origin that the headers prove, and optionally a more specific origin that they only suggest. */
 export interface RabbitFailure extends Failure {
   readonly possibleOrigin?: PossibleOrigin;
 }

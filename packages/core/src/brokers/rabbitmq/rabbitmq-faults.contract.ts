@@ -18,7 +18,6 @@ import {
 } from "../contract/contract-bench.ts";
 import { rabbitMqBroker } from "./rabbitmq-broker.ts";
 
-/** The fault cases on RabbitMQ. */
 export function rabbitMqFaults(): void {
   let server: OwnRabbit;
   let proxy: FaultProxy;
@@ -55,7 +54,7 @@ export function rabbitMqFaults(): void {
   };
   afterEach(() => Promise.all(brokers.splice(0).map((broker) => broker.close({ drainMs: 0 }))));
 
-  it("blames a message over max_message_size, but not its neighbour", async () => {
+  it("attributes max_message_size to the oversized message, not to a concurrent publish", async () => {
     const [broker, topic] = [open(), newTopic()];
     const envelopes = [largeEnvelope("a", OWN_RABBIT_BYTES_MAX), envelopeOf("b", 1)];
     const [large, small] = await Promise.all(
@@ -65,7 +64,7 @@ export function rabbitMqFaults(): void {
     expect(small).not.toBe("message");
   });
 
-  it("refuses another shard count, and recreates a deleted queue without blaming the message", async () => {
+  it("rejects a different shard count, and recreates a deleted queue without blaming the message", async () => {
     const [broker, topic] = [open(), newTopic()];
     await broker.createTopics([topic]);
     for (const shards of [1, 3])

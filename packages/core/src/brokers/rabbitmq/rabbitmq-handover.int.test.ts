@@ -13,13 +13,13 @@ import { rabbitMqBroker } from "./rabbitmq-broker.ts";
 const SHARDS = 2;
 const SUBJECTS = 4;
 const EACH = 5;
-/** The order was lost in every one while consumers ended by `basic.cancel`; of what a race decides, one run proves little. */
+/** The handover is a race, so one round proves little. */
 const ROUNDS = sized(2, 5);
 
 const isMissing = await isServerMissing(TEST_RABBITMQ_URL);
 
 describe.skipIf(isMissing)(
-  `RabbitMQ, from hand to hand${skipReason(isMissing, "a RabbitMQ server")}`,
+  `RabbitMQ consumer handover${skipReason(isMissing, "a RabbitMQ server")}`,
   () => {
     const settings = {
       url: TEST_RABBITMQ_URL,
@@ -75,7 +75,7 @@ describe.skipIf(isMissing)(
     const sorted = (seen: Map<string, number[]>) =>
       [...seen].sort(([one], [other]) => one.localeCompare(other));
 
-    it("keeps each subject's order when a consumer stops with envelopes in hand, settled meanwhile or handed back [ORD-03]", async () => {
+    it("keeps each subject's order when a consumer stops with in-flight messages that it then acks or releases [ORD-03]", async () => {
       for (let round = 0; round < ROUNDS; round += 1) {
         topic = newTopic();
         topics.push(topic);
@@ -88,7 +88,7 @@ describe.skipIf(isMissing)(
         const seen = new Map<string, number[]>();
         void consumeAll(staying, seen);
 
-        await subscription.close(); // its successor is there, and waits
+        await subscription.close(); // the successor is already subscribed and waiting
         const [settled, ...unsettled] = held;
         if (settled !== undefined && round % 2 === 0) {
           noteFirst(seen, settled.envelope.subject ?? "", numberOf(settled));
@@ -96,14 +96,14 @@ describe.skipIf(isMissing)(
         }
         await publishAll(staying, EACH);
         expect(unsettled.length).toBeLessThan(SHARDS);
-        await leaving.close({ drainMs: 0 }); // hands back the rest
+        await leaving.close({ drainMs: 0 }); // releases the rest
 
         await untilSeen(seen, 2 * EACH);
         expect(sorted(seen)).toEqual(inOrder(2 * EACH));
       }
     });
 
-    it("goes on at once with the shards of which a consumer that stops has nothing in hand", async () => {
+    it("hands over a stopping consumer's idle shards immediately", async () => {
       const [leaving, staying] = [open(), open()];
       await leaving.createTopics([topic]);
       await leaving.publish(topic, envelopeOf("order-0", 0));
@@ -115,7 +115,7 @@ describe.skipIf(isMissing)(
       await subscription.close();
       await publishAll(staying, 1);
 
-      // Of two shards one is blocked by what is held.
+      // The unsettled message blocks one of the two shards.
       await eventually("others to have come", async () => [...seen.values()].length > 0);
       expect(seen.has("order-0")).toBe(false);
       await held?.ack();

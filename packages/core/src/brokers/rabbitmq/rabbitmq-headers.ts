@@ -4,7 +4,7 @@ export function headersOf(
   contentType: unknown,
 ): Readonly<Record<string, string>> {
   const entries = Object.entries(headers).flatMap(([name, value]) => {
-    const text = textOf(value);
+    const text = headerText(value);
     return text === undefined ? [] : [[name, text] as const];
   });
   return {
@@ -14,7 +14,7 @@ export function headersOf(
 }
 
 /** The CloudEvents AMQP binding allows native types for attributes. An AMQP 0-9-1 timestamp is in seconds. */
-function textOf(value: unknown): string | undefined {
+function headerText(value: unknown): string | undefined {
   if (value === null || value === undefined) return undefined;
   if (typeof value !== "object" || Buffer.isBuffer(value)) return String(value);
   if (!("!" in value && value["!"] === "timestamp" && "value" in value)) return undefined;

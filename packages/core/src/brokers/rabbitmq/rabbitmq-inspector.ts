@@ -16,7 +16,7 @@ export interface RabbitInspector {
   getQueue(name: string): Promise<Replies.AssertQueue>;
   /** Undefined if the queue is missing, exclusive to another connection, or hidden from the account. */
   findQueue(name: string): Promise<Replies.AssertQueue | undefined>;
-  /** True only if the broker says that there is no such queue. */
+  /** True only if the broker confirms that there is no such queue. */
   isQueueMissing(name: string): Promise<boolean>;
   /** @throws {BrokerAddressMissingError} */
   requireExchange(name: string): Promise<void>;
@@ -26,15 +26,15 @@ export interface RabbitInspector {
   mayBindReplayExchange(queue: string): Promise<boolean>;
   /** Whether the account may bind a queue to an exchange. */
   mayBind(queue: string, exchange: string): Promise<boolean>;
-  /** Whether the account may declare a queue of Sagascope's own. */
+  /** Whether the account may declare a queue that Sagascope owns. */
   mayConfigure(queue: string): Promise<boolean>;
   /** Undefined if the account may not write to `writable`, which the check needs. */
   mayRead(queue: string, writable?: string): Promise<boolean | undefined>;
 }
 
 /**
- * AMQP cannot list permissions. Removing a binding that does not exist changes nothing, but RabbitMQ first checks `write` on its
- * destination and then `read` on its source, and names the one that it refuses.
+ * AMQP cannot list permissions. Removing a binding that does not exist changes nothing, but RabbitMQ first checks
+ * `write` on its destination and then `read` on its source, and names the one that it denies.
  */
 export function rabbitInspector(connection: RabbitConnection): RabbitInspector {
   const unusedKey = `sagascope.check.${randomUUID()}`;
@@ -118,14 +118,17 @@ export function rabbitInspector(connection: RabbitConnection): RabbitInspector {
   };
 }
 
-/** The result if the error is the broker's answer about a queue; an outage is thrown. */
+/** Returns `result` if the error is the broker's response about a queue; rethrows an outage. */
 function ifAnswered<Result>(error: unknown, result: Result): Result {
   const answers = [BrokerAddressMissingError, BrokerDeniedError, BrokerNotReadyError];
   if (answers.some((kind) => error instanceof kind)) return result;
   throw error;
 }
 
-/** Each request opens a channel, so callers with the same key share it while it runs, and its result for `keepMs`. */
+/**
+ * Each request opens a channel, so concurrent callers with the same key share one request, and its result is cached for
+ * `keepMs`.
+ */
 function shared<Result>(
   keepMs: number,
 ): (key: string, request: () => Promise<Result>) => Promise<Result> {

@@ -3,7 +3,7 @@ import type { RabbitInspector } from "./rabbitmq-inspector.ts";
 import { exchangeOfDestination } from "./rabbitmq-names.ts";
 import { replayExchangePermissions } from "./rabbitmq-routes.ts";
 
-/** One sentence for each thing that the account may not do with a source, or that cannot be checked. */
+/** Returns one message for each operation on a source that is denied or cannot be checked. */
 export async function missingPermissions(
   inspector: RabbitInspector,
   source: { readonly queue: string; readonly copy?: RabbitCopy },

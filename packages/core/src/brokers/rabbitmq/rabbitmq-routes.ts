@@ -5,7 +5,6 @@ import { NAME } from "./rabbitmq-errors.ts";
 import type { RabbitInspector } from "./rabbitmq-inspector.ts";
 import { replayExchange } from "./rabbitmq-names.ts";
 
-/** The connections that sending uses. */
 export interface RabbitClient {
   /** A resource alarm blocks this connection, so nothing else depends on it. */
   readonly publishing: RabbitConnection;
@@ -18,7 +17,7 @@ export interface Route {
   readonly warnings: readonly string[];
   /** True if a `CC` header cannot send a copy to another queue. */
   readonly ignoresCc: boolean;
-  /** Resolves once the broker has confirmed that a queue took the message. */
+  /** Resolves once the broker has confirmed that a queue accepted the message. */
   send(message: RawMessage): Promise<void>;
 }
 
@@ -134,7 +133,7 @@ function byPrivateExchange(client: RabbitClient, { queue, routingKey }: QueueTar
   };
 }
 
-/** @returns false if no queue takes it */
+/** @returns false if the message is unroutable */
 function publish(
   { publishing }: RabbitClient,
   exchange: string,

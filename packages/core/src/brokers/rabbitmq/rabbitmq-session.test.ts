@@ -11,7 +11,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it("a connection without a channel is closed, and its error ends nothing", async () => {
+it("closes the connection without crashing when its channel cannot be opened", async () => {
   const model = Object.assign(new EventEmitter(), {
     close: vi.fn(async () => undefined),
     async createConfirmChannel() {
@@ -25,7 +25,7 @@ it("a connection without a channel is closed, and its error ends nothing", async
   expect(model.close).toHaveBeenCalledOnce();
 });
 
-it("an outage leaves no listeners behind, however often it is tried again", async () => {
+it("leaks no abort listeners while retrying during an outage", async () => {
   vi.useFakeTimers();
   const added = vi.spyOn(AbortSignal.prototype, "addEventListener");
   const removed = vi.spyOn(AbortSignal.prototype, "removeEventListener");
@@ -39,7 +39,7 @@ it("an outage leaves no listeners behind, however often it is tried again", asyn
   });
   const left = () => added.mock.calls.length - removed.mock.calls.length;
   await vi.advanceTimersByTimeAsync(60_000);
-  const before = left(); // what waits to be stopped, and the wait under way
+  const before = left(); // the stop listener and the current backoff wait
   expect(added.mock.calls.length).toBeGreaterThan(20);
   await vi.advanceTimersByTimeAsync(60_000);
   expect(added.mock.calls.length).toBeGreaterThan(40);
@@ -47,7 +47,7 @@ it("an outage leaves no listeners behind, however often it is tried again", asyn
   await source.close();
 });
 
-it("a stop waits for a channel that is being closed, and whoever settled last hears of its end even if no answer comes", async () => {
+it("close and the last ack both wait for the channel's close event, even if its close call never resolves", async () => {
   const pushed: Arrival[] = [];
   const inflow = {
     ...IDLE_INFLOW,
@@ -56,7 +56,7 @@ it("a stop waits for a channel that is being closed, and whoever settled last he
   const channel = Object.assign(new EventEmitter(), {
     prefetch: async () => undefined,
     ack: vi.fn(),
-    close: () => new Promise<void>(() => undefined), // as amqplib's, once the connection has ended
+    close: () => new Promise<void>(() => undefined), // never resolves, like amqplib's once the connection has ended
     consume: async (_queue: string, onMessage: (message: object) => void) =>
       onMessage({ content: Buffer.from("{}"), fields: {}, properties: {} }),
   });

@@ -9,7 +9,7 @@ const HEARTBEAT_S = 10;
 
 /** A connection and its confirm channel. Every call has a time limit. */
 export interface RabbitSession {
-  /** @returns false if no queue takes it; on the default exchange, the routing key is the queue's name */
+  /** @returns false if the message is unroutable; on the default exchange, the routing key is the queue's name */
   publish(
     routingKey: string,
     body: Buffer,
@@ -66,7 +66,7 @@ export async function startSession(
   model: ChannelModel,
   { timeoutMs, onLost, destroy }: SessionParts,
 ): Promise<RabbitSession> {
-  model.on("error", () => undefined); // calls in flight reject; an unhandled event would end the process
+  model.on("error", () => undefined); // calls in flight reject; an unhandled event would crash the process
   const close = () => withinTime({ timeoutMs }, () => model.close()).catch(destroy);
   const channel = await withinTime({ timeoutMs }, () => model.createConfirmChannel()).catch(
     async (error: unknown) => {
@@ -83,7 +83,7 @@ export async function startSession(
   model.on("unblocked", () => {
     alarm = undefined;
   });
-  // A return does not say which publish it answers, so all equal ones count as returned.
+  // A `basic.return` does not identify its publish, so all identical unconfirmed publishes count as returned.
   channel.on("return", ({ fields, content }: Message) => {
     for (const sent of unconfirmed) {
       const isSameRoute =

@@ -7,30 +7,31 @@ import { headersOf } from "./rabbitmq-headers.ts";
 export interface RabbitSourceParts {
   readonly queues: readonly string[];
   readonly ensure: () => Promise<void>;
-  /** A queue turned out to be gone. */
+  /** Called after consuming fails, since a queue may have been deleted. */
   readonly onMissing: () => void;
   readonly openChannel: () => Promise<Channel>;
 }
 
-/** Waits after failures in a row. */
-const AGAIN_MIN_MS = 50;
-const AGAIN_MAX_MS = 2_000;
-/** Looks at queues that seem empty, for messages that were on their way. */
-const LOOKS = 2;
-const LOOK_MS = 50;
+/** Backoff after consecutive failures. */
+const BACKOFF_MIN_MS = 50;
+const BACKOFF_MAX_MS = 2_000;
+/** How many times the queues must appear empty, to allow for messages in transit. */
+const EMPTY_CHECKS = 2;
+const EMPTY_CHECK_INTERVAL_MS = 50;
 
 /**
- * A channel a queue, and other ones when any is lost. A consumer ends by closing its channel, never by `basic.cancel`: RabbitMQ
- * makes the next consumer active as soon as one is cancelled, with later messages, while what the cancelled one holds is still
- * out. A channel that goes has its messages back at the head of the queue in the same command that makes the next one active.
+ * Uses one channel per queue, and reopens all of them when any is lost. A consumer stops by closing its channel, never
+ * with `basic.cancel`: on a cancel, RabbitMQ immediately activates the next consumer and sends it later messages while
+ * the cancelled consumer's message is still unacked. Closing a channel requeues its message at the head of the queue
+ * atomically with activating the next consumer.
  */
 export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): BrokerSource {
   const stopped = new AbortController();
   const { signal } = stopped;
-  /** By queue. */
+  /** By queue name. */
   const channels = new Map<string, Channel>();
-  /** By queue: each has at most one out. */
-  const out = new Map<string, Arrival>();
+  /** The unacked message of each queue; at most one, since prefetch is 1. */
+  const unacked = new Map<string, Arrival>();
   let arrived = 0;
   let isConsuming = false;
   const ended = new Promise<void>((resolve) => signal.addEventListener("abort", () => resolve()));
@@ -39,7 +40,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     new Promise<void>((resolve) => {
       const end = () => {
         clearTimeout(timer);
-        signal.removeEventListener("abort", end); // one for each wait of an outage would pile up
+        signal.removeEventListener("abort", end); // otherwise listeners would accumulate during an outage
         resolve();
       };
       const timer = setTimeout(end, ms);
@@ -49,9 +50,9 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
   /** Channels that are being closed. */
   const closing = new Set<Promise<void>>();
 
-  /** What is out of the queue goes back to its head, for the next consumer. */
-  const letGo = async (queue: string): Promise<void> => {
-    out.delete(queue);
+  /** Close a queue's channel, which requeues its unacked message at the head for the next consumer. */
+  const releaseQueue = async (queue: string): Promise<void> => {
+    unacked.delete(queue);
     const channel = channels.get(queue);
     channels.delete(queue);
     if (channel === undefined) return;
@@ -63,14 +64,14 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
   const toArrival = (from: Channel, queue: string, message: ConsumeMessage): Arrival => {
     const { properties } = message;
     let redeliveries = redeliveriesOf(message);
-    const isOut = () => out.get(queue) === arrival;
-    /** Once we stop, a channel is there for what it has out only. */
-    const giveBack = async (wasHandedOut: boolean): Promise<void> => {
-      if (!isOut()) return;
-      if (signal.aborted) return letGo(queue);
-      out.delete(queue);
+    const isUnacked = () => unacked.get(queue) === arrival;
+    /** After a stop, a channel stays open only for its unacked message, so closing it does the requeue. */
+    const requeueNow = async (wasDispatched: boolean): Promise<void> => {
+      if (!isUnacked()) return;
+      if (signal.aborted) return releaseQueue(queue);
+      unacked.delete(queue);
       // From RabbitMQ 4.3 on, only `reject` increments `x-delivery-count`.
-      if (wasHandedOut) from.reject(message, true);
+      if (wasDispatched) from.reject(message, true);
       else from.nack(message, false, true);
     };
     const arrival: Arrival = {
@@ -86,26 +87,26 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
       },
       redeliveries,
       async ack() {
-        if (!isOut()) return;
-        out.delete(queue);
+        if (!isUnacked()) return;
+        unacked.delete(queue);
         from.ack(message);
-        if (signal.aborted) await letGo(queue);
+        if (signal.aborted) await releaseQueue(queue);
       },
       async requeue(delayMs) {
         redeliveries += 1;
-        // The broker knows no delay: what has to wait does so here, unsettled.
+        // RabbitMQ has no delayed requeue, so the message waits here, unacked.
         if (delayMs > 0) return { kind: "kept", redeliveries };
-        await giveBack(true);
+        await requeueNow(true);
         return { kind: "returned" };
       },
-      release: giveBack,
+      release: requeueNow,
     };
     return arrival;
   };
 
   const lose = (queue: string): void => {
-    const arrival = out.get(queue);
-    out.delete(queue);
+    const arrival = unacked.get(queue);
+    unacked.delete(queue);
     if (arrival !== undefined) inflow.lost([arrival]);
   };
 
@@ -113,7 +114,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     const channel = await parts.openChannel();
     channel.on("error", () => undefined);
     channel.on("close", () => {
-      if (channels.get(queue) !== channel) return; // let go of
+      if (channels.get(queue) !== channel) return; // closed deliberately
       channels.delete(queue);
       lose(queue);
       onGone();
@@ -121,24 +122,24 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     channels.set(queue, channel);
     await channel.prefetch(1);
     await channel.consume(queue, (message) => {
-      if (message === null) return void channel.close().catch(() => undefined); // the queue is gone
+      if (message === null) return void channel.close().catch(() => undefined); // the queue was deleted
       arrived += 1;
-      if (signal.aborted || channels.get(queue) !== channel) return; // goes back with its channel
+      if (signal.aborted || channels.get(queue) !== channel) return; // requeued when its channel closes
       const arrival = toArrival(channel, queue, message);
-      out.set(queue, arrival);
+      unacked.set(queue, arrival);
       inflow.push([arrival]);
     });
   };
 
-  const letGoOfIdle = async (): Promise<void> => {
-    const idle = parts.queues.filter((queue) => !out.has(queue));
-    await Promise.all(idle.map(letGo));
+  const releaseIdleQueues = async (): Promise<void> => {
+    const idle = parts.queues.filter((queue) => !unacked.has(queue));
+    await Promise.all(idle.map(releaseQueue));
   };
-  const letGoOfAll = async (): Promise<void> => {
-    await Promise.all(parts.queues.map(letGo));
+  const releaseAllQueues = async (): Promise<void> => {
+    await Promise.all(parts.queues.map(releaseQueue));
   };
 
-  /** Settles once a channel is lost or we stop; rejects if one cannot be had. */
+  /** Resolves when a channel is lost or the source stops; rejects if a channel cannot be opened. */
   const consume = async (): Promise<void> => {
     await parts.ensure();
     let onGone = () => {};
@@ -148,7 +149,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     const opened = await Promise.allSettled(
       parts.queues.map((queue) => consumeQueue(queue, onGone)),
     );
-    if (signal.aborted) return letGoOfIdle(); // also those that were opened after the others were let go of
+    if (signal.aborted) return releaseIdleQueues(); // also closes channels that finished opening after the stop
     const refused = opened.find(({ status }) => status === "rejected");
     if (refused?.status === "rejected") throw refused.reason;
     isConsuming = true;
@@ -169,9 +170,9 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
       parts.onMissing();
       inflow.failed(problem);
       for (const queue of parts.queues) lose(queue);
-      await letGoOfAll();
-      failures = performance.now() - startedMs > AGAIN_MAX_MS ? 1 : failures + 1;
-      await wait(Math.min(AGAIN_MAX_MS, AGAIN_MIN_MS * 2 ** (failures - 1)));
+      await releaseAllQueues();
+      failures = performance.now() - startedMs > BACKOFF_MAX_MS ? 1 : failures + 1;
+      await wait(Math.min(BACKOFF_MAX_MS, BACKOFF_MIN_MS * 2 ** (failures - 1)));
     }
   };
   const looping = loop();
@@ -190,47 +191,47 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     leaseMs: undefined,
     async isEmpty() {
       await parts.ensure();
-      for (let looks = 0; looks < LOOKS; looks += 1) {
+      for (let checks = 0; checks < EMPTY_CHECKS; checks += 1) {
         if (!isConsuming && !signal.aborted) {
-          await wait(LOOK_MS);
+          await wait(EMPTY_CHECK_INTERVAL_MS);
           return false;
         }
         const before = arrived;
-        // What is ready behind an envelope that is out cannot come before that is settled.
-        const blocked = out.size === parts.queues.length;
+        // A queue with an unacked message delivers none of its ready messages until that one is settled.
+        const blocked = unacked.size === parts.queues.length;
         const waiting = await ready();
-        await wait(LOOK_MS);
+        await wait(EMPTY_CHECK_INTERVAL_MS);
         if (arrived > before) return false;
-        if (waiting > 0 && out.size === 0 && !blocked) return false;
+        if (waiting > 0 && unacked.size === 0 && !blocked) return false;
       }
       return true;
     },
     async pause() {
       stopped.abort();
-      await letGoOfIdle();
+      await releaseIdleQueues();
     },
     async close() {
       stopped.abort();
-      await letGoOfAll();
+      await releaseAllQueues();
       await looping;
-      await Promise.all(closing); // the connection may go only then
+      await Promise.all(closing); // the connection may close only after its channels
     },
   };
 }
 
 /**
- * Settles once a channel is closed, or went with its connection: amqplib forgets who waits for the answer to a close if the connection
- * ends before it.
+ * Resolves once the channel is closed, or lost with its connection. amqplib never settles a pending `close()` if the
+ * connection ends first.
  */
 function closeChannel(channel: Channel): Promise<void> {
   return new Promise((resolve) => {
     channel.once("close", resolve);
-    const close = async () => channel.close(); // one that is closed already throws at once
+    const close = async () => channel.close(); // turns the synchronous throw of an already closed channel into a rejection
     close().then(resolve, () => resolve());
   });
 }
 
-/** Absent the first time. */
+/** `x-delivery-count` is absent on the first delivery. */
 function redeliveriesOf({ fields, properties }: ConsumeMessage): number {
   const count = Number(properties.headers?.["x-delivery-count"] ?? Number.NaN);
   if (Number.isSafeInteger(count)) return count;

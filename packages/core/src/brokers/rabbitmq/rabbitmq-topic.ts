@@ -3,7 +3,10 @@ import { withinTime } from "../../kernel/within-time.ts";
 import { shardMismatch } from "../check-broker-options.ts";
 import { codeOf, isRefusal } from "./rabbitmq-errors.ts";
 
-/** Without a limit what is handed back goes to the end of its queue; the broker is never to be the one that gives up. */
+/**
+ * Without a delivery limit, a quorum queue requeues a message at its tail. The limit is so high that the broker never
+ * drops a message.
+ */
 const DELIVERY_LIMIT = 1_000_000_000;
 
 /** The settings of every queue that Sagascope creates. */

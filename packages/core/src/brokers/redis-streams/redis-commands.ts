@@ -13,14 +13,15 @@ import type { SendRedis } from "./redis-shard.ts";
 /** The broker's name in errors and logs. */
 export const NAME = "redis-streams";
 
-/** Answers that say: not now. */
-const NOT_NOW = /^(LOADING|READONLY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|BUSY |OOM|MISCONF|NOREPLICAS)/;
-/** Answers to who may not: no password or a wrong one, no right to the command, the key or the channel. */
+/** Replies that mean the server is temporarily unavailable. */
+const TRANSIENT =
+  /^(LOADING|READONLY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|BUSY |OOM|MISCONF|NOREPLICAS)/;
+/** Replies for a missing or wrong password, or no permission for the command, key or channel. */
 const DENIED = /^(NOAUTH|WRONGPASS|NOPERM)/;
 /** The only replies that a message itself causes. */
 const TOO_LARGE = /invalid bulk length|exceeds maximum allowed size|too large to be stored/;
 const REDIRECTED = /^(MOVED|ASK) /;
-/** What to do about a cluster that was reached through a URL. */
+/** Advice for a user who connected to a cluster by URL. */
 export const CLUSTER_HELP =
   "the server is part of a Redis Cluster; pass a cluster client of redis or ioredis as `client`";
 
@@ -45,7 +46,7 @@ export function redisCommands({
   });
   const send: SendRedis = async (command) => {
     try {
-      // The packages' own limits end with the sending: a server that hangs would hold the call for ever.
+      // The clients' own timeouts cover only sending, so a hung server would block the call forever.
       return await connection.use((opened) =>
         withinTime({ timeoutMs }, () => opened.sendForBytes(command)),
       );
@@ -56,7 +57,7 @@ export function redisCommands({
   return { send, close: connection.close };
 }
 
-/** Both packages name a server's answer so. */
+/** Recognises an error reply from the server, by the class names that the two clients use. */
 function isReply(error: unknown): boolean {
   return isError(error) && (error.name === "ReplyError" || isSimpleError(error));
 }
@@ -77,7 +78,7 @@ function blame(error: unknown): unknown {
   if (TOO_LARGE.test(message)) return new BrokerRefusedError(NAME, message, { cause: error });
   if (REDIRECTED.test(message))
     return new BrokerNotReadyError(NAME, `${message}: ${CLUSTER_HELP}`, { cause: error });
-  return NOT_NOW.test(message)
+  return TRANSIENT.test(message)
     ? new BrokerUnavailableError(NAME, message, { cause: error })
     : new BrokerNotReadyError(NAME, message, { cause: error });
 }

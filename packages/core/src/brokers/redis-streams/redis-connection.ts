@@ -2,15 +2,15 @@ import { MissingExtraError } from "../../kernel/errors.ts";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 
-/** What a command is made of. */
+/** An argument of a Redis command. */
 export type RedisArgument = string | Buffer;
 
-/** A connection that sends whatever command it is given. */
+/** A connection that sends raw commands. */
 export interface RedisConnection {
   send(command: readonly RedisArgument[]): Promise<unknown>;
-  /** The same, with bytes where the answer holds texts. */
+  /** Like `send`, but strings in the reply are returned as buffers. */
   sendForBytes(command: readonly RedisArgument[]): Promise<unknown>;
-  /** Let go of it, if it was opened here. */
+  /** Close the connection, unless it belongs to the caller's client. */
   close(): Promise<void>;
 }
 
@@ -42,13 +42,13 @@ const KEY_AT: Readonly<Record<string, number>> = { EVAL: 3, XGROUP: 2 };
 /** A client of either package. */
 export type RedisClient = NodeRedisClient | NodeRedisCluster | IoRedisClient;
 
-/** A command fails rather than waits for a connection that may never come back: the feed tries again by itself. */
+/** A command times out instead of waiting for a connection that may never recover; the feed retries it. */
 const COMMAND_TIMEOUT_MS = 5_000;
 
-/** RESP's `$` and `+`: what the package `redis` names BLOB_STRING and SIMPLE_STRING. */
+/** Return RESP's `$` and `+` types as buffers. The `redis` package calls them BLOB_STRING and SIMPLE_STRING. */
 const AS_BYTES = { 36: Buffer, 43: Buffer };
 
-/** Send through a client that belongs to somebody else, who also closes it. */
+/** Wrap a client that the caller owns and closes. */
 export function borrowRedis(client: RedisClient): RedisConnection {
   return { ...sendersOf(client, COMMAND_TIMEOUT_MS), close: async () => undefined };
 }
@@ -64,7 +64,7 @@ function sendersOf(
         : client.sendCommand([...command], options);
     return {
       send: (command) => send(command),
-      // Options of a call take the place of the client's.
+      // Per-call options replace the client's, so the timeout must be repeated.
       sendForBytes: (command) => send(command, { typeMapping: AS_BYTES, timeout: timeoutMs }),
     };
   }
@@ -86,9 +86,9 @@ const PACKAGES: RedisPackages = {
 };
 
 /**
- * Connect with `redis`, or with `ioredis` where only that is installed.
+ * Connect with `redis`, or with `ioredis` if only that is installed.
  *
- * @throws {MissingExtraError} naming `redis` if neither is
+ * @throws {MissingExtraError} naming `redis` if neither is installed
  */
 export async function connectRedis(
   url: string,
@@ -149,5 +149,5 @@ async function connectIoRedis(
   return { ...sendersOf(client, timeoutMs), close: async () => client.disconnect() };
 }
 
-/** A connection that breaks is told by the next command; as an event that nobody hears it would end the process. */
+/** The next command reports a broken connection. Without a listener, the error event would crash the process. */
 function ignore(): void {}

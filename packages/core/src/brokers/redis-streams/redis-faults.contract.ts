@@ -5,7 +5,6 @@ import { type OwnServer, startOwnServer } from "../../testing/fixtures/own-serve
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import { redisStreamsBroker } from "./redis-streams-broker.ts";
 
-/** The fault cases on Redis. */
 export function redisFaults(): void {
   let server: OwnServer;
   let proxy: FaultProxy;

@@ -72,7 +72,7 @@ describe.skipIf(isMissing)(`Redis${skipReason(isMissing, "redis-server")}`, () =
     ["sagascope", 1],
     ["audit", 2],
   ])(
-    "keeps entries over a day for a group that never read only if it was named: %s",
+    "keeps day-old entries for a group that never read only if the group was named: %s",
     async (group, left) => {
       const { client, open } = await startRedis();
       await client.xAdd(KEY, `${Date.now() - 25 * 3_600_000}-0`, {
@@ -107,7 +107,7 @@ describe.skipIf(isMissing)(`Redis${skipReason(isMissing, "redis-server")}`, () =
     ).rejects.toMatchObject({ code: "BROKER_UNAVAILABLE" });
   });
 
-  it("does not blame a message for an unexpected reply", async () => {
+  it("does not attribute an unexpected reply to the message", async () => {
     const { client, open } = await startRedis();
     await client.set(KEY, "not a stream");
     await expect(open().publish("t", envelopeOf("a", 1))).rejects.toMatchObject({

@@ -2,7 +2,7 @@ import type { Arrival } from "../broker-driver.ts";
 import type { RedisArgument } from "./redis-connection.ts";
 import { RELEASE, RENEW, SETTLE, TAKE } from "./shard-scripts.ts";
 
-/** Sends a command; texts of the answer are bytes. */
+/** Sends a command; strings in the reply are returned as buffers. */
 export type SendRedis = (command: readonly RedisArgument[]) => Promise<unknown>;
 
 /** One stream of a topic, as one consumer sees it. */
@@ -31,7 +31,10 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
   const run = (script: string, ...args: readonly string[]) =>
     send(["EVAL", script, "1", key, group, consumer, ...args]);
 
-  /** Acknowledgements made in one go share a command. An entry stays held until it is answered, so no fetch returns it meanwhile. */
+  /**
+   * Acks made in the same tick share one command. An entry stays held until the reply arrives, so no fetch returns it
+   * meanwhile.
+   */
   let acks: { readonly ids: string[]; readonly sent: Promise<unknown> } | undefined;
   const acknowledge = (id: string): Promise<unknown> => {
     if (acks === undefined) {
@@ -103,7 +106,7 @@ function fieldsOf(fields: readonly Buffer[]): readonly Field[] {
   return entries;
 }
 
-/** What stands beside the event; `contentType` is what the feeds' streams call it as well. */
+/** An entry's other fields as headers. `contentType` is the field name that feeds' streams use as well. */
 function headersOf(fields: readonly Field[]): Readonly<Record<string, string>> {
   return Object.fromEntries(
     fields.map(([name, value]) => [

@@ -15,17 +15,17 @@ export interface RedisSourceParts {
   readonly send: SendRedis;
   readonly topic: string;
   readonly settings: RedisSettings;
-  /** Make the topic, if need be. */
+  /** Create the topic if it is missing. */
   readonly ensure: () => Promise<void>;
   readonly onError: (error: unknown) => void;
 }
 
-/** Between looks for entries; a look is one small command a shard. */
-const LOOK_MS = 25;
-/** Between looks at who else consumes. */
-const MEET_MS = 500;
+/** Each poll sends one small command per shard. */
+const POLL_INTERVAL_MS = 25;
+/** How often the list of consumers is refreshed. */
+const MEMBERSHIP_REFRESH_MS = 500;
 
-/** Pulls from those shards of a topic that fall to this consumer: each consumer has its share, and leaves the others' alone. */
+/** Pulls from the shards assigned to this consumer. A topic's shards are divided among its live consumers. */
 export function createRedisSource(inflow: Inflow, parts: RedisSourceParts): BrokerSource {
   const { send, topic, settings, ensure } = parts;
   const { keyPrefix, group, shards, leaseMs } = settings;
@@ -34,24 +34,24 @@ export function createRedisSource(inflow: Inflow, parts: RedisSourceParts): Brok
   const all = Array.from({ length: shards }, (_, shard) =>
     createRedisShard({ send, group, consumer, leaseMs, key: `${keyPrefix}:${topic}:${shard}` }),
   );
-  let share: readonly RedisShard[] = [];
-  let metAtMs = Number.NEGATIVE_INFINITY;
+  let assigned: readonly RedisShard[] = [];
+  let refreshedAtMs = Number.NEGATIVE_INFINITY;
   let turn = 0;
 
-  const meet = async (): Promise<void> => {
-    if (performance.now() - metAtMs < Math.min(MEET_MS, leaseMs / 4)) return;
+  const refreshMembership = async (): Promise<void> => {
+    if (performance.now() - refreshedAtMs < Math.min(MEMBERSHIP_REFRESH_MS, leaseMs / 4)) return;
     const answer = await send(["EVAL", MEET, "1", consumers, consumer, String(leaseMs)]);
     const names = (answer as readonly Buffer[]).map(String).sort();
     const mine = names.indexOf(consumer);
-    share = all.filter((_, shard) => shard % names.length === mine);
-    metAtMs = performance.now();
+    assigned = all.filter((_, shard) => shard % names.length === mine);
+    refreshedAtMs = performance.now();
   };
   const pull = async (max: number): Promise<readonly Arrival[]> => {
     try {
       await ensure();
-      await meet();
+      await refreshMembership();
       turn += 1;
-      const asked = share.map((_, at) => share[(at + turn) % share.length]).slice(0, max);
+      const asked = assigned.map((_, at) => assigned[(at + turn) % assigned.length]).slice(0, max);
       const each = Math.max(1, Math.floor(max / Math.max(1, asked.length)));
       const answers = await Promise.allSettled(asked.map((shard) => shard?.take(each) ?? []));
       // A shard counts what it returned as held and never returns it again, so another shard's failure must not discard it.
@@ -72,7 +72,7 @@ export function createRedisSource(inflow: Inflow, parts: RedisSourceParts): Brok
   const source = createPullSource(inflow, {
     leaseMs,
     pull,
-    idleMs: LOOK_MS,
+    idleMs: POLL_INTERVAL_MS,
     renew: async () => {
       await Promise.all(all.map((shard) => shard.renew()));
     },

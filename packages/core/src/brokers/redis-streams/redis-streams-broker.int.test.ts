@@ -41,14 +41,14 @@ describe.skipIf(isMissing)(
       },
     });
 
-    it("says so where a topic has another number of shards, instead of bringing nothing for ever [BRK-32]", async () => {
+    it("reports a shard count mismatch instead of silently delivering nothing [BRK-32]", async () => {
       const own = { url: TEST_REDIS_URL, keyPrefix: `sagascope-test-${newId()}` };
-      const [maker, other] = [
+      const [creator, other] = [
         redisStreamsBroker({ ...own, shards: 1 }),
         redisStreamsBroker({ ...own, shards: 2 }),
       ];
       try {
-        await maker.createTopics(["t"]);
+        await creator.createTopics(["t"]);
         other.subscribe("t");
         const { problem } = await eventually("a word of it", async () => {
           const health = other.health();
@@ -56,7 +56,7 @@ describe.skipIf(isMissing)(
         });
         expect(problem).toBe("shards of topic 't' is 1 already, got 2");
       } finally {
-        await Promise.all([maker.close(), other.close()]);
+        await Promise.all([creator.close(), other.close()]);
       }
     });
   },
