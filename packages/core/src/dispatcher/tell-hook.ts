@@ -1,7 +1,7 @@
 import type { Logger } from "../kernel/logger.ts";
 import type { BatchResult } from "./batches/batch-result.ts";
 
-/** Tell a hook what became of a piece of work; one that throws changes nothing. */
+/** Call the `onResult` hook. An error that it throws is logged and otherwise ignored. */
 export function tellHook(
   hook: ((result: BatchResult) => void) | undefined,
   logger: Logger,

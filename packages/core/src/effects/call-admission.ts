@@ -12,19 +12,23 @@ import { versionOf } from "./find-service.ts";
 /** A service that has run for this long is assumed to have reached its destination. */
 const SENT_AFTER_MS = 1_000;
 
-/** Lets a call of a limited service run only with a permit, and reports to the store what becomes of each permit. */
+/** Lets a call to a limited service run only with a permit, and reports each permit's state to the store. */
 export interface CallAdmission {
-  /** Whether a leased call may run. If not, as when it was stored before its limit was declared, the next report queues it. */
+  /**
+   * Whether a leased call may run. If not, for example because it was stored before its limit was declared, the next
+   * report queues it.
+   */
   admits(effect: EffectRecord): boolean;
   /**
-   * The service is about to be called. One that ignores its signal keeps the permit after its timeout, for at most as long again.
+   * Call this just before the service. A service that ignores its signal keeps the permit after its timeout, for at
+   * most one more timeout.
    *
-   * @returns what to call when the service has returned or thrown
+   * @returns a function to call when the service has returned or thrown
    */
   begin(effect: EffectRecord, timeoutMs: number): (() => void) | undefined;
   /** Calls that are leased only until they are queued. */
   heldIds(): readonly string[];
-  /** Write what has changed; with `renew`, also extend the permits that are in use. */
+  /** Write pending changes. With `renew`, also extend the permits in use. */
   report(options?: { readonly renew?: boolean }): Promise<void>;
 }
 
@@ -34,7 +38,7 @@ export interface CallAdmissionDependencies {
   readonly timers: Timers;
   /** The calls that the runner still holds. */
   readonly runnerIds: () => readonly string[];
-  /** There is something to report. */
+  /** Called when there is something to report. */
   readonly onChange: () => void;
 }
 
@@ -117,7 +121,7 @@ export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmiss
     heldIds: () => [...unqueued.keys()],
 
     report({ renew = false } = {}) {
-      // One at a time, so that a renewal cannot overtake the end of its permit.
+      // Reports are serialised, so that a renewal cannot race with the release of its permit.
       const report = lastReport.then(() => reportPermits(renew)).then(queue);
       lastReport = report.catch(() => undefined);
       return report;

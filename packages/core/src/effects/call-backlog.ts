@@ -1,7 +1,10 @@
 import { isCallback } from "../instances/actors/actor-call.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
-/** Calls that wait for a slot in a worker's memory. Each needs its lease renewed, so holding a whole backlog costs quadratic time. */
+/**
+ * Maximum calls waiting for a slot in a worker's memory. Each needs its lease renewed, so holding a whole backlog costs
+ * quadratic time.
+ */
 export const WAITING_MAX = 2_000;
 
 /**
@@ -11,9 +14,11 @@ export const WAITING_MAX = 2_000;
 export interface CallBacklog {
   /** Whether to release this call instead of holding it behind `waiting` others. */
   overflows(effect: EffectRecord, waiting: number): boolean;
-  /** Calls were released, or a claim ended; `hasMore` is false if it found fewer than it asked for. */
+  /**
+   * Record that calls were released or a claim finished. `hasMore` is false if the claim found fewer than it asked for.
+   */
   note(hasMore: boolean): void;
-  /** Whether a free slot is worth a claim at once. */
+  /** Whether a free slot should trigger a claim immediately. */
   hasMore(): boolean;
 }
 
@@ -34,7 +39,10 @@ export function createCallBacklog(): CallBacklog {
   };
 }
 
-/** A claimed call has had its turn. An XState machine's callbacks and actions must start in the order of their step. */
+/**
+ * A claimed call has already waited in the store. An XState machine's callbacks and actions must start in the order of
+ * their step.
+ */
 function canWaitInStore({ token, kind, call }: EffectRecord): boolean {
   return token === "1" && (call.actor === undefined || (kind === "invoke" && !isCallback(call)));
 }

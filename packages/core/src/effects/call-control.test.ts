@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { CallControl } from "./call-control.ts";
 
-describe("the control of a call", () => {
+describe("CallControl", () => {
   it.each(["before", "after"])(
-    "aborts a signal that is asked for %s, with the first reason",
+    "aborts with the first reason a signal that is read %s the abort",
     (when) => {
       const control = new CallControl();
-      const told: Error[] = [];
-      control.onAbort = (reason) => told.push(reason);
+      const reasons: Error[] = [];
+      control.onAbort = (reason) => reasons.push(reason);
       const early = when === "before" ? control.signal : undefined;
       const first = new Error("first");
 
@@ -15,7 +15,7 @@ describe("the control of a call", () => {
       control.abort(new Error("second"));
 
       expect((early ?? control.signal).reason).toBe(first);
-      expect(told).toEqual([first]);
+      expect(reasons).toEqual([first]);
     },
   );
 });

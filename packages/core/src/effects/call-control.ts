@@ -1,16 +1,15 @@
 import type { SignalSource } from "../kernel/with-signal.ts";
 
 /**
- * Aborts one call, as an `AbortController` does; but the signal, the dearest part of a call, is made only for a service that looks at
- * it. A class, so that all calls share its getters.
+ * Aborts one call, like an `AbortController`. The signal is the most expensive part of a call, so it is created only if
+ * the service reads it. This is a class so that all calls share its getters.
  */
 export class CallControl implements SignalSource {
-  /** Told when the call is aborted. */
   onAbort: ((reason: Error) => void) | undefined;
   #controller: AbortController | undefined;
   #reason: Error | undefined;
 
-  /** Undefined until it is aborted. */
+  /** Undefined until the call is aborted. */
   get reason(): Error | undefined {
     return this.#reason;
   }
@@ -21,7 +20,7 @@ export class CallControl implements SignalSource {
     return this.#controller.signal;
   }
 
-  /** Only the first time counts. */
+  /** Calls after the first are ignored. */
   abort(reason: Error): void {
     if (this.#reason !== undefined) return;
     this.#reason = reason;

@@ -10,7 +10,10 @@ export interface CallLog {
   returnedResponse(effect: EffectRecord): void;
 }
 
-/** Logs each kind of problem of each service at once and then at most once per minute, with the number of lines left out. */
+/**
+ * Logs each kind of problem per service immediately and then at most once per minute, with the number of suppressed
+ * lines.
+ */
 export function createCallLog(logger: Logger, nowMs: () => number): CallLog {
   const throttle = createLogThrottle(nowMs);
   const warn = (effect: EffectRecord, message: string, kind: string, fields?: LogFields): void => {

@@ -28,7 +28,7 @@ export class AttemptProgress {
     return this.#effect;
   }
 
-  /** Settles when all progress saved so far is stored; undefined if there is none. */
+  /** Settles when all progress saved so far is stored; undefined if none was saved. */
   get saving(): Promise<unknown> | undefined {
     return this.#saving;
   }

@@ -23,20 +23,21 @@ import { argumentsOf } from "./item-calls.ts";
 export interface CallDependencies {
   readonly machines: PlanEnvironment["machines"];
   readonly log: CallLog;
-  /** Limits the call in time. */
+  /** Used for the call's timeout. */
   readonly timers: Timers;
   /** Only for calls of XState machines. */
   readonly host?: OpenHost | undefined;
-  /** Told of an answer that came after the time limit. */
+  /** Called with a result that arrived after the timeout. */
   readonly onLate: (outcome: EffectOutcome) => void;
   readonly saveProgress?: ProgressSaver[typeof SAVE_PROGRESS];
-  /** The service has returned or thrown, in time or not. */
+  /** Called when the service returns or throws, even after the timeout. */
   readonly onSettled?: (() => void) | undefined;
 }
 
 /**
- * Call the service and wait for its answer, the time limit or the worker's stop; a service need not listen to its signal.
- * When only its state was left, its answer is still waited for: it is kept as a late result.
+ * Call the service and wait for its result, its timeout or the worker's shutdown, whether or not it honours its signal.
+ * If the call is aborted only because its state was exited, the result is still awaited, to be recorded as a late
+ * result.
  */
 export function callService(
   deps: CallDependencies,
@@ -46,36 +47,36 @@ export function callService(
 ): Promise<EffectOutcome> {
   return new Promise((resolve) => {
     let isLate = false;
-    const clearLimit = deps.timers.after(timeoutMs, () => {
+    const clearTimeoutTimer = deps.timers.after(timeoutMs, () => {
       const error = new CallTimeoutError(effect.src, timeoutMs);
       isLate = true;
       control.abort(error);
       resolve({ kind: "failed", error });
     });
     const end = (outcome: EffectOutcome): void => {
-      clearLimit();
+      clearTimeoutTimer();
       if (isLate && hasReturned(outcome)) deps.onLate(outcome);
       resolve(outcome);
     };
     control.onAbort = (error) => {
       if (error instanceof WorkerStoppingError) end({ kind: "failed", error });
     };
-    const asked = ask(deps, effect, control);
-    if (deps.onSettled !== undefined) void asked.then(deps.onSettled);
-    void (deps.host === undefined ? asked : asked.then(deps.host.close)).then(end);
+    const invocation = invokeService(deps, effect, control);
+    if (deps.onSettled !== undefined) void invocation.then(deps.onSettled);
+    void (deps.host === undefined ? invocation : invocation.then(deps.host.close)).then(end);
   });
 }
 
-async function ask(
+async function invokeService(
   { machines, host, log, saveProgress }: CallDependencies,
   effect: EffectRecord,
   control: CallControl,
 ): Promise<EffectOutcome> {
-  await undefined; // no code of the user's runs before the runner has noted the call
+  await undefined; // yield, so that the runner registers the call before any user code runs
   try {
     const service = findService(machines, effect);
     const limit = findLimit(machines, effect);
-    if (limit !== undefined) limitKeyOf(limit, effect.subject, argumentsOf(effect.call)); // throws if there is none
+    if (limit !== undefined) limitKeyOf(limit, effect.subject, argumentsOf(effect.call)); // throws if the call has no limit key
     const output = await service(
       toCall(effect, control, saveProgress) as never,
       effect.call.params,
@@ -89,7 +90,10 @@ async function ask(
   }
 }
 
-/** `fetch` resolves for any status, and a `Response` has no fields that JSON keeps: a refusal would be stored as a success. */
+/**
+ * `fetch` resolves for any status, and a `Response` has no fields that JSON keeps, so an error response would be stored
+ * as a success.
+ */
 function responseAnswerOf({ src }: EffectRecord, { ok, status }: Response): EffectOutcome {
   if (ok) return { kind: "answered", output: { ok, status } };
   const message = `service '${src}' returned a fetch Response with status ${status}; throw if it is not ok, and otherwise return its data`;

@@ -5,7 +5,10 @@ import { sagaOutlineOf } from "../sagas/saga-outline.ts";
 import { versionOf } from "./find-service.ts";
 import type { LateSuccessDependencies } from "./report-late-success.ts";
 
-/** An attempt that a worker's death or stop interrupted is made again to learn its outcome, and so is one that an operator asks for. */
+/**
+ * Whether the call repeats an attempt: one that a worker crash or shutdown interrupted, whose outcome must be learnt,
+ * or one that an operator requested.
+ */
 export function repeatsAttempt({ errors, deaths, commandId, attempts }: EffectRecord): boolean {
   if (commandId !== undefined && attempts === 1) return true;
   return errors.length === 0 ? deaths > 0 : errors.at(-1)?.code === "WORKER_STOPPING";
@@ -16,7 +19,7 @@ export function isWithdrawn(effect: EffectRecord): boolean {
   return effect.queue === WITHDRAWN_QUEUE && !repeatsAttempt(effect);
 }
 
-/** Whether the call is a step of a saga that has been cancelled since, and therefore starts no further step. */
+/** Whether the call belongs to a step of a saga that has since been cancelled, and so must start no further step. */
 export async function isStepCancelled(
   { env, lanes }: LateSuccessDependencies,
   effect: EffectRecord,

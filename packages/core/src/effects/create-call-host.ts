@@ -15,7 +15,6 @@ import type { CallControl } from "./call-control.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
 import { whenAvailable } from "./when-available.ts";
 
-/** What a {@link CallHost} works with. */
 export interface HostDependencies {
   readonly env: PlanEnvironment;
   readonly intake: IntakeStore;
@@ -26,20 +25,23 @@ export interface HostDependencies {
 /** A host whose call is running. */
 export interface OpenHost extends CallHost {
   /**
-   * End the call, and wait until what it sent is stored.
+   * End the call, and wait until the events that it sent are stored.
    *
    * @returns its outcome with those events, or the failure to store one
    */
   close(outcome: EffectOutcome): Promise<EffectOutcome>;
 }
 
-/** The result of a call may bring this many events along; see `stepInSendOrder`. */
+/** Maximum sent events that a call's result may carry; see `stepInSendOrder`. */
 const SENT_MAX = 1_000;
 const WARNINGS_MAX = 1_000;
 /** Warnings describe code, not instances, so each logger prints each once. */
 const warned = new WeakMap<Logger, Set<string>>();
 
-/** The host of one call. What the call sends is stored as an ordinary envelope, so it is ordered, audited and can be replayed. */
+/**
+ * The host of one call. Events that the call sends are stored as ordinary envelopes, so they are ordered, audited and
+ * replayable.
+ */
 export function createCallHost(
   { env, intake, callbacks, logger }: HostDependencies,
   effect: EffectRecord,
@@ -67,7 +69,7 @@ export function createCallHost(
     });
   };
 
-  // Never throws: a callback sends from timers and listeners, where an exception would end the worker.
+  // Never throws: a callback sends from timers and listeners, where an exception would crash the worker.
   const store = (topic: string, id: string, type: string, data: unknown, extensions = {}): void => {
     if (hasEnded && !isCallback) {
       warn(
@@ -76,7 +78,7 @@ export function createCallHost(
       checkLateSend?.();
     }
     const write = async (): Promise<void> => {
-      // A callback may send for ever, so its events start a new chain.
+      // A callback may send indefinitely, so its events start a new causation chain.
       const depth = isCallback ? 1 : causeDepth + 1;
       const envelope = createEnvelope({
         id,
@@ -108,7 +110,7 @@ export function createCallHost(
     });
   };
 
-  /** Note an event that must stay ahead of the call's result. */
+  /** Record an event that must be processed before the call's result. */
   const withOrigin = (event: MachineEvent, id: string): MachineEvent => {
     if (hasEnded || effect.kind !== "invoke" || !isDeliverable(event)) return event;
     const noted = { ...event, origin: { serial: call.actor?.serial ?? 0, id } };
@@ -155,7 +157,7 @@ export function createCallHost(
   };
 }
 
-/** The others become dead letters as envelopes. */
+/** Events that fail this check are dead-lettered when their envelopes are delivered. */
 function isDeliverable({ type }: MachineEvent): boolean {
   return typeof type === "string" && !type.startsWith("xstate.") && type !== START_EVENT;
 }

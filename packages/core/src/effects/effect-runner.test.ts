@@ -10,8 +10,8 @@ import { createEffectRunner } from "./effect-runner.ts";
 
 const unused = () => Promise.reject(new Error("only sagas need the lane store"));
 
-/** A runner whose service answers only when its call is aborted, over a store that holds what it is told to hold. */
-function bench(concurrency = 10) {
+/** A runner whose service returns only when aborted, over a store whose leases the test controls. */
+function setUp(concurrency = 10) {
   const held = new Set<string>();
   const late = new Map<string, JsonObject>();
   const called: string[] = [];
@@ -74,8 +74,8 @@ function bench(concurrency = 10) {
 }
 
 describe("the effect runner", () => {
-  it("aborts the calls that an operator ended, and keeps what comes of them", async () => {
-    const { runner, late, results, effect, nextEnd } = bench();
+  it("aborts calls that an operator ended, and records their late results", async () => {
+    const { runner, late, results, effect, nextEnd } = setUp();
     runner.start([effect("1"), effect("2")]);
     const end = nextEnd();
     await Promise.resolve();
@@ -89,8 +89,8 @@ describe("the effect runner", () => {
     await runner.stop(0);
   });
 
-  it("never makes a call that was ended while it waited for room", async () => {
-    const { runner, called, effect, nextEnd } = bench(1);
+  it("never starts a call that was aborted while waiting for a free slot", async () => {
+    const { runner, called, effect, nextEnd } = setUp(1);
     runner.start([effect("1"), effect("2"), effect("3")]);
     runner.abort(["2"]);
     const end = nextEnd();
@@ -102,8 +102,8 @@ describe("the effect runner", () => {
     await runner.stop(0);
   });
 
-  it("aborts a call that it finds it no longer holds, as when another worker ended it", async () => {
-    const { runner, held, late, effect, nextEnd } = bench();
+  it("aborts a call whose lease it has lost, for example because another worker ended it", async () => {
+    const { runner, held, late, effect, nextEnd } = setUp();
     runner.start([effect("1"), effect("2")]);
     await runner.renew([]);
     expect(late.size).toBe(0);

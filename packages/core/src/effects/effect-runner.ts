@@ -15,27 +15,30 @@ import { createRunningCallbacks } from "./running-callbacks.ts";
 import { sleep } from "./sleep.ts";
 import { createSuspectCalls, isSuspectCall } from "./suspect-calls.ts";
 
-/** Runs service calls outside any transaction, each under its lease, and hands their results to the lanes. */
+/** Runs service calls outside any transaction, each under its lease, and passes their results to the lanes. */
 export interface EffectRunner extends EffectCalls {
-  /** A call that may have ended its workers is tried, or about to be: nothing else may begin. */
+  /** Whether a suspected poison call is running or about to run, in which case no other work may start. */
   isAlone(): boolean;
-  /** How many more calls this worker would take. */
+  /** The number of free call slots. */
   room(): number;
-  /** A claim ended; if it got all that it asked for, the next one should follow as soon as there is room. */
+  /** Record that a claim finished. If it was full, the next claim should follow as soon as a slot is free. */
   noteClaim(wasFull: boolean): void;
   /** Report to the store which limited calls have been sent or have ended; call it before each claim. */
   reportLimited(): Promise<void>;
-  /** The calls it runs, or will run. */
+  /** The ids of running and waiting calls. */
   heldIds(): readonly string[];
-  /** Keep the leases of what runs and of these, and abort what is not held any more; call it well within a lease. */
+  /**
+   * Renew the leases of held calls and of `alsoIds`, and abort calls whose lease was lost. Call it well before a lease
+   * expires.
+   */
   renew(alsoIds: readonly string[]): Promise<void>;
   /** A callback must run where its instance's steps are committed, or the events sent to it would not reach it. */
   releaseCallbacksOutside(shards: readonly number[]): Promise<void>;
-  /** Whether a callback runs, which may send an event at any time. */
+  /** Whether any callback is running, and so may send an event at any time. */
   hasCallbacks(): boolean;
   /**
-   * Let running calls end within the deadline, abort the rest and give them back, as whatever is started from now on.
-   * Again: wait until that is given back as well.
+   * Wait until the deadline for running calls, then abort and release the rest. Calls started afterwards are released
+   * immediately. Call it again to wait for those releases too.
    */
   stop(deadlineMs: number): Promise<void>;
 }
@@ -51,7 +54,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   const waiting: EffectRecord[] = [];
   const released = new Set<Promise<void>>();
   const backlog = createCallBacklog();
-  const overflowing = new Set<string>(); // ids on their way back to the store
+  const overflowing = new Set<string>(); // ids being released to the store
   const callbacks = createRunningCallbacks(deps.logger);
   const log = createCallLog(deps.logger, () => deps.env.clock.now().getTime());
   const admission = createCallAdmission({
@@ -204,7 +207,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       const ids = [...heldIds(), ...alsoIds];
       if (ids.length === 0) return;
       const held = new Set(await deps.store.renewEffects(ids));
-      // Not ours any more: ended by an operator through another worker, or taken over.
+      // The lease was lost: an operator ended the call through another worker, or another worker took it over.
       for (const { effect, controller } of asked) {
         if (!held.has(effect.id)) controller.abort(new StateLeftError());
       }
@@ -235,7 +238,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       for (const { controller, effect } of unfinished) {
         const error = new WorkerStoppingError();
         controller.abort(error);
-        // The record tells a saga that gives up on the step later that this attempt may have taken effect.
+        // The error record shows that this attempt may have taken effect, in case the saga later abandons the step.
         release([effect], undefined, effectError(deps.env, effect, error));
       }
       release(callbacks.stop(() => true));

@@ -1,6 +1,6 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** A service did not answer in time; whether it did its work is not known. */
+/** A service call timed out, so its outcome is unknown. */
 export class CallTimeoutError extends SagascopeError {
   readonly code = "CALL_TIMEOUT";
   readonly fault = "message";
@@ -10,7 +10,7 @@ export class CallTimeoutError extends SagascopeError {
   }
 }
 
-/** The state that asked for the call was left while it ran. */
+/** The state that invoked the call was exited while the call ran. */
 export class StateLeftError extends SagascopeError {
   readonly code = "STATE_LEFT";
   readonly fault = "message";
@@ -20,7 +20,7 @@ export class StateLeftError extends SagascopeError {
   }
 }
 
-/** Workers died while they made the call and did nothing else, as often as it may be tried: it is not made again. */
+/** The call crashed its worker in isolation until its attempts were used up, so it is not made again. */
 export class CallKillsWorkerError extends SagascopeError {
   readonly code = "CALL_KILLS_WORKER";
   readonly fault = "message";
@@ -32,7 +32,7 @@ export class CallKillsWorkerError extends SagascopeError {
   }
 }
 
-/** The worker stops; the call is handed back and made again elsewhere. */
+/** The worker is stopping. The call is released for another worker to retry. */
 export class WorkerStoppingError extends SagascopeError {
   readonly code = "WORKER_STOPPING";
   readonly fault = "infrastructure";

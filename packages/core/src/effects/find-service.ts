@@ -4,9 +4,9 @@ import type { EffectRecord } from "../ports/records.ts";
 import { UnknownServiceError } from "./errors.ts";
 
 /**
- * The user's code behind a call.
+ * The user function that implements a call.
  *
- * @throws {UnknownServiceError} if this worker has none: tried again later, since another version may have it
+ * @throws {UnknownServiceError} if this worker lacks it. The call is retried later, since another version may have it.
  */
 export function findService(
   machines: MachineCatalog,

@@ -4,15 +4,17 @@ import { toJsonValue } from "../kernel/to-json-value.ts";
 const GROUPS_MAX = 200;
 const MASKED_ENTRIES_MAX = 100;
 
-/** The context that a group gives to its items. */
+/** The context that a group passes to its items. */
 export interface GroupContext {
   /** Frozen, because all items share it. */
   readonly whole: JsonObject;
-  /** Without its large collections. Each error of an item is searched for the secrets in this, and in the item itself. */
+  /**
+   * The context without its large collections. Item errors are masked using the secrets in this and in the item itself.
+   */
   readonly forMasking: JsonObject;
 }
 
-/** Caches the contexts of the groups used last, so that a worker reads each once and not once per item. */
+/** Caches the contexts of recently used groups, so that a worker reads each once rather than once per item. */
 export function createGroupContexts(read: (groupId: string) => Promise<JsonObject | undefined>) {
   const contexts = new Map<string, Promise<GroupContext>>();
   const load = async (groupId: string): Promise<GroupContext> => {

@@ -121,7 +121,7 @@ export function withStoppedGroup(effect: EffectRecord): EffectRecord {
   };
 }
 
-/** A call as the user's code receives it: that of an item has its item, and the context of its group. */
+/** The arguments that user code receives for a call. An item's call gets its item and its group's context. */
 export function argumentsOf(call: EffectCall) {
   if (call.forEach === undefined) return call;
   const { forEach, ...own } = call;
@@ -137,7 +137,7 @@ async function selectItems(
   return toJsonValue(await select({ context: toJsonValue(group.call.context) })) as JsonValue[];
 }
 
-/** A conflict means that the group is no longer this worker's. */
+/** A conflict means that this worker no longer holds the group. */
 function failureOfGroup(error: unknown): EffectOutcome | undefined {
   if (error instanceof CommitConflictError) return undefined;
   if (error instanceof SagascopeError && error.fault === "infrastructure") throw error;

@@ -6,7 +6,7 @@ import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
 const SECOND_MS = 1_000;
 
-it("keeps what a try answers after its time limit while the call waits for the next, which still decides", async () => {
+it("records a result that arrives after an attempt's timeout, while the next attempt still decides the outcome", async () => {
   const clock = simulatedClock();
   const project = defineProject({
     name: "late",

@@ -17,8 +17,8 @@ const runner = () => {
 };
 const idsOf = (effects: readonly { readonly id: string }[]) => effects.map(({ id }) => id);
 
-/** Stores whose answers a test gives, and what was asked of them. */
-function bench() {
+/** Stores with scripted responses, and a record of the searches made. */
+function setUp() {
   const searches: { readonly lanes: string; readonly exceptIds: readonly string[] }[] = [];
   let doubts = 0;
   const answers = {
@@ -48,7 +48,7 @@ function bench() {
   return { lost, answers, searches, doubts: () => doubts };
 }
 
-async function loseAnswer({ lost, answers }: ReturnType<typeof bench>, ...commits: StepCommit[]) {
+async function loseResponse({ lost, answers }: ReturnType<typeof setUp>, ...commits: StepCommit[]) {
   const { commit } = answers;
   answers.commit = () => Promise.reject(down);
   await expect(lost.stores.lanes.commit(commits)).rejects.toBe(down);
@@ -56,9 +56,9 @@ async function loseAnswer({ lost, answers }: ReturnType<typeof bench>, ...commit
 }
 
 describe("lost calls", () => {
-  it("are looked for once after a commit whose answer was lost, in the lanes that asked for calls", async () => {
-    const set = bench();
-    await loseAnswer(set, calling("o-1"), commitOf("o-2"), calling("o-3"));
+  it("are searched for once after a commit's response is lost, in the lanes that created calls", async () => {
+    const set = setUp();
+    await loseResponse(set, calling("o-1"), commitOf("o-2"), calling("o-3"));
     expect(set.doubts()).toBe(1);
     set.answers.reclaim = async () => [callOf("7")];
 
@@ -68,41 +68,41 @@ describe("lost calls", () => {
     expect(set.searches).toHaveLength(1);
   });
 
-  it("are not looked for when nothing is in doubt: no calls were asked for, or the commit was refused", async () => {
-    const set = bench();
-    await loseAnswer(set, commitOf("o-1"));
+  it("are not searched for if the commit created no calls or was rejected", async () => {
+    const set = setUp();
+    await loseResponse(set, commitOf("o-1"));
     set.answers.commit = () => Promise.reject(new CommitConflictError("instance", 1, 0));
     await expect(set.lost.stores.lanes.commit([calling("o-2")])).rejects.toThrow("no longer fits");
     expect(await set.lost.find([])).toEqual([]);
     expect([set.searches, set.doubts()]).toEqual([[], 0]);
   });
 
-  it("are looked for again when the search itself met an outage", async () => {
-    const set = bench();
-    await loseAnswer(set, calling("o-1"));
+  it("are searched for again if the search hit an outage", async () => {
+    const set = setUp();
+    await loseResponse(set, calling("o-1"));
     set.answers.reclaim = () => Promise.reject(down);
     await expect(set.lost.find([])).rejects.toBe(down);
     set.answers.reclaim = async () => [callOf("7")];
     expect(idsOf(await set.lost.find([]))).toEqual(["7"]);
   });
 
-  it("do not hold what an answer brought and the runner has not been given yet", async () => {
-    const set = bench();
+  it("exclude calls that a commit returned but the runner has not started yet", async () => {
+    const set = setUp();
     set.answers.commit = async () => [callOf("5")];
     const created = await set.lost.stores.lanes.commit([calling("o-1")]);
-    await loseAnswer(set, calling("o-1"));
+    await loseResponse(set, calling("o-1"));
     await set.lost.find([]);
     const runs = runner();
     set.lost.startThrough(runs).start(created.effects);
-    await loseAnswer(set, calling("o-1"));
+    await loseResponse(set, calling("o-1"));
     await set.lost.find(["5"]);
     expect(set.searches.map(({ exceptIds }) => exceptIds)).toEqual([["5"], ["5"]]);
     expect(runs.started).toEqual(["5"]);
   });
 
-  it("wait for a lane that is committing, and are looked for once it has", async () => {
-    const set = bench();
-    await loseAnswer(set, calling("o-1"));
+  it("are searched for in a committing lane only after its commit ends", async () => {
+    const set = setUp();
+    await loseResponse(set, calling("o-1"));
     let answer: (effects: readonly EffectRecord[]) => void = () => undefined;
     set.answers.commit = () =>
       new Promise((resolve) => {
@@ -116,8 +116,8 @@ describe("lost calls", () => {
     expect(set.searches).toEqual([{ lanes: "only o-1", exceptIds: ["5"] }]);
   });
 
-  it("are looked for in every lane after a claim whose answer was lost, and later in those that were committing", async () => {
-    const set = bench();
+  it("are searched for in all lanes after a claim's response is lost, and later in lanes that were committing", async () => {
+    const set = setUp();
     set.answers.claim = () => Promise.reject(down);
     await expect(set.lost.stores.effects.claimEffects([1], 10)).rejects.toBe(down);
     expect(set.doubts()).toBe(1);
@@ -139,18 +139,18 @@ describe("lost calls", () => {
     ]);
   });
 
-  it("do not hold what a claim has just brought", async () => {
-    const set = bench();
+  it("exclude calls that a claim has just returned", async () => {
+    const set = setUp();
     set.answers.claim = async () => [callOf("5")];
     await set.lost.stores.effects.claimEffects([1], 10);
-    await loseAnswer(set, calling("o-1"));
+    await loseResponse(set, calling("o-1"));
     await set.lost.find([]);
     expect(set.searches).toEqual([{ lanes: "only o-1", exceptIds: ["5"] }]);
   });
 
-  it("hold up commits of the lanes that are searched, and no others", async () => {
-    const set = bench();
-    await loseAnswer(set, calling("o-1"));
+  it("block commits only in the lanes being searched", async () => {
+    const set = setUp();
+    await loseResponse(set, calling("o-1"));
     const committed: string[] = [];
     set.answers.commit = async (commits) => {
       committed.push(...commits.map(({ subject }) => subject));

@@ -13,20 +13,22 @@ import type { StepCommit } from "../ports/step-commit.ts";
 import { claimLimitedFrom } from "./claim-limited.ts";
 
 /**
- * Finds calls that were leased to this worker by a commit or a claim whose answer never came: it holds them and does not know
- * of them. Without this they would wait for their lease to end, and a claim would have cost them a try.
+ * Finds calls that a commit or claim leased to this worker although its response was lost, so that the worker holds
+ * them without knowing. Otherwise they would wait for their lease to expire, and a lost claim would cost them an
+ * attempt.
  */
 export interface LostCalls<Stores> {
-  /** The stores, watched. Every commit and claim has to go through them. */
+  /** The wrapped stores. Every commit and claim must go through them. */
   readonly stores: Stores;
-  /** The runner, watched. Every call that a commit or claim brought, or that was lost, has to be started through it. */
+  /** Wrap the runner. Every call returned by a commit, a claim or `find` must be started through the wrapper. */
   startThrough<Runner extends Pick<EffectCalls, "start">>(runner: Runner): Runner;
   /**
-   * Lease the lost ones again. A lane that is committing is looked at the next time, and a commit of a lane that is looked at
-   * waits: what it creates must not be taken for lost. Not to be asked for beside a claim.
+   * Re-lease the lost calls. Searches and commits of a lane exclude each other, so that new calls are not mistaken for
+   * lost ones: a committing lane is left to the next search, and a commit waits for a search of its lane. Must not run
+   * concurrently with a claim.
    *
-   * @param knownIds - calls that run, wait to be run, or ended with a result that is not committed yet
-   * @throws {StoreUnavailableError} if the store cannot be reached; then nothing is forgotten
+   * @param knownIds - calls that are running, waiting to run, or finished with an uncommitted result
+   * @throws {StoreUnavailableError} if the store is unreachable; the next `find` searches the same lanes
    */
   find(knownIds: readonly string[]): Promise<readonly EffectRecord[]>;
 }
@@ -36,32 +38,32 @@ interface WatchedStores {
   readonly effects: EffectStore;
 }
 
-/** What a search looks at, and its end. */
+/** A search in flight. */
 interface Search {
   readonly lanes: LaneChoice;
   readonly ended: Promise<void>;
 }
 
-/** @param onDoubt - something may have been written whose answer did not come */
+/** @param onDoubt - called when a write may have succeeded although its response was lost */
 export function createLostCalls<Stores extends WatchedStores>(
   stores: Stores,
   onDoubt: () => void = () => undefined,
 ): LostCalls<Stores> {
   const { lanes, effects } = stores;
-  const doubtful = new Map<string, InstanceKey>();
+  const lanesToSearch = new Map<string, InstanceKey>();
   const committing = new Set<readonly InstanceKey[]>();
-  const onTheirWay = new Set<string>(); // ids that came with an answer, and are not started yet
-  let isAnyDoubtful = false;
+  const notYetStarted = new Set<string>(); // ids that the store returned and the runner has not started yet
+  let mustSearchAllLanes = false;
   let search: Search | undefined;
 
   const noteArrival = (arrived: readonly EffectRecord[]): readonly EffectRecord[] => {
-    for (const { id } of arrived) onTheirWay.add(id);
+    for (const { id } of arrived) notYetStarted.add(id);
     return arrived;
   };
 
-  const doubt = (names: readonly InstanceKey[]): void => {
+  const markForSearch = (names: readonly InstanceKey[]): void => {
     for (const { machineId, subject } of names) {
-      doubtful.set(laneKey({ machineId, subject }), { machineId, subject });
+      lanesToSearch.set(laneKey({ machineId, subject }), { machineId, subject });
     }
   };
 
@@ -73,9 +75,9 @@ export function createLostCalls<Stores extends WatchedStores>(
       noteArrival(committed.effects);
       return committed;
     } catch (error) {
-      const calling = commits.filter(asksForCalls);
+      const calling = commits.filter(createsCalls);
       if (error instanceof StoreUnavailableError && calling.length > 0) {
-        doubt(calling);
+        markForSearch(calling);
         onDoubt();
       }
       throw error;
@@ -96,28 +98,28 @@ export function createLostCalls<Stores extends WatchedStores>(
       return noteArrival(await claimed);
     } catch (error) {
       if (error instanceof StoreUnavailableError) {
-        isAnyDoubtful = true;
+        mustSearchAllLanes = true;
         onDoubt();
       }
       throw error;
     }
   };
 
-  /** @returns undefined if there is nothing to look for now */
+  /** @returns undefined if there is nothing to search for now */
   const nextSearch = (): LaneChoice | undefined => {
     const busy = [...committing].flat();
-    if (isAnyDoubtful) return { kind: "except", names: busy };
+    if (mustSearchAllLanes) return { kind: "except", names: busy };
     const busyKeys = new Set(busy.map(laneKey));
-    const names = [...doubtful.values()].filter((name) => !busyKeys.has(laneKey(name)));
+    const names = [...lanesToSearch.values()].filter((name) => !busyKeys.has(laneKey(name)));
     return names.length === 0 ? undefined : { kind: "only", names };
   };
 
-  const settleDoubt = ({ kind, names }: LaneChoice): void => {
-    if (kind === "only") for (const name of names) doubtful.delete(laneKey(name));
+  const markSearched = ({ kind, names }: LaneChoice): void => {
+    if (kind === "only") for (const name of names) lanesToSearch.delete(laneKey(name));
     else {
-      isAnyDoubtful = false;
-      doubtful.clear();
-      doubt(names); // were left out: the next search is for them
+      mustSearchAllLanes = false;
+      lanesToSearch.clear();
+      markForSearch(names); // excluded from this search, so the next one covers them
     }
   };
 
@@ -130,7 +132,7 @@ export function createLostCalls<Stores extends WatchedStores>(
     startThrough: (runner) => ({
       ...runner,
       start(started) {
-        for (const { id } of started) onTheirWay.delete(id);
+        for (const { id } of started) notYetStarted.delete(id);
         runner.start(started);
       },
     }),
@@ -143,9 +145,9 @@ export function createLostCalls<Stores extends WatchedStores>(
       });
       search = { lanes: choice, ended };
       try {
-        const exceptIds = [...onTheirWay, ...knownIds];
+        const exceptIds = [...notYetStarted, ...knownIds];
         const found = await effects.reclaimEffects({ lanes: choice, exceptIds });
-        settleDoubt(choice);
+        markSearched(choice);
         return noteArrival(found);
       } finally {
         search = undefined;
@@ -155,7 +157,7 @@ export function createLostCalls<Stores extends WatchedStores>(
   };
 }
 
-function asksForCalls({ effects, settlements }: StepCommit): boolean {
+function createsCalls({ effects, settlements }: StepCommit): boolean {
   return effects.length > 0 || settlements.some(({ kind }) => kind === "effect-again");
 }
 

@@ -9,7 +9,7 @@ import { lateOutputOf } from "../ports/late-output.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { type EffectWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
 
-/** Failed items that the error of their group names. */
+/** Maximum failed items named in their group's error. */
 const NAMED_MAX = 10;
 
 /** An item to call a service for. */
@@ -21,7 +21,7 @@ export interface PlannedItem {
   readonly stepIdempotencyKey?: string;
 }
 
-/** The latest call of each item that was made for a group with this key, by index. A resumed group has the key of the one before. */
+/** The latest call of each item of the group with this key, by index. A resumed group reuses its predecessor's key. */
 export function itemsOfKey(
   records: readonly ItemRecord[],
   groupKey: string,
@@ -91,7 +91,7 @@ function itemWrite(
   src: string,
   { index, item, result, stepIdempotencyKey }: PlannedItem,
 ): EffectWrite {
-  // The key of a limit may come from the context, which is then left out.
+  // A limit's key may come from the context, so it is computed before the context is removed.
   const write = withQueue(runtime, subject, {
     revision,
     ref: itemRef(ref, index),

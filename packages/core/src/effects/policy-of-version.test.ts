@@ -5,7 +5,7 @@ import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
-/** A deployment whose chart answers the failure of its call itself, or leaves it to the engine. */
+/** A deployment whose chart either handles its call's failure or leaves it to the engine. */
 function deployment(version: string, answersErrors: boolean): Project {
   const pay = { id: "pay", src: "pay", onDone: "over" };
   return defineProject({
@@ -36,7 +36,7 @@ function deployment(version: string, answersErrors: boolean): Project {
   });
 }
 
-it("tries a call as its instance's version says, not as the newest does", async () => {
+it("retries a call by the policy of its instance's version, not the newest version", async () => {
   const clock = simulatedClock();
   const options = { clock, database: createMemoryDatabase({ clock }) };
   const older = createMemoryEngine(deployment("1", false), options);
@@ -44,9 +44,9 @@ it("tries a call as its instance's version says, not as the newest does", async 
   expect(await older.inspect.effects()).toMatchObject([{ status: "pending", attempts: 1 }]);
 
   const newer = createMemoryEngine(deployment("2", true), options);
-  await newer.advance(600); // past the wait after the first failure, before the end of the next
+  await newer.advance(600); // after the first backoff, before the second ends
 
-  // The new version answers the failure itself, so that it would be told at the first one; this one leaves it to five tries.
+  // The new version handles the error, so it would get one attempt. The instance's version does not, so it gets five.
   expect(await newer.inspect.effects()).toMatchObject([{ status: "pending", attempts: 2 }]);
   expect(await newer.openLetters()).toEqual([]);
 });

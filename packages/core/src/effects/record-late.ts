@@ -8,23 +8,26 @@ import type { EffectRecord } from "../ports/records.ts";
 import { type LateSuccessDependencies, reportLateSuccess } from "./report-late-success.ts";
 import { whenAvailable } from "./when-available.ts";
 
-const NOBODY_STOPS = new AbortController().signal;
+const NEVER_ABORTED = new AbortController().signal;
 
 export interface LateResultDependencies extends LateSuccessDependencies {
   readonly store: Pick<EffectStore, "recordLateResult" | "recordLateAnswer" | "findGroupProgress">;
   readonly logger: Logger;
 }
 
-/** The state was left while the service ran: what came of it is kept on the row and moves nothing. */
+/**
+ * Record the outcome of a call whose state was exited while it ran. It is stored on the effect row and does not step
+ * the instance.
+ */
 export async function recordLate(
   deps: LateResultDependencies,
   effect: EffectRecord,
   outcome: EffectOutcome,
 ): Promise<void> {
   const late = lateOf(deps, effect, outcome);
-  await whenAvailable(NOBODY_STOPS, () => deps.store.recordLateResult(effect.id, late));
+  await whenAvailable(NEVER_ABORTED, () => deps.store.recordLateResult(effect.id, late));
   if (hasReturned(outcome))
-    await whenAvailable(NOBODY_STOPS, () => reportLateSuccess(deps, effect));
+    await whenAvailable(NEVER_ABORTED, () => reportLateSuccess(deps, effect));
 }
 
 function lateOf(
@@ -42,7 +45,7 @@ function lateOf(
   };
 }
 
-/** The same, for who does not wait: a failure is logged. */
+/** {@link recordLate} without waiting. A failure is logged. */
 export function noteLate(
   deps: LateResultDependencies,
   effect: EffectRecord,
@@ -52,8 +55,9 @@ export function noteLate(
 }
 
 /**
- * A try answered after its time limit: that is kept, with the number of the try, though the call may wait for its next try or be
- * in it. It does not stand for the answer: the next try can be answered as well, and the instance is told once.
+ * Record a result that arrived after its attempt's timeout, with the attempt number. The next attempt may be pending or
+ * running, so this is not used as the call's result: that attempt may succeed too, and the instance must receive only
+ * one.
  */
 export function noteLateAnswer(
   deps: LateResultDependencies,
@@ -61,8 +65,8 @@ export function noteLateAnswer(
   outcome: EffectOutcome,
 ): void {
   const answer = { ...lateOf(deps, effect, outcome), attempt: effect.attempts };
-  whenAvailable(NOBODY_STOPS, () => deps.store.recordLateAnswer(effect.id, answer))
-    .then(() => whenAvailable(NOBODY_STOPS, () => reportLateSuccess(deps, effect)))
+  whenAvailable(NEVER_ABORTED, () => deps.store.recordLateAnswer(effect.id, answer))
+    .then(() => whenAvailable(NEVER_ABORTED, () => reportLateSuccess(deps, effect)))
     .catch((error) => warn(deps, effect, error));
 }
 

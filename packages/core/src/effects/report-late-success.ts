@@ -19,9 +19,9 @@ export interface LateSuccessDependencies {
 }
 
 /**
- * A call succeeded after its saga had abandoned it: say so in its dead letter. That opens the dead letter again if the compensation
- * has run already, because it may have run before the call took effect. A saga that still retries the step with the same
- * idempotency key needs none, since it reports the call itself if it stops retrying.
+ * Record in a call's dead letter that it succeeded after its saga had abandoned it. This reopens the dead letter if the
+ * compensation has already run, because it may have run before the call took effect. A saga that is still retrying the
+ * step with the same idempotency key needs no dead letter, since it reports the call itself if it stops retrying.
  */
 export async function reportLateSuccess(
   { env, lanes, store }: LateSuccessDependencies,

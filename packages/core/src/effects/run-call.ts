@@ -40,10 +40,9 @@ import { whenAvailable } from "./when-available.ts";
 /** How long a call waits when this worker lacks the code of its version. */
 const HELD_MS = 5_000;
 
-/** What running service calls needs. */
 export interface EffectRunnerDependencies {
   readonly env: PlanEnvironment;
-  /** Make chart versions known before a call's policy is read from them. */
+  /** Load chart versions before a call's policy is read from them. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly store: EffectStore;
   /** For the dead letter of a call that succeeds after its saga has abandoned it. */
@@ -52,24 +51,24 @@ export interface EffectRunnerDependencies {
   readonly intake: IntakeStore;
   readonly logger: Logger;
   readonly concurrency: number;
-  /** Where a final result goes: it enters the instance's lane. */
+  /** Receives a call's final result, to be added to the instance's lane. */
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
-  /** A call was put off by this long. */
+  /** Called when a call is rescheduled, with its delay. */
   readonly onPutOff: (delayMs: number) => void;
   /**
-   * A call that may have ended its workers waits for its turn, or others may begin again. Without this none is tried by itself, as
-   * in runs by hand, which have no turns.
+   * Called when a suspected poison call is waiting for its turn, or when other work may resume. If absent, as in single
+   * runs, calls are never isolated.
    */
   readonly onSuspect?: () => void;
-  /** A slot is free, and calls wait in the store. Without this, all calls wait in memory. */
+  /** Called when a slot is free and calls are waiting in the store. If absent, all calls wait in memory. */
   readonly onBacklog?: () => void;
-  /** A claim may admit more calls of a limited service. */
+  /** Called when a claim may admit more calls to a limited service. */
   readonly onLimited?: () => void;
-  /** A call is over, whatever came of it. */
+  /** Called when a call ends, whatever its outcome. */
   readonly onEnded?: () => void;
-  /** Limits calls in time; those of the process by default. */
+  /** Used for call timeouts. Defaults to the system timers. */
   readonly timers?: Timers;
-  /** Chance within [0, 1), for the waits between tries. */
+  /** Returns a number in [0, 1), for backoff jitter. */
   readonly random?: () => number;
 }
 
@@ -80,7 +79,7 @@ type CallRunDependencies = EffectRunnerDependencies & {
   readonly items: ItemCalls;
 };
 
-/** One attempt of a call, and what follows from it: its result, a retry, or a callback that keeps running. */
+/** Make one attempt of a call, which ends in a result, a retry, or a callback that keeps running. */
 export async function runCall(
   deps: CallRunDependencies,
   effect: EffectRecord,
@@ -97,10 +96,10 @@ export async function runCall(
   const policy = policyOf(deps.env, effect);
   if (isDeadly(effect, policy)) {
     const error = new CallKillsWorkerError(effect.src, effect.deaths);
-    // The try that was counted when it was claimed is not made.
+    // The claim counted an attempt that is never made.
     return deps.onResult({ ...effect, attempts: effect.attempts - 1 }, { kind: "failed", error });
   }
-  // A call that was admitted just before the cancellation does not know that it is withdrawn.
+  // A call admitted just before the cancellation is not marked as withdrawn.
   const mayBeCancelled = effect.permitId !== undefined && !repeatsAttempt(effect);
   const isCancelled =
     (isWithdrawn(effect) && effect.call.forEach === undefined) ||
@@ -128,7 +127,7 @@ async function settleAttempt(
   outcome: EffectOutcome,
 ): Promise<void> {
   const { reason } = controller;
-  if (reason instanceof WorkerStoppingError) return; // given back; another worker calls again
+  if (reason instanceof WorkerStoppingError) return; // already released; another worker retries it
   if (reason instanceof StateLeftError) {
     return recordLate(deps, effect, outcome);
   }
@@ -157,7 +156,7 @@ async function settleAttempt(
   deps.onPutOff(delayMs);
 }
 
-/** All tries were made, and the last one ended the worker that did nothing else meanwhile. */
+/** Whether the call has used all of its attempts, and the last one crashed its worker in isolation. */
 export function isDeadly(
   { attempts, errors }: EffectRecord,
   { attemptsMax }: EffectPolicy,
@@ -212,7 +211,10 @@ function unknownVersionOf({ machines }: PlanEnvironment, { machineId, chartId }:
   return isKnown ? undefined : chartId;
 }
 
-/** As the version has it that the instance stands on: what that does not answer is tried again, whatever a newer one says. */
+/**
+ * The policy comes from the instance's version: an error that this version does not handle is retried, even if a newer
+ * version handles it.
+ */
 export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): EffectPolicy {
   const lookup = versionOf(machines, effect);
   if (lookup.kind === "missing") return effectPolicyOf({}, false);

@@ -2,15 +2,17 @@ import type { RunningCallback } from "../instances/actors/call-host.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
-/** The `fromCallback` actors that run in this worker. Each holds the lease of its call, and no slot among the running calls. */
+/**
+ * The `fromCallback` actors running in this worker. Each holds its call's lease but does not use a concurrency slot.
+ */
 export interface RunningCallbacks {
   add(effect: EffectRecord, callback: RunningCallback): void;
   /** The callback with this serial number in the instance of `effect`. */
   find(effect: EffectRecord, serial: number): RunningCallback | undefined;
-  /** Stop those that match, running their cleanup. */
-  stop(isMeant: (effect: EffectRecord) => boolean): readonly EffectRecord[];
-  /** The same within one instance, without looking at the others. */
-  stopIn(instance: InstanceName, isMeant: (effect: EffectRecord) => boolean): void;
+  /** Stop the matching callbacks and run their cleanup. */
+  stop(matches: (effect: EffectRecord) => boolean): readonly EffectRecord[];
+  /** Like `stop`, but scans only one instance's callbacks. */
+  stopIn(instance: InstanceName, matches: (effect: EffectRecord) => boolean): void;
   effects(): readonly EffectRecord[];
 }
 
@@ -21,14 +23,13 @@ interface Entry {
   readonly callback: RunningCallback;
 }
 
-/** An empty set of callbacks. */
 export function createRunningCallbacks(logger: Logger): RunningCallbacks {
   const byInstance = new Map<string, readonly Entry[]>();
   const keyOf = ({ machineId, subject }: InstanceName): string => `${machineId}\0${subject}`;
 
-  const stopAt = (key: string, isMeant: (effect: EffectRecord) => boolean): EffectRecord[] => {
+  const stopAt = (key: string, matches: (effect: EffectRecord) => boolean): EffectRecord[] => {
     const entries = byInstance.get(key) ?? [];
-    const stopped = entries.filter(({ effect }) => isMeant(effect));
+    const stopped = entries.filter(({ effect }) => matches(effect));
     if (stopped.length === entries.length) byInstance.delete(key);
     else
       byInstance.set(
@@ -48,15 +49,15 @@ export function createRunningCallbacks(logger: Logger): RunningCallbacks {
   return {
     add(effect, callback) {
       const key = keyOf(effect);
-      stopAt(key, ({ id }) => id === effect.id); // its lease ran out, and this worker claimed it again
+      stopAt(key, ({ id }) => id === effect.id); // its lease expired, and this worker claimed it again
       byInstance.set(key, [...(byInstance.get(key) ?? []), { effect, callback }]);
     },
     find: (effect, serial) =>
       byInstance.get(keyOf(effect))?.find((entry) => entry.effect.call.actor?.serial === serial)
         ?.callback,
-    stop: (isMeant) => [...byInstance.keys()].flatMap((key) => stopAt(key, isMeant)),
-    stopIn(instance, isMeant) {
-      if (byInstance.size > 0) stopAt(keyOf(instance), isMeant);
+    stop: (matches) => [...byInstance.keys()].flatMap((key) => stopAt(key, matches)),
+    stopIn(instance, matches) {
+      if (byInstance.size > 0) stopAt(keyOf(instance), matches);
     },
     effects: () => [...byInstance.values()].flat().map(({ effect }) => effect),
   };

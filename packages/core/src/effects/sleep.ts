@@ -1,4 +1,4 @@
-/** Wait, unless all else is over: nobody outlives its worker for this. */
+/** Wait without keeping the process alive. */
 export function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => {
     setTimeout(resolve, ms).unref();

@@ -12,8 +12,8 @@ import { createEffectRunner } from "./effect-runner.ts";
 const unused = () => Promise.reject(new Error("only sagas need the lane store"));
 const SECOND_MS = 1_000;
 
-/** A runner on a clock of its own; a call ends when the test says so, or its time limit of 30 s comes. */
-function bench(attemptsMax = 5) {
+/** A runner on a manual clock. A call ends when the test ends it, or at its 30 s timeout. */
+function setUp(attemptsMax = 5) {
   const clock = manualClock();
   const log: string[] = [];
   const ends = new Map<string, () => void>();
@@ -55,7 +55,7 @@ function bench(attemptsMax = 5) {
     timers: clock,
     onResult: ({ id, attempts }, outcome) => results.push([id, outcome, attempts]),
     onPutOff: () => undefined,
-    // As a dispatcher does that has nothing else to do.
+    // Behaves like an idle dispatcher.
     onSuspect: () => void runner.nextSuspect()?.(),
   });
   const effect = (id: string, counts: Partial<EffectRecord> = {}): EffectRecord => ({
@@ -71,7 +71,7 @@ function bench(attemptsMax = 5) {
   });
   const advance = async (ms: number) => {
     clock.advance(ms);
-    await new Promise((resolve) => setImmediate(resolve)); // what follows from it has happened
+    await new Promise((resolve) => setImmediate(resolve)); // let the resulting callbacks run
   };
   const end = async (id: string) => {
     ends.get(id)?.();
@@ -80,17 +80,17 @@ function bench(attemptsMax = 5) {
   return { advance, log, results, runner, effect, end };
 }
 
-describe("a call with which workers died", () => {
-  it("runs with others after one death, which may be anybody's", async () => {
-    const { advance, log, runner, effect } = bench();
+describe("a call during which workers crashed", () => {
+  it("runs alongside others after one crash, which any call may have caused", async () => {
+    const { advance, log, runner, effect } = setUp();
     runner.start([effect("one", { deaths: 1 }), effect("other")]);
     await advance(0);
     expect(log).toEqual(["call one", "call other"]);
     await runner.stop(0);
   });
 
-  it("waits for the calls that run, and then has the worker to itself until it ends", async () => {
-    const { advance, log, runner, effect, end } = bench();
+  it("waits for running calls, then runs in isolation until it ends", async () => {
+    const { advance, log, runner, effect, end } = setUp();
     runner.start([effect("early"), effect("suspect", { deaths: 2 })]);
     await advance(0);
     runner.start([effect("late")]);
@@ -107,11 +107,11 @@ describe("a call with which workers died", () => {
   it.each([
     { deaths: 2, seconds: 5 },
     { deaths: 3, seconds: 10 },
-    { deaths: 9, seconds: 30 }, // its time limit
+    { deaths: 9, seconds: 30 }, // capped at its timeout
   ])(
-    "lets others go on after $seconds s where $deaths died with it",
+    "lets other calls resume after $seconds s of isolation following $deaths crashes",
     async ({ deaths, seconds }) => {
-      const { advance, log, runner, effect } = bench();
+      const { advance, log, runner, effect } = setUp();
       runner.start([effect("suspect", { deaths })]);
       await advance(0);
       runner.start([effect("other")]);
@@ -124,8 +124,8 @@ describe("a call with which workers died", () => {
     },
   );
 
-  it("is not tried while a longer call runs, which it gives time to end in turns", async () => {
-    const { advance, log, runner, effect, end } = bench();
+  it("waits for a long-running call, while other calls start in alternating periods", async () => {
+    const { advance, log, runner, effect, end } = setUp();
     runner.start([effect("long"), effect("suspect", { deaths: 2 })]);
     await advance(4 * SECOND_MS);
     runner.start([effect("next")]);
@@ -139,8 +139,8 @@ describe("a call with which workers died", () => {
     await runner.stop(0);
   });
 
-  it("is given back when the worker stops before its turn", async () => {
-    const { advance, log, runner, effect } = bench();
+  it("is released if the worker stops before its turn", async () => {
+    const { advance, log, runner, effect } = setUp();
     runner.start([effect("long"), effect("suspect", { deaths: 2 })]);
     await advance(0);
     expect(runner.heldIds()).toEqual(["long", "suspect"]);
@@ -148,8 +148,8 @@ describe("a call with which workers died", () => {
     expect(log).toEqual(["call long", "suspect given back", "long given back"]);
   });
 
-  it("is not made when its state was left before its turn", async () => {
-    const { log, runner, effect, end, advance } = bench();
+  it("is not made if its state is exited before its turn", async () => {
+    const { log, runner, effect, end, advance } = setUp();
     runner.start([effect("long"), effect("suspect", { deaths: 2 })]);
     runner.abort(["suspect"]);
     await advance(0);
@@ -158,8 +158,8 @@ describe("a call with which workers died", () => {
     await runner.stop(0);
   });
 
-  it("is tried again after it ended its worker, though it may fail but once", async () => {
-    const { advance, log, runner, effect, end } = bench(1);
+  it("is retried after crashing its worker, even if only one attempt is allowed", async () => {
+    const { advance, log, runner, effect, end } = setUp(1);
     const died = { name: WORKER_DIED, message: "died", at: "2026-01-01T00:00:00.000Z", attempt: 1 };
     runner.start([effect("unlucky", { attempts: 2, deaths: 3, errors: [died] })]);
     await advance(0);
@@ -168,8 +168,8 @@ describe("a call with which workers died", () => {
     await runner.stop(0);
   });
 
-  it("fails without being made once its last try ended the worker too, and not for what others did", async () => {
-    const { advance, log, results, runner, effect } = bench();
+  it("fails without being made once its last attempt crashed the worker, but not for crashes caused by others", async () => {
+    const { advance, log, results, runner, effect } = setUp();
     const died = { name: WORKER_DIED, message: "died", at: "2026-01-01T00:00:00.000Z", attempt: 5 };
     runner.start([
       effect("killer", { attempts: 6, deaths: 6, errors: [died] }),

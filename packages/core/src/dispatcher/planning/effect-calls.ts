@@ -1,16 +1,18 @@
 import type { EffectRecord } from "../../ports/records.ts";
 import type { EffectOutcome } from "../batches/work.ts";
 
-/** What a dispatcher asks of whoever runs service calls. */
+/** The dispatcher's interface to the effect runner. */
 export interface EffectCalls {
   /** Run calls whose lease this worker holds. */
   start(effects: readonly EffectRecord[]): void;
-  /** The states of these calls were left: abort what still runs. */
+  /** The states that invoked these calls were exited: abort any that are still running. */
   cancel(machineId: string, subject: string, refs: readonly string[]): void;
-  /** An operator ended these calls: abort what still runs. */
+  /** An operator ended these calls: abort any that are still running. */
   abort(effectIds: readonly string[]): void;
-  /** Tries the next call by itself that may have ended its workers; settles when others may begin again. */
+  /**
+   * Returns a function that runs the next suspected poison call in isolation, and resolves when other work may resume.
+   */
   nextSuspect(): (() => Promise<void>) | undefined;
-  /** A call ended that its instance no longer waits for: keep what came of it. */
+  /** Record the outcome of a call that its instance no longer waits for. */
   recordLate(effect: EffectRecord, outcome: EffectOutcome): void;
 }

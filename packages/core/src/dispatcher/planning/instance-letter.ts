@@ -27,7 +27,7 @@ export type LetterPosition = Required<
   Pick<LetterFacts, "subject" | "revision" | "states" | "snapshot" | "correlationId">
 >;
 
-/** The position of an instance, without its other fields. */
+/** Pick only the position fields of an instance. */
 export function positionOf(instance: LetterPosition): LetterPosition {
   const { subject, revision, states, snapshot, correlationId } = instance;
   return { subject, revision, states, snapshot, correlationId };

@@ -19,13 +19,13 @@ export function itemGroupOf({ compiled }: MachineRuntime, src: string): ItemGrou
   return itemGroups !== undefined && Object.hasOwn(itemGroups, src) ? itemGroups[src] : undefined;
 }
 
-/** The `forEach` step of an item; undefined for the compensation of an item. */
+/** The `forEach` step of an item; undefined for an item's compensation. */
 export function stepOfItem(runtime: MachineRuntime, ref: string): ItemGroup | undefined {
   const step = sagaOutlineOf(runtime.compiled)?.steps.get(groupRefOf(ref));
   return step && itemGroupOf(runtime, step.src);
 }
 
-/** Counts the end of an item in its group. */
+/** The write that counts a finished item in its group. */
 export function itemEnded(
   { machineId, subject, revision, call }: EffectRecord,
   outcome: Extract<ItemSettlement, { readonly kind: "item-ended" }>["outcome"],

@@ -11,7 +11,8 @@ export type MarkNewerRoutes = (
 
 /**
  * During a rolling deploy an old worker reads deliveries of routes that only the new revision has, and its charts would
- * dead-letter or ignore them. A route that is no longer registered is not marked: no other worker will come for it.
+ * dead-letter or ignore them. A route that is no longer registered is not marked, because no other worker would handle
+ * its deliveries.
  */
 export function createNewerRoutes(project: Project, store: ChartStore): MarkNewerRoutes {
   const isOwn = routedBy(subscriptionsOf(project));

@@ -7,8 +7,8 @@ import { ItemsFailedError } from "../errors.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 
 /**
- * Whether the saga's `pauseOn` keeps it at a failed step. Attempts that are left come first, because a gateway's error page also
- * causes a `SyntaxError`. A cancelled saga is to compensate in any case.
+ * Whether the saga's `pauseOn` pauses it at a failed step. Remaining attempts are used first, because a gateway's error
+ * page also causes a `SyntaxError`. A cancelled saga always compensates.
  *
  * @param step - the step that the failure would cause
  */
@@ -21,7 +21,7 @@ export function pausesSaga(
 ): boolean {
   const { compiled } = runtime;
   const { pauseOn, guards } = compiled.logic;
-  // The items of a `forEach` pause by themselves.
+  // The items of a `forEach` pause individually.
   if (pauseOn === undefined || error instanceof ItemsFailedError) return false;
   const declared = sagaOutlineOf(compiled)?.steps.get(ref);
   if (declared === undefined || isCancelling(compiled, instance.snapshot)) return false;

@@ -109,7 +109,7 @@ describe("planDelivery", () => {
     expect(result.step?.context).toEqual({ seen: [1] });
   });
 
-  it("answers a redelivery as a duplicate and writes nothing but its end, also once the instance is finished [INB-05]", () => {
+  it("treats a redelivery as a duplicate and only settles it, even after the instance has finished [INB-05]", () => {
     const closing = encodeEnvelope(envelope("xsm.counter.CLOSE"));
     const instance = instanceAfter(plan(closing));
     const receipt = { fingerprint: fingerprintOf({ type: "CLOSE", payload: { n: 1 } }) };
@@ -125,7 +125,7 @@ describe("planDelivery", () => {
     expect(again.commit?.instance).toBeUndefined();
   });
 
-  it("gives up a new event for a finished instance at once", () => {
+  it("dead-letters a new event for a finished instance immediately", () => {
     const instance = instanceAfter(plan(encodeEnvelope(envelope("xsm.counter.CLOSE"))));
 
     const result = plan(encodeEnvelope(envelope("xsm.counter.ADD")), { instance });
@@ -136,7 +136,7 @@ describe("planDelivery", () => {
     ]);
   });
 
-  it("tells a reused id with other content", () => {
+  it("dead-letters a reused id with different content", () => {
     const result = plan(encodeEnvelope(envelope("xsm.counter.ADD")), {
       receipt: { fingerprint: "another" },
     });
@@ -148,25 +148,25 @@ describe("planDelivery", () => {
     ["has no subject", encodeEnvelope(envelope("xsm.counter.ADD", { n: 1 }, ""))],
     ["has an array as data", encodeEnvelope(envelope("xsm.counter.ADD", [1]))],
     ["names an event of the engine", encodeEnvelope(envelope("xsm.counter.done.invoke.x"))],
-  ])("gives up an envelope that %s as corrupt on the first try [DSP-14]", (_case, text) => {
+  ])("dead-letters an envelope that %s as corrupt on the first attempt [DSP-14]", (_case, text) => {
     const result = plan(text);
     expect(result).toMatchObject({ outcome: "dead_lettered", reason: "corrupt" });
     expect(result.commit?.settlements).toEqual(settlements.done);
   });
 
-  it("refuses an engine event that a route maps to", () => {
+  it("rejects a route that maps to a reserved engine event", () => {
     const result = plan(encodeEnvelope(envelope("harmless")), { event: "xstate.done.actor.x" });
     expect(result).toMatchObject({ outcome: "dead_lettered", reason: "corrupt" });
   });
 
-  it("gives up types that no route takes and events the chart does not know", () => {
+  it("dead-letters unrouted types and events that are unknown to the chart", () => {
     const unrouted = plan(encodeEnvelope(envelope("whatever")), { sink: "test" });
     const unknown = plan(encodeEnvelope(envelope("xsm.counter.JUMP")));
     expect(unrouted).toMatchObject({ outcome: "dead_lettered", reason: "unknown_event" });
     expect(unknown).toMatchObject({ outcome: "dead_lettered", reason: "unknown_event" });
   });
 
-  it("tries a failing step again with a wait, then gives up with the whole story, redacted and sealed", () => {
+  it("retries a failing step with backoff, then dead-letters it with its details, masked and sealed", () => {
     const text = encodeEnvelope(
       envelope("xsm.counter.BREAK", { n: 1, card: "4111 1111 1111 1111" }),
     );
@@ -191,14 +191,14 @@ describe("planDelivery", () => {
     expect(JSON.stringify({ ...letter, sealed: undefined })).not.toContain("4111");
   });
 
-  it("leaves no trace of a failed step but its end", () => {
+  it("writes only the settlement of a failed step", () => {
     const result = plan(encodeEnvelope(envelope("xsm.counter.BREAK")));
     expect(result.commit).toMatchObject({ events: [], effects: [], timers: [], deadLetters: [] });
     expect(result.commit?.instance).toBeUndefined();
     expect(result.commit?.receipt).toBeUndefined();
   });
 
-  it("holds an envelope whose machine this worker does not have, counting nothing", () => {
+  it("holds an envelope without counting an attempt if this worker lacks its machine", () => {
     const result = plan(encodeEnvelope(envelope("xsm.counter.ADD")), { sink: "elsewhere" });
     expect(result).toMatchObject({
       outcome: "held",
@@ -216,11 +216,11 @@ describe("a route that validates", () => {
   });
   const add = (data: JsonValue) => encodeEnvelope(envelope("xsm.counter.ADD", data));
 
-  it("lets through what fits the declared schema", () => {
+  it("accepts data that matches the declared schema", () => {
     expect(plan(add({ n: 1 }), { env: strict }).outcome).toBe("processed");
   });
 
-  it("makes a dead letter of what does not, at once, with the path and without the value", () => {
+  it("dead-letters mismatching data immediately, reporting the path but not the value", () => {
     const result = plan(add({ n: "4111 1111" }), { env: strict });
     expect(result).toMatchObject({
       outcome: "dead_lettered",
@@ -236,14 +236,14 @@ describe("a route that validates", () => {
     });
   });
 
-  it("knows an envelope that was handled before the schema was declared", () => {
+  it("recognises a duplicate of an envelope that was handled before the schema was declared", () => {
     const text = add({ n: "one" });
     const event = { type: "ADD", payload: { n: "one" } };
     const receipt = { fingerprint: fingerprintOf(event) };
     expect(plan(text, { env: strict, receipt }).outcome).toBe("duplicate");
   });
 
-  it("holds nothing to it that comes by another route", () => {
+  it("does not validate envelopes that arrive by another route", () => {
     expect(plan(add({ n: "one" })).outcome).toBe("processed");
   });
 });

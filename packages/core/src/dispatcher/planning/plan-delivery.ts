@@ -40,14 +40,17 @@ import { refuseEvent, refuseStart } from "./refuse-event.ts";
 import { takeStep } from "./take-step.ts";
 import { toMachineEvent } from "./to-machine-event.ts";
 
-/** An envelope whose chart is known. */
-type Understood = Handling & { readonly runtime: MachineRuntime; readonly envelope: Envelope };
+/** A decoded envelope whose chart version is resolved. */
+type ResolvedHandling = Handling & {
+  readonly runtime: MachineRuntime;
+  readonly envelope: Envelope;
+};
 
 /**
- * Decide what becomes of one envelope: pure, so that a dry run is this function without its commit.
+ * Plan the outcome of one envelope. Pure, so a dry run is this function without the commit.
  *
- * Order of the checks: shape, route, known duplicate, unawaited reply, finished instance, data, tries used up by workers that died, then the
- * step itself.
+ * The checks run in this order: shape, route, known duplicate, unawaited reply, finished instance, data, attempts used
+ * up by worker crashes, then the step itself.
  */
 export function planDelivery(
   env: PlanEnvironment,
@@ -78,13 +81,13 @@ export function planDelivery(
   if (lookup.kind === "missing") {
     return { outcome: "held", why: lookup.why, isElsewhere: true };
   }
-  return planUnderstood({ env, work, settlements, envelope, runtime: lookup.runtime });
+  return planResolved({ env, work, settlements, envelope, runtime: lookup.runtime });
 }
 
-function planUnderstood(handling: Understood): Plan {
+function planResolved(handling: ResolvedHandling): Plan {
   const { env, work, settlements, runtime, envelope } = handling;
   const { delivery, dedup } = work;
-  // The store refuses an erased id itself. This catches the same `dedupKey` under a new id.
+  // The store itself rejects an erased id. This catches the same `dedupKey` under a new id.
   if (work.receipt?.fingerprint === ERASED_FINGERPRINT) {
     const done = settlements.done.map((one) => ({ ...one, isErased: true }));
     return settledPlan("duplicate", work, { ...settlements, done });
@@ -134,7 +137,10 @@ function settledPlan(
   return { outcome, commit: settleOnly(laneOfDelivery(work), done) };
 }
 
-/** Whether an instance has ended without a result and has nothing left to compensate. A terminated one has. */
+/**
+ * Whether an instance ended without a result and has nothing left to compensate. A terminated instance may still have
+ * uncompensated steps.
+ */
 function isUndone(instance: InstanceRecord | undefined): boolean {
   if (instance?.phase === "cancelled") return instance.states[0] === "failed";
   return instance?.phase === "compensated";
@@ -150,14 +156,14 @@ function isOwnPublication({ machines }: PlanEnvironment, { source, machineid }: 
 }
 
 /** Earlier versions rounded long numbers, both in fingerprints and in the events that they stored. */
-function matchesRounded({ work, envelope }: Understood, { type }: MachineEvent): boolean {
+function matchesRounded({ work, envelope }: ResolvedHandling, { type }: MachineEvent): boolean {
   const rounded = roundedDataOf(envelope) ?? {};
   return [rounded, parseExact(JSON.stringify(rounded))].some(
     (payload) => fingerprintOf({ type, payload }) === work.receipt?.fingerprint,
   );
 }
 
-function processedPlan(handling: Understood, event: MachineEvent, fingerprint: string): Plan {
+function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerprint: string): Plan {
   const { env, work, settlements, runtime, envelope } = handling;
   const { instance, delivery } = work;
   const step = takeStep(runtime.compiled, instance, event, delivery.subject);
@@ -168,7 +174,7 @@ function processedPlan(handling: Understood, event: MachineEvent, fingerprint: s
     );
     return refusedPlan(handling, { reason: "unknown_event", error });
   }
-  // What answers the instance's own work continues its conversation.
+  // A response to the instance's own work inherits its correlation id.
   const isAnswer =
     event.address !== undefined ||
     requestsOf(runtime.compiled.chart).some(
@@ -205,7 +211,7 @@ function isIgnoredCancel({ compiled }: MachineRuntime, step: StepResult): boolea
 }
 
 function receiptOf(
-  { env, work, runtime }: Understood,
+  { env, work, runtime }: ResolvedHandling,
   fingerprint: string,
   states: readonly string[],
 ): Receipt | undefined {

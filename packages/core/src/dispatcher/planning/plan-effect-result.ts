@@ -25,15 +25,15 @@ export interface EffectResultWork {
   readonly effect: EffectRecord;
   readonly outcome: EffectOutcome;
   readonly instance: InstanceRecord | undefined;
-  /** The envelope that led to the call, for the letter if it comes to one. */
+  /** The envelope that caused the call, for the dead letter if one is written. */
   readonly causeEnvelope?: string;
-  /** The step was planned but could not be written: planning it again would end the same way. */
+  /** The step was planned but could not be written. Replanning would fail the same way, so it is dead-lettered. */
   readonly mustGiveUp?: boolean;
 }
 
 /**
- * Bring a service's answer or error back into its instance. An error that the chart has no answer to leaves the
- * instance where it is and becomes a dead letter; the call can be tried again from there.
+ * Apply a service's result or error to its instance. An error that the chart does not handle leaves the instance
+ * unchanged and becomes a dead letter, from which the call can be retried.
  */
 export function planEffectResult(env: PlanEnvironment, work: EffectResultWork): Plan {
   const { effect, outcome, instance } = work;
@@ -84,7 +84,7 @@ function failedPlan(
   // A result that cannot be stored is not a failure of the call, so the chart must not compensate for it.
   if (work.mustGiveUp || isUnstorable(error) || !handlesError(runtime, effect))
     return deadPlan(env, work, runtime, instance, error);
-  const errors = [...effect.errors, effectError(env, effect, error, knownOf(work))];
+  const errors = [...effect.errors, effectError(env, effect, error, quotableDataOf(work))];
   const { name, message, code, retryAfterMs } = errors[errors.length - 1] as ErrorRecord;
   const failed = serviceFailed(effect.ref, {
     name,
@@ -97,7 +97,7 @@ function failedPlan(
     const event =
       effect.call.actor === undefined ? failed : { ...failed, thrown: error, ...sentOf(work) };
     const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
-    const scrub = (text: string) => env.capture.scrub(text, effect.machineId, knownOf(work));
+    const scrub = (text: string) => env.capture.scrub(text, effect.machineId, quotableDataOf(work));
     const step = "thrown" in event ? withErrorMasks(stepped, instance.snapshot, scrub) : stepped;
     if (pausesSaga(runtime, effect, instance, step, error))
       return deadPlan(env, work, runtime, instance, error, "paused");
@@ -127,7 +127,7 @@ function failedPlan(
 }
 
 /** The data that the error of a call, or of the step that follows it, may quote. */
-function knownOf({ effect, outcome, instance }: EffectResultWork): unknown {
+function quotableDataOf({ effect, outcome, instance }: EffectResultWork): unknown {
   return [effect.call, outcome.kind === "answered" ? outcome.output : null, instance?.snapshot];
 }
 
@@ -135,7 +135,7 @@ export function isUnstorable(error: unknown): boolean {
   return error instanceof NotDurableError || error instanceof UnstorableResultError;
 }
 
-/** Why a call that failed may have taken effect in one of its attempts; undefined if each was refused. */
+/** Why one of a failed call's attempts may have taken effect, or undefined if every attempt definitely failed. */
 export function unconfirmedOf({ ref, deaths }: EffectRecord, errors: readonly ErrorRecord[]) {
   const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
   if (lost !== undefined) return { ref, message: lost.message };
@@ -146,7 +146,7 @@ function sentOf({ outcome: { sent } }: EffectResultWork) {
   return sent === undefined ? {} : { sent };
 }
 
-/** A side-effect action moves nothing: it is done, or it is a letter. */
+/** A side-effect action never steps its instance: it either completes or is dead-lettered. */
 function actionPlan(env: PlanEnvironment, work: EffectResultWork): Plan {
   const { effect, outcome, instance } = work;
   if (outcome.kind === "answered") {
@@ -171,10 +171,10 @@ export function deadPlan(
   runtime: MachineRuntime,
   instance: InstanceRecord | undefined,
   error: unknown,
-  reason: DeadLetterReason = deadReasonOf(work.effect, error),
+  reason: DeadLetterReason = deadLetterReasonOf(work.effect, error),
 ): Plan {
   const { effect } = work;
-  const errors = [...effect.errors, effectError(env, effect, error, knownOf(work))];
+  const errors = [...effect.errors, effectError(env, effect, error, quotableDataOf(work))];
   const { replays } = effect.call;
   const letter = instanceLetter(env, runtime, {
     subject: effect.subject,
@@ -213,7 +213,7 @@ export function deadPlan(
   };
 }
 
-function deadReasonOf({ call }: EffectRecord, error: unknown): DeadLetterReason {
+function deadLetterReasonOf({ call }: EffectRecord, error: unknown): DeadLetterReason {
   if (call.replays !== undefined) return "unknown_outcome";
   return error instanceof UnstorableResultError ? "unstorable_result" : "max_attempts";
 }
@@ -233,21 +233,21 @@ export function doneSettlements(effect: EffectRecord, output: JsonValue): readon
   ];
 }
 
-/** The success of a call that an operator asked for resolves its dead letter. */
+/** A successful call that an operator requested resolves its dead letter. */
 export function resolved(effect: EffectRecord): readonly Settlement[] {
   if (effect.commandId === undefined) return [];
   const { id: effectId, call, replay } = effect;
   if (call.replays === undefined || replay?.letterId === undefined) {
     return [{ kind: "letters-of-effect-resolved", effectId, resolution: resolutionOf(effect) }];
   }
-  // A late success of the step meanwhile keeps the dead letter open.
+  // If the step succeeded late in the meantime, the dead letter stays open.
   const { occurrences } = call.replays;
   return [
     { kind: "letter-resolved", letterId: replay.letterId, resolution: "compensated", occurrences },
   ];
 }
 
-/** The operator's command that had the call tried again ends with it. */
+/** Concludes the operator command that retried this call. */
 export function concluded(effect: EffectRecord, outcome: string): readonly Settlement[] {
   return effect.commandId === undefined
     ? []
@@ -258,7 +258,7 @@ function resolutionOf({ replay }: EffectRecord): string {
   return replay?.action === "resume" ? "resumed" : "replayed";
 }
 
-/** How a replay ended, under the name of whoever asked for it. */
+/** The audit entries for a replay's outcome, attributed to the actor who requested it. */
 export function concludedAudit(
   effect: EffectRecord,
   outcome: string,
@@ -292,7 +292,7 @@ function causeOf(effect: EffectRecord, instance: InstanceRecord, event: string) 
   };
 }
 
-/** An error of a call as its row, the timeline and a letter keep it. */
+/** A call's error as it is stored in the effect row, the timeline and dead letters. */
 export function effectError(
   env: PlanEnvironment,
   effect: EffectRecord,

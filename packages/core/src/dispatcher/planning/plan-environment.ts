@@ -5,27 +5,27 @@ import type { MayStart } from "../../projects/instance-starts.ts";
 import type { MachineCatalog } from "../machine-runtime.ts";
 import type { MarkNewerRoutes } from "./newer-routes.ts";
 
-/** What planning needs besides the work itself; nothing in it writes. */
+/** The dependencies of planning. None of them writes. */
 export interface PlanEnvironment {
   readonly project: string;
   readonly machines: MachineCatalog;
-  /** Absent: every delivery is planned here. */
+  /** If absent, this worker plans every delivery. */
   readonly markNewerRoutes?: MarkNewerRoutes;
   readonly capture: LetterCapture;
   readonly clock: Clock;
   readonly newId: () => string;
-  /** What routes hold data to. */
+  /** Schema checks for routes that validate their data. */
   readonly dataCheck: DataCheckOf;
-  /** Absent: every route may start an instance. */
+  /** If absent, every route may start an instance. */
   readonly mayStart?: MayStart;
-  /** For data that a person changed. */
+  /** Schema checks for data that an operator edited. */
   readonly declaredCheck: DeclaredCheckOf;
-  /** Chains of envelopes longer than this are given up. */
+  /** Envelopes with a longer causation chain are dead-lettered. */
   readonly causationDepthMax: number;
   /** Deduplication window of machines that set none; default 7 days. */
   readonly receiptTtlMs?: number;
-  /** Tries of an envelope by a relay before it is given up. */
+  /** A relay's attempts per envelope before it is dead-lettered. */
   readonly relayAttemptsMax: (relay: string) => number;
-  /** Wait before the next try, given how often it was tried. */
+  /** The delay before the next attempt, given the attempts so far. */
   readonly retryDelayMs: (attempts: number) => number;
 }

@@ -20,7 +20,7 @@ import {
 } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
-/** In place of an item's attempt that was not made, because its group had stopped. */
+/** Recorded for an item's attempt that was skipped because its group had stopped. */
 export class ItemStoppedError extends SagascopeError {
   readonly code = "ITEM_STOPPED";
   readonly fault = "message";

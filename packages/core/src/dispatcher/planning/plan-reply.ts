@@ -18,11 +18,14 @@ import { type RequestLetterKey, requestLetter, resolveRequestLetter } from "./re
 import { stepCallsOf } from "./saga-calls.ts";
 import { stateLetter } from "./state-letter.ts";
 
-type Understood = Handling & { readonly runtime: MachineRuntime; readonly envelope: Envelope };
+type ResolvedHandling = Handling & {
+  readonly runtime: MachineRuntime;
+  readonly envelope: Envelope;
+};
 
 /** A reply to a request of this instance. */
 interface Reply {
-  readonly handling: Understood;
+  readonly handling: ResolvedHandling;
   readonly instance: InstanceRecord;
   readonly request: ChartRequest;
   readonly id: RequestId;
@@ -30,11 +33,14 @@ interface Reply {
 }
 
 /**
- * Decide on a reply that no request is waiting for: a duplicate, a late one, or one of another request.
+ * Plan a reply that no request is waiting for: a duplicate, a late reply, or a reply to another request.
  *
- * @returns undefined if the chart is to take the event, because it is the awaited reply or no reply at all
+ * @returns undefined if the chart should receive the event, because it is the awaited reply or not a reply at all
  */
-export function planUnawaitedReply(handling: Understood, event: MachineEvent): Plan | undefined {
+export function planUnawaitedReply(
+  handling: ResolvedHandling,
+  event: MachineEvent,
+): Plan | undefined {
   const {
     runtime,
     envelope,
@@ -97,7 +103,7 @@ function planAfterCompensation({ handling, instance, request, event }: Reply): P
   return { outcome: "processed", commit: settleOnly(instance, settlements.done, { deadLetters }) };
 }
 
-/** The step has ended: with a result, which the reply must match, or without one, so that the reply settles its outcome. */
+/** The step has ended. If it has a result, the reply must match it. Otherwise the reply settles its outcome. */
 function planAfterStep(reply: Reply): Plan {
   const { handling, instance, request, id, event } = reply;
   const { step, command, success } = request;
@@ -129,14 +135,18 @@ function planAfterStep(reply: Reply): Plan {
       `arrived after the saga had stopped waiting for step '${step}', which has no compensation`,
     );
   const message = `step '${step}' succeeded after the saga had stopped waiting for it, and has not been compensated since`;
-  // A dead letter keeps its first envelope, so the one that holds this result replaces the one of the timeout.
+  // A dead letter keeps its first envelope, so the timeout's dead letter is replaced by a new one that holds this
+  // result.
   const replaced = resolveRequestLetter(unconfirmed, "superseded");
   return reported(reply, { ...id, undo: "undo-late" }, { name: "LateSuccess", message }, [
     replaced,
   ]);
 }
 
-/** The reply to a compensation that an operator's replay sent resolves that dead letter, or is one more occurrence of it. */
+/**
+ * The reply to a compensation sent by an operator's replay either resolves that dead letter or adds an occurrence to
+ * it.
+ */
 function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
   const { handling, request, event } = reply;
   if (event.type === request.success)
@@ -166,7 +176,7 @@ function reported(
   return { outcome: "dead_lettered", reason: "unknown_outcome", error, commit };
 }
 
-function refuse(handling: Understood, reason: DeadLetterReason, problem: string): Plan {
+function refuse(handling: ResolvedHandling, reason: DeadLetterReason, problem: string): Plan {
   return refusedPlan(handling, {
     reason,
     error: new Error(`reply '${handling.envelope.type}' ${problem}`),

@@ -45,14 +45,14 @@ const timer = (attempts: number): TimerRecord => ({
 });
 
 describe("planning a timer", () => {
-  it("fires one that workers died with, while it has tries left", () => {
+  it("fires a timer that crashed workers while it has attempts left", () => {
     expect(planTimer(env, timer(4), instance)).toMatchObject({
       outcome: "processed",
       step: { states: ["late"] },
     });
   });
 
-  it("gives up one that ended every worker that fired it by itself, without firing it", () => {
+  it("dead-letters a timer without firing it once every isolated attempt has crashed a worker", () => {
     const plan = planTimer(env, timer(5), instance);
     expect(plan).toMatchObject({ outcome: "dead_lettered", reason: "max_attempts" });
     expect(plan.step).toBeUndefined();
@@ -69,7 +69,7 @@ describe("planning a timer", () => {
     });
   });
 
-  it("drops one whose instance is done, whoever died with it", () => {
+  it("drops a timer whose instance is done, regardless of earlier crashes", () => {
     expect(planTimer(env, timer(5), { ...instance, status: "done" })).toMatchObject({
       outcome: "ignored",
     });

@@ -14,8 +14,9 @@ import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
 /**
- * Fire a due timer. A timer whose instance is finished or gone is dropped. The step is pure, so one that throws would throw
- * again: it leaves a letter at once and the instance stays where it is. So does one that ended every worker that tried it.
+ * Fire a due timer. A timer whose instance is finished or deleted is dropped. Steps are pure, so one that throws would
+ * throw again: the timer is dead-lettered immediately and the instance is unchanged. The same applies if every attempt
+ * crashed its worker.
  */
 export function planTimer(
   env: PlanEnvironment,
@@ -30,7 +31,7 @@ export function planTimer(
   if (lookup.kind === "missing") return { outcome: "held", why: lookup.why };
   const { runtime } = lookup;
   if (timer.attempts >= (runtime.definition.attemptsMax ?? DEFAULT_ATTEMPTS_MAX)) {
-    return lettered(env, timer, instance, runtime, workersDied(env, timer));
+    return deadLetterTimer(env, timer, instance, runtime, workersDied(env, timer));
   }
   try {
     const event = timerFired(timer);
@@ -73,7 +74,7 @@ export function planTimerFailure(
         instance.snapshot,
       ),
   });
-  return lettered(env, timer, instance, lookup.runtime, record);
+  return deadLetterTimer(env, timer, instance, lookup.runtime, record);
 }
 
 function workersDied({ clock }: PlanEnvironment, { attempts, label }: TimerRecord): ErrorRecord {
@@ -86,7 +87,7 @@ function workersDied({ clock }: PlanEnvironment, { attempts, label }: TimerRecor
   };
 }
 
-function lettered(
+function deadLetterTimer(
   env: PlanEnvironment,
   timer: TimerRecord,
   instance: InstanceRecord,

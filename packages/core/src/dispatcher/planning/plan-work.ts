@@ -17,7 +17,7 @@ export type { PreparedWork };
 
 const NEWER_ROUTE = "its route belongs to a newer revision of the project than this worker runs";
 
-/** Decide on one piece of work. Pure: everything it needs was read before, nothing is written. */
+/** Plan one work item. Pure: its inputs were loaded beforehand, and nothing is written. */
 export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
   return atEngineTime(env.clock, () => planKindOfWork(env, prepared, loaded));
 }
@@ -47,7 +47,9 @@ function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: Lo
   }
 }
 
-/** Decide on work that could be planned but not written: the message's fault, unless the store is down. */
+/**
+ * Plan the outcome of work whose plan could not be written. This counts against the message unless the store is down.
+ */
 export function planWriteFailure(
   env: PlanEnvironment,
   prepared: PreparedWork,
@@ -97,7 +99,7 @@ function deliveryWork(
   };
 }
 
-/** What a timer leads to is part of firing it. */
+/** Makes the work that a timer causes a child of the span that fires it. */
 function tracedTimer({ span }: PreparedWork, timer: TimerRecord): TimerRecord {
   return span?.traceparent === undefined ? timer : { ...timer, traceparent: span.traceparent };
 }

@@ -2,27 +2,33 @@ import type { DeadLetterReason } from "../../dead-letters/letter.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
 
-/** What would become of one piece of work. */
+/** The planned outcome of one work item. */
 export type Outcome =
   | "processed"
   | "duplicate"
   | "ignored"
   | "retry"
   | "dead_lettered"
-  /** Cannot be run here or now, through no fault of its own: left as it is, nothing counted. */
+  /**
+   * This worker cannot run it, or not yet, through no fault of the message. It is left unchanged and no attempt is
+   * counted.
+   */
   | "held";
 
-/** The decision on one piece of work and everything to be written for it. */
+/** The outcome of one work item, and the rows to write for it. */
 export interface Plan {
   readonly outcome: Outcome;
   readonly reason?: DeadLetterReason;
   /** Absent when there is nothing to write. */
   readonly commit?: StepCommit;
-  /** The step behind it, when one was taken: what a dry run shows. */
+  /** The step, if one was taken. A dry run shows it. */
   readonly step?: StepResult;
   readonly error?: { readonly name: string; readonly message: string };
   /** Why it is held. */
   readonly why?: string;
-  /** Held because this worker lacks the code: another one may have it, and until then it is not worth the room. */
+  /**
+   * Held because this worker lacks the code. Another worker may have it, so the lane is dropped from memory for a
+   * while.
+   */
   readonly isElsewhere?: true;
 }

@@ -3,7 +3,7 @@ import { queueOf, type ServiceLimit, serviceLimitOf } from "../../projects/servi
 import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 
-/** The limits that a call is subject to. An event for a running callback calls nothing. */
+/** The limits that apply to a call. An event for a running callback is not limited, because it calls no service. */
 export function limitOfCall(
   { definition }: MachineRuntime,
   { src, call }: Pick<EffectWrite, "src" | "call">,
@@ -11,7 +11,7 @@ export function limitOfCall(
   return call.actor?.kind === "message" ? undefined : serviceLimitOf(definition, src);
 }
 
-/** The call, in its queue if its service has a limit. */
+/** Assigns the call to a queue if its service has a limit. */
 export function withQueue(
   runtime: MachineRuntime,
   subject: string,
@@ -22,7 +22,7 @@ export function withQueue(
   return { ...effect, isQueued: true, queue: queueOf(limit, subject, effect.call) };
 }
 
-/** Marks the timeout of a saga step whose service has a limit, so that waiting does not count. */
+/** Marks the timeout of a saga step whose service has a limit, so that time spent queued does not count. */
 export function callRefOf(
   { compiled, definition }: MachineRuntime,
   { state }: Pick<TimerWrite, "state">,

@@ -7,7 +7,7 @@ import { toMachineEvent } from "./to-machine-event.ts";
 
 const DELAYED_RAISE = "raise.";
 
-/** Whether the event of a history row is the failure of a call. */
+/** Whether a history row's event is a call failure. */
 export function isCallFailure(event: string): boolean {
   return event.startsWith("error.platform.");
 }

@@ -10,8 +10,8 @@ import { causationDepthOf } from "./causation-depth.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
 /**
- * Why an event that is new and understood is not handed to the chart: its instance is over, its data is not what its route asks for, or
- * the chain of envelopes that led here has no end. Undefined if it is.
+ * Why a new, well-formed event must not reach the chart: its instance has finished, its data fails the route's schema,
+ * or its causation chain is too long. Undefined if it is accepted.
  */
 export function refuseEvent(
   env: PlanEnvironment,
@@ -36,7 +36,7 @@ export function refuseEvent(
   return { reason: "causation_depth", error };
 }
 
-/** Why an event may not create the instance that it is for. Undefined if it may, or the instance exists. */
+/** Why an event may not create its instance. Undefined if it may, or if the instance exists. */
 export function refuseStart(
   { mayStart }: PlanEnvironment,
   { delivery, instance }: DeliveryWork,

@@ -4,8 +4,8 @@ export const REQUEST_ID = "requestid";
 export const COMPENSATES = "compensates";
 
 /**
- * Who asks for a compensation: the saga itself, or the replay of a dead letter that a timeout or a late success created. Each has
- * its own id, because a compensation that ran before its command took effect did nothing.
+ * What requested a compensation: the saga itself, or the replay of a dead letter created by a timeout or a late
+ * success. Each has its own id, because a compensation that ran before its command took effect did nothing.
  */
 export type Undo = "undo" | "undo-unconfirmed" | "undo-late";
 
@@ -18,7 +18,7 @@ export interface RequestId {
   readonly undo: Undo | undefined;
 }
 
-/** Saga and step names are identifiers, so they hold no colon. */
+/** Saga and step names are identifiers, so they contain no colon. */
 const FORM = /^(([^:]+):([^:]+):[^:]+)(?::(undo|undo-unconfirmed|undo-late))?$/;
 
 /** The id of a step's command. It names its machine, so that other machines can ignore a reply that is also routed to them. */
@@ -34,7 +34,7 @@ export function undoAttributes(
   return { [REQUEST_ID]: `${ofStep}:${undo}`, [COMPENSATES]: ofStep };
 }
 
-/** Undefined if the value is no id of a request. */
+/** Undefined if the value is not a request id. */
 export function parseRequestId(value: unknown): RequestId | undefined {
   const [, ofStep, machineId, step, undo] = (typeof value === "string" && FORM.exec(value)) || [];
   if (ofStep === undefined || machineId === undefined || step === undefined) return undefined;

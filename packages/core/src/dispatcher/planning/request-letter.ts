@@ -13,16 +13,19 @@ import {
   undoAttributes,
 } from "./request-id.ts";
 
-/** Names the dead letter of a request by the compensation that its replay sends. */
+/** Identifies a request's dead letter by the compensation that its replay sends. */
 export interface RequestLetterKey {
   readonly ofStep: string;
   readonly undo: Exclude<Undo, "undo">;
 }
 
-/** That id takes the place of a call's id, so that a reply can resolve the dead letter without reading it. */
+/**
+ * The compensation's request id is used in place of a call id, so that a reply can resolve the dead letter without
+ * reading it.
+ */
 const WORK_KEY = "effect:";
 
-/** The dead letter of a command that may have taken effect, or has, although its saga has no result of it. */
+/** The dead letter for a command that did or may have taken effect, although its saga has no result for it. */
 export function requestLetter(
   env: PlanEnvironment,
   runtime: MachineRuntime,

@@ -12,14 +12,14 @@ type StepCall = {
   readonly revision: number;
   /** The error of an attempt that may have taken effect. Only a success with the same key settles that. */
   readonly unconfirmed?: string;
-  /** Of a request step: the id that its reply must carry. */
+  /** For a request step: the id that its reply must carry. */
   readonly requestId?: string;
 };
 
-/** By step name. Stored in the snapshot as `stepCalls`; calls that a release before 0.3 made are missing. */
+/** Keyed by step name, and stored in the snapshot as `stepCalls`. Calls made by releases before 0.3 are missing. */
 type StepCalls = Readonly<Record<string, StepCall>>;
 
-/** What is known of a step besides its result. */
+/** Facts about a step that its `StepResult` lacks. */
 export interface CallFacts {
   readonly revision: number;
   /** The failed call that led to the step, if it may have taken effect. */
@@ -28,7 +28,7 @@ export interface CallFacts {
   readonly repeatedRefs?: readonly string[];
 }
 
-/** What a step means for the calls of a saga. */
+/** How a step changes a saga's tracked calls. */
 export interface TrackedCalls {
   /** The step's snapshot, with the calls. */
   readonly snapshot: JsonValue;
@@ -52,7 +52,7 @@ export function withoutOpenCalls(snapshot: JsonValue): JsonValue {
   return { ...(snapshot as JsonObject), stepCalls: Object.fromEntries(finished) };
 }
 
-/** Whether the saga has the step's result, or still tries to get one. */
+/** Whether the saga has the step's result, or is still trying to get it. */
 export function isKept(
   step: OutlineStep,
   { snapshot, states }: Pick<StepResult, "snapshot" | "states">,
@@ -123,13 +123,13 @@ function mayHaveTakenEffect(step: string, why: string): AbandonedCall["error"] {
   return { name: "UnknownOutcome", message };
 }
 
-/** What a call of a saga takes from the calls before it. */
+/** What a saga's call inherits from earlier calls. */
 export interface CallLineage {
   /** The revision in its idempotency key. */
   readonly keyRevision?: number;
   /** Failed attempts of its step. */
   readonly earlierAttempts?: number;
-  /** Of a compensation: its step, and the revision in that step's idempotency key. */
+  /** For a compensation: its step, and the revision in that step's idempotency key. */
   readonly compensates?: { readonly step: string; readonly revision?: number };
 }
 

@@ -15,14 +15,17 @@ export interface OutgoingEvent extends Publication {
   readonly attributes?: Readonly<Record<string, string>>;
 }
 
-/** What a step sends. */
+/** The events that a step sends, and its updated snapshot. */
 export interface TrackedRequests {
-  /** With the id of each command, in `stepCalls`. */
+  /** Includes each command's id in `stepCalls`. */
   readonly snapshot: JsonValue;
   readonly outgoing: readonly OutgoingEvent[];
 }
 
-/** These put an instance into a state without entering it, and make its calls again: a rewind with new keys, a resume with the same. */
+/**
+ * These events put an instance into a state without entering it, and repeat its calls: a rewind with new idempotency
+ * keys, a resume with the same ones.
+ */
 const REWIND = "operator.rewind";
 const RESUME = "operator.resume";
 
@@ -58,7 +61,9 @@ export function trackRequests(
   return { snapshot: { ...(tracked as JsonObject), stepCalls: calls }, outgoing };
 }
 
-/** The commands of the requests whose wait begins again. One whose timeout is kept, or only fired again, is not sent. */
+/**
+ * The commands of requests whose wait restarts. A request whose timeout is kept, or only fired again, is not resent.
+ */
 function awaitedCommands(
   requests: readonly ChartRequest[],
   { timers, context }: StepResult,

@@ -5,11 +5,11 @@ import { failedCompensationOf, failureRecordOf } from "./failed-compensation.ts"
 import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
-/** What led to the state. */
+/** What caused the instance to enter the state. */
 interface StateCause extends Pick<LetterFacts, "eventType" | "envelopeId"> {
-  /** Those of the call that failed, if one did. */
+  /** The errors of the failed call, if any. */
   readonly attemptErrors?: readonly ErrorRecord[] | undefined;
-  /** What has become known since the state was entered. */
+  /** An error record added after the state was entered. */
   readonly update?: ErrorRecord;
 }
 

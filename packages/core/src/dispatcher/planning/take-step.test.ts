@@ -26,7 +26,7 @@ const machine = compileChart(
 );
 
 describe("takeStep", () => {
-  it("starts and steps as one: what the start asked for and the event ended is never asked for", () => {
+  it("joins the start and the first event, omitting calls and timers that the event already cancelled", () => {
     const step = takeStep(machine, undefined, { type: "GO" });
 
     expect(step.states).toEqual(["busy"]);
@@ -37,7 +37,7 @@ describe("takeStep", () => {
     expect(step.entered).toContain("idle");
   });
 
-  it("gives each side effect of the joined step a ref of its own", () => {
+  it("gives each side effect of the joined step a unique ref", () => {
     const step = takeStep(machine, undefined, { type: "GO" });
     const refs = step.effects.filter(({ kind }) => kind === "action").map(({ ref }) => ref);
     expect(refs).toEqual(["note#0", "note#1", "note#2"]);

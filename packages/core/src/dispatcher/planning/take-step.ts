@@ -9,10 +9,10 @@ import type { JsonValue } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 
 /**
- * Step an instance, starting it first if there is none. Starting and the first event make one step: what the start
- * asked for and the event already ended is never asked for.
+ * Step an instance, starting it first if it does not exist. The start and the first event form one step, so calls and
+ * timers that the start creates and the event cancels are never stored.
  *
- * @throws {StepFailedError} if the chart's own code throws or nothing handles an error
+ * @throws {StepFailedError} if the chart's own code throws or an error is unhandled
  */
 export function takeStep(
   machine: CompiledMachine,
@@ -28,7 +28,7 @@ export function takeStep(
     : joinSteps(start, stepInstance(machine, start.snapshot, event));
 }
 
-/** What `client.start` does. A JSON chart that has no place for the input refuses it instead of losing it. */
+/** Implements `client.start`. A JSON chart with no `input` in its context rejects the input instead of losing it. */
 function startWith(
   machine: CompiledMachine,
   input: JsonValue | undefined,

@@ -6,16 +6,16 @@ import type { MachineEvent } from "../../instances/machine-events.ts";
 import { machineOfTopic } from "../../projects/direct-topic.ts";
 import { type MachineRuntime, takesEvent } from "../machine-runtime.ts";
 
-/** What an envelope says to a machine, or why it says nothing. */
+/** The machine event for an envelope, or why there is none. */
 export type ToMachineEvent =
   | { readonly kind: "event"; readonly event: MachineEvent }
   | { readonly kind: "corrupt" | "unknown_event"; readonly error: unknown };
 
 /**
- * Map an envelope to the chart's event. Names of the engine's own events are refused here, after the mapping, so that
- * neither a type nor a route can forge the end of a service call.
+ * Map an envelope to the chart's event. Reserved engine event names are rejected after the mapping, so that neither a
+ * type nor a route can forge a service call's result.
  *
- * @param routed - the event the route names; undefined means the type's default name
+ * @param routed - the event that the route names; if undefined, the type's default name
  * @param topic - on a machine's direct topic the type is the event's name, and the event may be for one of its actors
  */
 export function toMachineEvent(

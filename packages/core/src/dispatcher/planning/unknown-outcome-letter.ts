@@ -5,7 +5,7 @@ import type { MachineRuntime } from "../machine-runtime.ts";
 import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
-/** A call of a saga step that may have taken effect, although the saga has no result of it. */
+/** A saga step's call that may have taken effect, although the saga has no result for it. */
 export interface AbandonedCall {
   readonly step: Pick<OutlineStep, "name" | "src">;
   /** The revision that made the first attempt with the call's idempotency key, or a later one while that attempt ran. */

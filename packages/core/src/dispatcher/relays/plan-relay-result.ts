@@ -10,7 +10,7 @@ import { settleFailure } from "../failures/settle-failure.ts";
 import type { Plan } from "../planning/plan.ts";
 import type { PlanEnvironment } from "../planning/plan-environment.ts";
 
-/** What becomes of an envelope that was offered to the far side of a relay. */
+/** Plan the outcome of sending an envelope to a relay's destination. */
 export function planRelayResult(
   env: PlanEnvironment,
   delivery: DeliveryRecord,

@@ -5,17 +5,20 @@ import type { Work } from "../batches/work.ts";
 import type { DeliveryClaim } from "../lanes/delivery-claim.ts";
 import { createRelayRunner } from "./relay-runner.ts";
 
-/** Envelopes at the far sides of relays: each is claimed before it is offered, and let go once it is known what came of it. */
+/**
+ * Tracks deliveries in flight to relay destinations. Each is claimed before it is sent, and leaves the claim once its
+ * outcome is known.
+ */
 export interface RelayOffers {
-  /** @throws {StoreUnavailableError} if they cannot be claimed; none was offered then */
+  /** @throws {StoreUnavailableError} if the claim cannot be written, in which case nothing was sent */
   offer(deliveries: readonly DeliveryRecord[]): Promise<void>;
-  /** Offer one that is claimed already; settles when it is known what came of it. */
+  /** Send a delivery that is already claimed. Resolves when its outcome is known. */
   offerAlone(delivery: DeliveryRecord): Promise<void>;
-  /** How many are at far sides now. */
+  /** The number of deliveries that have no outcome yet. */
   underWay(): number;
 }
 
-/** @param onResult - told once of each that was offered */
+/** @param onResult - called once for each offered delivery */
 export function createRelayOffers(deps: {
   readonly relays: ReadonlyMap<string, RelayDefinition>;
   readonly logger: Logger;
@@ -23,7 +26,7 @@ export function createRelayOffers(deps: {
   readonly onResult: (result: Extract<Work, { readonly kind: "relay-result" }>) => void;
 }): RelayOffers {
   const { claim } = deps;
-  const whenKnown = new Map<string, () => void>();
+  const outcomeWaiters = new Map<string, () => void>();
   let underWay = 0;
 
   const runner = createRelayRunner(
@@ -32,7 +35,7 @@ export function createRelayOffers(deps: {
       underWay -= 1;
       claim.end([delivery.id]);
       deps.onResult({ kind: "relay-result", delivery, outcome });
-      whenKnown.get(delivery.id)?.();
+      outcomeWaiters.get(delivery.id)?.();
     },
     deps.logger,
   );
@@ -50,10 +53,10 @@ export function createRelayOffers(deps: {
       runner.offer(deliveries);
     },
     offerAlone(delivery) {
-      const known = new Promise<void>((resolve) => whenKnown.set(delivery.id, resolve));
+      const known = new Promise<void>((resolve) => outcomeWaiters.set(delivery.id, resolve));
       underWay += 1;
       runner.offer([delivery]);
-      return known.finally(() => whenKnown.delete(delivery.id));
+      return known.finally(() => outcomeWaiters.delete(delivery.id));
     },
     underWay: () => underWay,
   };

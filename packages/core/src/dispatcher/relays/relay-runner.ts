@@ -18,53 +18,55 @@ import { DEFAULT_ATTEMPTS_MAX } from "../failures/settle-failure.ts";
 export const DEFAULT_RELAY_TIMEOUT_MS = 5_000;
 const DEFAULT_CONCURRENCY = 64;
 
-/** Offers envelopes to the far sides of relays, so many of each at a time. */
+/** Sends envelopes to relay destinations, within each relay's concurrency limit. */
 export interface RelayRunner {
-  /** Each of them ends in one call of `onOutcome`. */
+  /** Calls `onOutcome` exactly once for each delivery. */
   offer(deliveries: readonly DeliveryRecord[]): void;
 }
 
 /**
- * @param onOutcome - told of each delivery what came of it; one whose tries all ended the worker is not offered again
+ * @param onOutcome - receives each delivery's outcome. A delivery whose attempts all crashed a worker fails without
+ *   being sent.
  */
 export function createRelayRunner(
   relays: ReadonlyMap<string, RelayDefinition>,
   onOutcome: (delivery: DeliveryRecord, outcome: EffectOutcome) => void,
   logger: Logger = silentLogger,
 ): RelayRunner {
-  const lines = new Map<string, Line>();
+  const queues = new Map<string, RelayQueue>();
 
-  const lineOf = (sink: string): Line => {
-    const known = lines.get(sink);
+  const queueOf = (sink: string): RelayQueue => {
+    const known = queues.get(sink);
     if (known !== undefined) return known;
     const publish = relays.get(sink)?.publish;
     const broker =
       publish !== undefined && isBrokerPublish(publish) ? { broker: publish.broker.name } : {};
     const watch = watchDestination(logger, "a relay's destination", { relay: sink, ...broker });
-    const line = { waiting: [], running: 0, outage: undefined, watch };
-    lines.set(sink, line);
-    return line;
+    const queue = { waiting: [], running: 0, outage: undefined, watch };
+    queues.set(sink, queue);
+    return queue;
   };
 
-  const pump = (line: Line, relay: RelayDefinition): void => {
+  const pump = (queue: RelayQueue, relay: RelayDefinition): void => {
     const { concurrency = DEFAULT_CONCURRENCY } = relay;
-    while (line.running < concurrency) {
-      const delivery = line.waiting.shift();
+    while (queue.running < concurrency) {
+      const delivery = queue.waiting.shift();
       if (delivery === undefined) return;
-      line.running += 1;
-      const isProbe = line.watch.isDown();
+      queue.running += 1;
+      const isProbe = queue.watch.isDown();
       void offerToRelay(relay, delivery).then((outcome) => {
-        line.running -= 1;
-        // A call from an outage that has ended meanwhile does not start another.
-        if (!isProbe || line.watch.isDown()) noteOutcome(line, outcome);
+        queue.running -= 1;
+        // A call that began during an outage that has since ended does not start a new outage.
+        if (!isProbe || queue.watch.isDown()) noteOutcome(queue, outcome);
         onOutcome(delivery, outcome);
-        pump(line, relay);
+        pump(queue, relay);
       });
     }
-    // A backlog queued behind calls that time out would occupy the worker for minutes.
-    const { outage } = line;
+    // Fail the queued deliveries during an outage. Behind calls that time out, they would occupy the worker for
+    // minutes.
+    const { outage } = queue;
     if (outage !== undefined)
-      for (const delivery of line.waiting.splice(0)) onOutcome(delivery, outage);
+      for (const delivery of queue.waiting.splice(0)) onOutcome(delivery, outage);
   };
 
   return {
@@ -74,19 +76,19 @@ export function createRelayRunner(
         const refusal = refusalOf(relays, delivery);
         if (refusal !== undefined) onOutcome(delivery, refusal);
         else {
-          lineOf(delivery.sink).waiting.push(delivery);
+          queueOf(delivery.sink).waiting.push(delivery);
           touched.add(delivery.sink);
         }
       }
       for (const sink of touched) {
         const relay = relays.get(sink);
-        if (relay !== undefined) pump(lineOf(sink), relay);
+        if (relay !== undefined) pump(queueOf(sink), relay);
       }
     },
   };
 }
 
-interface Line {
+interface RelayQueue {
   readonly waiting: DeliveryRecord[];
   running: number;
   /** The latest outcome, if it was an outage. */
@@ -94,17 +96,17 @@ interface Line {
   readonly watch: DestinationWatch;
 }
 
-function noteOutcome(line: Line, outcome: EffectOutcome): void {
+function noteOutcome(queue: RelayQueue, outcome: EffectOutcome): void {
   if (outcome.kind === "failed" && outcome.error instanceof RelayUnavailableError) {
-    line.outage = outcome;
-    line.watch.failed(outcome.error.cause);
+    queue.outage = outcome;
+    queue.watch.failed(outcome.error.cause);
   } else {
-    line.outage = undefined;
-    if (outcome.kind === "answered") line.watch.worked();
+    queue.outage = undefined;
+    if (outcome.kind === "answered") queue.watch.worked();
   }
 }
 
-/** Tries of one envelope before it is a dead letter. */
+/** Attempts per envelope before it is dead-lettered. */
 export function relayAttemptsMax(relay: RelayDefinition | undefined): number {
   return relay?.attemptsMax ?? DEFAULT_ATTEMPTS_MAX;
 }
@@ -120,7 +122,7 @@ function refusalOf(
     : undefined;
 }
 
-/** Offer an envelope to the far side, once, within the relay's time. */
+/** Make one attempt to send an envelope to the relay's destination, within its timeout. */
 export async function offerToRelay(
   relay: RelayDefinition,
   delivery: Pick<DeliveryRecord, "topic" | "envelope" | "subject" | "attempts">,
