@@ -3,10 +3,10 @@
 const { requireNode } = await import("./steps/node-version.mjs");
 requireNode(process.versions.node);
 const { ensureInstalled } = await import("./steps/install.mjs");
-const { findRunningHouse } = await import("./steps/running-house.mjs");
+const { findRunningStack } = await import("./steps/running-stack.mjs");
 
 await ensureInstalled();
-const found = process.env.SAGASCOPE_URL ? {} : findRunningHouse();
+const found = process.env.SAGASCOPE_URL ? {} : findRunningStack();
 if (found === undefined) {
   console.error("sagascope: nothing is running here: `npm start` first, or set SAGASCOPE_URL");
   process.exit(1);

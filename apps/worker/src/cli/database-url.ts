@@ -1,6 +1,6 @@
 import path from "node:path";
 import { dataFolderAt } from "../services/up/data-folder.ts";
-import { findRunningHouse } from "../services/up/running-house.ts";
+import { findRunningStack } from "../services/up/running-stack.ts";
 import type { Invocation } from "./command.ts";
 import { UsageError } from "./errors.ts";
 
@@ -13,7 +13,7 @@ const DATABASE_VARIABLES = ["SAGASCOPE_DATABASE_URL", "DATABASE_URL", "DATABASE_
 export function findDatabaseUrl({ env, cwd }: Place): string | undefined {
   if (env.databaseUrl !== undefined) return env.databaseUrl;
   const { runningFile } = dataFolderAt(path.resolve(cwd, env.dataDir));
-  return findRunningHouse(runningFile)?.databaseUrl;
+  return findRunningStack(runningFile)?.databaseUrl;
 }
 
 /** As `findDatabaseUrl`. @throws {UsageError} if there is none */

@@ -128,7 +128,7 @@ describe("sagascope doctor", () => {
   });
 
   it("fails where others may read a secret file, and says how to mend it; made by us, they are 0600 [SEC-06]", async () => {
-    const home = path.join(dir, "house");
+    const home = path.join(dir, "stack");
     mkdirSync(home);
     const { authSecretFile, sealKeysFile } = dataFolderAt(home);
     readOrCreateSecret(authSecretFile);

@@ -1,5 +1,5 @@
 import type { InstanceSummary } from "@sagascope/core/internal";
-import type { EngineDoor } from "./door/engine-door.ts";
+import type { EngineClient } from "./client/engine-client.ts";
 import { NotFoundError, UsageError } from "./errors.ts";
 
 /**
@@ -9,15 +9,15 @@ import { NotFoundError, UsageError } from "./errors.ts";
  * @throws {UsageError} if several machines have one
  */
 export async function findByKey(
-  door: Pick<EngineDoor, "listInstancesOfSubject">,
+  client: Pick<EngineClient, "listInstancesOfSubject">,
   key: string,
 ): Promise<InstanceSummary> {
   const at = key.indexOf("/");
   const [machine, subject] = [key.slice(0, at), key.slice(at + 1)];
-  const named = at < 0 ? [] : await door.listInstancesOfSubject(subject);
+  const named = at < 0 ? [] : await client.listInstancesOfSubject(subject);
   const found = named.find(({ machineId }) => machineId === machine);
   if (found !== undefined) return found;
-  const [only, ...others] = await door.listInstancesOfSubject(key);
+  const [only, ...others] = await client.listInstancesOfSubject(key);
   if (only === undefined) {
     throw new NotFoundError(`no instance '${key}': give MACHINE/SUBJECT, or the subject alone`);
   }

@@ -4,9 +4,9 @@ import { pipeline } from "node:stream/promises";
 import type { AuditFilter, AuditRow, AuditView } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { argumentsOf, instantOf, limitOf, oneOf, textOf } from "../arguments.ts";
+import type { OperatorClient } from "../client/operator-client.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command, Invocation } from "../command.ts";
-import type { OperatorDoor } from "../door/operator-door.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 import { tableText } from "../table-text.ts";
 
@@ -16,7 +16,7 @@ const PAGE_ROWS = 1_000;
 const FILE_MODE = 0o600;
 
 const FILTER_OPTIONS = {
-  ...DOOR_OPTIONS,
+  ...CLIENT_OPTIONS,
   actor: { type: "string" },
   action: { type: "string" },
   text: { type: "string" },
@@ -27,7 +27,7 @@ const FILTER_OPTIONS = {
 const FILTER_USAGE =
   "[--actor WHO] [--action WHAT] [--text PART] [--from T] [--before T] [--limit N]";
 const FILTER_HELP = {
-  ...DOOR_HELP,
+  ...CLIENT_HELP,
   actor: "filter by actor",
   action: "filter by action, such as replay, resolve, purge, replay-job",
   text: "search target, reason and outcome for this text",
@@ -47,9 +47,9 @@ export const auditList: Command = {
     argumentsOf(invocation.positionals, []);
     const limit = limitOf(invocation.options, LIST_LIMIT);
     const filter = filterOf(invocation);
-    const audit = await withDoor(invocation, async (door) => {
+    const audit = await withClient(invocation, async (client) => {
       const rows: AuditView[] = [];
-      for await (const page of pagesOf(door, filter, limit)) rows.push(...page);
+      for await (const page of pagesOf(client, filter, limit)) rows.push(...page);
       return rows;
     });
     invocation.output.result({ count: audit.length, audit }, rowsText(audit));
@@ -73,8 +73,8 @@ export const auditExport: Command = {
     const format = oneOf("--format", textOf(options, "format") ?? named, ["csv", "json"]);
     const limit = limitOf(options, Number.MAX_SAFE_INTEGER);
     const filter = filterOf(invocation);
-    const rows = await withDoor(invocation, (door) =>
-      write(path.resolve(cwd, name), format, pagesOf(door, filter, limit, true)),
+    const rows = await withClient(invocation, (client) =>
+      write(path.resolve(cwd, name), format, pagesOf(client, filter, limit, true)),
     );
     output.result({ file: name, format, rows }, `${plural(rows, "row")} written to ${name}`);
   },
@@ -110,7 +110,7 @@ function filterOf({ options }: Invocation): AuditFilter {
 }
 
 async function* pagesOf(
-  door: OperatorDoor,
+  client: OperatorClient,
   filter: AuditFilter,
   limit: number,
   isExport = false,
@@ -118,7 +118,7 @@ async function* pagesOf(
   let left = limit;
   let beforeSeq: string | undefined;
   while (left > 0) {
-    const page = await door.searchAudit(filter, {
+    const page = await client.searchAudit(filter, {
       beforeSeq,
       limit: Math.min(left, PAGE_ROWS),
       isExport,

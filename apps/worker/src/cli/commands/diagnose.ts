@@ -1,8 +1,8 @@
 import type { Diagnosis, SubjectReport } from "@sagascope/core/internal";
 import type { DisplayStatus } from "@sagascope/core/internal/status";
 import { argumentsOf } from "../arguments.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command } from "../command.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { NotFoundError } from "../errors.ts";
 import { tableText, timeText } from "../table-text.ts";
 
@@ -10,11 +10,11 @@ import { tableText, timeText } from "../table-text.ts";
 export const diagnose: Command = {
   summary: "Show where a subject is in every machine, and the root cause if it is not moving.",
   usage: "SUBJECT",
-  options: DOOR_OPTIONS,
-  help: DOOR_HELP,
+  options: CLIENT_OPTIONS,
+  help: CLIENT_HELP,
   run: async (invocation) => {
     const { SUBJECT: subject } = argumentsOf(invocation.positionals, ["SUBJECT"]);
-    const found = await withDoor(invocation, (door) => door.diagnoseSubject(subject));
+    const found = await withClient(invocation, (client) => client.diagnoseSubject(subject));
     if (found.diagnosis === undefined) {
       throw new NotFoundError(`subject '${subject}' has no instance and no open dead letter`);
     }

@@ -1,8 +1,8 @@
 import { plural } from "../../services/plural.ts";
 import { argumentsOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent } from "../ask-worker.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command, Invocation } from "../command.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 
 const { wait: _wait, ...OPTIONS } = ACT_OPTIONS;
 const { wait: _waitHelp, ...HELP } = ACT_HELP;
@@ -12,8 +12,8 @@ const USAGE = "ID[,ID] [--no-dry-run --yes --reason TEXT]";
 export const dlqArchive: Command = {
   summary: "Archive resolved dead letters: hide them from lists without deleting them.",
   usage: USAGE,
-  options: { ...DOOR_OPTIONS, ...OPTIONS },
-  help: { ...DOOR_HELP, ...HELP },
+  options: { ...CLIENT_OPTIONS, ...OPTIONS },
+  help: { ...CLIENT_HELP, ...HELP },
   run: (invocation) => move(invocation, "archive"),
 };
 
@@ -21,8 +21,8 @@ export const dlqArchive: Command = {
 export const dlqRestore: Command = {
   summary: "Restore archived dead letters to the lists.",
   usage: USAGE,
-  options: { ...DOOR_OPTIONS, ...OPTIONS },
-  help: { ...DOOR_HELP, ...HELP },
+  options: { ...CLIENT_OPTIONS, ...OPTIONS },
+  help: { ...CLIENT_HELP, ...HELP },
   run: (invocation) => move(invocation, "restore"),
 };
 
@@ -31,7 +31,7 @@ async function move(invocation: Invocation, kind: "archive" | "restore"): Promis
   const { ID } = argumentsOf(positionals, ["ID"]);
   const ids = ID.split(",").filter((id) => id !== "");
   const consent = readConsent(options);
-  const moved = await withDoor(invocation, (door) => door.archive({ kind, ids, ...consent }));
+  const moved = await withClient(invocation, (client) => client.archive({ kind, ids, ...consent }));
   const word = kind === "archive" ? "archived" : "restored";
   const says = consent.dryRun ? `would be ${word}` : word;
   output.result(

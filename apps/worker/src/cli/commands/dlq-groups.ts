@@ -1,8 +1,8 @@
 import type { LetterCare, LetterGroup } from "@sagascope/core/internal";
 import { argumentsOf, limitOf, textOf } from "../arguments.ts";
 import { ACT_HELP, readConsent } from "../ask-worker.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command } from "../command.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
 
@@ -13,13 +13,13 @@ export const dlqGroups: Command = {
   summary: "List dead letters grouped by cause, most recent first.",
   usage: "[--all] [--machine ID] [--limit N]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     all: { type: "boolean" },
     machine: { type: "string" },
     limit: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     all: "include resolved dead letters",
     machine: "filter by machine",
     limit: `maximum number of rows (default: ${LIST_LIMIT})`,
@@ -33,7 +33,7 @@ export const dlqGroups: Command = {
       consumer: textOf(options, "machine"),
       limit: limitOf(options, LIST_LIMIT),
     };
-    const groups = await withDoor(invocation, (door) => door.listGroups(filter));
+    const groups = await withClient(invocation, (client) => client.listGroups(filter));
     output.result({ count: groups.length, groups }, groupsText(groups));
   },
 };
@@ -44,7 +44,7 @@ export const dlqGroup: Command = {
   usage:
     "FINGERPRINT [--assign NAME | --unassign] [--note TEXT] [--no-dry-run --yes --reason TEXT]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     reason: { type: "string" },
     "no-dry-run": { type: "boolean" },
     yes: { type: "boolean" },
@@ -53,7 +53,7 @@ export const dlqGroup: Command = {
     note: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     assign: "assign the cause to this person",
     unassign: "remove the assignee",
     note: "add a note; secrets in it are masked",
@@ -71,10 +71,10 @@ export const dlqGroup: Command = {
     }
     const assigns = assignee !== undefined || options.unassign === true;
     const { dryRun, reason } = readConsent(options);
-    const care = await withDoor(invocation, async (door) => {
-      if (!dryRun && assigns) await door.assign(cause, assignee, reason);
-      if (!dryRun && note !== undefined) await door.note(cause, note, reason);
-      return door.findCare(cause);
+    const care = await withClient(invocation, async (client) => {
+      if (!dryRun && assigns) await client.assign(cause, assignee, reason);
+      if (!dryRun && note !== undefined) await client.note(cause, note, reason);
+      return client.findCare(cause);
     });
     const would = dryRun
       ? {

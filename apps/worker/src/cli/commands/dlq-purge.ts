@@ -1,8 +1,8 @@
 import { plural } from "../../services/plural.ts";
 import { argumentsOf, durationMsOf, textOf } from "../arguments.ts";
 import { NEEDS_YES } from "../ask-worker.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command, Invocation } from "../command.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
 
 /** `sagascope dlq purge` */
@@ -10,7 +10,7 @@ export const dlqPurge: Command = {
   summary: "Permanently delete one dead letter, or resolved dead letters by age.",
   usage: "(--id ID | --older-than 30d) [--unresolved] (--dry-run | --yes --reason TEXT)",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     id: { type: "string" },
     "older-than": { type: "string" },
     unresolved: { type: "boolean" },
@@ -20,7 +20,7 @@ export const dlqPurge: Command = {
     reason: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     id: "delete this dead letter",
     "older-than": "minimum time since resolution; with --unresolved, also since last seen",
     unresolved: "also delete open dead letters; they can no longer be replayed",
@@ -34,7 +34,9 @@ export const dlqPurge: Command = {
     argumentsOf(positionals, []);
     const purge = { ...selectorOf(options), unresolved: options.unresolved === true };
     const consent = consentOf(options);
-    const { letters } = await withDoor(invocation, (door) => door.purge({ ...purge, ...consent }));
+    const { letters } = await withClient(invocation, (client) =>
+      client.purge({ ...purge, ...consent }),
+    );
     const verb = consent.dryRun ? "would be purged" : "purged";
     output.result(
       { dry_run: consent.dryRun, deleted: letters },

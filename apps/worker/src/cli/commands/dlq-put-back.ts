@@ -1,9 +1,9 @@
 import { plural } from "../../services/plural.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
+import type { LetterAct, OperatorClient } from "../client/operator-client.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command } from "../command.ts";
-import type { LetterAct, OperatorDoor } from "../door/operator-door.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
 import { reportText } from "../report-text.ts";
 
@@ -16,13 +16,13 @@ export const dlqPutBack: Command = {
   summary: "Return imported dead letters to the queue they came from. Pause their source first.",
   usage: "(ID | --source NAME) [--no-dry-run --yes --reason TEXT] [--force] [--wait 30s]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     ...ACT_OPTIONS,
     source: { type: "string" },
     force: { type: "boolean" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     ...ACT_HELP,
     source: "all open dead letters of this source, oldest first; a dry run checks the first",
     force: "put back a dead letter that is already resolved",
@@ -38,12 +38,12 @@ export const dlqPutBack: Command = {
     };
     if (source === undefined) {
       const { ID: letterId } = argumentsOf(positionals, ["ID"]);
-      const report = await withDoor(invocation, (door) => door.act({ ...act, letterId }));
+      const report = await withClient(invocation, (client) => client.act({ ...act, letterId }));
       output.result(report, reportText(act.kind, report));
       return throwUnlessDone(act.kind, report);
     }
     argumentsOf(positionals, []);
-    const count = await withDoor(invocation, (door) => putBackAll(door, source, act));
+    const count = await withClient(invocation, (client) => putBackAll(client, source, act));
     const text = act.dryRun
       ? `would put back ${count === PAGE ? "at least " : ""}${plural(count, "dead letter")}`
       : `put back ${plural(count, "dead letter")}`;
@@ -53,16 +53,16 @@ export const dlqPutBack: Command = {
 };
 
 /** Stops at the first that is refused. Those before it are resolved, so the command can be run again. */
-async function putBackAll(door: OperatorDoor, source: string, act: PutBack): Promise<number> {
+async function putBackAll(client: OperatorClient, source: string, act: PutBack): Promise<number> {
   const filter = { all: false, archived: false, machineId: source, limit: PAGE };
   const done = new Set<string>();
   for (;;) {
-    const letters = await door.listLetters(filter);
-    if (letters.length + done.size === 0) await requireSource(door, source);
+    const letters = await client.listLetters(filter);
+    if (letters.length + done.size === 0) await requireSource(client, source);
     for (const { id: letterId } of act.dryRun ? letters.slice(0, 1) : letters) {
       if (done.has(letterId))
         throw new UsageError(`a worker still imports '${source}': restart it with 'paused: true'`);
-      throwUnlessDone(act.kind, await door.act({ ...act, letterId }));
+      throwUnlessDone(act.kind, await client.act({ ...act, letterId }));
       done.add(letterId);
     }
     if (act.dryRun) return letters.length;
@@ -70,8 +70,8 @@ async function putBackAll(door: OperatorDoor, source: string, act: PutBack): Pro
   }
 }
 
-async function requireSource(door: OperatorDoor, source: string): Promise<void> {
-  const known = await door.listSources();
+async function requireSource(client: OperatorClient, source: string): Promise<void> {
+  const known = await client.listSources();
   if (known.includes(source)) return;
   const hint =
     known.length === 0 ? "no project declares one" : `known sources: ${known.join(", ")}`;

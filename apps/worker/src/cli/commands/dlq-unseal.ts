@@ -2,8 +2,8 @@ import type { UnsealedField } from "@sagascope/core/internal";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { argumentsOf, textOf } from "../arguments.ts";
 import { NEEDS_YES } from "../ask-worker.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command } from "../command.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
 
 /** `sagascope dlq unseal` */
@@ -12,13 +12,13 @@ export const dlqUnseal: Command = {
     "Show the original values of a dead letter's masked fields. The audit log records who, why and which fields.",
   usage: "ID --yes --reason TEXT [--fields /data/card,/data/iban]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     fields: { type: "string" },
     yes: { type: "boolean" },
     reason: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     fields: "JSON Pointers into the envelope (default: all masked fields)",
     yes: "confirm showing the original values",
     reason: "reason for the audit log",
@@ -32,7 +32,7 @@ export const dlqUnseal: Command = {
       throw new UsageError("--reason is required for the audit log");
     const paths = textOf(options, "fields")?.split(",");
     const request = { id, reason, ...(paths === undefined ? {} : { paths }) };
-    const fields = await withDoor(invocation, (door) => door.unseal(request));
+    const fields = await withClient(invocation, (client) => client.unseal(request));
     output.result({ id, fields }, fieldsText(fields));
   },
 };

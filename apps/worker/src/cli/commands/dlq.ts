@@ -3,9 +3,9 @@ import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
 import { plural } from "../../services/plural.ts";
 import { argumentsOf, limitOf, textOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
+import type { LetterAct, OperatorClient } from "../client/operator-client.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command, Invocation } from "../command.ts";
-import type { LetterAct, OperatorDoor } from "../door/operator-door.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
 import { reportText } from "../report-text.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
@@ -17,7 +17,7 @@ export const dlqList: Command = {
   summary: "List open dead letters, oldest first.",
   usage: "[--all] [--machine ID] [--cause FINGERPRINT] [--archived] [--limit N]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     all: { type: "boolean" },
     machine: { type: "string" },
     cause: { type: "string" },
@@ -25,7 +25,7 @@ export const dlqList: Command = {
     limit: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     all: "include resolved dead letters",
     machine: "filter by machine or dead-letter source",
     cause: "filter by cause fingerprint (see dlq groups)",
@@ -42,7 +42,7 @@ export const dlqList: Command = {
       archived: options.archived === true,
       limit: limitOf(options, LIST_LIMIT),
     };
-    const letters = await withDoor(invocation, (door) => door.listLetters(filter));
+    const letters = await withClient(invocation, (client) => client.listLetters(filter));
     output.result({ count: letters.length, dead_letters: letters }, lettersText(letters));
   },
 };
@@ -51,11 +51,11 @@ export const dlqList: Command = {
 export const dlqShow: Command = {
   summary: "Show one dead letter: its errors, and its envelope and snapshot with secrets masked.",
   usage: "ID",
-  options: DOOR_OPTIONS,
-  help: DOOR_HELP,
+  options: CLIENT_OPTIONS,
+  help: CLIENT_HELP,
   run: async (invocation) => {
     const { ID: id } = argumentsOf(invocation.positionals, ["ID"]);
-    const letter = await withDoor(invocation, (door) => getLetter(door, id));
+    const letter = await withClient(invocation, (client) => getLetter(client, id));
     invocation.output.result(letter, letterText(letter));
   },
 };
@@ -65,13 +65,13 @@ export const dlqReplay: Command = {
   summary: "Replay a dead letter (dry run by default).",
   usage: "ID [--no-dry-run --yes --reason TEXT] [--force] [--edit JSON] [--wait 30s]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     ...ACT_OPTIONS,
     force: { type: "boolean" },
     edit: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     ...ACT_HELP,
     edit: 'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
     force: "replay even if the chart changed or only the redacted payload is stored",
@@ -83,14 +83,14 @@ export const dlqReplay: Command = {
 export const dlqResolve: Command = {
   summary: "Mark a dead letter as resolved without replaying it.",
   usage: "ID [--no-dry-run --yes --reason TEXT] [--wait 30s]",
-  options: { ...DOOR_OPTIONS, ...ACT_OPTIONS },
-  help: { ...DOOR_HELP, ...ACT_HELP },
+  options: { ...CLIENT_OPTIONS, ...ACT_OPTIONS },
+  help: { ...CLIENT_HELP, ...ACT_HELP },
   run: (invocation) => act(invocation, "resolve"),
 };
 
 /** @throws {UsageError} if there is no such letter */
-async function getLetter(door: OperatorDoor, id: string): Promise<LetterView> {
-  const letter = await door.findLetter(id);
+async function getLetter(client: OperatorClient, id: string): Promise<LetterView> {
+  const letter = await client.findLetter(id);
   if (letter === undefined) throw new UsageError(`no dead letter with id '${id}'`);
   return letter;
 }
@@ -103,9 +103,9 @@ async function act(invocation: Invocation, kind: LetterAct["kind"]): Promise<voi
   const timeoutMs = waitMsOf(options);
   const force = options.force === true;
   const edit = editOf(options);
-  const report = await withDoor(invocation, async (door) => {
-    await getLetter(door, letterId);
-    return door.act({ kind, letterId, ...consent, force, timeoutMs, ...edit });
+  const report = await withClient(invocation, async (client) => {
+    await getLetter(client, letterId);
+    return client.act({ kind, letterId, ...consent, force, timeoutMs, ...edit });
   });
   const isSent = !report.dryRun && report.outcome === "processed" && report.delivery !== undefined;
   output.result(isSent ? { ...report, sent: true } : report, reportText(kind, report));

@@ -2,8 +2,8 @@ import type { Erasure } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import { NEEDS_YES } from "../ask-worker.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command, Invocation } from "../command.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
 import { tableText } from "../table-text.ts";
 
@@ -12,14 +12,14 @@ export const eraseDryRun: Command = {
   summary: "Find and freeze one customer's data for erasure. Nothing is deleted.",
   usage: "[SUBJECT...] [--field NAME --value TEXT] [--include-mentions] [--end-running]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     field: { type: "string" },
     value: { type: "string" },
     "include-mentions": { type: "boolean" },
     "end-running": { type: "boolean" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     field: "a searchable field, such as customer",
     value: "its whole value; case, accents and punctuation are ignored",
     "include-mentions": "also erase other subjects whose data mentions the customer",
@@ -34,7 +34,7 @@ export const eraseDryRun: Command = {
       includeMentions: options["include-mentions"] === true,
       endRunning: options["end-running"] === true,
     };
-    print(invocation, await withDoor(invocation, (door) => door.planErasure(target)));
+    print(invocation, await withClient(invocation, (client) => client.planErasure(target)));
   },
 };
 
@@ -43,13 +43,13 @@ export const eraseRun: Command = {
   summary: "Permanently erase what a dry run found.",
   usage: "ID --hash HASH --yes --reason TEXT",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     hash: { type: "string" },
     yes: { type: "boolean" },
     reason: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     hash: "the hash that the dry run printed",
     yes: "confirm the erasure",
     reason: "reason for the audit log",
@@ -62,7 +62,10 @@ export const eraseRun: Command = {
     if (hash === undefined) throw new UsageError("--hash is required; `erase dry-run` prints it");
     if (options.yes !== true) throw new UsageError(NEEDS_YES);
     if (reason.trim() === "") throw new UsageError("--reason is required for the audit log");
-    print(invocation, await withDoor(invocation, (door) => door.runErasure({ id, hash, reason })));
+    print(
+      invocation,
+      await withClient(invocation, (client) => client.runErasure({ id, hash, reason })),
+    );
   },
 };
 
@@ -70,11 +73,11 @@ export const eraseRun: Command = {
 export const eraseShow: Command = {
   summary: "Show the dry run of an erasure, or its result.",
   usage: "ID",
-  options: DOOR_OPTIONS,
-  help: DOOR_HELP,
+  options: CLIENT_OPTIONS,
+  help: CLIENT_HELP,
   run: async (invocation) => {
     const { ID: id } = argumentsOf(invocation.positionals, ["ID"]);
-    const erasure = await withDoor(invocation, (door) => door.findErasure(id));
+    const erasure = await withClient(invocation, (client) => client.findErasure(id));
     if (erasure === undefined) throw new UsageError(`there is no erasure '${id}'`);
     print(invocation, erasure);
   },

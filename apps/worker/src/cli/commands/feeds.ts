@@ -3,9 +3,9 @@ import type { FeedHolder, FeedView } from "@sagascope/core/internal";
 import { ageText } from "../age-text.ts";
 import { argumentsOf, textOf } from "../arguments.ts";
 import { NEEDS_YES } from "../ask-worker.ts";
+import type { EngineClient } from "../client/engine-client.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command, Invocation } from "../command.ts";
-import type { EngineDoor } from "../door/engine-door.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
 import { tableText } from "../table-text.ts";
 
@@ -16,14 +16,14 @@ const DATE = /^\d{4}-\d\d-\d\d/;
 export const feedsList: Command = {
   summary: "List feeds with each partition's position, leader and errors.",
   usage: "[--project NAME]",
-  options: { ...DOOR_OPTIONS, project: { type: "string" } },
-  help: { ...DOOR_HELP, project: "filter by project" },
+  options: { ...CLIENT_OPTIONS, project: { type: "string" } },
+  help: { ...CLIENT_HELP, project: "filter by project" },
   run: async (invocation) => {
     argumentsOf(invocation.positionals, []);
     const project = textOf(invocation.options, "project");
-    const { feeds, holders } = await withDoor(invocation, async (door) => ({
-      feeds: await door.listFeeds(project),
-      holders: await door.listFeedHolders(),
+    const { feeds, holders } = await withClient(invocation, async (client) => ({
+      feeds: await client.listFeeds(project),
+      holders: await client.listFeedHolders(),
     }));
     for (const holder of holders) invocation.output.note(holderText(holder));
     invocation.output.result({ count: feeds.length, feeds, holders }, feedsText(feeds));
@@ -36,14 +36,14 @@ export const feedsMove: Command = {
     "Move a feed's cursors. Events after the new position are delivered, including any already delivered.",
   usage: "FEED --to START --reason TEXT --yes [--project NAME]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     to: { type: "string" },
     reason: { type: "string" },
     yes: { type: "boolean" },
     project: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     to: "earliest, latest, a position, or a time such as 2026-03-01T10:00:00Z; delivery resumes there",
     reason: "reason for the audit log",
     yes: "confirm the change",
@@ -54,9 +54,9 @@ export const feedsMove: Command = {
     const { FEED: feed } = argumentsOf(positionals, ["FEED"]);
     const to = readStart(options);
     const reason = readReason(options);
-    const { project, moved } = await withDoor(invocation, async (door) => {
-      const owner = await findProject(door, feed, options);
-      return { project: owner, moved: await door.moveFeed({ project: owner, feed, reason, to }) };
+    const { project, moved } = await withClient(invocation, async (client) => {
+      const owner = await findProject(client, feed, options);
+      return { project: owner, moved: await client.moveFeed({ project: owner, feed, reason, to }) };
     });
     const from = moved.from.map((position) => position ?? "the beginning").join(", ");
     const target = moved.to === null ? "the beginning" : `after ${moved.to}`;
@@ -73,13 +73,13 @@ export const feedsDelete: Command = {
   summary: "Delete the cursors of a feed that is no longer declared.",
   usage: "FEED --reason TEXT --yes [--project NAME]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     reason: { type: "string" },
     yes: { type: "boolean" },
     project: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     reason: "reason for the audit log",
     yes: "confirm the change",
     project: "required if several projects have a feed with this name",
@@ -88,9 +88,9 @@ export const feedsDelete: Command = {
     const { options, positionals, output } = invocation;
     const { FEED: feed } = argumentsOf(positionals, ["FEED"]);
     const reason = readReason(options);
-    const project = await withDoor(invocation, async (door) => {
-      const owner = await findProject(door, feed, options);
-      await door.forgetFeed({ project: owner, feed, reason });
+    const project = await withClient(invocation, async (client) => {
+      const owner = await findProject(client, feed, options);
+      await client.forgetFeed({ project: owner, feed, reason });
       return owner;
     });
     output.result({ project, feed, forgotten: true }, `feed ${project}/${feed} was deleted`);
@@ -118,11 +118,11 @@ export function readReason(options: Invocation["options"]): string {
 
 /** @throws {NotFoundError | UsageError} unless exactly one project has such a feed */
 async function findProject(
-  door: Pick<EngineDoor, "listFeeds">,
+  client: Pick<EngineClient, "listFeeds">,
   feed: string,
   options: Invocation["options"],
 ): Promise<string> {
-  const views = await door.listFeeds(textOf(options, "project"));
+  const views = await client.listFeeds(textOf(options, "project"));
   const named = views.filter(({ name }) => name === feed);
   const [project, ...others] = new Set(named.map((view) => view.project));
   if (project === undefined) throw new NotFoundError(`no feed '${feed}'`);

@@ -2,16 +2,16 @@ import type { InstanceAction } from "@sagascope/core";
 import { parseExact } from "@sagascope/core/internal/json-text";
 import { argumentsOf, textOf, wholeNumberOf } from "../arguments.ts";
 import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command, Invocation } from "../command.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
 import { instanceReportText } from "../report-text.ts";
 
 const CONSENT = "[--no-dry-run --yes --reason TEXT] [--if-revision N] [--wait 30s]";
-const OPTIONS = { ...DOOR_OPTIONS, ...ACT_OPTIONS, "if-revision": { type: "string" } } as const;
+const OPTIONS = { ...CLIENT_OPTIONS, ...ACT_OPTIONS, "if-revision": { type: "string" } } as const;
 const HELP = {
-  ...DOOR_HELP,
+  ...CLIENT_HELP,
   ...ACT_HELP,
   "if-revision": "refuse unless the instance is at this revision",
 };
@@ -169,9 +169,9 @@ async function act(invocation: Invocation, key: string, asked: InstanceAction): 
   const timeoutMs = waitMsOf(options);
   const ifRevision = wholeNumberOf("--if-revision", textOf(options, "if-revision"));
   const action = { ...asked, ...(ifRevision === undefined ? {} : { ifRevision }) };
-  const report = await withDoor(invocation, async (door) => {
-    const { project, machineId, subject } = await findByKey(door, key);
-    return door.actOnInstance({ project, machineId, subject, action, ...consent, timeoutMs });
+  const report = await withClient(invocation, async (client) => {
+    const { project, machineId, subject } = await findByKey(client, key);
+    return client.actOnInstance({ project, machineId, subject, action, ...consent, timeoutMs });
   });
   output.result(report, instanceReportText(report));
   throwUnlessDone(asked.kind, report);

@@ -1,20 +1,20 @@
 import type { FailureGroups } from "@sagascope/core/internal";
 import { argumentsOf, textOf } from "../arguments.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command } from "../command.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { tableText, timeText } from "../table-text.ts";
 
 /** `sagascope instances failures` */
 export const instancesFailures: Command = {
   summary: "List failed sagas grouped by failed step and error.",
   usage: "[--machine ID]",
-  options: { ...DOOR_OPTIONS, machine: { type: "string" } },
-  help: { ...DOOR_HELP, machine: "filter by machine" },
+  options: { ...CLIENT_OPTIONS, machine: { type: "string" } },
+  help: { ...CLIENT_HELP, machine: "filter by machine" },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
     argumentsOf(positionals, []);
     const machine = textOf(options, "machine");
-    const found = await withDoor(invocation, (door) => door.listFailureGroups(machine));
+    const found = await withClient(invocation, (client) => client.listFailureGroups(machine));
     output.result(found, groupsText(found));
   },
 };

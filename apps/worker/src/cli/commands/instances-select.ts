@@ -1,7 +1,7 @@
 import type { BulkAction, InstanceSelection, InstanceTargetFilter } from "@sagascope/core/internal";
 import { argumentsOf, instantOf, oneOf, textOf } from "../arguments.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command, Invocation } from "../command.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { UsageError } from "../errors.ts";
 import { terminationFields } from "../report-text.ts";
 import { fieldsText, timeText } from "../table-text.ts";
@@ -60,14 +60,16 @@ export const instancesSelect: Command = {
   usage:
     "send|resume|compensate|terminate|cancel|migrate|restart --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     ...Object.fromEntries(Object.keys(HELP).map((name) => [name, { type: "string" as const }])),
   },
-  help: { ...DOOR_HELP, ...HELP },
+  help: { ...CLIENT_HELP, ...HELP },
   run: async (invocation) => {
     const action = await actionOf(invocation);
     const filter = filterOf(invocation);
-    const selection = await withDoor(invocation, (door) => door.selectInstances(filter, action));
+    const selection = await withClient(invocation, (client) =>
+      client.selectInstances(filter, action),
+    );
     invocation.output.result(selection, selectionText(selection));
   },
 };

@@ -1,9 +1,9 @@
 import type { ListedInstance } from "@sagascope/core/internal";
 import { DISPLAY_STATUSES, type DisplayStatus } from "@sagascope/core/internal/status";
 import { argumentsOf, limitOf, oneOf, textOf } from "../arguments.ts";
+import type { ShownInstance } from "../client/engine-client.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command } from "../command.ts";
-import type { ShownInstance } from "../door/engine-door.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
@@ -26,20 +26,20 @@ export const PHASES = [
 export const instancesShow: Command = {
   summary: "Show an instance's current state and its diagnosis; secrets in its context are masked.",
   usage: "KEY | MACHINE SUBJECT",
-  options: DOOR_OPTIONS,
-  help: DOOR_HELP,
+  options: CLIENT_OPTIONS,
+  help: CLIENT_HELP,
   run: async (invocation) => {
     const { positionals } = invocation;
-    const found = await withDoor(invocation, async (door) => {
+    const found = await withClient(invocation, async (client) => {
       const { machineId, subject } =
         positionals.length === 1
-          ? await findByKey(door, positionals[0] ?? "")
+          ? await findByKey(client, positionals[0] ?? "")
           : namesOf(argumentsOf(positionals, ["MACHINE", "SUBJECT"]));
-      const instance = await door.findInstance(machineId, subject);
+      const instance = await client.findInstance(machineId, subject);
       if (instance === undefined) {
         throw new NotFoundError(`machine '${machineId}' has no instance '${subject}'`);
       }
-      const { instances } = await door.diagnoseSubject(subject);
+      const { instances } = await client.diagnoseSubject(subject);
       return { instance, own: instances.find((one) => one.machineId === machineId) };
     });
     const diagnosis = found.own?.diagnosis;
@@ -54,14 +54,14 @@ export const instancesList: Command = {
   summary: "List instances, most recently started first.",
   usage: "[--machine ID] [--status STATUS] [--phase PHASE] [--limit N]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     machine: { type: "string" },
     status: { type: "string" },
     phase: { type: "string" },
     limit: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     machine: "filter by machine",
     status: DISPLAY_STATUSES.join(", "),
     phase: `the stored phase: ${PHASES.join(", ")}`,
@@ -78,7 +78,7 @@ export const instancesList: Command = {
       phase: phase === undefined ? undefined : oneOf("--phase", phase, PHASES),
       limit: limitOf(options, LIST_LIMIT),
     };
-    const found = await withDoor(invocation, (door) => door.listInstances(filter));
+    const found = await withClient(invocation, (client) => client.listInstances(filter));
     if (filter.is !== undefined && found.some(({ displayStatus }) => displayStatus === undefined)) {
       throw new UsageError("this console is too old for --status: upgrade it, or use --phase");
     }

@@ -9,9 +9,9 @@ import {
   wholeNumberOf,
 } from "../arguments.ts";
 import { ACT_HELP, readConsent } from "../ask-worker.ts";
+import type { OperatorClient } from "../client/operator-client.ts";
+import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import type { Command, Invocation } from "../command.ts";
-import type { OperatorDoor } from "../door/operator-door.ts";
-import { DOOR_HELP, DOOR_OPTIONS, withDoor } from "../door/with-door.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 import { itemsText, jobsText, jobText, selectionText, shortfallText } from "../replay-job-text.ts";
 
@@ -26,7 +26,7 @@ export const replayJobPreview: Command = {
   usage:
     "[--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--succeeded-in JOB] [--captured-from T] [--captured-before T] [--project P]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     ...Object.fromEntries(
       "project machine reason-code cause type subject id except succeeded-in captured-from captured-before"
         .split(" ")
@@ -34,7 +34,7 @@ export const replayJobPreview: Command = {
     ),
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     machine: "filter by machine",
     "reason-code": "filter by reason, such as max_attempts",
     cause: "filter by cause fingerprint (see dlq groups)",
@@ -63,7 +63,7 @@ export const replayJobPreview: Command = {
       capturedBefore: instantOf("--captured-before", textOf(options, "captured-before")),
     };
     const project = textOf(options, "project");
-    const selection = await withDoor(invocation, (door) => door.preview(project, filter));
+    const selection = await withClient(invocation, (client) => client.preview(project, filter));
     output.result(selection, selectionText(selection));
   },
 };
@@ -74,7 +74,7 @@ export const replayJobStart: Command = {
   usage:
     "SELECTION --hash HASH [--no-dry-run --yes --reason TEXT] [--canary 5] [--canary-wait 30s] [--rate N] [--parallel 32] [--pause-at 20] [--force] [--wait 10m]",
   options: {
-    ...DOOR_OPTIONS,
+    ...CLIENT_OPTIONS,
     hash: { type: "string" },
     "no-dry-run": { type: "boolean" },
     yes: { type: "boolean" },
@@ -88,7 +88,7 @@ export const replayJobStart: Command = {
     wait: { type: "string" },
   },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     ...ACT_HELP,
     hash: "hash from the preview; ensures that exactly that selection is replayed",
     canary: "canary size: replay this many first, and the rest only if all succeed; 0 disables it",
@@ -126,8 +126,8 @@ export const replayJobStart: Command = {
     };
     const wait = textOf(options, "wait");
     const waitMs = wait === undefined ? 0 : durationMsOf("--wait", wait);
-    const job = await withDoor(invocation, async (door) =>
-      followed(door, invocation, await door.startJob(request), waitMs),
+    const job = await withClient(invocation, async (client) =>
+      followed(client, invocation, await client.startJob(request), waitMs),
     );
     show(invocation, job);
     if (wait !== undefined) throwUnlessThrough(job);
@@ -152,9 +152,9 @@ export const replayJobCancel = changeCommand(
 export const replayJobShow: Command = {
   summary: "Show a job's progress and the dead letters that did not succeed.",
   usage: "JOB [--all] [--limit N]",
-  options: { ...DOOR_OPTIONS, all: { type: "boolean" }, limit: { type: "string" } },
+  options: { ...CLIENT_OPTIONS, all: { type: "boolean" }, limit: { type: "string" } },
   help: {
-    ...DOOR_HELP,
+    ...CLIENT_HELP,
     all: "list all of its dead letters",
     limit: `maximum number of rows (default: ${ITEMS_LIMIT})`,
   },
@@ -162,10 +162,10 @@ export const replayJobShow: Command = {
     const { options, positionals, output } = invocation;
     const { JOB: id } = argumentsOf(positionals, ["JOB"]);
     const limit = limitOf(options, ITEMS_LIMIT);
-    const [job, letters] = await withDoor(invocation, async (door) => {
-      const found = await door.findJob(id);
+    const [job, letters] = await withClient(invocation, async (client) => {
+      const found = await client.findJob(id);
       if (found === undefined) throw new UsageError(`no replay job with id '${id}'`);
-      return [found, await door.listItems(id, options.all === true, limit)] as const;
+      return [found, await client.listItems(id, options.all === true, limit)] as const;
     });
     output.result({ ...job, items: letters }, `${jobText(job)}\n${itemsText(letters)}`);
   },
@@ -175,12 +175,12 @@ export const replayJobShow: Command = {
 export const replayJobList: Command = {
   summary: "List bulk replay jobs, newest first.",
   usage: "[--limit N]",
-  options: { ...DOOR_OPTIONS, limit: { type: "string" } },
-  help: { ...DOOR_HELP, limit: `maximum number of rows (default: ${LIST_LIMIT})` },
+  options: { ...CLIENT_OPTIONS, limit: { type: "string" } },
+  help: { ...CLIENT_HELP, limit: `maximum number of rows (default: ${LIST_LIMIT})` },
   run: async (invocation) => {
     argumentsOf(invocation.positionals, []);
     const limit = limitOf(invocation.options, LIST_LIMIT);
-    const jobs = await withDoor(invocation, (door) => door.listJobs(limit));
+    const jobs = await withClient(invocation, (client) => client.listJobs(limit));
     invocation.output.result({ count: jobs.length, jobs }, jobsText(jobs));
   },
 };
@@ -189,12 +189,12 @@ function changeCommand(change: JobChange, summary: string): Command {
   return {
     summary,
     usage: "JOB --reason TEXT",
-    options: { ...DOOR_OPTIONS, reason: { type: "string" } },
-    help: { ...DOOR_HELP, reason: "reason for the audit log" },
+    options: { ...CLIENT_OPTIONS, reason: { type: "string" } },
+    help: { ...CLIENT_HELP, reason: "reason for the audit log" },
     run: async (invocation) => {
       const { JOB: id } = argumentsOf(invocation.positionals, ["JOB"]);
       const reason = textOf(invocation.options, "reason");
-      const job = await withDoor(invocation, (door) => door.changeJob(id, change, reason));
+      const job = await withClient(invocation, (client) => client.changeJob(id, change, reason));
       show(invocation, job);
     },
   };
@@ -206,7 +206,7 @@ function show({ output }: Invocation, job: ReplayJobView): void {
 
 /** The job as it stands when it ends, pauses, or the time is up. */
 async function followed(
-  door: OperatorDoor,
+  client: OperatorClient,
   { signal }: Invocation,
   started: ReplayJobView,
   waitMs: number,
@@ -215,7 +215,7 @@ async function followed(
   let job = started;
   while (isMoving(job) && performance.now() < deadline && !signal.aborted) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
-    job = (await door.findJob(job.id)) ?? job;
+    job = (await client.findJob(job.id)) ?? job;
   }
   return job;
 }

@@ -1,12 +1,12 @@
 import path from "node:path";
 import { OWN_DATABASE_ADVICE } from "../../env.ts";
 import { IS_CHECKOUT, ROOT } from "../../installation.ts";
-import type { ReadyHouse } from "../../services/up/build-house.ts";
 import { dataFolderAt } from "../../services/up/data-folder.ts";
 import type { DrainNoticeOptions } from "../../services/up/drain-notice.ts";
-import type { Demo, HouseSettings } from "../../services/up/house-settings.ts";
 import { EXAMPLE_PROJECT, locateProject } from "../../services/up/locate-project.ts";
 import type { Program } from "../../services/up/programs.ts";
+import type { Demo, StackSettings } from "../../services/up/stack-settings.ts";
+import type { ReadyStack } from "../../services/up/start-local-stack.ts";
 import { portOf, textOf } from "../arguments.ts";
 import type { Command, Invocation } from "../command.ts";
 import { readPublicUrl } from "../public-url.ts";
@@ -60,7 +60,7 @@ export const dev: Command = {
 
 async function runStack(
   { signal, output, env, cwd, variables, envFileNames }: Invocation,
-  settings: HouseSettings,
+  settings: StackSettings,
   { launch, consent }: Pick<Program, "launch"> & Pick<DrainNoticeOptions, "consent"> = {},
 ): Promise<void> {
   const { runUp } = await import("../../services/up/run-up.ts");
@@ -92,15 +92,15 @@ async function runStack(
   const outcome = await runUp(settings, (address) => sagascopePrograms(address, cwd, worker), {
     stop: signal,
     note,
-    onReady: (house) =>
-      output.result(house, readyText(house, path.relative(cwd, settings.project))),
+    onReady: (stack) =>
+      output.result(stack, readyText(stack, path.relative(cwd, settings.project))),
   });
   if (outcome.kind === "crashed") throw reports.errorOf(outcome);
   note("stopped");
 }
 
 /** @throws {UsageError} if there is no project file, or the port or public URL is invalid */
-function readSettings(invocation: Invocation): HouseSettings {
+function readSettings(invocation: Invocation): StackSettings {
   const { options, env, cwd, variables, envFileNames } = invocation;
   const named = textOf(options, "project") ?? env.project;
   const project = locateProject({ named, cwd, root: IS_CHECKOUT ? ROOT : undefined });
@@ -133,7 +133,7 @@ const DEMO_TEXT: Readonly<Record<Exclude<Demo, "none">, string>> = {
   "world and traffic": "The example's traffic is running (--no-demo disables it).",
 };
 
-function readyText({ url, welcomeUrl, demo }: ReadyHouse, project: string): string {
+function readyText({ url, welcomeUrl, demo }: ReadyStack, project: string): string {
   return [
     "",
     `  Sagascope is ready:  ${url}`,

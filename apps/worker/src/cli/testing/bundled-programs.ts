@@ -22,7 +22,7 @@ export const SOURCE_CLI: string = path.join(WORKER, "bin/sagascope.mjs");
 
 const ENTRIES = [
   SOURCE_CLI,
-  path.join(WORKER, "src/services/up/testing/fake-house.ts"),
+  path.join(WORKER, "src/services/up/testing/fake-stack.ts"),
   ...readdirSync(PROJECTS)
     .filter((name) => name.endsWith("project.ts"))
     .map((name) => path.join(PROJECTS, name)),

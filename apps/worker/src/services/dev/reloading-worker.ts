@@ -5,7 +5,7 @@ import {
   startProcess,
 } from "../processes/start-process.ts";
 import { CannotStartError } from "../up/errors.ts";
-import type { HouseSettings } from "../up/house-settings.ts";
+import type { StackSettings } from "../up/stack-settings.ts";
 import { watchProject } from "./watch-project.ts";
 
 /** Editors and formatters write several times per save. */
@@ -15,7 +15,7 @@ const LIFECYCLE_LOG = /\{.*"message":"worker (started|stopping)"/;
 /** What `sagascope dev` runs its worker with. */
 export interface ReloadOptions {
   readonly worker: ProcessOptions;
-  readonly settings: Pick<HouseSettings, "project" | "dataDir" | "variables">;
+  readonly settings: Pick<StackSettings, "project" | "dataDir" | "variables">;
   /** Cancels the first start. */
   readonly signal: AbortSignal;
   /** Receives the worker's output and reload messages. */

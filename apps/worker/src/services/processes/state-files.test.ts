@@ -5,7 +5,7 @@ import path from "node:path";
 import { Worker } from "node:worker_threads";
 import { expect, it, onTestFinished } from "vitest";
 import { readPostmasterPid } from "../embedded-postgres/find-leftover.ts";
-import { findRunningHouse } from "../up/running-house.ts";
+import { findRunningStack } from "../up/running-stack.ts";
 
 const CREATE_AND_DELETE = `
   const fs = require("node:fs");
@@ -25,7 +25,7 @@ it.each([
   {
     name: "up.json",
     text: JSON.stringify({ pid: process.pid, url: "http://127.0.0.1:3000", databaseUrl: "" }),
-    read: findRunningHouse,
+    read: findRunningStack,
   },
 ])("reads $name while its owner keeps deleting it", async ({ name, text, read }) => {
   const dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-state-file-"));

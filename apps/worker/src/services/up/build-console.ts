@@ -5,8 +5,8 @@ import { takeLock } from "../processes/pid-lock.ts";
 import { startProcess } from "../processes/start-process.ts";
 import { hasBuild, hashConsoleSources, isConsoleBuilt, markConsoleBuilt } from "./console-build.ts";
 import { CannotStartError } from "./errors.ts";
-import { NEXT_ENV } from "./house-settings.ts";
 import type { Program } from "./programs.ts";
+import { NEXT_ENV } from "./stack-settings.ts";
 
 const LOCK_POLL_MS = 250;
 

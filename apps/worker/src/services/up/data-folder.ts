@@ -7,7 +7,7 @@ import { CannotStartError } from "./errors.ts";
 export interface DataFolder {
   readonly dir: string;
   readonly lockFile: string;
-  /** How to reach what is running; see `running-house.ts`. */
+  /** How to reach what is running; see `running-stack.ts`. */
   readonly runningFile: string;
   readonly sealKeysFile: string;
   readonly authSecretFile: string;

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { describeDatabase } from "../../postgres-url.ts";
 import { plural } from "../plural.ts";
 import type { DataFolder } from "./data-folder.ts";
-import type { HouseSettings } from "./house-settings.ts";
+import type { StackSettings } from "./stack-settings.ts";
 
 /** Set for a worker whose parent answers a {@link DrainRequest}. */
 export const ANNOUNCE_DRAINS_VARIABLE = "SAGASCOPE_ANNOUNCE_DRAINS";
@@ -25,7 +25,7 @@ export interface DrainAnswer {
 
 /** How `up` or `dev` handles a worker's request. */
 export interface DrainNoticeOptions {
-  readonly settings: Pick<HouseSettings, "databaseUrl" | "sealKeys" | "variables">;
+  readonly settings: Pick<StackSettings, "databaseUrl" | "sealKeys" | "variables">;
   readonly folder: DataFolder;
   readonly print: (text: string) => void;
   /** Absent for `up`, which only warns. */

@@ -3,21 +3,21 @@ import { migrate } from "@sagascope/database/migrate";
 import { ROOT } from "../../installation.ts";
 import { startProcess } from "../processes/start-process.ts";
 import { buildConsole } from "./build-console.ts";
-import { localUrl, type UpControl } from "./build-house.ts";
 import { checkDatabase } from "./check-database.ts";
 import { claimPort } from "./claim-port.ts";
 import { dataFolderAt } from "./data-folder.ts";
 import { PartEndedError } from "./errors.ts";
 import { createFirstAdminInvite } from "./first-admin-invite.ts";
-import { type HouseSettings, NEXT_ENV, withoutFilesOf } from "./house-settings.ts";
 import { consoleProgram, findBuildProgram } from "./programs.ts";
-import { type House, supervise } from "./supervise.ts";
+import { NEXT_ENV, type StackSettings, withoutFilesOf } from "./stack-settings.ts";
+import { localUrl, type UpControl } from "./start-local-stack.ts";
+import { type LocalStack, supervise } from "./supervise.ts";
 import { waitForHealth } from "./wait-for-health.ts";
 
 const START_MS = 60_000;
 
 /** What a console needs when it runs by itself. */
-export type ConsoleSettings = Omit<HouseSettings, "root" | "project" | "demo" | "consoleUrl"> & {
+export type ConsoleSettings = Omit<StackSettings, "root" | "project" | "demo" | "consoleUrl"> & {
   readonly databaseUrl: string;
   readonly cwd: string;
 };
@@ -38,7 +38,7 @@ export async function runConsole(settings: ConsoleSettings, control: UpControl):
 }
 
 async function start(
-  stack: House,
+  stack: LocalStack,
   settings: ConsoleSettings,
   { note, onReady }: UpControl,
 ): Promise<void> {

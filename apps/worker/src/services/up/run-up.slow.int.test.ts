@@ -8,10 +8,10 @@ import { readPostmasterPid } from "../embedded-postgres/find-leftover.ts";
 import { isReachable } from "../embedded-postgres/reachable.ts";
 import { isRunning, sendSignal } from "../processes/running-process.ts";
 import {
-  type FakeHouse,
-  type FakeHouseOptions,
-  startFakeHouse,
-} from "./testing/start-fake-house.ts";
+  type FakeStack,
+  type FakeStackOptions,
+  startFakeStack,
+} from "./testing/start-fake-stack.ts";
 
 const NOBODY = 65_534;
 const WAIT = { timeout: 30_000 };
@@ -23,14 +23,14 @@ const canBeOrdinary = isReachable(import.meta.dirname, { uid: NOBODY, gid: NOBOD
 
 describe("sagascope up", () => {
   let dir: string;
-  let houses: FakeHouse[];
+  let stacks: FakeStack[];
   beforeEach(() => {
     dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-up-"));
-    chmodSync(dir, 0o777); // other users' houses, and Postgres', live in it as well
-    houses = [];
+    chmodSync(dir, 0o777); // other users' stacks, and Postgres', live in it as well
+    stacks = [];
   });
   afterEach(async () => {
-    for (const house of houses) await house.stop();
+    for (const stack of stacks) await stack.stop();
     const postgres = readPostmasterPid(postgresDir());
     if (postgres) sendSignal(postgres.pid, "SIGQUIT");
     await expect.poll(runningParts, WAIT).toEqual([]);
@@ -38,59 +38,59 @@ describe("sagascope up", () => {
   });
 
   it("serves when it says it is ready, and leaves nothing running after SIGTERM", async () => {
-    const house = startHouse();
-    const { url, welcomeUrl } = await house.ready;
+    const stack = startStack();
+    const { url, welcomeUrl } = await stack.ready;
 
     expect((await fetch(`${url}/api/health`)).status).toBe(200);
     expect(welcomeUrl).toMatch(/^http:\/\/localhost:\d+\/welcome\?token=[\w-]{43}$/);
     await expect.poll(runningParts, WAIT).toHaveLength(5);
 
-    expect(await house.stop()).toEqual({ code: 0, stderr: expect.any(String) });
+    expect(await stack.stop()).toEqual({ code: 0, stderr: expect.any(String) });
     expect(runningParts()).toEqual([]);
   });
 
   it("leaves nothing behind but Postgres when it is killed, and recovers on the next start", async () => {
-    const killed = startHouse();
+    const killed = startStack();
     await killed.ready;
     const postgres = getPid("postgres");
     killed.process.kill("SIGKILL");
     await expect.poll(runningParts, WAIT).toEqual(["postgres"]);
 
-    const house = startHouse();
-    await house.ready;
+    const stack = startStack();
+    await stack.ready;
     expect(getPid("postgres")).toBe(postgres);
-    expect(await house.stop()).toMatchObject({ code: 0 });
+    expect(await stack.stop()).toMatchObject({ code: 0 });
     expect(runningParts()).toEqual([]);
   });
 
   it("recovers when its Postgres was killed as well", async () => {
-    const killed = startHouse();
+    const killed = startStack();
     await killed.ready;
     sendSignal(getPid("postgres"), "SIGKILL");
     killed.process.kill("SIGKILL");
     await expect.poll(runningParts, WAIT).toEqual([]);
 
-    await startHouse().ready;
+    await startStack().ready;
     expect(runningParts()).toContain("postgres");
   });
 
   it.each(["worker", "web", "traffic", "postgres"])(
     "starts %s again in its place when it is killed, and lets the others run",
     async (part) => {
-      const house = startHouse();
-      const { url } = await house.ready;
+      const stack = startStack();
+      const { url } = await stack.ready;
       await expect.poll(runningParts, WAIT).toHaveLength(5);
       const before = pidsOf(PARTS);
       sendSignal(getPid(part), "SIGKILL");
 
-      await expect.poll(() => house.told(), WAIT).toContain(`${part} was restarted`);
+      await expect.poll(() => stack.told(), WAIT).toContain(`${part} was restarted`);
       await expect.poll(() => pidOf(part), WAIT).not.toBe(before.get(part)); // it says so itself, a moment later
       await expect.poll(runningParts, WAIT).toHaveLength(5);
       await expect.poll(() => answers(url), WAIT).toBe(true);
       const others = PARTS.filter((name) => name !== part);
       expect(pidsOf(others)).toEqual(new Map(others.map((name) => [name, before.get(name)])));
 
-      const { code, stderr } = await house.stop();
+      const { code, stderr } = await stack.stop();
       expect(code).toBe(0);
       expect(stderr).toMatch(new RegExp(`${part} exited unexpectedly \\(.*SIGKILL.*0\\.5 s`));
       expect(runningParts()).toEqual([]);
@@ -98,8 +98,8 @@ describe("sagascope up", () => {
   );
 
   it("gives a part up that is killed five times within a minute, says so, and takes the others down", async () => {
-    const house = startHouse();
-    await house.ready;
+    const stack = startStack();
+    await stack.ready;
     for (let death = 1; death <= 5; death += 1) {
       await expect.poll(runningParts, WAIT).toHaveLength(5);
       const pid = getPid("worker");
@@ -107,7 +107,7 @@ describe("sagascope up", () => {
       if (death < 5) await expect.poll(() => pidOf("worker"), WAIT).not.toBe(pid);
     }
 
-    const { code, stderr } = await house.ended;
+    const { code, stderr } = await stack.ended;
     expect(code).toBe(1);
     expect(JSON.parse(stderr.trim().split("\n").at(-1) ?? "")).toEqual({
       error: {
@@ -121,9 +121,9 @@ describe("sagascope up", () => {
 
   it("refuses a port in use with one line, and starts nothing", async () => {
     const { server, port } = await listenSomewhere();
-    const house = startHouse({ port });
+    const stack = startStack({ port });
 
-    expect(await house.ended).toEqual(
+    expect(await stack.ended).toEqual(
       failure(`port ${port} is in use: choose another with PORT or --port`),
     );
     expect(existsSync(postgresDir())).toBe(false);
@@ -131,29 +131,29 @@ describe("sagascope up", () => {
   });
 
   it("refuses a database that cannot be reached with one line that has no password in it", async () => {
-    const house = startHouse({ databaseUrl: "postgresql://me:hunter2@127.0.0.1:1/shop" });
+    const stack = startStack({ databaseUrl: "postgresql://me:hunter2@127.0.0.1:1/shop" });
 
     const reason =
       "database '127.0.0.1:1/shop' cannot be reached: connect ECONNREFUSED 127.0.0.1:1";
-    expect(await house.ended).toEqual(failure(reason));
+    expect(await stack.ended).toEqual(failure(reason));
     expect(runningParts()).toEqual([]);
   });
 
   it("refuses to run twice on one data folder, and says where it runs", async () => {
-    const first = startHouse();
+    const first = startStack();
     const { url } = await first.ready;
 
     const { pid } = first.process;
     const reason = `already running from '${dir}/data' on ${url} (process ${pid})`;
-    expect(await startHouse().ended).toEqual(failure(reason));
+    expect(await startStack().ended).toEqual(failure(reason));
     expect(runningParts()).toContain("worker");
   });
 
   it("waits for a house that is on its way down", async () => {
-    const first = startHouse();
+    const first = startStack();
     await first.ready;
     const stopped = first.stop();
-    const second = startHouse();
+    const second = startStack();
 
     expect(await stopped).toMatchObject({ code: 0 });
     await second.ready;
@@ -162,11 +162,11 @@ describe("sagascope up", () => {
   // A checkout that is closed to other users leaves root nobody to be.
   if (canBeOrdinary || getuid?.() !== 0) {
     it("works as an ordinary user too", async () => {
-      const house = startHouse(ordinaryUser);
-      const { url } = await house.ready;
+      const stack = startStack(ordinaryUser);
+      const { url } = await stack.ready;
 
       expect((await fetch(`${url}/api/health`)).status).toBe(200);
-      expect(await house.stop()).toMatchObject({ code: 0 });
+      expect(await stack.stop()).toMatchObject({ code: 0 });
     });
 
     it("refuses a data folder that cannot be written with one line", async () => {
@@ -174,17 +174,17 @@ describe("sagascope up", () => {
       mkdirSync(closed, { mode: 0o555 });
       const dataDir = path.join(closed, "data");
 
-      const house = startHouse({ ...ordinaryUser, dataDir });
-      expect(await house.ended).toEqual(
+      const stack = startStack({ ...ordinaryUser, dataDir });
+      expect(await stack.ended).toEqual(
         failure(`data folder '${dataDir}' cannot be written: EACCES`),
       );
     });
   }
 
-  function startHouse(options: Partial<FakeHouseOptions> = {}): FakeHouse {
-    const house = startFakeHouse({ dir, dataDir: path.join(dir, "data"), ...options });
-    houses.push(house);
-    return house;
+  function startStack(options: Partial<FakeStackOptions> = {}): FakeStack {
+    const stack = startFakeStack({ dir, dataDir: path.join(dir, "data"), ...options });
+    stacks.push(stack);
+    return stack;
   }
 
   function postgresDir(): string {

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type HeldLock, takeLock } from "../processes/pid-lock.ts";
-import { buildHouse, type UpControl } from "./build-house.ts";
 import type { ConsoleAddress } from "./claim-port.ts";
 import { type DataFolder, openDataFolder } from "./data-folder.ts";
 import { CannotStartError } from "./errors.ts";
-import type { HouseSettings } from "./house-settings.ts";
 import type { Programs } from "./programs.ts";
-import { findRunningHouse, forgetHouse } from "./running-house.ts";
+import { findRunningStack, removeRunningStack } from "./running-stack.ts";
+import type { StackSettings } from "./stack-settings.ts";
+import { startLocalStack, type UpControl } from "./start-local-stack.ts";
 import { type Outcome, supervise } from "./supervise.ts";
 
 const POLL_MS = 100;
@@ -24,7 +24,7 @@ const ORPHANS_MS = 25_000;
  * @throws {CannotStartError} if something about the machine is in the way; nothing is left running then
  */
 export async function runUp(
-  settings: HouseSettings,
+  settings: StackSettings,
   programsOn: (address: ConsoleAddress) => Programs,
   control: UpControl,
 ): Promise<Outcome> {
@@ -33,9 +33,9 @@ export async function runUp(
   const patienceMs = lock.takenOver ? ORPHANS_MS : 0;
   try {
     const plan = { settings, folder, programsOn, control, patienceMs };
-    return await supervise((house) => buildHouse(house, plan), control.stop, control.note);
+    return await supervise((stack) => startLocalStack(stack, plan), control.stop, control.note);
   } finally {
-    forgetHouse(folder.runningFile);
+    removeRunningStack(folder.runningFile);
     lock.release();
   }
 }
@@ -45,7 +45,7 @@ async function lockFolder(folder: DataFolder, stop: AbortSignal): Promise<HeldLo
   for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const lock = takeLock(folder.lockFile);
     if ("release" in lock) return lock;
-    const stopping = findRunningHouse(folder.runningFile)?.stopping ?? false;
+    const stopping = findRunningStack(folder.runningFile)?.stopping ?? false;
     const patienceMs = stopping ? STOPPING_MS : NOTICE_MS;
     if (waitedMs >= patienceMs || stop.aborted) throw alreadyRunning(folder, lock.holder);
     await delay(POLL_MS);
@@ -53,7 +53,7 @@ async function lockFolder(folder: DataFolder, stop: AbortSignal): Promise<HeldLo
 }
 
 function alreadyRunning(folder: DataFolder, holder: number): CannotStartError {
-  const url = findRunningHouse(folder.runningFile)?.url;
+  const url = findRunningStack(folder.runningFile)?.url;
   const where = url === undefined ? "" : ` on ${url}`;
   return new CannotStartError(`already running from '${folder.dir}'${where} (process ${holder})`);
 }

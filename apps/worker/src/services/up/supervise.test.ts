@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { RunningPart } from "./keep-running.ts";
-import { type House, supervise } from "./supervise.ts";
+import { type LocalStack, supervise } from "./supervise.ts";
 
 describe("supervise", () => {
   let log: string[];
@@ -15,8 +15,8 @@ describe("supervise", () => {
     end(how: string): void;
   }
 
-  function startFake(house: House, name: string): Promise<FakePart> {
-    return house.start(name, async () => {
+  function startFake(stack: LocalStack, name: string): Promise<FakePart> {
+    return stack.start(name, async () => {
       log.push(`${name} up`);
       let end: (how: string) => void = () => {};
       const ended = new Promise<string>((resolve) => {
@@ -32,9 +32,9 @@ describe("supervise", () => {
 
   it("stops the parts in reverse when asked to", async () => {
     const outcome = await supervise(
-      async (house) => {
-        await startFake(house, "database");
-        await startFake(house, "web");
+      async (stack) => {
+        await startFake(stack, "database");
+        await startFake(stack, "web");
         stop.abort();
       },
       stop.signal,
@@ -47,10 +47,10 @@ describe("supervise", () => {
 
   it("names the part that ended by itself before the house was up, and stops the others", async () => {
     const outcome = await supervise(
-      async (house) => {
-        await startFake(house, "database");
-        const worker = await startFake(house, "worker");
-        await startFake(house, "web");
+      async (stack) => {
+        await startFake(stack, "database");
+        const worker = await startFake(stack, "worker");
+        await startFake(stack, "web");
         worker.end("exit code 7");
         await Promise.resolve();
         await Promise.resolve();
@@ -65,9 +65,9 @@ describe("supervise", () => {
 
   it("stops what had come up when a later part cannot start", async () => {
     const supervised = supervise(
-      async (house) => {
-        await startFake(house, "database");
-        await house.start("web", () => Promise.reject(new Error("port 4280 is in use")));
+      async (stack) => {
+        await startFake(stack, "database");
+        await stack.start("web", () => Promise.reject(new Error("port 4280 is in use")));
       },
       stop.signal,
       note,
@@ -79,9 +79,9 @@ describe("supervise", () => {
 
   it("gives up on a start that is under way when an earlier part ends", async () => {
     const outcome = await supervise(
-      async (house) => {
-        const database = await startFake(house, "database");
-        await house.start("web", (signal) => {
+      async (stack) => {
+        const database = await startFake(stack, "database");
+        await stack.start("web", (signal) => {
           database.end("signal SIGKILL");
           return new Promise<FakePart>((_, reject) => {
             signal.addEventListener("abort", () => reject(new Error("given up")));
@@ -104,8 +104,8 @@ describe("supervise", () => {
     stop.abort();
 
     const outcome = await supervise(
-      async (house) => {
-        await startFake(house, "database");
+      async (stack) => {
+        await startFake(stack, "database");
       },
       stop.signal,
       note,
@@ -117,9 +117,9 @@ describe("supervise", () => {
 
   it("stops the rest when one part cannot be stopped, then says so", async () => {
     const supervised = supervise(
-      async (house) => {
-        await startFake(house, "database");
-        await house.start("web", async () => ({
+      async (stack) => {
+        await startFake(stack, "database");
+        await stack.start("web", async () => ({
           ended: new Promise<string>(() => {}),
           stop: () => Promise.reject(new Error("web does not let go")),
         }));
@@ -140,8 +140,8 @@ describe("supervise", () => {
       built = resolve;
     });
     const outcome = await supervise(
-      async (house) => {
-        await house.start("worker", async () => {
+      async (stack) => {
+        await stack.start("worker", async () => {
           const part = { ended: new Promise<string>(() => {}), stop: async () => {} };
           if (deaths === 0) return { ...part, ended: untilBuilt.then(() => "exit code 7") };
           stop.abort();

@@ -1,7 +1,7 @@
 import { type GivenUp, type KeptPart, keepRunning, type RunningPart } from "./keep-running.ts";
 
 /** What `build` sees of the house it builds. */
-export interface House {
+export interface LocalStack {
   /** Aborted when the house is to come down: on request, or because a part was given up. */
   readonly signal: AbortSignal;
   /**
@@ -28,7 +28,7 @@ export type Outcome =
  * @throws what `build` throws, after everything that had come up was stopped
  */
 export async function supervise(
-  build: (house: House) => Promise<void>,
+  build: (stack: LocalStack) => Promise<void>,
   stop: AbortSignal,
   note: (text: string) => void,
 ): Promise<Outcome> {
@@ -44,7 +44,7 @@ export async function supervise(
     crash = { kind: "crashed", part: name, ...end };
     takeDown();
   };
-  const house: House = {
+  const stack: LocalStack = {
     signal: down.signal,
     start: async (name, start) => {
       down.signal.throwIfAborted();
@@ -60,7 +60,7 @@ export async function supervise(
   stop.addEventListener("abort", takeDown);
   if (stop.aborted) takeDown();
   try {
-    await build(house);
+    await build(stack);
     isBuilt = true;
     await untilAborted(down.signal);
   } catch (error) {

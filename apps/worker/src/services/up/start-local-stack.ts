@@ -12,26 +12,26 @@ import { type DataFolder, readOrCreateSecret } from "./data-folder.ts";
 import { ANNOUNCE_DRAINS_VARIABLE } from "./drain-notice.ts";
 import { CannotStartError } from "./errors.ts";
 import { createFirstAdminInvite } from "./first-admin-invite.ts";
+import { ensureIngestToken } from "./ingest-token.ts";
+import type { Programs } from "./programs.ts";
+import { writeRunningStack } from "./running-stack.ts";
+import { createSealKeys, warnOfUnusableKeys } from "./seal-keys.ts";
 import {
   buildProgramEnv,
   buildWorkerEnv,
   type Demo,
-  type HouseFacts,
-  type HouseSettings,
+  type StackFacts,
+  type StackSettings,
   worldUrl,
-} from "./house-settings.ts";
-import { ensureIngestToken } from "./ingest-token.ts";
-import type { Programs } from "./programs.ts";
-import { announceHouse } from "./running-house.ts";
-import { createSealKeys, warnOfUnusableKeys } from "./seal-keys.ts";
-import type { House } from "./supervise.ts";
+} from "./stack-settings.ts";
+import type { LocalStack } from "./supervise.ts";
 import { waitForHealth } from "./wait-for-health.ts";
 
 const HEALTH_MS = 60_000;
 const DATABASE_NAME = "sagascope";
 
 /** A house that is up. */
-export interface ReadyHouse {
+export interface ReadyStack {
   readonly url: string;
   /** A one-time link that makes its bearer the first admin; absent once there is a user. */
   readonly welcomeUrl: string | undefined;
@@ -45,12 +45,12 @@ export interface UpControl {
   /** Abort to take the house down. */
   readonly stop: AbortSignal;
   readonly note: (text: string) => void;
-  readonly onReady: (house: ReadyHouse) => void;
+  readonly onReady: (stack: ReadyStack) => void;
 }
 
 /** What a house is built from. */
-export interface HousePlan {
-  readonly settings: HouseSettings;
+export interface StackPlan {
+  readonly settings: StackSettings;
   readonly folder: DataFolder;
   readonly programsOn: (address: ConsoleAddress) => Programs;
   readonly control: UpControl;
@@ -63,11 +63,11 @@ export interface HousePlan {
  *
  * @throws {CannotStartError} at the first thing that is in the way
  */
-export async function buildHouse(house: House, plan: HousePlan): Promise<void> {
+export async function startLocalStack(stack: LocalStack, plan: StackPlan): Promise<void> {
   const { settings, folder, control, patienceMs } = plan;
-  const { signal } = house;
+  const { signal } = stack;
   const port = await claimPort(settings, { patienceMs, signal });
-  const databaseUrl = await openDatabase(house, plan);
+  const databaseUrl = await openDatabase(stack, plan);
   const { ingestToken, invite } = await prepareAccess(databaseUrl, folder);
   const consoleUrl = settings.consoleUrl ?? `http://localhost:${port}`;
   const secrets = readSecrets(settings, folder);
@@ -75,8 +75,8 @@ export async function buildHouse(house: House, plan: HousePlan): Promise<void> {
   const facts = { port, consoleUrl, databaseUrl, ingestToken, worldPort, ...secrets };
 
   await warnOfUnusableKeys(facts, control.note);
-  await startPrograms(house, plan, facts);
-  announce(house, folder, { pid, url: consoleUrl, databaseUrl });
+  await startPrograms(stack, plan, facts);
+  announce(stack, folder, { pid, url: consoleUrl, databaseUrl });
   const welcomeUrl = invite && `${settings.publicUrl ?? consoleUrl}/welcome?token=${invite}`;
   control.onReady({
     url: consoleUrl,
@@ -87,21 +87,21 @@ export async function buildHouse(house: House, plan: HousePlan): Promise<void> {
 }
 
 function announce(
-  house: House,
+  stack: LocalStack,
   { runningFile }: DataFolder,
-  facts: Parameters<typeof announceHouse>[1],
+  facts: Parameters<typeof writeRunningStack>[1],
 ): void {
-  announceHouse(runningFile, facts);
-  const onStop = () => announceHouse(runningFile, { ...facts, stopping: true });
-  house.signal.addEventListener("abort", onStop, { once: true });
+  writeRunningStack(runningFile, facts);
+  const onStop = () => writeRunningStack(runningFile, { ...facts, stopping: true });
+  stack.signal.addEventListener("abort", onStop, { once: true });
 }
 
 async function openDatabase(
-  house: House,
-  { settings, folder, control }: HousePlan,
+  stack: LocalStack,
+  { settings, folder, control }: StackPlan,
 ): Promise<string> {
   if (settings.databaseUrl) await checkDatabase(settings.databaseUrl);
-  const databaseUrl = settings.databaseUrl ?? (await startDatabase(house, folder));
+  const databaseUrl = settings.databaseUrl ?? (await startDatabase(stack, folder));
   const applied = await migrate(settings.directDatabaseUrl ?? databaseUrl, undefined, {
     onWait: control.note,
   });
@@ -109,9 +109,9 @@ async function openDatabase(
   return databaseUrl;
 }
 
-async function startDatabase(house: House, folder: DataFolder): Promise<string> {
+async function startDatabase(stack: LocalStack, folder: DataFolder): Promise<string> {
   let firstUrl: string | undefined;
-  const { url } = await house.start("postgres", async () => {
+  const { url } = await stack.start("postgres", async () => {
     const server = await startEmbeddedPostgres({ home: folder.postgresDir });
     firstUrl ??= server.url;
     if (server.url === firstUrl) return server;
@@ -134,25 +134,25 @@ async function prepareAccess(databaseUrl: string, folder: DataFolder) {
 }
 
 function readSecrets(
-  settings: HouseSettings,
+  settings: StackSettings,
   folder: DataFolder,
-): Pick<HouseFacts, "sealKeys" | "authSecret"> {
+): Pick<StackFacts, "sealKeys" | "authSecret"> {
   return {
     sealKeys: settings.sealKeys ?? readOrCreateSecret(folder.sealKeysFile, createSealKeys),
     authSecret: settings.authSecret ?? readOrCreateSecret(folder.authSecretFile),
   };
 }
 
-async function startPrograms(house: House, plan: HousePlan, facts: HouseFacts): Promise<void> {
+async function startPrograms(stack: LocalStack, plan: StackPlan, facts: StackFacts): Promise<void> {
   const { settings, folder, programsOn, control } = plan;
-  const { signal } = house;
+  const { signal } = stack;
   const { root, host, demo } = settings;
   const programs = programsOn({ port: facts.port, host });
   const env = buildProgramEnv(settings, facts);
   const start = async (name: string, program: Programs["worker"], programEnv = env) => {
     const logFile = folder.logFile(name);
     let keepsLog = false;
-    await house.start(name, async () => {
+    await stack.start(name, async () => {
       const started = (program.launch ?? startProcess)(
         { ...program, env: programEnv, logFile, keepsLog },
         signal,

@@ -60,7 +60,7 @@ const up: Command = {
     const outcome = await runUp(settings, () => programs, {
       stop: signal,
       note: output.note,
-      onReady: (house) => output.result(house, house.url),
+      onReady: (stack) => output.result(stack, stack.url),
     });
     if (outcome.kind === "crashed") {
       throw new PartEndedError(outcome.part, outcome.how, outcome.deaths);

@@ -31,8 +31,8 @@ export interface FeedAct {
   readonly reason: string;
 }
 
-/** What commands about instances and feeds need of wherever they work; see `OperatorDoor`. */
-export interface EngineDoor {
+/** What commands about instances and feeds need of wherever they work; see `OperatorClient`. */
+export interface EngineClient {
   listInstances(filter: {
     readonly machineId?: string;
     readonly phase?: InstanceSummary["phase"];

@@ -1,15 +1,15 @@
 import type { InstanceReport } from "@sagascope/core";
 import type { ConsoleApi } from "./console-api.ts";
-import type { EngineDoor } from "./engine-door.ts";
+import type { EngineClient } from "./engine-client.ts";
 import { followCommand } from "./follow-command.ts";
 
 /** Ask a console: it knows who the token belongs to, and what it may do. */
-export function consoleEngineDoor(api: ConsoleApi): EngineDoor {
+export function consoleEngineClient(api: ConsoleApi): EngineClient {
   return {
     listInstances: (filter) => api.query("commandLine.instances", filter),
     listInstancesOfSubject: (subject) => api.query("commandLine.instancesOfSubject", { subject }),
     findInstance: async (machineId, subject) =>
-      (await api.query<Awaited<ReturnType<EngineDoor["findInstance"]>> | null>(
+      (await api.query<Awaited<ReturnType<EngineClient["findInstance"]>> | null>(
         "commandLine.instance",
         { machineId, subject },
       )) ?? undefined,

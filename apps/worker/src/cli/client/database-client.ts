@@ -30,17 +30,17 @@ import {
 import { findLetterView, listLetters, type SqlPool } from "@sagascope/core/postgres";
 import { askWorker } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
-import { databaseEngineDoor } from "./database-engine-door.ts";
-import type { OperatorDoor } from "./operator-door.ts";
+import { databaseEngineClient } from "./database-engine-client.ts";
+import type { OperatorClient } from "./operator-client.ts";
 
 /** Work on the database itself. */
-export function databaseDoor(
+export function databaseClient(
   sql: SqlPool,
   actor: string,
   findKeys: () => Promise<SealKeyRing | undefined>,
-): OperatorDoor {
+): OperatorClient {
   return {
-    ...databaseEngineDoor(sql, actor),
+    ...databaseEngineClient(sql, actor),
     listLetters: (filter) => listLetters(sql, filter),
     listSources: () => listLetterSources(sql),
     async findLetter(id) {

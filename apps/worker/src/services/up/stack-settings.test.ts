@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { buildProgramEnv, type HouseSettings } from "./house-settings.ts";
+import { buildProgramEnv, type StackSettings } from "./stack-settings.ts";
 
-const SETTINGS: HouseSettings = {
+const SETTINGS: StackSettings = {
   root: "/opt/sagascope",
   dataDir: "/shop/.sagascope",
   port: 0,

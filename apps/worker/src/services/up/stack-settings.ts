@@ -8,7 +8,7 @@ export const NEXT_ENV = { NODE_ENV: "production", NEXT_TELEMETRY_DISABLED: "1" }
 export type Demo = "none" | "calm world" | "world and traffic";
 
 /** What a house is to be like. */
-export interface HouseSettings {
+export interface StackSettings {
   /** The root of the repository. */
   readonly root: string;
   readonly dataDir: string;
@@ -37,7 +37,7 @@ export interface HouseSettings {
 }
 
 /** What becomes known only while the house comes up. */
-export interface HouseFacts {
+export interface StackFacts {
   readonly port: number;
   readonly consoleUrl: string;
   readonly databaseUrl: string;
@@ -50,8 +50,8 @@ export interface HouseFacts {
 
 /** The environment of the house's programs. */
 export function buildProgramEnv(
-  settings: HouseSettings,
-  facts: HouseFacts,
+  settings: StackSettings,
+  facts: StackFacts,
 ): Record<string, string | undefined> {
   const { worldPort } = facts;
   const world =
@@ -76,8 +76,8 @@ export function buildProgramEnv(
 
 /** The worker's environment. It reads `.env` itself, so a restarted worker sees edits to that file. */
 export function buildWorkerEnv(
-  settings: HouseSettings,
-  facts: HouseFacts,
+  settings: StackSettings,
+  facts: StackFacts,
 ): Record<string, string | undefined> {
   const variables = Object.fromEntries(
     Object.entries(settings.variables).filter(([name]) => !settings.envFileNames?.includes(name)),
@@ -95,7 +95,7 @@ export function buildWorkerEnv(
 }
 
 /** What was read from a file is handed on as it is; told twice, it would be a mistake. */
-export function withoutFilesOf(variables: HouseSettings["variables"]): HouseSettings["variables"] {
+export function withoutFilesOf(variables: StackSettings["variables"]): StackSettings["variables"] {
   const files = new Set<string>(SECRET_SETTINGS.map((name) => `${name}_FILE`));
   return Object.fromEntries(Object.entries(variables).filter(([name]) => !files.has(name)));
 }

@@ -22,7 +22,7 @@ import type {
 } from "@sagascope/core/internal";
 import type { LetterSelection, LetterSummary, LetterView } from "@sagascope/core/postgres";
 
-import type { EngineDoor } from "./engine-door.ts";
+import type { EngineClient } from "./engine-client.ts";
 
 /** What a list of letters is narrowed to. */
 export interface LetterListFilter {
@@ -48,7 +48,7 @@ export interface LetterAct {
  * What commands about letters, bulk replays, instances, feeds and the audit need of wherever they work: the database, or a console that is asked
  * with a token. Who acts is known to the door.
  */
-export interface OperatorDoor extends EngineDoor {
+export interface OperatorClient extends EngineClient {
   listLetters(filter: LetterListFilter): Promise<readonly LetterSummary[]>;
   /** The names of the declared dead-letter sources. */
   listSources(): Promise<readonly string[]>;

@@ -4,11 +4,11 @@ import { textOf } from "../arguments.ts";
 import type { Invocation } from "../command.ts";
 import type { DatabaseInvocation } from "../database-url.ts";
 import { UsageError } from "../errors.ts";
-import type { OperatorDoor } from "./operator-door.ts";
+import type { OperatorClient } from "./operator-client.ts";
 
 /** Option of every command that works on the database or on a console. */
-export const DOOR_OPTIONS = { console: { type: "string" } } as const;
-export const DOOR_HELP = {
+export const CLIENT_OPTIONS = { console: { type: "string" } } as const;
+export const CLIENT_HELP = {
   console: "use this console's API with SAGASCOPE_TOKEN instead of the database",
 };
 
@@ -18,27 +18,27 @@ export const DOOR_HELP = {
  *
  * @throws {UsageError} if the address is no URL, there is no token, or there is no database
  */
-export async function withDoor<Result>(
+export async function withClient<Result>(
   invocation: DatabaseInvocation & Pick<Invocation, "options">,
-  use: (door: OperatorDoor) => Promise<Result>,
+  use: (client: OperatorClient) => Promise<Result>,
 ): Promise<Result> {
   const { env, options } = invocation;
   const base = textOf(options, "console") ?? env.askedConsole;
   if (base === undefined) {
-    const { databaseDoor } = await import("./database-door.ts");
+    const { databaseClient } = await import("./database-client.ts");
     const { findRing } = await import("../commands/seal-keys.ts");
     const { withDatabase } = await import("../open-database.ts");
     return refusalsAsUsage(() =>
       withDatabase(invocation, (sql) =>
-        use(databaseDoor(sql, currentActor(), () => findRing(invocation))),
+        use(databaseClient(sql, currentActor(), () => findRing(invocation))),
       ),
     );
   }
   if (!isHttpUrl(base)) throw new UsageError("--console must be an http:// or https:// URL");
   if (env.token === undefined) throw new UsageError("--console needs a token in SAGASCOPE_TOKEN");
   const { consoleApi } = await import("./console-api.ts");
-  const { consoleDoor } = await import("./console-door.ts");
-  return use(consoleDoor(consoleApi(base, env.token)));
+  const { consoleClient } = await import("./console-client.ts");
+  return use(consoleClient(consoleApi(base, env.token)));
 }
 
 /** What core refuses is wrongly asked for: exit code 2. */

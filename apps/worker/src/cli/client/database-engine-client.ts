@@ -12,10 +12,10 @@ import {
 } from "@sagascope/core/internal";
 import { findInstance, type SqlPool } from "@sagascope/core/postgres";
 import { askWorker } from "../ask-worker.ts";
-import type { EngineDoor } from "./engine-door.ts";
+import type { EngineClient } from "./engine-client.ts";
 
 /** Work on the database itself. */
-export function databaseEngineDoor(sql: SqlPool, actor: string): EngineDoor {
+export function databaseEngineClient(sql: SqlPool, actor: string): EngineClient {
   return {
     listInstances: (filter) => listInstances(sql, filter),
     listInstancesOfSubject: (subject) => listInstancesOfSubject(sql, subject),

@@ -3,16 +3,16 @@ import type { Erasure, ReplayJobView } from "@sagascope/core/internal";
 import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
 import { UsageError } from "../errors.ts";
 import type { ConsoleApi } from "./console-api.ts";
-import { consoleEngineDoor } from "./console-engine-door.ts";
+import { consoleEngineClient } from "./console-engine-client.ts";
 import { type CommandReply, followCommand } from "./follow-command.ts";
-import type { LetterAct, LetterListFilter, OperatorDoor } from "./operator-door.ts";
+import type { LetterAct, LetterListFilter, OperatorClient } from "./operator-client.ts";
 
 const PAGE_ROWS = 100;
 
 /** Ask a console: it knows who the token belongs to, and what it may do. */
-export function consoleDoor(api: ConsoleApi): OperatorDoor {
+export function consoleClient(api: ConsoleApi): OperatorClient {
   return {
-    ...consoleEngineDoor(api),
+    ...consoleEngineClient(api),
     listLetters: (filter) => listLetters(api, filter),
     listSources: () => api.query("deadLetters.sources", {}),
     findLetter: (id) => findLetter(api, id),

@@ -1,0 +1,73 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import path from "node:path";
+import { createInterface } from "node:readline";
+import { findBundled } from "../../../cli/testing/bundled-programs.ts";
+import type { ReadyStack } from "../start-local-stack.ts";
+
+const FAKE_STACK = path.join(import.meta.dirname, "fake-stack.ts");
+
+/** What a fake house is started with. */
+export interface FakeStackOptions {
+  /** Where its parts write their process ids. */
+  readonly dir: string;
+  readonly dataDir: string;
+  readonly port?: number;
+  readonly databaseUrl?: string;
+  /** Who it runs as; absent for ourselves. */
+  readonly uid?: number;
+}
+
+/** How a house ended. */
+export interface StackEnd {
+  readonly code: number | null;
+  readonly stderr: string;
+}
+
+/** A house in a process of its own. */
+export interface FakeStack {
+  readonly process: ChildProcess;
+  /** Rejects if it ends before it is ready. */
+  readonly ready: Promise<ReadyStack>;
+  readonly ended: Promise<StackEnd>;
+  /** What it has told so far. */
+  told(): string;
+  stop(): Promise<StackEnd>;
+}
+
+/** Start `fake-stack.ts`. */
+export function startFakeStack(options: FakeStackOptions): FakeStack {
+  const { dir, dataDir, port = 0, databaseUrl, uid } = options;
+  const args = [findBundled(FAKE_STACK) ?? FAKE_STACK, dir, dataDir, String(port)];
+  const stack = spawn(process.execPath, databaseUrl ? [...args, databaseUrl] : args, {
+    cwd: dir,
+    stdio: ["ignore", "pipe", "pipe"],
+    ...(uid === undefined ? {} : { uid, gid: uid }),
+  });
+  let told = "";
+  stack.stderr.setEncoding("utf8").on("data", (text: string) => {
+    told += text;
+  });
+  const ended = new Promise<StackEnd>((resolve) => {
+    stack.once("close", (code) => resolve({ code, stderr: told }));
+  });
+  const ready = whenReady(stack, ended);
+  ready.catch(() => {}); // not every test waits for it
+  return {
+    process: stack,
+    ready,
+    ended,
+    told: () => told,
+    stop: () => {
+      stack.kill("SIGTERM");
+      return ended;
+    },
+  };
+}
+
+function whenReady(stack: ChildProcess, ended: Promise<StackEnd>): Promise<ReadyStack> {
+  return new Promise((resolve, reject) => {
+    if (stack.stdout === null) return reject(new Error("the stack has no output"));
+    createInterface({ input: stack.stdout }).once("line", (line) => resolve(JSON.parse(line)));
+    void ended.then(({ stderr }) => reject(new Error(`the stack did not come up: ${stderr}`)));
+  });
+}
